@@ -133,11 +133,12 @@ final class ClusterCommand implements Callable<Integer> {
             AeronConnection aeron = AeronConnection.connect(null, processes.endpoints())) {
             final ClusterKey key = ClusterKey.readOrCreate(processes.keyFile());
             final Market market = subject == ClusterSubject.ECHO ? Market.NONE : openMarket(processes, aeron, key);
-            try (LoadClient door = subject == ClusterSubject.BINARY ? BinaryLoadClient.open(processes.data(), SYMBOL, ACCOUNTS) :
+            try (LoadClient client =
+                subject == ClusterSubject.BINARY ? BinaryLoadClient.open(processes.data(), SYMBOL, ACCOUNTS) :
                 new ClusterLoadClient(aeron, processes.endpoints(), LOAD_GATEWAY_ID,
                     key.principal("gw-" + LOAD_GATEWAY_ID), market.instrumentId(), market.accountIds())) {
                 return measure(subject, processes, new LoadGenerator(
-                    door, new OrderMix(50, 10, ACCOUNTS, MIDDLE_TICKS, 1, subject.ordinal())));
+                    client, new OrderMix(50, 10, ACCOUNTS, MIDDLE_TICKS, 1, subject.ordinal())));
             }
         } catch (final IOException e) {
             throw new UncheckedIOException(e);

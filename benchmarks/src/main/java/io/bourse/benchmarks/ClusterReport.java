@@ -20,14 +20,14 @@ final class ClusterReport {
         out.println();
         row(out, "messages/s", run -> run.highest().rate());
         row(out, "  until all are stored", ClusterMeasurement::storedRate);
-        row(out, "latency there, p50 us", run -> run.highest().percentileUs(50));
-        row(out, "latency there, p99 us", run -> run.highest().percentileUs(99));
+        row(out, "at that rate: p50 us", run -> run.highest().percentileUs(50));
+        row(out, "at that rate: p99 us", run -> run.highest().percentileUs(99));
         row(out, "at 1,000/s: p50 us", run -> run.slow().percentileUs(50));
         row(out, "at 1,000/s: p99 us", run -> run.slow().percentileUs(99));
         row(out, "at 1,000/s: longest us", run -> run.slow().percentileUs(100));
         row(out, "at 10,000/s: p50 us", run -> run.fast().percentileUs(50));
         row(out, "at 10,000/s: p99 us", run -> run.fast().percentileUs(99));
-        row(out, "processor us a message", ClusterMeasurement::totalCpuUs);
+        row(out, "CPU us per message", ClusterMeasurement::totalCpuUs);
         runs.values().stream().flatMap(list -> list.getFirst().cpuUsPerMessage().keySet().stream()).distinct().forEach(role ->
             row(out, "  " + role, run -> run.cpuUsPerMessage().getOrDefault(role, 0.0)));
         row(out, "persistence behind, s", ClusterMeasurement::catchUpSeconds);

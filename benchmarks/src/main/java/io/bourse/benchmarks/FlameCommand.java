@@ -42,7 +42,7 @@ final class FlameCommand implements Callable<Integer> {
             throw new BenchException("cannot read " + recording + ": " + e, e);
         }
         if (graph.sampleCount() == 0) {
-            throw new BenchException(recording + " holds no jdk.CPUTimeSample: switch that event on, it is off by default");
+            throw new BenchException(recording + " has no jdk.CPUTimeSample events; enable them, they are off by default");
         }
         try {
             Files.writeString(file, graph.svg(title));

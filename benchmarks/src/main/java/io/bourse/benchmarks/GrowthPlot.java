@@ -45,7 +45,7 @@ final class GrowthPlot {
         add(svg, "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"%d\" height=\"%d\" font-family=\"sans-serif\" " +
             "font-size=\"13\">", WIDTH, HEIGHT);
         add(svg, "<rect width=\"%d\" height=\"%d\" fill=\"white\"/>", WIDTH, HEIGHT);
-        add(svg, "<text x=\"%d\" y=\"24\" font-size=\"15\">Nanoseconds of processor time a command, by orders that rest</text>",
+        add(svg, "<text x=\"%d\" y=\"24\" font-size=\"15\">Processor time per command in ns, by number of resting orders</text>",
             LEFT);
         for (int i = 0; i <= STEPS; i++) {
             final double nanos = top * i / STEPS;

@@ -113,7 +113,7 @@ final class Harness implements AutoCloseable {
             bytes += threads.getCurrentThreadAllocatedBytes();
             if (sink.sum() != expected.checksum()) {
                 throw new IllegalStateException(
-                    "a timed run on " + flow.name() + " has made other reports than the checked one");
+                    "a timed run on " + flow.name() + " produced different reports than the verified run");
             }
         }
         final double messages = (double) passes * flow.count();

@@ -40,7 +40,7 @@ final class JvmStarts {
             final Result before = lowest.get(i);
             if (before.isOfSameRunAs(result)) {
                 if (!before.sha256().equals(result.sha256())) {
-                    throw new IllegalStateException(result.engine() + " does not report the same in every start on " +
+                    throw new IllegalStateException(result.engine() + " reports different results between starts on " +
                         result.file());
                 }
                 if (result.messagesPerSecond() < before.messagesPerSecond()) {

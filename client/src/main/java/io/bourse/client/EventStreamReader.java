@@ -400,7 +400,7 @@ public final class EventStreamReader implements AutoCloseable {
         }
         if (2 * refusedCount > hasRefused.length && nowNs - refusedSinceNs > divergedAfterNs) {
             close();
-            throw new EventStreamDivergedException("no member can go on after " + taken + "; " + verdict);
+            throw new EventStreamDivergedException("no member can continue after " + taken + "; " + verdict);
         }
     }
 

@@ -230,7 +230,7 @@ public final class BackupNode implements AutoCloseable {
                         wantedEventPosition = events.sourcePosition();
                     } else if (events.position() >= wantedEventPosition) {
                         isComplete = true;
-                        LOGGER.info("the copy is complete up to log position={} and event position={}, and goes on",
+                        LOGGER.info("the copy is complete up to log position={} and event position={}, and continues",
                             logPosition(), events.position());
                     }
                 }

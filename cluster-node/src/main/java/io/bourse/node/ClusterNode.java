@@ -269,7 +269,7 @@ public final class ClusterNode implements AutoCloseable {
 
     private void startParts(final NodeOptions options) {
         final MemberContexts contexts = new MemberContexts(
-            options, folder, this::onError, () -> fail(new AgentTerminationException("a part of the member has ended")),
+            options, folder, this::onError, () -> fail(new AgentTerminationException("a component of the member has stopped")),
             securityCounters);
         final HousekeepingView view = new HousekeepingView();
         driver = EmbeddedDriver.launch(contexts.driver());
@@ -295,7 +295,7 @@ public final class ClusterNode implements AutoCloseable {
     private void onError(final Throwable error) {
         if (isClosing()) {
             // The cause of the shutdown was logged before. Errors between parts that are being closed are expected.
-            LOGGER.info("member {}, while it ends: {}", memberId, error.toString());
+            LOGGER.info("member {}, during shutdown: {}", memberId, error.toString());
             return;
         }
         if (error instanceof AeronException event && event.category() == AeronException.Category.WARN) {
@@ -346,7 +346,7 @@ public final class ClusterNode implements AutoCloseable {
     private void onServiceFailure(final Throwable error) {
         LOGGER.error("member {}", memberId, error);
         if (error instanceof DivergedException) {
-            final String reason = "its state or its events are not those of the other members, so it must not serve: " +
+            final String reason = "its state or events differ from those of the other members, so it must not serve: " +
                 error.getMessage() + repairAdvice();
             folder.refuse("member " + memberId + " was stopped: " + reason);
             fail(new NodeException(MemberExit.DIVERGED, reason, error));
@@ -364,7 +364,7 @@ public final class ClusterNode implements AutoCloseable {
 
     private String repairAdvice() {
         return ". If all others are healthy, ./bourse cluster repair " + memberId +
-            " puts this member's folder aside and lets it copy everything from them";
+            " moves this member's folder aside and copies all data from them";
     }
 
     private static MemberExit exitOf(final Throwable failure) {

@@ -59,7 +59,7 @@ final class DiskSpaceMonitor {
         if (isLow != wasLow) {
             LOGGER.warn("{}: {} the {} percent of --storage-refusal: {}", contexts.name(), isLow ? "less than" : "more than",
                 options.storageRefusalPercent(), isLow ? "unless a majority of the members has free space, new orders are refused"
-                    : "this member takes orders again");
+                    : "this member accepts orders again");
         }
         if (isLow != view.isStorageLow(contexts.memberId())) {
             report((int) (PERCENT * free / total));

@@ -90,7 +90,7 @@ final class Housekeeping implements AutoCloseable {
         try {
             storage.look();
         } catch (final IOException | RuntimeException failure) {
-            onFailure("the room on the disk was not looked at or not reported", failure);
+            onFailure("could not check or report the free disk space", failure);
         }
         try {
             if (stuckJoin.pollWithoutLog() && isLeftBehind()) {
@@ -121,7 +121,7 @@ final class Housekeeping implements AutoCloseable {
 
     private void onFailure(final String what, final Exception failure) {
         if (!Thread.currentThread().isInterrupted()) {
-            LOGGER.warn("{}: {}, which is tried again: {}", contexts.name(), what, failure.toString());
+            LOGGER.warn("{}: {}, retrying: {}", contexts.name(), what, failure.toString());
         }
     }
 

@@ -91,7 +91,7 @@ final class PrincipalAuthenticator implements Authenticator {
                 pendingBySessionId.remove(session.sessionId());
             }
         } else if (pending.isAnswered) {
-            reject(session, "its key is not the one of " + pending.name, nowMs);
+            reject(session, "its key does not belong to " + pending.name, nowMs);
         } else if (pending.deadlineMs - nowMs < 0) {
             reject(session, pending.name + " did not answer in " + ANSWER_TIMEOUT_MS / 1_000 + " s", nowMs);
         }

@@ -34,7 +34,7 @@ public final class ServiceCounters {
     private ServiceCounters(final BiFunction<Integer, String, AtomicCounter> newCounter) {
         events = newCounter.apply(TYPE_ID_BASE, "bourse events");
         suppressedEvents = newCounter.apply(TYPE_ID_BASE + 1, "bourse events recorded before, suppressed in replay");
-        droppedMessages = newCounter.apply(TYPE_ID_BASE + 2, "bourse ingress messages dropped: nobody to attribute to");
+        droppedMessages = newCounter.apply(TYPE_ID_BASE + 2, "bourse ingress messages dropped: unknown sender");
         malformedMessages = newCounter.apply(TYPE_ID_BASE + 3, "bourse ingress messages rejected: malformed");
         outOfSequenceMessages = newCounter.apply(TYPE_ID_BASE + 4, "bourse ingress messages out of sequence");
         droppedReplies = newCounter.apply(TYPE_ID_BASE + 5, "bourse egress messages dropped");

@@ -82,11 +82,11 @@ final class SnapshotLoader implements StateSource {
         }
         if (recordCount != expectedRecordCount) {
             throw new IllegalStateException(
-                "snapshot has " + recordCount + " records, its end says " + expectedRecordCount);
+                "snapshot has " + recordCount + " records, SnapshotEnd has " + expectedRecordCount);
         }
         if (formatVersion >= SnapshotPublisher.CHECKSUM_SINCE && checksum.getValue() != expectedChecksum) {
             throw new IllegalStateException("snapshot has checksum " + Long.toHexString(checksum.getValue()) +
-                ", its end says " + Long.toHexString(expectedChecksum));
+                ", SnapshotEnd has " + Long.toHexString(expectedChecksum));
         }
         final long stateHash = engine.loadedStateHash();
         if (stateHash != expectedStateHash) {
@@ -224,7 +224,7 @@ final class SnapshotLoader implements StateSource {
         formatVersion = begin.formatVersion();
         if (formatVersion < SnapshotPublisher.OLDEST_FORMAT_VERSION || formatVersion > SnapshotPublisher.FORMAT_VERSION) {
             throw new IllegalStateException("snapshot was taken with formatVersion=" + formatVersion + ", this version has " +
-                SnapshotPublisher.FORMAT_VERSION + " and reads what is not older than " +
+                SnapshotPublisher.FORMAT_VERSION + " and reads formats from " +
                 SnapshotPublisher.OLDEST_FORMAT_VERSION);
         }
         requireConstant("eventStreamId", begin.eventStreamId(), EventFrame.STREAM_ID);
@@ -241,13 +241,13 @@ final class SnapshotLoader implements StateSource {
     private void onRecords(final DirectBuffer buffer, final int body, final int length) {
         dataIndex = HEADER_LENGTH + messageHeader.blockLength() + SnapshotRecordsDecoder.dataHeaderLength();
         if (dataIndex > length) {
-            throw new IllegalStateException("message of records is cut off");
+            throw new IllegalStateException("record message is truncated");
         }
         records.wrap(buffer, body, messageHeader.blockLength(), messageHeader.version());
         dataEnd = dataIndex + records.dataLength();
         if (dataEnd != length) {
             throw new IllegalStateException(
-                "message of records holds another number of bytes than it says: " + records.dataLength());
+                "record message does not match its declared length: " + records.dataLength());
         }
         checksum.update(message, 0, length);
     }

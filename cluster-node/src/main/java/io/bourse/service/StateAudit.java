@@ -148,7 +148,7 @@ final class StateAudit {
             " hash to " + Long.toHexString(hash) + " on member " + agreeing + ", to " + Long.toHexString(hashes[index]) +
             " on this member " + memberId;
         if (2 * agreeingCount > memberCount) {
-            throw new DivergedException(what + ": a majority is against it");
+            throw new DivergedException(what + ": the majority has a different hash");
         }
         listener.onDifference(what);
     }

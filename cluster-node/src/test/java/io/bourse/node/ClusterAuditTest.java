@@ -89,7 +89,7 @@ class ClusterAuditTest {
         assertForged("leads to another event", EventFrame.STREAM_ID, ClusterAuditTest::hasTrade, TIMESTAMP, members);
         assertForged("log of members", LOG, isOrder, TIMESTAMP, members.subList(2, 3));
         assertForged("leads to another event", LOG, isOrder, TIMESTAMP, members);
-        assertForged("leads to another state than members have reported", LOG, isReport,
+        assertForged("gives a different state than the members reported", LOG, isReport,
             AeronCluster.SESSION_HEADER_LENGTH + 16, members);
         assertForged("snapshots of members", SNAPSHOT, body -> body.getShort(4, ByteOrder.LITTLE_ENDIAN) != 111, 20,
             members.subList(0, 1));

@@ -92,7 +92,8 @@ class DivergenceTest {
     private static void assertEnded(final TestCluster cluster, final Process member) throws IOException, InterruptedException {
         assertTrue(member.waitFor(40, TimeUnit.SECONDS), () -> "still runs: " + read(cluster));
         assertEquals(MemberExit.DIVERGED.code(), member.exitValue(), () -> read(cluster));
-        assertTrue(read(cluster).contains("a majority is against it. If all others are healthy, ./bourse cluster repair 2"),
+        assertTrue(read(cluster).contains(
+            "the majority has a different hash. If all others are healthy, ./bourse cluster repair 2"),
             () -> read(cluster));
         for (int i = 0; i < BENT; i++) {
             assertTrue(cluster.node(i).isRunning());

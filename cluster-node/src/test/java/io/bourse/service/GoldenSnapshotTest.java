@@ -191,7 +191,7 @@ class GoldenSnapshotTest {
             final IllegalStateException refusal = assertThrows(
                 IllegalStateException.class, () -> load(messages, GoldenState.emptyEngine()));
             assertEquals("snapshot was taken with formatVersion=" + version +
-                ", this version has 3 and reads what is not older than 2", refusal.getMessage());
+                ", this version has 3 and reads formats from 2", refusal.getMessage());
         }
     }
 
@@ -214,7 +214,7 @@ class GoldenSnapshotTest {
         seal(messages);
         final IllegalStateException refusal = assertThrows(
             IllegalStateException.class, () -> load(messages, GoldenState.emptyEngine()));
-        assertTrue(refusal.getMessage().contains(" records, its end says "), refusal.getMessage());
+        assertTrue(refusal.getMessage().contains(" records, SnapshotEnd has "), refusal.getMessage());
     }
 
     @Test

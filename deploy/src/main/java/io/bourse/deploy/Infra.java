@@ -86,7 +86,7 @@ public final class Infra implements Callable<Integer> {
             }
             progress.step("the gateway does not serve yet: " + HealthCheck.of(settings.httpUrl()).text());
         } catch (final StartupException e) {
-            progress.step(e.getMessage() + "; tries again");
+            progress.step(e.getMessage() + "; retrying");
             Processes.pause(SETUP_PAUSE_MS);
         }
         return null;

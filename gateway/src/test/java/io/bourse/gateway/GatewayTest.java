@@ -567,7 +567,7 @@ class GatewayTest {
                 "--http-port", Integer.toString(exchange.port())))));
         final IllegalArgumentException anothersKey = assertThrows(IllegalArgumentException.class, () ->
             Gateway.launch(GatewayOptions.parse(exchange.gatewayOptions("--gateway-id", "2"))));
-        assertTrue(anothersKey.getMessage().contains("is the one of gw-1"), anothersKey.getMessage());
+        assertTrue(anothersKey.getMessage().contains("belongs to gw-1"), anothersKey.getMessage());
         assertTrue(inUse.getMessage().contains(Integer.toString(exchange.port())), inUse.getMessage());
         final IllegalArgumentException notLoopback = assertThrows(IllegalArgumentException.class, () ->
             Gateway.launch(GatewayOptions.parse(exchange.gatewayOptions("--http-host", "0.0.0.0"))));

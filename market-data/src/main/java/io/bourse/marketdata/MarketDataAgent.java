@@ -387,7 +387,7 @@ final class MarketDataAgent implements Agent {
 
     private void backOff(final long nowNs, final String what, final RuntimeException error) {
         if (backOffNs == 0) {
-            LOGGER.warn("{}, tries again until it works, state={} event={}: {}",
+            LOGGER.warn("{}, retrying until it works, state={} event={}: {}",
                 what, state, view.eventSequence(), error.toString());
         }
         backOffNs = Math.min(Math.max(backOffNs * 2, BACK_OFF_MIN_NS), BACK_OFF_MAX_NS);

@@ -83,7 +83,7 @@ final class UpdateSubscription implements PatternStatusListener {
             if (error == null) {
                 next.run();
             } else if (!isClosed) {
-                LOGGER.debug("{} failed, tries again: {}", what, error.toString());
+                LOGGER.debug("{} failed, retrying: {}", what, error.toString());
                 CompletableFuture.delayedExecutor(RETRY_DELAY_MS, TimeUnit.MILLISECONDS)
                     .execute(() -> attempt(what, step, next));
             }

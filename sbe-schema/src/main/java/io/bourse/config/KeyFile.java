@@ -65,7 +65,7 @@ final class KeyFile {
     static List<String> lines(final Path file) {
         try {
             if (!Files.isRegularFile(file)) {
-                throw new IllegalArgumentException("key file " + file + " does not exist, or is no file");
+                throw new IllegalArgumentException("key file " + file + " does not exist or is not a file");
             }
             final Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(file);
             if (permissions.stream().anyMatch(FORBIDDEN::contains)) {
@@ -100,7 +100,7 @@ final class KeyFile {
     }
 
     static IllegalArgumentException malformed(final Path file, final String line) {
-        return new IllegalArgumentException("key file " + file + " is none: it must have one line, or two while a key is" +
+        return new IllegalArgumentException("key file " + file + " is invalid: it must have one line, or two while a key is" +
             " being replaced, and each must have " + line);
     }
 }

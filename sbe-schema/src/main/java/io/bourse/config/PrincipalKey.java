@@ -58,7 +58,7 @@ public final class PrincipalKey {
         }
         final boolean isExpected = expected.endsWith("-") ? name.startsWith(expected) : name.equals(expected);
         if (!isExpected) {
-            throw new IllegalArgumentException("key file " + file + " is the one of " + name + ", this process needs one of " +
+            throw new IllegalArgumentException("key file " + file + " belongs to " + name + ", this process needs a key of " +
                 expected + (expected.endsWith("-") ? "N" : ""));
         }
         return new PrincipalKey(name, keys);

@@ -57,16 +57,16 @@ class ClusterKeyTest {
             assertRefused(file("open" + permissions, KEY, permissions), "chmod 600");
         }
         assertRefused(folder.resolve("absent"), "does not exist");
-        assertRefused(folder, "does not exist, or is no file");
+        assertRefused(folder, "does not exist or is not a file");
         for (final String text : List.of("", "\n", KEY.substring(1), KEY + "00", KEY.replace('a', 'g'),
             KEY + "\n" + KEY + "\n" + KEY, "x".repeat(2_000))) {
-            assertRefused(file("wrong" + text.hashCode(), text, "rw-------"), "is none");
+            assertRefused(file("wrong" + text.hashCode(), text, "rw-------"), "is invalid");
         }
         for (final String text : List.of(KEY, "gw-1", "gw-1  " + KEY, "root-1 " + KEY, "gw-1 " + KEY + "\ngw-2 " + KEY)) {
             final Path file = file("principal" + text.hashCode(), text, "rw-------");
             final String message =
                 assertThrows(IllegalArgumentException.class, () -> PrincipalKey.read(file, "gw-1")).getMessage();
-            assertTrue(message.contains("is none") && !message.contains(KEY.substring(0, 16)), message);
+            assertTrue(message.contains("is invalid") && !message.contains(KEY.substring(0, 16)), message);
         }
     }
 

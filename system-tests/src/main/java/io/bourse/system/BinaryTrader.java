@@ -110,7 +110,7 @@ final class BinaryTrader implements ChaosTrader, TradingListener {
             Await.pause(POLL_NS);
         }
         if (!sent.isEmpty()) {
-            complaints.add("account " + accountId + " was never told what became of requests " + sent.keySet());
+            complaints.add("account " + accountId + " received no outcome for requests " + sent.keySet());
             List.copyOf(sent.keySet()).forEach(request -> onAnswer(request, Outcome.UNKNOWN, 0, 0, "no answer"));
         }
     }
@@ -161,9 +161,9 @@ final class BinaryTrader implements ChaosTrader, TradingListener {
         }
         final List<String> differences = new ArrayList<>();
         stored.stream().filter(fill -> !fills.contains(fill)).forEach(fill ->
-            differences.add("I17 account " + accountId + " was not told of " + fill));
+            differences.add("I17 account " + accountId + " received no report of " + fill));
         fills.stream().filter(fill -> !stored.contains(fill)).forEach(fill ->
-            differences.add("I17 account " + accountId + " was told of " + fill + ", which is not stored"));
+            differences.add("I17 account " + accountId + " received a report of " + fill + ", which is not stored"));
         if (client.nextReport() != queriedReport + 1 || !reportedOrders.equals(queriedOrders)) {
             differences.add("I17 account " + accountId + " has " + reportedOrders + " after report " + (client.nextReport() - 1) +
                 ", the engine " + queriedOrders + " after report " + queriedReport);
@@ -226,7 +226,7 @@ final class BinaryTrader implements ChaosTrader, TradingListener {
         final long request, final Outcome outcome, final long orderId, final long executed, final String answer) {
         final Sent what = sent.remove(request);
         if (what == null) {
-            complaints.add("account " + accountId + " was told of request " + request + " twice: " + answer);
+            complaints.add("account " + accountId + " received a report of request " + request + " twice: " + answer);
             return;
         }
         final long nowNs = System.nanoTime();
@@ -270,7 +270,7 @@ final class BinaryTrader implements ChaosTrader, TradingListener {
         reportedOrders.remove(report.orderId(), 0L);
         final String fill = fill(report.tradeId(), report.orderId(), report.price(), report.quantity(), report.fee());
         if (!fills.add(fill)) {
-            complaints.add("I17 account " + accountId + " was told twice of " + fill);
+            complaints.add("I17 account " + accountId + " received two reports of " + fill);
         }
     }
 

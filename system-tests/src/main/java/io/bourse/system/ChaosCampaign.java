@@ -92,7 +92,7 @@ final class ChaosCampaign {
             }
             end();
         } catch (final RuntimeException | AssertionError ex) {
-            violate("the run broke off: " + ex + cause(ex));
+            violate("the run was aborted: " + ex + cause(ex));
         } finally {
             isWatchingLeader = false;
             watches.forEach(MarketWatch::stop);
@@ -186,7 +186,7 @@ final class ChaosCampaign {
         final String[] ailment = {""};
         boolean isWell = true;
         try {
-            Await.until("everything to be well", wellWithin, () -> {
+            Await.until("all roles to be healthy", wellWithin, () -> {
                 ailment[0] = "no answer";
                 ailment[0] = exchange.ailment();
                 noteAilment(ailment[0], healingNs);
@@ -205,7 +205,7 @@ final class ChaosCampaign {
             isUndone ? ms(progress.longestGapNs(healingNs, endNs)) : 0,
             ms(progress.lastServedAgainNs(beganNs, endNs, traders.size())), coldStart);
         faults.add(fault);
-        say(String.format("%3d %-20s %-70s gap %6d ms%s, well after %6d ms%s", fault.number(), kind.text(), fault.text(),
+        say(String.format("%3d %-20s %-70s gap %6d ms%s, recovered after %6d ms%s", fault.number(), kind.text(), fault.text(),
             fault.gapMs(), isUndone ? String.format(", healing %6d ms", fault.healGapMs()) : "", fault.wellAfterMs(),
             coldStart == null ? "" : ", leader " + coldStart.leaderMs() + " ms after the last start, gateways " +
                 coldStart.gatewaysMs() + " ms later"));
@@ -251,7 +251,7 @@ final class ChaosCampaign {
         if (violations.stream().anyMatch(violation -> violation.startsWith("I14"))) {
             return;
         }
-        Await.until("everything to be well", PATIENCE, () -> exchange.ailment().isEmpty());
+        Await.until("all roles to be healthy", PATIENCE, () -> exchange.ailment().isEmpty());
         invariants.quick().forEach(this::violate);
         invariants.atRest().forEach(this::violate);
         final long position = invariants.snapshot();
@@ -270,7 +270,7 @@ final class ChaosCampaign {
             try {
                 thread.join(40_000);
                 if (thread.isAlive()) {
-                    violate("I14 " + thread.getName() + " waits for an answer in vain");
+                    violate("I14 " + thread.getName() + " receives no answer");
                 }
             } catch (final InterruptedException ex) {
                 Thread.currentThread().interrupt();
@@ -304,7 +304,7 @@ final class ChaosCampaign {
             violate("only " + faults.size() + " of " + plan.faults() + " faults were injected");
         }
         if (acknowledged < (long) plan.load().acknowledgedPerFault() * plan.faults()) {
-            violate("only " + acknowledged + " orders were acknowledged: the run says nothing");
+            violate("only " + acknowledged + " orders were acknowledged: too few for a valid run");
         }
         final long cancels = traders.stream().flatMap(trader -> trader.cancels().stream())
             .filter(cancel -> cancel.outcome() == Outcome.ACKNOWLEDGED).count();

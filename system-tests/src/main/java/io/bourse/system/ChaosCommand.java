@@ -102,7 +102,7 @@ final class ChaosCommand implements Callable<Integer> {
         final List<FaultKind> possible = wanted.stream().filter(ChaosFaults::isPossible).toList();
         if (!kinds.isEmpty() && possible.size() < wanted.size()) {
             // The only line on standard output in this case, for programs that expect a report.
-            System.out.println("SKIPPED chaos: what --kinds names needs tools or rights that are missing here; possible are "
+            System.out.println("SKIPPED chaos: these kinds need tools or permissions that are missing here; available: "
                 + text(Arrays.stream(FaultKind.values()).filter(ChaosFaults::isPossible)));
             return 0;
         }

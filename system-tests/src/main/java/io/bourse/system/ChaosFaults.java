@@ -190,7 +190,7 @@ final class ChaosFaults {
         disks.forEach(ChaosDisk::restorePower);
         hosts.forEach(host -> exchange.process(host).hold(false));
         return new Injected(
-            (isEverywhere ? "everything" : String.join(" ", hosts)) + ", what was not synced is gone", 0, NOTHING);
+            (isEverywhere ? "everything" : String.join(" ", hosts)) + ", unsynced data is lost", 0, NOTHING);
     }
 
     private List<String> everything() {
@@ -258,7 +258,7 @@ final class ChaosFaults {
         }
         if (!isRefused) {
             violations.add("one bit of " + member + " was flipped while it was down (" + place[0] +
-                "), and it has started all the same");
+                "), but it started");
             process.kill();
         }
         empty(member);

@@ -102,7 +102,7 @@ final class ChaosInvariants {
                 highest = highest == null || earlier.orderId() > highest.orderId() ? earlier : highest;
             }
             if (highest != null && highest.orderId() > order.orderId()) {
-                violations.add("I11 " + highest + " was answered before " + order + " was sent, and is younger");
+                violations.add("I11 " + highest + " was answered before " + order + " was sent, but has a higher id");
             }
         }
         return violations;
@@ -125,7 +125,7 @@ final class ChaosInvariants {
             violations.addAll(awaitAgreement(expected, watch, reader));
             watch.trades().forEach((tradeId, told) -> {
                 if (!sameTrade(told, stored.get(tradeId))) {
-                    violations.add("I8 trade " + tradeId + " was told as " + told + ", stored as " + stored.get(tradeId));
+                    violations.add("I8 trade " + tradeId + " was reported as " + told + ", stored as " + stored.get(tradeId));
                 }
             });
             violations.addAll(watch.violations());
@@ -235,7 +235,7 @@ final class ChaosInvariants {
         try (Stream<Path> left = Files.list(Path.of("/dev/shm"))) {
             final List<String> names = left.map(path -> path.getFileName().toString()).sorted().toList();
             names.stream().filter(name -> name.startsWith("chaos-"))
-                .forEach(name -> violations.add("I16 left by a member that ended in order: /dev/shm/" + name));
+                .forEach(name -> violations.add("I16 left after an orderly shutdown of a member: /dev/shm/" + name));
             notes.add("left in shared memory by killed processes: " +
                 names.stream().filter(name -> name.startsWith("bourse-aeron-")).count() + " folders");
         } catch (final IOException ex) {

@@ -47,12 +47,12 @@ final class LogLines {
         // If a follower is killed twice within seconds, the leader still has the replay of its first run. The follower
         // retries.
         new Expected("existing publication has clashing sessionId=.*alias=catchup|failed to create replay publication: .*clash"),
-        new Expected("no session with the cluster .*trying on"),
+        new Expected("no session with the cluster .*retrying"),
         new Expected("cut off an incomplete frame at the end"),
-        new Expected("Redis does not answer, tries again|it lost data, everything is written again"),
+        new Expected("Redis does not answer, retrying|it lost data, everything is written again"),
         new Expected("nobody writes to Redis behind"),
         new Expected("health: a projection cannot be read|closing (connection|WebSocket) of"),
-        new Expected("lost the event stream, beginning again at its live end", FaultKind.PAUSE_GATEWAY,
+        new Expected("lost the event stream, resuming at its live position", FaultKind.PAUSE_GATEWAY,
             FaultKind.ISOLATE_GATEWAY),
         // After a pause of more than ten seconds the Aeron components of a process time out, and the process ends.
         new Expected("service interval exceeded|ConductorServiceTimeoutException|DriverTimeoutException|" +
@@ -74,13 +74,13 @@ final class LogLines {
         new Expected("terminating (connection|autovacuum|background) .*(administrator command|synchronization was lost|crash)"),
         new Expected("the database system is (shutting down|starting up|in recovery|not yet accepting)"),
         // A member without a leader or an archive postpones the maintenance of its disk.
-        new Expected("nothing was removed, which is tried again|the room on the disk was not looked at or not reported"),
+        new Expected("nothing was removed, retrying|could not check or report the free disk space"),
         new Expected("bytes are free on the disk of|percent of --storage-refusal", FaultKind.DISK_FULL),
         new Expected("Input/output error", FaultKind.DISK_ERROR, FaultKind.POWER_LOSS),
         // Messages of a member between the loss of its disk and its end.
         new Expected("recording of events has stopped|event stream is gone|log recording stopped: eos=false|" +
             "response publication is closed|local archive is not connected|unexpected termination|" +
-            "service terminate: logPosition|a part of the member has ended", FaultKind.POWER_LOSS, FaultKind.DISK_FULL,
+            "service terminate: logPosition|a component of the member has stopped", FaultKind.POWER_LOSS, FaultKind.DISK_FULL,
             FaultKind.DISK_ERROR),
         new Expected("low storage threshold=", FaultKind.DISK_FULL),
         new Expected("No space left on device|fault occurred in an unsafe memory access|" +

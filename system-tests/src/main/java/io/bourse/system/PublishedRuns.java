@@ -122,7 +122,7 @@ final class PublishedRuns {
         }
         final StringBuilder table = new StringBuilder(4096).append(
             "| fault | how often | median gap, ms | longest gap, ms | longest gap at healing, ms |" +
-            " last trader served, median, ms | at most, ms | well after at most, ms |\n|---|--:|--:|--:|--:|--:|--:|--:|\n");
+            " last trader served, median, ms | at most, ms | longest recovery, ms |\n|---|--:|--:|--:|--:|--:|--:|--:|\n");
         byKind.forEach((kind, figures) -> table.append(String.format("| %s | %d | %d | %d | %d | %d | %d | %d |%n", kind,
             figures.get("gapsMs").size(), median(figures.get("gapsMs")), most(figures.get("gapsMs")),
             most(figures.get("healGapsMs")), median(figures.get("servedAfterMs")), most(figures.get("servedAfterMs")),

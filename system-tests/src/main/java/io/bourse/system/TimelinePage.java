@@ -80,7 +80,7 @@ final class TimelinePage {
             line("<rect x=\"%.2f\" y=\"%.1f\" width=\"%.2f\" height=\"%.1f\" fill=\"#0f766e\"/>", LEFT + i * bar,
                 TOP + HEIGHT - height, Math.max(0.5, bar * 0.85), height);
         }
-        line("<text x=\"%d\" y=\"%d\">acknowledged orders per second; red: from each fault until everything was well</text>",
+        line("<text x=\"%d\" y=\"%d\">acknowledged orders per second; red: from each fault until recovery</text>",
             LEFT, TOP + HEIGHT + 80);
         leaders(leaderships);
         axis();
@@ -116,7 +116,7 @@ final class TimelinePage {
     private void tables() {
         report.violations().forEach(violation -> line("<p class=\"bad\">%s</p>", escape(violation)));
         line("<table><tr><th class=\"n\">no.</th><th class=\"n\">at, s</th><th>fault</th><th>what</th>" +
-            "<th class=\"n\">gap, ms</th><th class=\"n\">gap at healing, ms</th><th class=\"n\">well after, ms</th></tr>");
+            "<th class=\"n\">gap, ms</th><th class=\"n\">gap at healing, ms</th><th class=\"n\">recovered after, ms</th></tr>");
         for (final FaultRecord fault : report.faults()) {
             line("<tr><td class=\"n\">%d</td><td class=\"n\">%.1f</td><td>%s</td><td>%s</td><td class=\"n\">%d</td>" +
                 "<td class=\"n\">%s</td><td class=\"n\">%d</td></tr>", fault.number(), (fault.beganNs() - startNs) / 1e9,

@@ -21,7 +21,7 @@ final class ChaosCheckTest {
     }
 
     @Test
-    void shouldLetOrdersThatWereUnderWayAtTheSameTimeComeInAnyOrder() {
+    void shouldLetOrdersThatWereInFlightAtTheSameTimeComeInAnyOrder() {
         assertEquals(List.of(), ChaosInvariants.disorder(List.of(order("t0-1", 8, 0, 25), order("t1-1", 7, 20, 30))));
     }
 

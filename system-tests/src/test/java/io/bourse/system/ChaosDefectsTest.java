@@ -33,7 +33,7 @@ final class ChaosDefectsTest {
      * that has seen more.
      */
     private static final Pattern LOSS_IS_TOLD =
-        Pattern.compile("--durability process|history was reset|no member can go on after");
+        Pattern.compile("--durability process|history was reset|no member can continue after");
 
     @TempDir
     private Path classes;

@@ -74,7 +74,7 @@ final class EventFollower implements AutoCloseable {
             return workCount;
         } catch (final RuntimeException loss) {
             if (!failed) {
-                LOGGER.error("lost the event stream, beginning again at its live end", loss);
+                LOGGER.error("lost the event stream, resuming at its live position", loss);
             }
             close();
             if (sessionListener != null) {

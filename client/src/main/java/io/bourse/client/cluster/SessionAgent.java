@@ -266,7 +266,7 @@ final class SessionAgent implements Agent, ReplyAdapter.Listener {
     private void onFailure(final RuntimeException failure) {
         if (!attemptFailureLogged) {
             attemptFailureLogged = true;
-            LOGGER.warn("no session with the cluster ({}), trying on: {}", state, failure.getMessage());
+            LOGGER.warn("no session with the cluster ({}), retrying: {}", state, failure.getMessage());
         }
         if (connection.isAttempting()) {
             connection.cancelAttempt();

@@ -25,7 +25,7 @@ final class TradingSession {
     /** Highest request that was sent again on this connection. An earlier copy may still arrive through another gateway. */
     private long repeatedRequest;
     private int queriesWanted;
-    private Query queryUnderWay;
+    private Query queryInFlight;
 
     TradingSession(
         final TradingClientConfiguration configuration, final FrameChannel channel, final UnansweredRequests unanswered,
@@ -61,10 +61,10 @@ final class TradingSession {
     /** Sends the subscriptions and the next query. */
     void sendPending(final SessionPublisher publisher, final long nowNs) {
         subscriptions.send(publisher, nowNs);
-        if (queryUnderWay == null && queriesWanted != 0) {
+        if (queryInFlight == null && queriesWanted != 0) {
             final Query query = QUERIES[Integer.numberOfTrailingZeros(queriesWanted)];
             if (publisher.query(query)) {
-                queryUnderWay = query;
+                queryInFlight = query;
                 queriesWanted &= ~(1 << query.ordinal());
             }
         }
@@ -77,9 +77,9 @@ final class TradingSession {
         nextReport = answer.nextReport();
         repeatedRequest = unanswered.sendAgain(channel, answer.lastRequest());
         subscriptions.onLoggedOn();
-        if (queryUnderWay != null) {
-            query(queryUnderWay);
-            queryUnderWay = null;
+        if (queryInFlight != null) {
+            query(queryInFlight);
+            queryInFlight = null;
         }
     }
 
@@ -98,8 +98,8 @@ final class TradingSession {
         if (ReportAdapter.isReport(header.templateId())) {
             onReport(listener, offset, header);
         } else if (header.templateId() == QueryDoneDecoder.TEMPLATE_ID) {
-            final Query query = queryUnderWay;
-            queryUnderWay = null;
+            final Query query = queryInFlight;
+            queryInFlight = null;
             listener.onQueryDone(query, queryDone.wrapAndApplyHeader(channel.buffer(), offset, header));
         } else if (!subscriptions.onMessage(listener, channel.buffer(), offset, header)) {
             reports.onMessage(listener, channel.buffer(), offset, header);

@@ -149,7 +149,7 @@ public final class ArchiveRepair {
 
     private NodeException damaged(final String what) {
         return new NodeException(MemberExit.DAMAGED, "archive " + archive + " is damaged; if the other members are healthy," +
-            " ./bourse cluster repair N puts this member's folder aside and lets it copy everything from them. Nothing of it is" +
+            " ./bourse cluster repair N moves this member's folder aside and copies all data from them. Nothing of it is" +
             " served. " + what);
     }
 }

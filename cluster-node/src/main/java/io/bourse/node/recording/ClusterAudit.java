@@ -61,7 +61,7 @@ public final class ClusterAudit {
                 audit.run(memberFolders);
                 return audit.differences;
             } catch (final RecordingRemovedException removed) {
-                progress.accept(removed.getMessage() + " while it was read: begins again");
+                progress.accept(removed.getMessage() + " while it was read; restarting the audit");
             } catch (final IOException | UncheckedIOException failure) {
                 throw new NodeException("the recordings cannot be read: " + failure, failure);
             }
@@ -328,7 +328,7 @@ public final class ClusterAudit {
 
         @Override
         public void onDifference(final String what) {
-            add("the log leads to another state than members have reported: " + what);
+            add("replaying the log gives a different state than the members reported: " + what);
         }
 
         private void compareState(final MemberRecordings each, final Snapshot snapshot, final long stateHash) {

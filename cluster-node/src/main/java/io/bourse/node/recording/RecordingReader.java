@@ -278,7 +278,7 @@ final class RecordingReader implements AutoCloseable {
             segment.getInt(offset + DataHeaderFlyweight.TERM_ID_FIELD_OFFSET, BYTE_ORDER) !=
                 recording.initialTermId() + (int) (position >>> positionBitsToShift) ||
             segment.getLong(offset + DataHeaderFlyweight.RESERVED_VALUE_OFFSET, BYTE_ORDER) != 0) {
-            return "its header is not the one of this place";
+            return "its header does not match its position";
         }
         if (isPadding) {
             // Only the header of a padding frame is recorded. A body means that this was a data frame, which would be skipped

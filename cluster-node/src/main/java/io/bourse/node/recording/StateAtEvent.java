@@ -82,7 +82,7 @@ public final class StateAtEvent {
             }
         }
         if (visit.next < eventSequences.size()) {
-            throw new NodeException("no member can tell the state at event " + eventSequences.get(visit.next) + ": " +
+            throw new NodeException("no member can reconstruct the state at event " + eventSequences.get(visit.next) + ": " +
                 (reasons.isEmpty() ? "none has recorded anything" : String.join("; ", reasons)));
         }
     }
@@ -160,7 +160,8 @@ public final class StateAtEvent {
 
         @Override
         public void onDifference(final String what) {
-            throw new NodeException("the log leads to another state than members have reported; run ./bourse cluster audit: " +
+            throw new NodeException(
+                "replaying the log gives a different state than the members reported; run ./bourse cluster audit: " +
                 what);
         }
     }

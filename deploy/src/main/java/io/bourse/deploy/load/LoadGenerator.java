@@ -25,7 +25,7 @@ public final class LoadGenerator {
     }
 
     /** Maximum number of pending requests; a power of two. An open loop that reaches it waits. */
-    static final int UNDER_WAY_MAX = 1 << 16;
+    static final int IN_FLIGHT_MAX = 1 << 16;
 
     private static final long LATENCY_NS_MAX = TimeUnit.MINUTES.toNanos(10);
     private static final long ANSWER_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
@@ -34,8 +34,8 @@ public final class LoadGenerator {
 
     private final LoadRequest request = new LoadRequest();
     private final LoadClient.Listener listener = this::onAnswer;
-    private final long[] beginNs = new long[UNDER_WAY_MAX];
-    private final int[] accounts = new int[UNDER_WAY_MAX];
+    private final long[] beginNs = new long[IN_FLIGHT_MAX];
+    private final int[] accounts = new int[IN_FLIGHT_MAX];
     private final LoadClient client;
     private final OrderMix mix;
     private final Observer observer;
@@ -73,7 +73,7 @@ public final class LoadGenerator {
         while (answered < total) {
             int work = 0;
             final long nowNs = System.nanoTime();
-            for (int i = 0; i < BURST && sent < total && sent - answered < UNDER_WAY_MAX; i++) {
+            for (int i = 0; i < BURST && sent < total && sent - answered < IN_FLIGHT_MAX; i++) {
                 final long intendedNs = startNs + (long) (sent * intervalNs);
                 if (intendedNs > nowNs || !send(intendedNs)) {
                     break;
@@ -92,7 +92,7 @@ public final class LoadGenerator {
     /**
      * Keeps a fixed number of requests pending for the given time, then waits for the remaining answers.
      *
-     * @param window number of pending requests, 1 to {@value #UNDER_WAY_MAX}
+     * @param window number of pending requests, 1 to {@value #IN_FLIGHT_MAX}
      * @throws LoadException if no answer arrives for 30 s
      */
     public LoadResult withWindow(final int window, final long durationNs) {
@@ -127,7 +127,7 @@ public final class LoadGenerator {
     }
 
     private boolean send(final long intendedNs) {
-        final int slot = (int) requestId & (UNDER_WAY_MAX - 1);
+        final int slot = (int) requestId & (IN_FLIGHT_MAX - 1);
         if (accounts[slot] != NO_ACCOUNT) {
             return false;
         }
@@ -159,7 +159,7 @@ public final class LoadGenerator {
     }
 
     private void onAnswer(final long id, final boolean isAccepted, final long orderId) {
-        final int slot = (int) id & (UNDER_WAY_MAX - 1);
+        final int slot = (int) id & (IN_FLIGHT_MAX - 1);
         lastAnswerNs = System.nanoTime();
         latencyNs.recordValue(Math.clamp(lastAnswerNs - beginNs[slot], 0, LATENCY_NS_MAX));
         answered++;

@@ -51,9 +51,9 @@ final class LoadRunTest {
                 "BASE_QUOTE", base, quote, 100, 100_000_000, 1, 1_000_000, 1_000_000, 1, Long.MAX_VALUE / 4, 200, 500, 0,
                 InstrumentState.TRADING, PriceBand.NONE))).subjectId();
             final long[] accountIds = LoadAccounts.open(requests, ACCOUNTS, base, quote);
-            try (ClusterLoadClient door = new ClusterLoadClient(
+            try (ClusterLoadClient client = new ClusterLoadClient(
                 aeron, endpoints, 902, key.principal("gw-902"), instrumentId, accountIds)) {
-                final LoadGenerator load = new LoadGenerator(door, new OrderMix(50, 10, ACCOUNTS, 10_000, 1, 1));
+                final LoadGenerator load = new LoadGenerator(client, new OrderMix(50, 10, ACCOUNTS, 10_000, 1, 1));
                 final LoadResult steady = load.atRate(RATE, TimeUnit.SECONDS.toNanos(2));
                 assertEquals(2 * RATE, steady.sent());
                 assertEquals(2 * RATE, steady.answered());
