@@ -1,8 +1,8 @@
-// REST calls. Numbers stay texts on the way to the exchange: it takes decimals exactly as they are written.
+// REST calls. Decimals are sent as strings, so that the exchange receives their exact value.
 
-/** The gateway answers within 15 s, be it that the outcome is unknown; the page does not wait that long. */
+/** Shorter than the gateway's timeout of 15 s, after which it reports an unknown outcome. */
 const TIMEOUT_MS = 8000;
-/** Refusals after which the same request may be sent again: a new leader is there within seconds. */
+/** Errors that are safe to retry. A new leader is elected within seconds. */
 const NOTHING_DONE = ['NO_LEADER', 'BUSY'];
 const RETRY_MS = 300;
 const RETRY_FOR_MS = 5000;
@@ -15,13 +15,13 @@ export class ApiError extends Error {
     this.answer = answer;
   }
 
-  /** Whether the request may have been carried out all the same. */
+  /** Whether the request may have been executed despite the error. */
   get isOpen() {
     return ['TIMEOUT', 'OFFLINE', 'OUTCOME_UNKNOWN', 'INTERNAL'].includes(this.code);
   }
 }
 
-/** Who asks: {token} of a session, {userId} of a demo user, or null. */
+/** The caller: {token} for a session, {userId} for a demo user, or null. */
 let identity = null;
 
 export function identify(next) {
@@ -64,7 +64,7 @@ async function send(url, options) {
 }
 
 const get = (path, query) => call('GET', path, { query });
-/** Requests of the user: a demo user is named, a session is in the header. */
+/** A demo user is identified by a parameter, a session by a header. */
 const own = () => (identity?.userId ? { user_id: identity.userId } : {});
 const ownGet = (path, query) => call('GET', path, { query: { ...query, ...own() } });
 const ownPost = (path, body, method = 'POST') => call(method, path, { body: { ...body, ...own() } });
@@ -111,7 +111,7 @@ export const api = {
   endSessions: () => ownDelete('sessions'),
 };
 
-/** An id that nobody else makes: randomUUID is there in secure contexts only. */
+/** Returns a random id. randomUUID is available only in secure contexts. */
 export function newId() {
   return Array.from(crypto.getRandomValues(new Uint8Array(12)), (byte) => byte.toString(16).padStart(2, '0')).join('');
 }

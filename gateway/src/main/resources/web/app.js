@@ -1,4 +1,4 @@
-// The page: chooses a market, follows it, and draws everything.
+// Entry point of the trading page: selects a market, subscribes to its data and renders the views.
 
 import { api } from './api.js';
 import { INTERVALS } from './bars.js';
@@ -54,13 +54,13 @@ function followBook(market) {
   state.book?.close();
   const book = new Book(market, () => api.depth(market.symbol), changed);
   changed({ book, step: null });
-  // Once at once, to be seen early, and once when updates have begun, to miss none.
+  // Load the book now to show it early, and again after subscribing so that no update is missed.
   book.start();
   stream.subscribe(`depth.${market.symbol}`, (update) => book.onUpdate(update), () => book.start());
   chart?.show(market);
 }
 
-/** Takes the present state and rules of the chosen market. Book and chart count in its steps, so they begin again with new ones. */
+/** Applies the state and rules of the selected market. The book and the chart restart if the tick or lot size changes. */
 function onMarket(market) {
   const before = state.market;
   changed({ market, markets: state.markets.map((each) => (each.symbol === market.symbol ? market : each)) });
@@ -119,7 +119,7 @@ async function loadMarkets() {
   }
 }
 
-/** What no stream tells: which markets there are, and whether every part of the exchange keeps up. */
+/** Polls the list of markets and the health status, which are not streamed. */
 async function look() {
   if (!document.hidden || !state.market) {
     await loadMarkets().catch(() => {});
@@ -135,7 +135,7 @@ async function loadTickers() {
   changed();
 }
 
-/** A module that is not needed at first; tries again when it cannot be reached. */
+/** Imports a module lazily and retries on failure. */
 async function later(path) {
   for (;;) {
     try {
@@ -158,7 +158,7 @@ async function loadChart() {
   changed();
 }
 
-/** The one sentence that says whether what is shown is true; null when it is. */
+/** Returns a warning if the displayed data may be stale, otherwise null. */
 function warning() {
   const { live, liveSince, health, market } = state;
   if (live !== 'live') {
@@ -215,7 +215,7 @@ function page() {
     ${dialogs?.dialog() ?? nothing}`;
 }
 
-/** Each tab of a phone begins at its top. */
+/** Opens a tab of the phone layout and scrolls to the top. */
 function openTab(tab) {
   changed({ tab });
   scrollTo(0, 0);
@@ -237,12 +237,12 @@ drawWith(() => {
   render(page(), document.body);
   if (state.market) {
     document.getElementById('first-book')?.remove();
-    // The book comes first.
+    // Defer loading the dialogs until the book is shown.
     if (!areDialogsWanted && (state.book.isReady() || state.dialog)) {
       areDialogsWanted = true;
       loadDialogs();
     }
-    // A phone shows no chart at first: its library is larger than everything else together.
+    // Load the chart only when it is visible: its library is larger than the rest of the page.
     if (!isChartWanted && state.book.isReady() && document.getElementById('candles').offsetWidth) {
       isChartWanted = true;
       loadChart();
@@ -279,7 +279,7 @@ document.addEventListener('keydown', (event) => {
   }
 });
 
-// The chart is made when there is room for it.
+// A resize may make the chart visible.
 addEventListener('resize', () => changed());
 document.documentElement.lang = language;
 changed();

@@ -1,10 +1,10 @@
-// Bars of a chart. A bar is {start, open, high, low, close, volume}: start in ms since 1970, the rest as numbers to draw.
+// Chart bars. A bar is {start, open, high, low, close, volume}. All fields are numbers, and start is in epoch ms.
 
 const MINUTE_MS = 60_000;
 const DAY_MS = 24 * 60 * MINUTE_MS;
 const MONDAY_MS = 4 * DAY_MS;
 
-/** Intervals in order. `name` is the API's; those without one are made from trades. */
+/** Intervals, shortest first. `name` is the API name. Bars of unnamed intervals are built from trades. */
 export const INTERVALS = [
   { label: '5s', ms: 5_000 },
   { label: '1m', ms: MINUTE_MS, name: '1min' },
@@ -22,7 +22,7 @@ export function startOf(timeMs, intervalMs) {
   return Math.floor((timeMs - offset) / intervalMs) * intervalMs + offset;
 }
 
-/** A bar as the API writes it. */
+/** Converts a bar from the API format. */
 export function barOf(row) {
   return { start: row.start, open: +row.open, high: +row.high, low: +row.low, close: +row.close, volume: +row.volume };
 }
@@ -41,7 +41,7 @@ export function withTrade(bar, trade, intervalMs) {
     volume: bar.volume + +trade.quantity };
 }
 
-/** Mean of the last closes at each bar as {start, value}. The first bars, which have too few before them, have none. */
+/** Returns the moving average of the closes as {start, value}. Bars with an incomplete window are omitted. */
 export function averages(bars, count) {
   let sum = 0;
   return bars.flatMap(({ start, close }, index) => {
@@ -50,7 +50,7 @@ export function averages(bars, count) {
   });
 }
 
-/** Bars of trades, which come oldest first. A time without trades repeats the last price, as the API's bars do. */
+/** Builds bars from trades sorted oldest first. An interval without trades repeats the last price, as in the API. */
 export function barsOf(trades, intervalMs) {
   const bars = [];
   for (const trade of trades) {
@@ -65,7 +65,7 @@ export function barsOf(trades, intervalMs) {
   return bars;
 }
 
-/** Bars without trades after a bar and before a time; at most a thousand. */
+/** Returns up to 1,000 empty bars between `last` and `start`. */
 export function between(last, start, intervalMs) {
   const empty = [];
   for (let next = last ? last.start + intervalMs : start; next < start && empty.length < 1000; next += intervalMs) {

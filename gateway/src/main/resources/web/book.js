@@ -1,11 +1,10 @@
-// The order book of one market: how it is kept, and what is calculated from it.
-// Levels are [price, quantity] in units of the market's decimals, best first.
+// The order book of one market and calculations on it. Levels are [price, quantity] in minor units, best first.
 
 import { decimalsOf, divideUp, parse } from './decimals.js';
 
 const RETRY_MS = 1000;
 
-/** Keeps the book by the published procedure: updates are kept back, a snapshot is read, then no update may be missing. */
+/** Maintains the book by the documented procedure: buffer updates, load a snapshot, then apply updates without gaps. */
 export class Book {
   constructor(market, loadSnapshot, onChange) {
     this.priceDecimals = decimalsOf(market.tick_size);
@@ -28,7 +27,7 @@ export class Book {
     this.generation++;
   }
 
-  /** Joins anew; what was there is shown until then. */
+  /** Resynchronises the book. The old levels stay visible in the meantime. */
   async start() {
     const generation = ++this.generation;
     this.waiting = [];
@@ -37,7 +36,7 @@ export class Book {
       if (generation === this.generation) {
         this.join(snapshot);
       } else if (!this.isReady()) {
-        // Another one is on its way, to which updates can be joined; this is something to see until then.
+        // A newer snapshot has been requested. Show this one until it arrives.
         this.read(snapshot);
       }
     } catch {
@@ -75,7 +74,7 @@ export class Book {
     for (const [side, changes] of [['bids', bids], ['asks', asks]]) {
       for (const [price, quantity] of changes) {
         const units = parse(quantity, this.quantityDecimals);
-        // Null for a finer price step than this book has: the page is about to learn of it, and begins another book.
+        // Null if the tick size has decreased. The page creates a new book when it receives that change.
         const key = parse(price, this.priceDecimals);
         if (key && units) {
           this.sides[side].set(key, units);
@@ -94,7 +93,7 @@ export class Book {
   }
 }
 
-/** Levels merged to a price step: bids down, asks up, so that no level looks better than it is. */
+/** Groups levels by a price step. Bids round down and asks round up, so that no price appears better than it is. */
 export function grouped(levels, step, isBids) {
   const merged = [];
   for (const [price, quantity] of levels) {
@@ -120,8 +119,8 @@ export function withSums(levels, count) {
 }
 
 /**
- * What an order that takes from these levels would get: quantity, amount (price x quantity) and worst price.
- * Within a limit where there is one: `limit` is a price, `isBuy` says on which side of it prices are good.
+ * Simulates a taker order against these levels and returns its quantity, amount (price x quantity) and worst price. `limit` is an
+ * optional limit price.
  */
 export function taken(levels, quantity, limit, isBuy) {
   const result = { quantity: 0n, amount: 0n, worst: null };
@@ -160,7 +159,7 @@ export function depthCurve(bids, asks) {
   }
   const middle = (Number(bids[0][0]) + Number(asks[0][0])) / 2;
   const far = (levels) => Math.abs(Number(levels[Math.min(levels.length, 200) - 1][0]) - middle);
-  // Single orders far away would press everything else into the middle.
+  // Limit the range, because outliers would compress the rest of the chart.
   const reach = Math.min(Math.max(far(bids), far(asks)), middle * 0.02) || 1;
   const within = (levels) => withSums(levels, levels.length).filter(({ price }) => Math.abs(Number(price) - middle) <= reach);
   const [near, other] = [within(bids), within(asks)];

@@ -1,4 +1,4 @@
-// Candles and volume with own orders as lines and own fills as marks. The library draws; this keeps its data.
+// Supplies the chart library with candles, volume, the user's orders (lines) and the user's fills (markers).
 
 import { api } from './api.js';
 import { averages, barOf, barsOf, between, INTERVALS, startOf, withTrade } from './bars.js';
@@ -11,16 +11,16 @@ import { t } from './texts.js';
 
 const BARS = 300;
 const TRADES = 1000;
-/** A market with fewer minutes than these is shown in seconds at first. */
+/** A market with fewer one-minute bars than this opens with an interval in seconds. */
 const MINUTES_ENOUGH = 30;
 const REFRESH_MS = 5000;
 const GRIP_PX = 7;
 const STORED = 'bourse.interval';
-/** Moving averages: how many bars each is of, and its colour. */
+/** Moving averages as [number of bars, colour]. */
 const AVERAGES = [[7, '--accent'], [25, '--second']];
 
 export class Chart {
-  /** `onDragged` is told an order and the price that its line was dragged to. */
+  /** `onDragged` is called with an order and the price to which its line was dragged. */
   constructor(library, container, onDragged) {
     this.library = library;
     this.container = container;
@@ -67,7 +67,7 @@ export class Chart {
     this.draw();
   }
 
-  /** Writes the prices of a bar above the chart: of the one under the pointer, else of the last. */
+  /** Shows the prices of the bar under the pointer, or of the last bar, above the chart. */
   tell(pointed) {
     this.pointed = pointed;
     const bar = pointed ?? this.bars.at(-1);
@@ -95,7 +95,7 @@ export class Chart {
     return this.isOfDays() || date.getHours() + date.getMinutes() + date.getSeconds() === 0 ? day(ms) : minute(ms);
   }
 
-  /** Shows another market, from its beginning. */
+  /** Resets the chart and loads another market. */
   async show(market) {
     this.market = market;
     this.lines.forEach((line) => this.candles.removePriceLine(line.line));
@@ -166,13 +166,13 @@ export class Chart {
         this.draw();
       }
     } catch {
-      // The next movement of the chart asks again.
+      // The request is retried when the chart next moves.
     } finally {
       this.isLoadingOlder = false;
     }
   }
 
-  /** The last bars as the exchange has them: prices come by trades, volumes are corrected here. */
+  /** Reloads the latest bars to correct their volumes. Prices are updated from the trade stream. */
   async refresh() {
     const { market, interval } = this;
     if (!interval?.name || !this.bars.length) {
@@ -251,7 +251,7 @@ export class Chart {
     this.drawFills();
   }
 
-  /** Own orders of this market as lines, own fills as marks. */
+  /** Draws the user's orders in this market as lines and the fills as markers. */
   showOwn(orders, fills) {
     const shown = orders.filter((order) => order.market === this.market?.symbol && linePrice(order));
     for (const [id, { line }] of this.lines) {
@@ -294,7 +294,7 @@ export class Chart {
     this.marks.setMarkers([...new Map(marks.map((mark) => [`${mark.time} ${mark.shape}`, mark])).values()]);
   }
 
-  /** A line is dragged like the price scale: before the library sees the pointer. */
+  /** Handles dragging of order lines. Pointer events are intercepted before they reach the library. */
   listenForDrags() {
     const at = (event) => event.clientY - this.container.getBoundingClientRect().top;
     const near = (event) => [...this.lines.values()].find(({ order, line }) => !isWaiting(order) &&
@@ -338,7 +338,7 @@ export class Chart {
   }
 }
 
-/** Where the line of an order is: at its trigger while it waits, else at its limit. A trailing trigger moves without reports. */
+/** Returns the trigger price of a waiting order, otherwise its limit. Moves of a trailing trigger are not reported. */
 function linePrice(order) {
   if (isWaiting(order) && order.trailing_delta) {
     return null;

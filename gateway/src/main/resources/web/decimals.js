@@ -8,7 +8,7 @@ export function decimalsOf(text) {
   return point < 0 ? 0 : text.length - point - 1;
 }
 
-/** Units of a plain decimal; null for anything else, and for more decimals than there are. Never rounds. */
+/** Parses a plain decimal into units. Returns null if it is malformed or has too many decimals. Never rounds. */
 export function parse(text, decimals) {
   const match = PLAIN.exec(text.trim());
   if (!match) {
@@ -18,20 +18,20 @@ export function parse(text, decimals) {
   return fraction.length > decimals ? null : BigInt(match[1] + fraction.padEnd(decimals, '0'));
 }
 
-/** Text of units, with all its decimals. */
+/** Formats units with all decimals. */
 export function text(units, decimals) {
   const digits = (units < 0n ? -units : units).toString().padStart(decimals + 1, '0');
   const whole = digits.slice(0, digits.length - decimals);
   return (units < 0n ? '-' : '') + whole + (decimals ? `.${digits.slice(-decimals)}` : '');
 }
 
-/** Text of units without zeros at the end. */
+/** Formats units without trailing zeros. */
 export function shortText(units, decimals) {
   const long = text(units, decimals);
   return decimals ? long.replace(/\.?0+$/, '') : long;
 }
 
-/** The same amount with other decimals, rounded down. */
+/** Converts units to another scale, rounding down. */
 export function rescale(units, from, to) {
   return to >= from ? units * 10n ** BigInt(to - from) : units / 10n ** BigInt(from - to);
 }

@@ -1,4 +1,4 @@
-// What is asked in a window of its own: log-in and amending an order here, the account in settings.js. Loaded after the book.
+// The login and amend dialogs. Account dialogs are in settings.js. This module is loaded after the book.
 
 import { api } from './api.js';
 import { html, nothing } from './lib/lit-html-3.3.3.js';
@@ -24,7 +24,7 @@ export function dialog() {
       ${DIALOGS[open.name]?.body(open) ?? settings(open)}<p class="problem" role="alert">${open.problem ?? nothing}</p>` : nothing}</dialog>`;
 }
 
-/** A dialog of the account, once its module and what it shows have been read. */
+/** Renders an account dialog once its module and data are loaded. */
 function settings(open) {
   if (open.body) {
     return open.body(open);
@@ -43,7 +43,7 @@ async function read(name) {
   return { data: await load(), body };
 }
 
-/** Opens and closes the element after the page was drawn: the browser keeps the focus inside and gives it back. */
+/** Opens or closes the dialog after rendering. The browser traps and restores the focus. */
 export function showDialog() {
   const element = document.querySelector('dialog');
   if (state.dialog && !element.open) {
@@ -58,8 +58,8 @@ const close = () => changed({ dialog: null });
 const turn = (change) => changed({ dialog: state.dialog && { ...state.dialog, problem: null, ...change } });
 
 /**
- * Runs what a form asks for, once, then shows the dialog that `next` makes of the result, or none. When it fails, the dialog
- * stays open and says so.
+ * Returns a submit handler that runs `action` once and then shows the dialog returned by `next`, if any. On failure the dialog
+ * stays open and shows the error.
  */
 export function whenSent(action, next = () => null) {
   return async (event) => {
@@ -118,7 +118,7 @@ function logInForm({ name, needsCode, next }) {
     ${isDemo ? html`<form @submit=${whenSent(startDemo)}><button type="submit">${t.newDemoUser}</button></form>` : nothing}`;
 }
 
-/** Opened by the button of an order, or by dragging its line; nothing changes before it is sent. */
+/** The amend form. It opens from an order's button or by dragging its line. The order changes only on submit. */
 function amendForm({ order, price }) {
   const change = async (fields) => {
     const next = {};

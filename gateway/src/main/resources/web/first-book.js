@@ -7,7 +7,7 @@ import { number } from './locale.js';
 
 const TIMEOUT_MS = 8000;
 
-/** The best levels of the market that the address names, else of the first market; undefined if they are not known. */
+/** The best levels of the market in the URL, or of the first market. Undefined if they are unavailable. */
 export const firstBook = fetch('/api/v1/books', { signal: AbortSignal.timeout(TIMEOUT_MS) })
   .then((response) => response.json())
   .then((books) => books.find(({ symbol }) => !location.hash || location.hash === `#${symbol}`))

@@ -1,4 +1,4 @@
-// The reader's language, and numbers and times as the reader writes them.
+// Language selection and localised formatting of numbers and times.
 
 import { decimalsOf } from './decimals.js';
 
@@ -13,28 +13,28 @@ export function chooseLanguage(next) {
   location.reload();
 }
 
-/** Numbers follow the reader's region, unless another language was chosen than the browser's. */
+/** Numbers use the browser's locale, unless the user has selected a different language. */
 const locale = localStorage.getItem(STORED) && !navigator.language.startsWith(language) ? language : navigator.language;
 const numberFormats = new Map();
 
-/** A decimal text with grouped digits, exact: with as many decimals as given, or as it has. */
+/** Formats a decimal string with digit grouping. `decimals` defaults to the scale of the string. */
 export function number(text, decimals) {
   if (text === null || text === undefined) {
     return '–';
   }
   const key = `${decimals}`;
   if (!numberFormats.has(key)) {
-    // Nothing is shown as -0.00.
+    // Avoid displaying -0.00.
     numberFormats.set(key, new Intl.NumberFormat(locale, { signDisplay: 'negative', minimumFractionDigits: decimals ?? 0,
       maximumFractionDigits: decimals ?? 20 }));
   }
   return numberFormats.get(key).format(text);
 }
 
-/** With at least so many decimals, never rounded: a past price may be finer than the present price step. */
+/** Pads to at least `decimals` without rounding. A past price may be finer than the current tick size. */
 export const padded = (text, decimals) => number(text, Math.max(decimals, decimalsOf(text ?? '')));
 
-/** A typed number as the API takes it. Where a comma separates the decimals, the number pad of a phone has no point. */
+/** Converts user input to the API format. In locales with a decimal comma, phone keypads have no point. */
 export const typed = (text) => (number('0.5').includes(',') ? text.replace(',', '.') : text).trim();
 
 const timeFormat = new Intl.DateTimeFormat(locale, { hour: '2-digit', minute: '2-digit', second: '2-digit', hourCycle: 'h23' });
@@ -46,5 +46,5 @@ export const time = (ms) => timeFormat.format(ms);
 export const minute = (ms) => minuteFormat.format(ms);
 export const day = (ms) => dayFormat.format(ms);
 export const utcDay = (ms) => utcDayFormat.format(ms);
-/** Time of today, day and time of any other. */
+/** Formats a timestamp. The date is omitted for today. */
 export const moment = (ms) => (new Date(ms).toDateString() === new Date().toDateString() ? time(ms) : `${day(ms)}, ${time(ms)}`);

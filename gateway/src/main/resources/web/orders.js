@@ -1,22 +1,20 @@
-// What a trader has: open and past orders, balances and fills, kept up to date by the reports of the private stream. Each function
-// returns a new state and changes nothing, so that a report can be applied twice without harm.
+// The user's orders, balances and fills, updated from reports on the private stream. The functions are pure, and applying a
+// report is idempotent.
 
 import { decimalsOf, parse, shortText, text } from './decimals.js';
 
-/** Fills that are kept to be shown. */
 const FILLS_MAX = 500;
-/** Past orders that are kept to be shown. */
 const HISTORY_MAX = 500;
 const STOPS = ['STOP_LOSS', 'STOP_LOSS_LIMIT', 'TAKE_PROFIT', 'TAKE_PROFIT_LIMIT'];
 
-/** `history` also has the orders that never rest, from their first report on. */
+/** Orders that never rest are placed in `history` on their first report. */
 export const NOTHING = { orders: [], history: [], balances: [], fills: [] };
 
 export const isStop = (order) => STOPS.includes(order.order_type);
 
 export const isOpen = (order) => ['NEW', 'PARTIALLY_FILLED'].includes(order.order_status);
 
-/** Whether it is in no book yet: a stop waits for its trigger, an exit for the order that it belongs to. */
+/** Whether the order is an untriggered stop or an exit order that is waiting for its working order. */
 export const isWaiting = (order) => isStop(order) && !order.triggered || Boolean(order.is_pending);
 
 /** The state after a report. */
@@ -26,7 +24,7 @@ export function withReport(state, report) {
     case 'order': return isOpen(report) ? withOrder(state, { ...report, filled_quantity: '0', remaining_quantity: report.quantity })
       : change(() => ({ order_status: report.order_status, filled_quantity: report.filled_quantity }));
     case 'fill': return withFill(state, report);
-    // An exit is also amended when it enters the market.
+    // Activation of an exit order is also reported as an amendment.
     case 'amended': return change(() => ({ price: report.price, quantity: report.quantity, filled_quantity: report.filled_quantity,
       prevented_quantity: less(report.quantity, report.filled_quantity, report.remaining_quantity), is_pending: false }));
     case 'triggered': return change(() => ({ triggered: report.timestamp, stop_price: report.stop_price, is_pending: false }));
@@ -37,7 +35,7 @@ export function withReport(state, report) {
   }
 }
 
-/** Puts an order into the list that it belongs to. What trades or expires at once is never shown as open. */
+/** Adds an order to the open orders or the history. Orders that fill or expire immediately are never shown as open. */
 function withOrder(state, order) {
   const isSame = (each) => each.order_id === order.order_id;
   const without = (list) => list.filter((each) => !isSame(each));
@@ -61,7 +59,7 @@ function withFill(state, fill) {
   return withChange({ ...state, fills }, fill, (order) => {
     const own = fills.filter((each) => each.order_id === order.order_id);
     const known = sum(own.map((each) => each.quantity));
-    // An order for an amount of money has no quantity.
+    // An order by quote amount has no quantity.
     const filled = Number(order.quantity) ? less(order.quantity, order.prevented_quantity ?? '0', fill.remaining_quantity) : known;
     return {
       order_status: Number(fill.remaining_quantity) ? order.order_status : 'FILLED',
@@ -72,14 +70,14 @@ function withFill(state, fill) {
   });
 }
 
-/** The state with orders of the past: the last to end first, each once. */
+/** Merges past orders into the history, most recently closed first, without duplicates. */
 export function withPastOrders(state, past) {
   const byId = new Map([...state.history, ...past.filter((order) => !isOpen(order))].map((order) => [order.order_id, order]));
   const time = (order) => order.updated ?? order.timestamp;
   return { ...state, history: [...byId.values()].sort((a, b) => time(b) - time(a)).slice(0, HISTORY_MAX) };
 }
 
-/** The state with fills of the past: newest first, each once. */
+/** Merges past fills into the state, newest first, without duplicates. */
 export function withPastFills(state, past) {
   const added = past.filter((fill) => !state.fills.some((each) => isSameFill(each, fill)));
   return { ...state, fills: [...state.fills, ...added].sort((a, b) => b.timestamp - a.timestamp).slice(0, FILLS_MAX) };
@@ -94,7 +92,7 @@ function sum(numbers) {
   return shortText(numbers.reduce((units, number) => units + parse(number, decimals), 0n), decimals);
 }
 
-/** What is left of a whole without some parts; at least 0. */
+/** Subtracts `parts` from `whole`. The result is at least 0. */
 function less(whole, ...parts) {
   const decimals = Math.max(...[whole, ...parts].map(decimalsOf));
   const units = parse(whole, decimals) - parse(sum(parts), decimals);
@@ -107,7 +105,7 @@ function withBalance(state, { asset, available, locked }) {
   return { ...state, balances };
 }
 
-/** Sum of the quantities of fills and their average price, rounded down to the decimals of the market's or their prices. */
+/** Returns the total quantity and average price of fills. The average is rounded down to the finest price scale involved. */
 export function summary(fills, marketDecimals) {
   const priceDecimals = Math.max(marketDecimals, ...fills.map((fill) => decimalsOf(fill.price)));
   const quantityDecimals = Math.max(...fills.map((fill) => decimalsOf(fill.quantity)));
@@ -121,7 +119,7 @@ export function summary(fills, marketDecimals) {
   return { quantity: text(quantity, quantityDecimals), price: text(amount / quantity, priceDecimals) };
 }
 
-/** Average price of an order of the history; null when nothing of it was traded, or its value is not known. */
+/** Returns the average price of a past order, or null if it has no fills or its value is unknown. */
 export function averagePrice(order, priceDecimals) {
   if (!order.filled_quote_quantity) {
     return null;
@@ -134,23 +132,22 @@ export function averagePrice(order, priceDecimals) {
     priceDecimals) : null;
 }
 
-/** What is available and in orders together. */
 export const total = ({ available, locked }) => sum([available, locked]);
 
-/** What a quantity is worth at a price, rounded down to the decimals of the price. */
+/** Returns quantity x price, rounded down to the scale of the price. */
 export function worth(quantity, price) {
   const scale = 10n ** BigInt(decimalsOf(quantity));
   return text(parse(quantity, decimalsOf(quantity)) * parse(price, decimalsOf(price)) / scale, decimalsOf(price));
 }
 
-/** How much of an order is executed, in whole percent, rounded down: 100 is all of it. */
+/** Returns the filled percentage, rounded down to an integer. */
 export function filledPercent(order) {
   const decimals = Math.max(decimalsOf(order.quantity), decimalsOf(order.filled_quantity));
   const quantity = parse(order.quantity, decimals);
   return quantity ? Number(parse(order.filled_quantity, decimals) * 100n / quantity) : 0;
 }
 
-/** A table as CSV text; cells that a spreadsheet would take for a formula are made texts. */
+/** Formats rows as CSV. Cells that a spreadsheet would evaluate as formulas are escaped. */
 export function csv(rows) {
   const cell = (value) => {
     const plain = /^[=+@\t\r-]/.test(String(value)) && !/^-?\d+(\.\d+)?$/.test(String(value)) ? `'${value}` : String(value ?? '');

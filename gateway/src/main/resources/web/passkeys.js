@@ -2,7 +2,7 @@
 
 import { api } from './api.js';
 
-/** Passkeys belong to a domain: a page that was opened by an IP address has none. */
+/** Passkeys are bound to a domain. They are unavailable if the page was opened by IP address. */
 export const hasPasskeys = Boolean(window.PublicKeyCredential?.parseRequestOptionsFromJSON) &&
   !/^[\d.]+$|^\[/.test(location.hostname);
 
@@ -12,7 +12,7 @@ export async function createPasskey(name) {
   return api.addPasskey({ name, client_data: response.clientDataJSON, attestation: response.attestationObject });
 }
 
-/** Has the user choose and confirm a passkey. The result is what a log-in sends. */
+/** Prompts for a passkey and returns the assertion for the login request. */
 export async function usePasskey(options) {
   const publicKey = PublicKeyCredential.parseRequestOptionsFromJSON(options);
   const { id, response } = (await navigator.credentials.get({ publicKey })).toJSON();

@@ -1,4 +1,4 @@
-// Dialogs of the account: keys, security, money. They are loaded when one of them is opened for the first time.
+// Account dialogs for API keys, security and funds. This module is loaded on first use.
 
 import { api } from './api.js';
 import { clientName } from './clients.js';
@@ -13,13 +13,13 @@ import { isDemo, logOut, startDemo } from './trading.js';
 const SCOPES = ['READ', 'READ,TRADE', 'READ,TRADE,WITHDRAW'];
 const KEY_DAYS = [30, 90, 365];
 
-/** A dialog is drawn by `body` from what `load` has read. */
+/** `load` fetches the data of a dialog and `body` renders it. */
 export const SETTINGS = {
   account: { body: accountForm },
   keys: { load: api.keys, body: keysForm },
   security: { load: readSecurity, body: securityForm },
   deposit: { body: isDemo ? fundsForm : depositHelp },
-  // Where money is real, it goes to an address that was saved before.
+  // Outside demo mode, a withdrawal requires a saved address.
   withdraw: isDemo ? { body: fundsForm } : { load: api.addresses, body: withdrawalForm },
 };
 
@@ -104,7 +104,7 @@ function securityForm({ data: { factor, passkeys, sessions, qrcode } }) {
     <form @submit=${whenSent(endSessions)}><button type="submit">${t.endSessions}</button></form>`;
 }
 
-/** For the camera of a phone; the link is for a page on the phone itself. */
+/** Renders a QR code, and a link for users who have the page open on their phone. */
 function qrCode(qrcode, uri) {
   const code = qrcode(0, 'L');
   code.addData(uri);
@@ -126,7 +126,7 @@ function depositHelp() {
 
 function fundsForm({ name, key }) {
   const move = async ({ asset, amount }) => {
-    // The same key for the same form: sent again after a lost answer, it has one effect.
+    // Each form has one idempotency key, so a retry after a lost response is safe.
     const answer = await api[name](asset, typed(amount), key);
     notify((name === 'deposit' ? t.deposited : t.withdrawn)(number(answer.quantity), asset));
   };

@@ -1,4 +1,4 @@
-// All that the page shows, in one place. Who changes it calls changed(), and the page is drawn once before the next frame.
+// The state of the page. Call changed() after a modification to schedule one render before the next frame.
 
 import { NOTHING } from './orders.js';
 
@@ -51,7 +51,7 @@ export function changed(change = {}) {
   }
 }
 
-/** Tells something; a notice with the key of another takes its place. Errors stay until they are closed. */
+/** Shows a notice, replacing any notice with the same key. Errors stay until they are dismissed. */
 export function notify(text, kind = 'good', key = text) {
   const others = state.notices.filter((notice) => notice.key !== key);
   others.push({ key, text, kind, untilMs: kind === 'bad' ? Infinity : Date.now() + NOTICE_MS });
@@ -69,7 +69,7 @@ setInterval(() => {
   }
 }, 1000);
 
-/** What this browser remembers; something else where it remembers nothing, or nonsense. */
+/** Reads a value from browser storage. Returns `otherwise` if it is missing or malformed. */
 export function stored(key, otherwise, storage = localStorage) {
   try {
     return JSON.parse(storage.getItem(key)) ?? otherwise;

@@ -1,5 +1,4 @@
-// One WebSocket for everything that changes. It joins again by itself, and knows when the exchange has gone silent: a
-// connection stays open also when nobody is at its other end.
+// One WebSocket carries all streams. It reconnects automatically. Heartbeats detect half-open connections.
 
 const BEAT_MS = 1000;
 const SILENT_MS = 2500;
@@ -7,7 +6,7 @@ const GIVE_UP_MS = 12_000;
 const RETRY_MS_MAX = 5000;
 
 export class Stream {
-  /** `onState` is told 'connecting', 'live' or 'silent' whenever that changes. */
+  /** `onState` is called with 'connecting', 'live' or 'silent' on each state change. */
   constructor(onState) {
     this.onState = onState;
     this.state = 'connecting';
@@ -21,7 +20,7 @@ export class Stream {
     this.connect();
   }
 
-  /** `onData` gets each update, `onJoin` is called whenever updates begin: what is read after it has no gap to them. */
+  /** `onData` receives each update. `onJoin` is called on each (re)subscription. A snapshot loaded after it leaves no gap. */
   subscribe(name, onData, onJoin = () => {}) {
     this.streams.set(name, { onData, onJoin });
     this.join([name]);
@@ -33,7 +32,7 @@ export class Stream {
     }
   }
 
-  /** Reads the private stream as somebody, or as nobody. A new connection, because an identity cannot be taken back. */
+  /** Sets or clears the identity for the private stream. Reconnects, because a connection cannot change its identity. */
   authenticate(params, onData, onJoin, onRefused) {
     this.auth = params && { params, onData, onJoin, onRefused };
     if (this.socket?.readyState !== WebSocket.CONNECTING) {

@@ -1,9 +1,9 @@
-// The texts of the reader's language. Only English and that language are loaded.
+// Localised texts. Only English and the user's language are loaded.
 
 import { language } from './locale.js';
 import { texts as en } from './texts/en.js';
 
 export const t = language === 'en' ? en : (await import(`./texts/${language}.js`)).texts;
 
-/** What an error says: in the reader's language where there is a text for its code, else as the exchange says it. */
+/** Returns the localised text for an error code, falling back to the server's message. */
 export const errorText = (error) => t.errors[error.code] ?? (error.code ? `${error.message} (${error.code})` : error.message);

@@ -1,9 +1,9 @@
-// The order ticket: its fields, what they come to, and the order that they make. Nothing here touches the page.
+// The order ticket model: fields, estimates and conversion to an order. This module does not access the DOM.
 
 import { affordable, taken } from './book.js';
 import { decimalsOf, parse, rescale, shortText, text } from './decimals.js';
 
-/** What each kind of order asks for. `type` is the API's, with `postOnly` LIMIT becomes LIMIT_MAKER. */
+/** The fields of each order kind. `type` is the API order type. With `postOnly`, LIMIT becomes LIMIT_MAKER. */
 export const KINDS = {
   LIMIT: { type: 'LIMIT', hasPrice: true },
   MARKET: { type: 'MARKET' },
@@ -12,25 +12,25 @@ export const KINDS = {
   TAKE_PROFIT: { type: 'TAKE_PROFIT', hasStop: true },
   TAKE_PROFIT_LIMIT: { type: 'TAKE_PROFIT_LIMIT', hasPrice: true, hasStop: true },
   TRAILING_STOP: { type: 'STOP_LOSS', hasTrail: true },
-  // Two orders of which only one is executed: a limit, and a stop on the other side of the market.
+  // One-cancels-the-other: a limit order and a stop on opposite sides of the market price.
   OCO: { type: 'LIMIT_MAKER', hasPrice: true, hasStop: true, isPair: true },
 };
 
 export const TIMES_IN_FORCE = ['GTC', 'IOC', 'FOK', 'DAY', 'GTD'];
 /** In units of the quote asset. */
 const FIRST_ORDER_VALUE = 100n;
-/** A price that is so much worse than the best one of the book is probably a mistake. */
+/** A price this much worse than the best price is probably a mistake. */
 export const FAR_PERCENT = 5n;
 export const STP_MODES = ['NONE', 'EXPIRE_TAKER', 'EXPIRE_MAKER', 'EXPIRE_BOTH', 'DECREMENT'];
 
-/** An empty ticket. It belongs to one market: another market gets another ticket. */
+/** Returns an empty ticket. A ticket is valid for one market only. */
 export function emptyTicket(market, side = 'BUY', kind = 'LIMIT') {
   return { market: market.symbol, side, kind, price: '', quantity: '', amount: '', isByAmount: false, stop: '', trail: '',
     timeInForce: 'GTC', expires: '', postOnly: false, display: '', stp: 'NONE',
     profit: '', loss: '', pricing: 'FIXED', offset: '', minimum: '', activation: '' };
 }
 
-/** The ways in which the price of the order can be set. */
+/** Returns the pricing modes available for the ticket. */
 export function pricings(ticket) {
   return ticket.kind !== 'LIMIT' ? [] : ['FIXED', 'PRIMARY_PEG', ticket.postOnly ? 'SLIDE' : 'MARKET_PEG'];
 }
@@ -58,12 +58,12 @@ export function isByAmount(ticket) {
   return ticket.kind === 'MARKET' && ticket.side === 'BUY' && ticket.isByAmount;
 }
 
-/** Whether it may say at which prices to leave again: for that its quantity must be known. */
+/** Whether exit orders can be attached. They require a known quantity. */
 export function hasExits(ticket) {
   return !isByAmount(ticket) && !KINDS[ticket.kind].isPair;
 }
 
-/** The market's numbers as units. */
+/** Returns the market's scales and steps in integer units. */
 export function unitsOf(market) {
   const priceDecimals = decimalsOf(market.tick_size);
   const quantityDecimals = decimalsOf(market.step_size);
@@ -76,7 +76,7 @@ export function unitsOf(market) {
   };
 }
 
-/** A quantity that can be traded in a share (in percent) of what is available; null where no price is known. */
+/** Returns the tradable quantity for a percentage of the available balance, or null if no price is known. */
 export function shareOf(percent, ticket, market, available, book) {
   const units = unitsOf(market);
   if (ticket.side === 'SELL') {
@@ -103,8 +103,8 @@ function orderPrice(ticket, units) {
 }
 
 /**
- * What the order would come to now, from the book: `value` and `average` price, `now` the part that trades at once, `fee` at
- * most, of what is received. Null for what cannot be known.
+ * Estimates the order against the current book: its `value`, `average` price, immediately filled part (`now`) and maximum `fee`
+ * in the received asset. Unknown values are null.
  */
 export function estimate(ticket, market, book) {
   const units = unitsOf(market);
@@ -131,7 +131,7 @@ export function estimate(ticket, market, book) {
   if (!price && !now.quantity) {
     return { ...nothing, isThin };
   }
-  // What does not trade at once is valued at the order's own price; of a market order it expires.
+  // The remainder is valued at the order's price. The remainder of a market order expires.
   const value = now.amount + (price ? (quantity - now.quantity) * price : 0n);
   const counted = price ? quantity : now.quantity;
   return {
@@ -152,13 +152,13 @@ export function isFar(ticket, market, book) {
   return market.state !== 'AUCTION' && Boolean(best && price) && (isBuy ? price - best : best - price) * 100n > best * FAR_PERCENT;
 }
 
-/** Text of the highest fee, in the asset that is received. */
+/** Formats the maximum fee in the received asset. */
 function feeOf(market, received, decimals) {
   const ppm = Math.max(market.taker_fee_ppm, market.maker_fee_ppm, 0);
   return shortText(received * BigInt(ppm), decimals + 6);
 }
 
-/** A small order that trades at once, to begin with: `{price, quantity}`; null where nothing is for sale. */
+/** Suggests a small marketable first order as `{price, quantity}`. Returns null if there are no asks. */
 export function firstOrder(market, book) {
   const units = unitsOf(market);
   const [price] = book.levels('asks')[0] ?? [];
@@ -171,7 +171,7 @@ export function firstOrder(market, book) {
     quantity: shortText(quantity > least ? quantity : least, units.quantityDecimals) };
 }
 
-/** A number of the ticket as the API takes it: `{text}`, or what is wrong. */
+/** Validates a numeric field. Returns `{text}` in the API format, or an error. */
 function checked(ticket, field, decimals, step) {
   const number = parse(ticket[field], decimals);
   if (!ticket[field].trim()) {
@@ -184,8 +184,8 @@ function checked(ticket, field, decimals, step) {
 }
 
 /**
- * The orders that are entered with the first one, or what is wrong: `{exits, listType}` or as of `orderOf`. They leave the
- * position again, with both one cancels the other; for a pair it is the stop.
+ * Builds the linked orders. Returns `{exits, listType}`, or an error as `orderOf` does. Exit orders close the position, and two
+ * of them form an OCO pair. For an OCO ticket the linked order is the stop.
  */
 export function exitsOf(ticket, market) {
   const units = unitsOf(market);
@@ -226,8 +226,8 @@ export function exitsOf(ticket, market) {
 }
 
 /**
- * The order as the API takes it, or what is wrong: `{order}` or `{field, problem, values}`, with a problem that is a key of the
- * texts. The exchange checks everything again; this is to answer at once, and next to the field.
+ * Builds the API order. Returns `{order}` or `{field, problem, values}`, where `problem` is a text key. This validation gives
+ * immediate feedback next to the field. The exchange validates the order again.
  */
 export function orderOf(ticket, market, nowMs) {
   const units = unitsOf(market);
@@ -249,7 +249,7 @@ export function orderOf(ticket, market, nowMs) {
     if (number.problem) {
       return number;
     }
-    // Basis points are hundredths of a percent, which is what people type.
+    // The user enters a percentage. The API takes basis points.
     order[name] = ['trailing_delta', 'peg_offset'].includes(name) ? Number(parse(ticket[field], decimals)) : number.text;
   }
   if (timesInForce(ticket).length) {

@@ -1,4 +1,4 @@
-// Who trades here, what they ask the exchange to do, and what it reports.
+// The user's session, trading requests and execution reports.
 
 import { api, identify, newId } from './api.js';
 import { decimalsOf } from './decimals.js';
@@ -10,30 +10,30 @@ import { emptyTicket, exitsOf, orderOf } from './ticket.js';
 
 const DEMO_USER = 'bourse.user';
 const SESSION = 'bourse.session';
-/** Markets whose past fills are read at most. */
+/** Maximum number of markets for which past fills are loaded. */
 const FILL_MARKETS_MAX = 50;
 const RETRY_MS = 2000;
-/** A second Enter or click so soon after an order was sent, with nothing entered, is not another intention. */
+/** A second submit of an unchanged ticket within this time is ignored. */
 const SAME_INTENTION_MS = 700;
 
-/** Whether this exchange gives play money to whoever asks. */
+/** Whether the exchange runs in demo mode, with play money. */
 export const isDemo = document.documentElement.dataset.identity === 'demo';
 
 let stream;
 let refreshTimer;
-/** Reports that have come since each refresh under way began. */
+/** Reports buffered for each refresh in progress. */
 const missed = new Set();
 let refreshCount = 0;
 let newestRefresh = 0;
 /** Markets whose past fills are known. */
 const readFills = new Set();
-/** Orders that this page has asked to end, so that their end is no news. */
+/** Orders cancelled from this page. Their cancel reports raise no notice. */
 const asked = new Set();
-/** The order that is being sent: its id stays the same until its outcome is known, so that it is placed once. */
+/** The order in flight. Its id is reused until the outcome is known, which prevents duplicates. */
 let intent = null;
 let lastSentMs = 0;
 
-/** A session ends after 15 minutes without a request. It is kept while somebody is at the page, and no longer. */
+/** A session expires after 15 minutes without a request. It is kept alive only while the user is active. */
 const KEEP_SESSION_MS = 5 * 60_000;
 let isSomebodyHere = false;
 
@@ -44,7 +44,7 @@ function keepSession() {
   setInterval(() => {
     if (isSomebodyHere && state.user?.token) {
       isSomebodyHere = false;
-      // Any request keeps it; the stream tells when it has ended.
+      // Any request extends the session. The stream reports its expiry.
       api.balances().catch(() => {});
     }
   }, KEEP_SESSION_MS);
@@ -58,7 +58,7 @@ export function begin(withStream) {
   enter(session ?? (userId && { userId }));
 }
 
-/** Becomes somebody: a session {token, id, name}, a demo user {userId}, or nobody. */
+/** Sets the current user: a session {token, id, name}, a demo user {userId}, or null. */
 function enter(user) {
   identify(user);
   store(SESSION, user?.token ? user : null, sessionStorage);
@@ -81,7 +81,7 @@ function onRefused(error) {
   }
 }
 
-/** The exchange does not know this user any more. */
+/** Clears the user after the exchange has rejected the identity. */
 function leave() {
   const hadSession = Boolean(state.user?.token);
   if (!hadSession) {
@@ -93,14 +93,14 @@ function leave() {
   }
 }
 
-/** A new user with play money, of a demo. */
+/** Creates a demo user with play money. */
 export async function startDemo() {
   const { user_id: userId } = await api.createUser();
   enter({ userId });
   changed({ isGuided: true });
 }
 
-/** Takes the answer to a log-in; a new user is led to the first order. */
+/** Handles a login response. A new user is shown the guide to the first order. */
 export function enterSession({ token, user_id: id, username: name }, isNew = false) {
   enter({ token, id, name });
   changed({ isGuided: isNew });
@@ -145,7 +145,7 @@ async function refresh() {
   }
 }
 
-/** Only the history tells whether a stop has been triggered and rests as any other order. */
+/** Loads the open orders. Only the order history shows whether a stop has been triggered. */
 async function openOrders() {
   const orders = await api.orders();
   if (!orders.some(isStop)) {
@@ -155,7 +155,7 @@ async function openOrders() {
   return orders.map((order) => ({ ...order, triggered: triggered.get(order.order_id) }));
 }
 
-/** Reads the past fills of markets, once for each connection: later ones are reported. */
+/** Loads past fills once per connection. Later fills arrive on the stream. */
 export async function loadFills(markets = state.markets) {
   const { user } = state;
   for (const { symbol } of user ? markets.slice(0, FILL_MARKETS_MAX) : []) {
@@ -169,7 +169,7 @@ export async function loadFills(markets = state.markets) {
   }
 }
 
-/** Reads the past orders when they are first shown, once for each connection: later ones are reported. */
+/** Loads past orders on first display, once per connection. Later orders arrive on the stream. */
 export async function loadHistory() {
   const { user } = state;
   if (!user || state.isHistoryRead || state.accountTab !== 'history') {
@@ -208,7 +208,7 @@ function onOrderReport(report, before) {
   }
 }
 
-/** Looks for the order whose answer was lost; not finding it proves nothing, it may still be on its way. */
+/** Looks up an order whose response was lost. An order that is not found may still be in flight. */
 async function settle() {
   const lost = intent;
   if (!lost || state.isSending) {
@@ -243,7 +243,7 @@ function tellFills(order, fills) {
   notify(tell(number(quantity), market.base, fills.length > 1 ? t.onAverage(exact) : exact), 'good', `fill ${order.order_id}`);
 }
 
-/** Changes the ticket; what was said about it before is no longer true. */
+/** Updates the ticket and clears its error. */
 export function edit(change) {
   changed({ ticket: { ...state.ticket, ...change }, problem: null });
 }
@@ -255,7 +255,7 @@ function placed() {
   changed({ isGuided: false });
 }
 
-/** Sends the ticket, once. */
+/** Submits the ticket and suppresses duplicates. */
 export async function submit() {
   const { ticket, market } = state;
   const isEmpty = !ticket.quantity && !ticket.amount;
@@ -270,7 +270,7 @@ export async function submit() {
   }
   const content = JSON.stringify([order, ...exits]);
   if (intent?.content === content) {
-    // The answer to this ticket was lost. An order that has ended would be placed again, so look for it first.
+    // The previous response was lost. Look up the order first: if it has closed, a retry would place it again.
     await settle();
     if (!intent || state.isSending || state.ticket !== ticket) {
       return;
@@ -337,7 +337,7 @@ function tellPlaced(answer, market) {
   }
 }
 
-/** Does something for the user, and tells what came of it. */
+/** Runs a user action and shows its outcome. */
 export async function act(action) {
   try {
     await action();
@@ -361,7 +361,7 @@ export const cancelAll = (market) => act(async () => {
   notify(t.cancelledAll(count));
 });
 
-/** Rejects when the exchange refuses, so that the dialog can say so. */
+/** Amends an order. Errors propagate so that the dialog can show them. */
 export async function amend(order, change) {
   const answer = await api.amendOrder(order.order_id, change);
   if (answer.order_status === 'CANCELLED') {

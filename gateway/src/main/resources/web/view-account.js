@@ -1,4 +1,4 @@
-// What the trader has: open orders, history, fills, balances.
+// The account panel: open orders, history, fills and balances.
 
 import { decimalsOf } from './decimals.js';
 import { html, nothing } from './lib/lit-html-3.3.3.js';
@@ -71,7 +71,7 @@ const price = (row, value) => (value && Number(value) ? padded(value, priceDecim
 const side = (row) => html`<span class=${row.side === 'BUY' ? 'up' : 'down'}>${row.side === 'BUY' ? t.buy : t.sell}</span>`;
 const kind = (row) => (isStop(row) && row.trailing_delta ? t.kinds.TRAILING_STOP : t.kinds[row.order_type]);
 
-/** At which price a stop triggers, and whether it still waits. */
+/** Formats the trigger price and status of a stop. */
 function trigger(order) {
   if (!isStop(order)) {
     return '–';
@@ -144,13 +144,13 @@ function balanceTable() {
   };
 }
 
-/** What a balance would be worth at the last price; nothing where the asset is not traded against another one. */
+/** Values a balance at the last price. The result is empty if the asset has no such price. */
 function value(balance) {
   const traded = state.markets.find((each) => each.base === balance.asset && state.tickers.get(each.symbol)?.trades);
   return traded ? `${number(worth(total(balance), state.tickers.get(traded.symbol).lastPrice))} ${traded.quote}` : '–';
 }
 
-/** Exact numbers and times of UTC, as the exchange has them, for a spreadsheet. */
+/** Exports the table as CSV, with exact numbers and UTC times. */
 function download() {
   const names = state.accountTab === 'fills'
     ? ['timestamp', 'market', 'side', 'price', 'quantity', 'quote_quantity', 'fee', 'fee_asset', 'order_id', 'trade_id']

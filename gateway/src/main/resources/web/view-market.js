@@ -1,4 +1,4 @@
-// The market: its head, the list of markets, the book, the depth and the trades.
+// Market views: header, market list, order book, depth chart and trades.
 
 import { depthCurve, grouped, priceSteps, withSums } from './book.js';
 import { decimalsOf, parse, text } from './decimals.js';

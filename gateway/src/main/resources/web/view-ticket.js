@@ -1,4 +1,4 @@
-// The ticket: what is to be bought or sold, what it comes to, and the one button that costs money.
+// The order ticket view: input fields, estimate and submit button.
 
 import { decimalsOf, parse, rescale, shortText, text } from './decimals.js';
 import { html, nothing } from './lib/lit-html-3.3.3.js';
@@ -56,7 +56,7 @@ export function orderTicket() {
     </form>`;
 }
 
-/** Marks a part of the ticket that changes the order even while it is folded. */
+/** Marks a collapsible section whose settings affect the order. */
 const inUse = (isUsed) => (isUsed ? html` <b>(${t.inUse})</b>` : nothing);
 
 /** Leads a new user to the first order: a price, a quantity, the button. */
@@ -75,7 +75,7 @@ function guide() {
 }
 
 function choice(name, label, values, texts) {
-  // A value that this kind of order does not have is not sent: the first one is.
+  // Fall back to the first value if the selected one is invalid for this order kind.
   const chosen = values.includes(state.ticket[name]) ? state.ticket[name] : values[0];
   return html`<label class="field">${label}
     <select name=${name} aria-label=${label} @change=${(event) => edit({ [name]: event.target.value })}>
@@ -92,7 +92,7 @@ function field(name, label, unit, hint = '', type = 'text') {
       @input=${(event) => edit({ [name]: typed(event.target.value) })}></label>`;
 }
 
-/** A market order to buy may say what to spend. */
+/** A market buy may specify a quote amount instead of a quantity. */
 function amountSwitch() {
   const { ticket } = state;
   return ticket.kind !== 'MARKET' || ticket.side !== 'BUY' ? nothing : html`<button type="button" class="link"

@@ -1,5 +1,5 @@
-// What an operator can do. An action has the `label` of its button, a `title`, the `scope` that it needs (OPERATE if none), the
-// `method` (POST if none), `path` and fixed `body` of its request, `fields` to fill in, and its `effect` in words.
+// Operator actions. Each has a button `label`, a `title`, a required `scope` (default OPERATE), the `method` (default POST),
+// `path` and fixed `body` of its request, input `fields`, and a description of its `effect`.
 
 import { html } from '../lib/lit-html-3.3.3.js';
 

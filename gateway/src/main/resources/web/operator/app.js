@@ -1,4 +1,4 @@
-// The operator's page: logs in, reads the view that the address names every few seconds, and draws it.
+// Entry point of the operator page: logs in, then polls and renders the view named in the URL.
 
 import { api, call, identify } from '../api.js';
 import { html, nothing, render } from '../lib/lit-html-3.3.3.js';
@@ -10,7 +10,7 @@ const SESSION = 'bourse.operator';
 const REFRESH_MS = 3000;
 
 let session = null;
-/** What was read last: `{hash, data, readMs}`. */
+/** The most recently loaded data: `{hash, data, readMs}`. */
 let shown = null;
 let problem = null;
 let needsCode = false;
@@ -18,7 +18,7 @@ let readCount = 0;
 let timer;
 let touchedMs = Date.now();
 
-/** The address is #view or #view?parameters. */
+/** Parses the URL fragment: #view or #view?parameters. */
 function place() {
   const [name, query] = location.hash.slice(1).split('?');
   return { view: Object.hasOwn(VIEWS, name) ? VIEWS[name] : VIEWS.cluster, query: Object.fromEntries(new URLSearchParams(query)) };

@@ -1,5 +1,5 @@
-// The one way in which this page changes anything: a dialog asks for the values, shows them with their effect, and sends the
-// request when the operator confirms it. actions.js describes the actions.
+// The confirmation dialog, used for every change. It prompts for values, shows them with their effect, and sends the request when
+// the operator confirms. The actions are defined in actions.js.
 
 import { call } from '../api.js';
 import { html, nothing } from '../lib/lit-html-3.3.3.js';
@@ -8,7 +8,7 @@ let page = null;
 /** The action under way: `{action, values, isSending, problem, answer}`. */
 let open = null;
 
-/** Offers the actions of these scopes. `draw` draws the page, `read` reads it again. */
+/** Enables the actions of these scopes. `draw` renders the page and `read` reloads its data. */
 export function offerActions(scopes, draw, read) {
   page = { scopes, draw, read };
   open = null;
@@ -37,7 +37,7 @@ const close = () => document.querySelector('dialog').close();
 function review(event) {
   event.preventDefault();
   show({ ...open, isFilled: true, problem: null, values: Object.fromEntries(new FormData(event.target)) });
-  // Not on Confirm: a second Enter must not send the request.
+  // Do not focus Confirm: a second Enter must not send the request.
   document.querySelector('dialog button').focus();
 }
 

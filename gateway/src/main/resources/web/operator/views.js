@@ -1,4 +1,4 @@
-// The views of the operator's page. `read` gets the parameters of the address, and `draw` gets what was read.
+// Views of the operator page. `read` loads data for the URL parameters, and `draw` renders it.
 
 import { call } from '../api.js';
 import { clientName } from '../clients.js';
@@ -7,7 +7,7 @@ import { moment, number } from '../locale.js';
 import { limits, nameOf, newAsset, newMarket, ofMarket, ofOwnLogIn, ofUser, ofWithdrawal, percent } from './actions.js';
 import { buttons } from './confirmation.js';
 
-/** Rows that the gateway answers with at most. */
+/** Maximum number of rows in a response. */
 const PAGE = 100;
 
 const get = (path, query) => call('GET', path, { query });

@@ -11,7 +11,7 @@ export const texts = {
   shortcuts: 'Keys: B buy, S sell, / search, O orders',
   depthText: (low, high) => `Quantity waiting in the book between ${low} and ${high}`,
 
-  // Is what is shown true?
+  // Connection and health warnings
   connecting: 'Not live: connecting to the exchange …',
   silent: (since) => `Not live: no answer from the exchange since ${since}. Prices may be old.`,
   noLeader: 'The exchange cannot take orders at this moment. It is choosing a new leader.',
@@ -60,7 +60,7 @@ export const texts = {
     OFFLINE: 'The exchange cannot be reached. Check your connection, then look at your orders before you repeat it.',
   },
 
-  // What happened
+  // Notices
   orderText: (side, quantity, asset, price) => `${side} ${quantity} ${asset}${price ? ` at ${price}` : ''}`,
   resting: (order) => `${order}: the order waits in the market.`,
   parked: (order) => `${order}: the order waits for its trigger price.`,

@@ -10,7 +10,7 @@ export const texts = {
   charts: '图表：', simulated: '模拟资金。图表中的历史为模拟数据，不计入 24 小时统计。', shortcuts: '快捷键：B 买入，S 卖出，/ 搜索，O 订单',
   depthText: (low, high) => `${low} 至 ${high} 之间的挂单数量`,
 
-  // 显示的内容是否真实
+  // 连接与运行状态警告
   connecting: '数据不是实时的：正在连接交易所 …',
   silent: (since) => `数据不是实时的：交易所自 ${since} 起没有响应，价格可能已经过时。`,
   noLeader: '交易所暂时无法接受订单，正在选举新的主节点。',
@@ -65,7 +65,7 @@ export const texts = {
     BAD_USERNAME: '用户名为 3 至 64 个字母、数字或 _ . @ - 字符。', BAD_PASSWORD: '密码至少 8 个字符。',
   },
 
-  // 发生的事情
+  // 通知
   orderText: (side, quantity, asset, price) => `${price ? `以 ${price} ` : ''}${side} ${quantity} ${asset}`,
   resting: (order) => `${order}：已挂单。`,
   parked: (order) => `${order}：等待触发。`,
