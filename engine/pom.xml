@@ -28,7 +28,7 @@
 
   <profiles>
     <profile>
-      <!-- Mutants of the engine, see docs/TESTING.md: mvn -Ppit -pl engine -am process-test-classes -->
+      <!-- Mutation testing, see docs/TESTING.md: mvn -Ppit -pl engine -am process-test-classes -->
       <id>pit</id>
       <properties>
         <pit.classes>io.bourse.engine.*</pit.classes>

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 
-/** What a run counted and measured, in {@code target/figures.txt} of the module; {@code ./bourse test} ends with it. */
+/** Records counts and measurements in the module's {@code target/figures.txt}. {@code ./bourse test} prints them last. */
 public final class Figures {
     private static final Path FILE = Path.of(System.getProperty("bourse.target", "target"), "figures.txt");
 

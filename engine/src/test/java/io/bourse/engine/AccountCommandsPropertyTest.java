@@ -12,9 +12,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
- * The commands about accounts with arguments at their extremes, in any order. A refused one is one event and leaves the
- * state as it was, but for time and the place in the sequence; after a carried out one the money adds up and a copy out of
- * a snapshot does the same.
+ * Runs account commands with extreme arguments in random order. A rejected command emits one event and changes only the time and
+ * the sequence number. After an accepted command the balances add up, and an engine restored from a snapshot behaves identically.
  */
 class AccountCommandsPropertyTest {
     private static final int COMMANDS = 10_000;
@@ -45,7 +44,7 @@ class AccountCommandsPropertyTest {
         for (int i = 0; i < COMMANDS; i++) {
             try {
                 header.timestampNs += random.nextInt(40);
-                // What is due, two timers at a time, is done by these: nothing but the command itself can have an effect.
+                // These commands drain the due work, two timers each, so that only the command under test has an effect.
                 both(0, target -> target.setInstrumentState(header, 1, InstrumentState.TRADING.code()));
                 both(0, target -> target.setInstrumentState(header, 1, InstrumentState.TRADING.code()));
                 step();
@@ -77,7 +76,7 @@ class AccountCommandsPropertyTest {
         return new EngineLimits(3, 3, 3, 1_000, 20, 100, 2, 10, 10, 1_000, 1_000, 3, 2, 3, 2, 3, 20, 100, 1_000, 1);
     }
 
-    /** One or two fields of a possible definition at an extreme. */
+    /** Sets one or two fields of a valid definition to an extreme value. */
     private void define() {
         final InstrumentDefinition definition = PlainMarket.definition('J' + random.nextInt(5), 1_000, 1_000);
         for (int i = random.nextInt(3); i > 0; i--) {
@@ -162,7 +161,7 @@ class AccountCommandsPropertyTest {
     }
 
     private void transfer(final boolean hostile) {
-        // Now and then each, so that every check fails at times.
+        // Each field is invalid independently, so that every check fails at times.
         final long payee = account(hostile && random.nextInt(3) == 0);
         final int asset = hostile && random.nextInt(3) == 0 ? code() : 1 + random.nextInt(2);
         final long amount = hostile ? number() : 1 + random.nextInt(50);

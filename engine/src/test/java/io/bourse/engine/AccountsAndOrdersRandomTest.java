@@ -11,8 +11,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
- * Orders of every kind of accounts that have limits, groups, tiers, sessions and timers. After each command what is derived
- * (open notional, timers) must be what the orders say, and an engine loaded from a snapshot must do the same.
+ * Runs random orders for accounts with limits, groups, tiers, sessions and timers. After each command the derived state (open
+ * notional, timers) must match the orders, and an engine restored from a snapshot must behave identically.
  */
 class AccountsAndOrdersRandomTest {
     private static final int RUNS = Integer.getInteger("engine.runs", 10);

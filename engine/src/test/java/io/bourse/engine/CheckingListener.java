@@ -9,8 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Believes nothing but events: adds up the ledger, rebuilds the books, counts ids, and throws as soon as they do not fit.
- */
+/** Rebuilds balances, books and id sequences from events alone, and throws on the first inconsistency. */
 final class CheckingListener implements EngineListener {
     final List<String> events = new ArrayList<>();
     /** Sum of the deltas, by account/asset. */

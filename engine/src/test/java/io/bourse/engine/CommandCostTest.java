@@ -13,8 +13,8 @@ import java.util.Map;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
- * What a command costs does not depend on how many orders rest, be they at one price or each at its own, far apart. Coarse on
- * purpose, in CPU time and by the best of several rounds: it is to find whatever walks over the orders, not a slower structure.
+ * Checks that the cost of a command is independent of the number of resting orders, at one price or at many. The measurement
+ * (best CPU time of several rounds) is coarse: it detects linear scans, not small regressions.
  */
 class CommandCostTest {
     private static final int FEW = 100;
@@ -97,7 +97,7 @@ class CommandCostTest {
         return costs;
     }
 
-    /** Takes the best order, whose owner enters another one in its place. */
+    /** Trades with the best order and then replenishes it. */
     private void take(final OrderType type, final TimeInForce timeInForce, final SelfTradePrevention prevention) {
         request.selfTradePrevention = prevention.code();
         order(TAKER, Side.BUY, type, timeInForce, type == OrderType.MARKET ? 0 : PRICE_MAX, 1);

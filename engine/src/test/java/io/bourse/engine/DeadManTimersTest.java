@@ -41,7 +41,7 @@ class DeadManTimersTest {
                 now += random.nextInt(20);
                 pop(now, "seed=" + SEED + " command=" + i);
             } else {
-                // Phases of many and of few timers, deadlines that often are the same.
+                // Alternate between many and few timers. Deadlines often coincide.
                 final boolean stop = random.nextInt(10) < i / 20_000 % 10;
                 set(accounts[random.nextInt(ACCOUNTS)], stop ? DeadManTimers.NONE : now + 1 + random.nextInt(100));
             }

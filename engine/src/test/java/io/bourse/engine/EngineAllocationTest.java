@@ -7,7 +7,7 @@ import java.lang.management.ManagementFactory;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The path of a command allocates nothing once the pools have grown; also tells what a command costs. */
+/** Checks that commands allocate nothing once the pools have grown, and reports the cost per command. */
 class EngineAllocationTest {
     private static final int WARM_UP = 1_500_000;
     private static final int MEASURED = 1_500_000;
@@ -37,7 +37,7 @@ class EngineAllocationTest {
         measure();
     }
 
-    /** The same with stops, icebergs, expiries, prevention, amends, sessions and requests that come again. */
+    /** Also covers stops, icebergs, expiries, self-trade prevention, amends, sessions and retries. */
     @Test
     void shouldNotAllocateWhateverTheRule() {
         wholeRuleBook = true;
@@ -47,7 +47,7 @@ class EngineAllocationTest {
             " prevented=" + listener.prevented + " amends=" + listener.amends);
     }
 
-    /** A maker that is only looked at costs nothing, either. */
+    /** Inspecting a maker without trading must not allocate. */
     @Test
     void shouldNotAllocateForAMakerThatIsOnlyLookedAt() {
         setUp();
@@ -120,7 +120,7 @@ class EngineAllocationTest {
             for (int asset = 1; asset <= 5; asset++) {
                 engine.deposit(next(account), asset, Long.MAX_VALUE / 1_000, 0, asset);
             }
-            // The ids of transfers are kept for ever: their table has room for those to come.
+            // Transfer ids are never discarded, so grow their table before measuring.
             for (int id = 1; id <= USED_IDS; id++) {
                 engine.deposit(next(account), 5, 1, 1, id);
             }
@@ -185,7 +185,7 @@ class EngineAllocationTest {
         }
     }
 
-    /** Two markets around the price of the request, and now and then the limits anew. */
+    /** Quotes two markets around the request's price and occasionally resets the protection. */
     private void quote(final long account) {
         if (below(3) == 0) {
             engine.resetProtection(next(account), 1, 1_000, 0, 2);

@@ -13,7 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
-/** The engine may not import the schema, so the two lists of each enum are held together here. */
+/** Checks that the enums of the engine match those of the schema, which the engine may not import. */
 class EngineEnumsTest {
     private static final String NULL_VALUE = "NULL_VAL";
     private static final String UNKNOWN_VALUE = "SBE_UNKNOWN";
@@ -65,7 +65,7 @@ class EngineEnumsTest {
         assertLookup(engine, engineCode, lookup);
     }
 
-    /** Every code leads to its value, and all others to none. */
+    /** Asserts that each code maps to its constant and that no other code maps to one. */
     private static <E extends Enum<E>> void assertLookup(
         final E[] values, final ToIntFunction<E> code, final IntFunction<E> lookup) {
         final Map<Integer, E> byCode = new TreeMap<>();

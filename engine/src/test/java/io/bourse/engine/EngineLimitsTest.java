@@ -20,7 +20,7 @@ class EngineLimitsTest {
         }
     }
 
-    /** The defaults, but for one. */
+    /** Returns the default limits with one value overridden. */
     static EngineLimits with(final String name, final int value) {
         try {
             final RecordComponent[] components = EngineLimits.class.getRecordComponents();

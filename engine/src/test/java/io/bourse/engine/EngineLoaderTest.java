@@ -125,7 +125,7 @@ class EngineLoaderTest {
         assertThrows(IllegalStateException.class, () -> load(snapshot));
     }
 
-    /** Whatever a field says, the loader answers with its own words or with a state. */
+    /** For any field value, the loader either succeeds or throws its own error. */
     @Test
     void shouldRefuseHostileFieldsInItsOwnWords() {
         final Snapshot snapshot = Snapshot.of(engine);
@@ -297,13 +297,12 @@ class EngineLoaderTest {
         });
     }
 
-    /** Of the set without quotes, so that nothing else is wrong. */
+    /** Corrupts the quote set that has no quotes, so that no other check fails. */
     private void refusesQuoteSet(final String field, final long value) {
         refuses("has limits or sums that are not possible",
             snapshot -> snapshot.of(RecordKind.QUOTE_SET).get(1)[snapshot.index(RecordKind.QUOTE_SET, field)] = value);
     }
 
-    /** As many as the limits let in, and not one more. */
     @Test
     void shouldRefuseMoreThanTheLimits() {
         limits("accounts", "more accounts than the limit", 4);
@@ -313,7 +312,7 @@ class EngineLoaderTest {
         limits("blockedSessions", "more than the limit", 2);
     }
 
-    /** Orders come by book; the lists of the accounts are in order of id, also when there are many. */
+    /** The snapshot lists orders by book, but each account's list must be restored in id order. */
     @Test
     void shouldRestoreManyOrdersInOrderOfId() {
         final ScenarioDriver driver = new ScenarioDriver();
@@ -356,7 +355,7 @@ class EngineLoaderTest {
         loads(snapshot -> lastOf(snapshot, place)[snapshot.index(RecordKind.ORDER, field)] = value);
     }
 
-    /** One that no change moves behind another: the lowest bid, the stop that falling prices reach last. */
+    /** Returns an order that can be changed without reordering: the lowest bid, or the stop with the lowest trigger. */
     private static long[] lastOf(final Snapshot snapshot, final int place) {
         final int trailing = snapshot.index(RecordKind.ORDER, "trailingDeltaBasisPoints");
         final List<long[]> orders = snapshot.of(RecordKind.ORDER).stream()

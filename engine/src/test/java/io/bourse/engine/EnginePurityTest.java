@@ -17,7 +17,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noCodeUnits;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noFields;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The engine is a function of its log: nothing in it can see a clock, a thread, chance, or the order of a hash map. */
+/** Checks that the engine is deterministic: it uses no clock, threads, randomness or hash map iteration order. */
 class EnginePurityTest {
     private static final JavaClasses ENGINE =
         new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests()).importPackages("io.bourse.engine");

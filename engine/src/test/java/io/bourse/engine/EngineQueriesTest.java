@@ -12,7 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** What the engine says when it is asked, and what is not a command at all. */
+/** Tests engine queries and calls that are not valid commands. */
 class EngineQueriesTest {
     private static final long ALICE = 1;
     private static final long BOB = 2;
@@ -124,7 +124,7 @@ class EngineQueriesTest {
         assertEquals(last, engine.lastInSequence(ScenarioDriver.GATEWAY_ID));
     }
 
-    /** The caller has compared the number; to execute another one would be to give up the sequence. */
+    /** The caller checks the sequence number first, so a command out of sequence is a fatal error. */
     @Test
     void shouldEndWhenACommandIsOutOfSequence() {
         final CommandHeader header = new CommandHeader();

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 
-/** A state with every kind of record, of the commands in golden-state.txt. */
+/** Builds a state with every record kind from the commands in golden-state.txt. */
 public final class GoldenState {
     private GoldenState() {
     }

@@ -11,7 +11,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** What must hold after every command; walks everything. */
+/** Checks the invariants that hold after every command by scanning the whole state. */
 final class Invariants {
     private Invariants() {
     }
@@ -55,7 +55,7 @@ final class Invariants {
         checkTotals(engine);
     }
 
-    /** What is derived: sums of open notional, deadlines of timers. */
+    /** Checks derived state: open notional and timer deadlines. */
     private static void checkAccounts(final Engine engine) {
         for (long id = 1; id <= engine.accountCount(); id++) {
             final Account account = engine.account(id);
@@ -164,7 +164,7 @@ final class Invariants {
         }
     }
 
-    /** What all accounts have and what fees have collected is what has come in and not gone out. */
+    /** Checks that account balances plus collected fees equal deposits minus withdrawals. */
     private static void checkTotals(final Engine engine) {
         final AssetTotals totals = new AssetTotals();
         for (int asset = 1; asset <= engine.assetCount(); asset++) {

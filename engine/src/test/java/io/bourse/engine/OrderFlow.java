@@ -10,7 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.zip.GZIPInputStream;
 
-/** The order-book conformance data set, beside the repository or where -Dbourse.orderflow says. Its README tells the format. */
+/** The order book conformance data set, located next to the repository or by -Dbourse.orderflow. See its README. */
 final class OrderFlow {
     static final int NEW = 0;
     static final int CANCEL = 1;

@@ -7,8 +7,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Plays an order flow through the whole engine: one account buys, one sells, with money and ledger; a modify is a replace.
- * The engine gives ids of its own, which are mapped.
+ * Replays an order flow through the whole engine, including the ledger. One account buys and another sells. A modify becomes a
+ * replace. The engine's order ids are mapped to those of the flow.
  */
 final class OrderFlowOnEngine {
     private static final long MONEY = Long.MAX_VALUE / 128;

@@ -13,7 +13,7 @@ import java.util.TreeSet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The ids of an account's orders against a set of the JDK. */
+/** Compares the list of an account's order ids with a JDK set. */
 class OrderIdListTest {
     private static final int STEPS = 50_000;
 

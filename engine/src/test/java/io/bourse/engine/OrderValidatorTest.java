@@ -10,8 +10,8 @@ import java.util.function.Consumer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /**
- * The order of the checks: a request that breaks every rule is refused for the first; with that one put right, for the
- * second; and so on, until it is let in. Every refusal names the order as its client does.
+ * Tests the order of validation. A request starts with every rule violated, and the violations are fixed one by one until it is
+ * accepted. Every reject must echo the client order id.
  */
 class OrderValidatorTest {
     private static final int GATEWAY_ID = 1;
@@ -20,7 +20,7 @@ class OrderValidatorTest {
     private final OrderRequest request = new OrderRequest();
     private ScenarioDriver driver;
 
-    /** What puts one thing right, and the reject that it takes away. */
+    /** A reject reason and the change that fixes it. */
     private record Check(RejectReason reason, Consumer<OrderRequest> remedy) {
     }
 
@@ -164,7 +164,7 @@ class OrderValidatorTest {
             new Check(RejectReason.INSUFFICIENT_BALANCE, right -> right.quantityLots = 9)));
     }
 
-    /** A new exchange in which alice, bob and carol have something. */
+    /** Starts a new exchange with the accounts alice, bob and carol. */
     private void begin(final String limits, final String... commands) {
         execute(limits, "asset SOL", "asset USD", "account alice", "account bob", "account carol",
             "deposit alice USD 1000 id=1", "deposit bob SOL 1000 id=2", "deposit bob USD 1000 id=3",

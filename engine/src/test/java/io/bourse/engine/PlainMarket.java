@@ -1,11 +1,11 @@
 package io.bourse.engine;
 
-/** What a market is made of for tests that are about something else: asset 1 for asset 2, no fees, no bands. */
+/** A minimal market for tests: base asset 1, quote asset 2, no fees and no bands. */
 final class PlainMarket {
     private PlainMarket() {
     }
 
-    /** One that trades at once, with ticks, lots and least quantity of 1; the caller may change it. */
+    /** Returns a mutable definition in state TRADING, with a tick size, lot size and minimum quantity of 1. */
     static InstrumentDefinition definition(final long symbol, final long maxQuantityLots, final long maxPriceTicks) {
         final InstrumentDefinition definition = new InstrumentDefinition();
         definition.symbol0 = symbol;

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The content of a request is a part of the state: it must be the same in every version. */
+/** Request fingerprints are part of the state, so they must not change between versions. */
 class RequestFingerprintTest {
     private static final long NEW_ORDER = 2_551_600_240_816_102_366L;
     private static final long REPLACE = 4_754_918_964_680_644_436L;

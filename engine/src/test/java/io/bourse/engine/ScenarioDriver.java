@@ -9,10 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * Executes commands written as text on a real engine and answers with the events as text. See scenarios/README.txt for
- * the words.
- */
+/** Executes text commands on the engine and returns the events as text. See scenarios/README.txt for the syntax. */
 final class ScenarioDriver {
     static final int GATEWAY_ID = 7;
 
@@ -31,7 +28,7 @@ final class ScenarioDriver {
         start(limits);
     }
 
-    /** The lines of the events of a command. */
+    /** Executes a command and returns its events, one per line. */
     List<String> execute(final String command) {
         listener.lines.clear();
         words = command.trim().split("\\s+");
@@ -151,7 +148,7 @@ final class ScenarioDriver {
         listener.lines.clear();
     }
 
-    /** Everything begins anew, also the time. */
+    /** Starts a new engine and resets the time. */
     private void limits() {
         header.timestampNs = 0;
         listener.forget();
@@ -180,7 +177,7 @@ final class ScenarioDriver {
         }
     }
 
-    /** Goes on with another engine, loaded from a snapshot of this one. */
+    /** Replaces the engine with one restored from its snapshot. */
     private void snapshot() {
         final Snapshot snapshot = Snapshot.of(engine);
         final Engine loaded = new Engine(limits, listener);

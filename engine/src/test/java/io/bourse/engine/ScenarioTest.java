@@ -19,8 +19,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
- * Each file of scenarios/ is a ledger: commands, a line of dashes, the exact list of events, an empty line, and so on.
- * {@code -Dscenarios.rewrite=true} writes what the engine does into the files, to be reviewed as a diff.
+ * Runs the files in scenarios/. Each case consists of commands, a line of dashes, the expected events and an empty line. {@code
+ * -Dscenarios.rewrite=true} writes the actual events into the files for review as a diff.
  */
 class ScenarioTest {
     private static final Path FOLDER = Path.of("src/test/resources/scenarios");
@@ -86,7 +86,7 @@ class ScenarioTest {
         assertEquals("indication SOL_USD 70@70 surplus=0", driver.execute("timer at=1000000000").getFirst());
     }
 
-    /** A table of the rules has every code, with the scenario that shows it. */
+    /** The rules document must list every reject code with a scenario that produces it. */
     @Test
     void shouldShowEveryRejectWhereTheRulesSaySo() throws IOException {
         final String rules = Files.readString(RULES);

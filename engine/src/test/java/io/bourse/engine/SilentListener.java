@@ -2,7 +2,7 @@ package io.bourse.engine;
 
 import io.bourse.engine.book.Side;
 
-/** Adds events up, so that they are looked at, and allocates nothing. */
+/** Consumes events by summing their fields, without allocating. */
 final class SilentListener implements EngineListener {
     long sum;
     long trades;

@@ -5,7 +5,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/** A state in memory, as records of longs: what the service writes to disk. */
+/** An in-memory snapshot, made of the same records that the service writes to disk. */
 final class Snapshot implements StateVisitor {
     final List<long[]> records = new ArrayList<>();
     private final Map<RecordKind, List<String>> names = new EnumMap<>(RecordKind.class);
@@ -39,7 +39,7 @@ final class Snapshot implements StateVisitor {
         return records.stream().filter(record -> record[0] == recordKind.code()).toList();
     }
 
-    /** Where in the records of a kind a field is; of several of the same name the first. */
+    /** Returns the index of the first field with this name in a record kind. */
     int index(final RecordKind recordKind, final String name) {
         return names.get(recordKind).indexOf(name);
     }

@@ -8,20 +8,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Writes every event as a line that a person can check. Accounts show by the name that the test gave them. */
+/** Formats each event as a readable line. Accounts appear under their names in the test. */
 final class TextListener implements EngineListener {
     /** In the order of {@link InstrumentRule}. */
     static final List<String> RULE_NAMES = List.of("price-step", "quantity-step", "min", "max", "min-notional", "max-notional",
         "maker", "taker", "range", "band", "band-mode", "window", "interruption");
 
     final List<String> lines = new ArrayList<>();
-    /** Whose command the newest result is of. */
+    /** The header of the command that produced the latest result. */
     CommandHeader answered;
     final Map<Long, String> accountNames = new TreeMap<>(Map.of(0L, "FEES"));
     final Map<Integer, String> assetNames = new TreeMap<>();
     final Map<Integer, String> instrumentNames = new TreeMap<>();
 
-    /** Names of another engine that begins. */
+    /** Clears the names for a new engine. */
     void forget() {
         accountNames.clear();
         accountNames.put(0L, "FEES");

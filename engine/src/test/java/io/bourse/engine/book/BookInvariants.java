@@ -2,7 +2,7 @@ package io.bourse.engine.book;
 
 import java.util.function.IntConsumer;
 
-/** What must hold for the structures of a book. */
+/** Checks the invariants of a book's data structures. */
 public final class BookInvariants {
     private BookInvariants() {
     }

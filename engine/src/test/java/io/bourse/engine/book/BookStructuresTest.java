@@ -22,7 +22,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The structures of the book against those of the JDK. */
+/** Compares the book's data structures with JDK collections. */
 class BookStructuresTest {
     private static final int STEPS = 60_000;
 
@@ -175,7 +175,7 @@ class BookStructuresTest {
                 assertEquals(expected[asked], slots.lots(asked), repeat);
             }
         }
-        // Places of large ones are used again.
+        // The storage for large values is reused.
         assertTrue(allocated + threads.getCurrentThreadAllocatedBytes() < 10_000, repeat);
     }
 
@@ -191,7 +191,7 @@ class BookStructuresTest {
             if (i == STEPS) {
                 allocated = -threads.getCurrentThreadAllocatedBytes();
             }
-            // The oldest goes, and its price will not come again for long.
+            // Remove the oldest order. Its price does not recur for a long time.
             final int place = i % MANY_SLOTS;
             if (resting[place] != OrderSlots.NONE) {
                 book.cancel(resting[place]);
@@ -204,7 +204,7 @@ class BookStructuresTest {
         assertTrue(allocated + threads.getCurrentThreadAllocatedBytes() < 10_000, repeat);
     }
 
-    /** One of those given so far, one whose run shares a bucket with many others, or any. */
+    /** Returns an id already issued, an id whose run collides with many others, or a random id. */
     private long anyId(final long highest) {
         return switch (random.nextInt(10)) {
             case 0 -> random.nextLong();

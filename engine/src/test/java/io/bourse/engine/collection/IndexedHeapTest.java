@@ -12,7 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-/** The first is always the one with the earliest (due time, order id), whatever was added and removed before. */
+/** Checks that the head of the heap has the lowest (due time, order id) after any additions and removals. */
 class IndexedHeapTest {
     private static final int STEPS = 20_000;
     private static final int TIMES = 50;

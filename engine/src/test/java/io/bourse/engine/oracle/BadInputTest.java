@@ -13,7 +13,7 @@ import java.util.TreeSet;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/** Every field of every command at its extremes: what is refused changes nothing, and nothing throws. */
+/** Sets every field of every command to extreme values. A rejected command must change nothing, and none may throw. */
 class BadInputTest {
     private static final long[] EXTREMES = {0, -1, 1, 2, 3, 255, 256, Long.MAX_VALUE, Long.MIN_VALUE, Integer.MAX_VALUE,
         Integer.MIN_VALUE, 1L << 31, 1L << 32, (1L << 32) + 1, Long.MAX_VALUE / 2, Long.MAX_VALUE / 2 + 1, 3_037_000_500L,
@@ -69,13 +69,13 @@ class BadInputTest {
         missing.removeAll(met);
         // Needs a market without a trade, which is in SchemaBadInputTest.
         missing.remove(RejectReason.NO_REFERENCE_PRICE);
-        // Only of client sessions, which these commands are not of.
+        // Applies only to client sessions, which these commands do not use.
         missing.remove(RejectReason.UNKNOWN_SESSION);
         assertEquals(EnumSet.noneOf(RejectReason.class), missing, "no field of any command was refused with these");
         assertEquals(EnumSet.allOf(CommandKind.class), tried);
     }
 
-    /** The original of an example has ended, so no example reaches the checks of what it has executed. */
+    /** The examples replace orders that have closed, so they never reach the checks on executed quantity. */
     private void tryReplacingTradedOrders(final NaiveEngine oracle, final EngineDriver driver) {
         for (final NaiveOrder order : oracle.state.open.stream().filter(it -> it.executed > 0).toList()) {
             final long[] fields = new long[CommandKind.REPLACE.fieldCount()];
@@ -94,7 +94,7 @@ class BadInputTest {
         }
     }
 
-    /** The same under an id that nobody has used: otherwise much ends at the id. */
+    /** Copies the command with an unused id, so that it passes the duplicate check. */
     private Command anew(final Command example) {
         final long[] fields = example.fields().clone();
         for (int field = 0; field < fields.length; field++) {
@@ -124,7 +124,7 @@ class BadInputTest {
             execute(new Command(CommandKind.STORAGE, oracle.state.nowNs, 0, new long[]{0, 1, 0}), oracle, driver);
             return;
         }
-        // What is due must not be taken for a consequence of the command.
+        // Drain due work first, so that it is not mistaken for an effect of the command.
         for (int i = 0; i == 0 || i < TIMERS_MAX && driver.engine.nextDeadlineNs() <= oracle.state.nowNs; i++) {
             execute(new Command(CommandKind.TIMER, oracle.state.nowNs, 0, new long[0]), oracle, driver);
         }
@@ -149,7 +149,7 @@ class BadInputTest {
         }
     }
 
-    /** All but the place in the gateway's sequence. */
+    /** Returns the state without the gateway's sequence number. */
     private static long[] state(final EngineDriver driver) {
         final StateRecords records = new StateRecords();
         driver.engine.accept(records);

@@ -1,9 +1,9 @@
 package io.bourse.engine.oracle;
 
 /**
- * A command as data: the only thing that engine and oracle share. Fields are in the order of {@link CommandKind}; those of
- * an order are the first ones of NEW_ORDER and of REPLACE. {@code session} is the client session whose {@code request} it is;
- * 0 for none.
+ * A command as data, the only input shared by engine and oracle. {@link CommandKind} defines the field order. NEW_ORDER and
+ * REPLACE begin with the same order fields. {@code session} is the client session, or 0 for none, and {@code request} is the
+ * request number within it.
  */
 public record Command(CommandKind kind, long timestampNs, long accountId, long[] fields, int session, long request) {
     static final int INSTRUMENT = 0;
@@ -27,9 +27,9 @@ public record Command(CommandKind kind, long timestampNs, long accountId, long[]
     static final int ORDER_FIELDS = 21;
     static final int ORIGINAL = 21;
     static final int MODE = 26;
-    /** Of a CHANGE_INSTRUMENT: where the rules begin. */
+    /** Index of the first rule in a CHANGE_INSTRUMENT. */
     static final int RULES = 2;
-    /** Of a NEW_ORDER_LIST: where the first order begins, and the fields of each. */
+    /** Index of the first order in a NEW_ORDER_LIST. */
     static final int LIST_ORDERS = 4;
     static final int LIST_ORDER_FIELDS = 14;
     static final int LIST_AMOUNT = 46;
@@ -37,7 +37,7 @@ public record Command(CommandKind kind, long timestampNs, long accountId, long[]
     static final int LIST_INSTRUMENT = 48;
     static final int LIST_TYPE = 49;
     static final int LIST_ON_DISCONNECT = 50;
-    /** Of a MASS_QUOTE: where the first quote begins, and the fields of each. There may be more of them than the kind has. */
+    /** Index of the first quote in a MASS_QUOTE. A command may have more quotes than its kind declares. */
     public static final int QUOTES = 2;
     public static final int QUOTE_FIELDS = 5;
     static final int QUOTE_SESSION = 0;
@@ -45,18 +45,18 @@ public record Command(CommandKind kind, long timestampNs, long accountId, long[]
     private static final int[] LISTED =
         {ID, ID + 1, ID + 2, ID + 3, PRICE, QUANTITY, STOP, DISPLAY, EXPIRES, TRAILING, SIDE, TYPE, TIME_IN_FORCE, PREVENTION};
 
-    /** Of no client session. */
+    /** Creates a command without a client session. */
     public Command(final CommandKind kind, final long timestampNs, final long accountId, final long[] fields) {
         this(kind, timestampNs, accountId, fields, 0, 0);
     }
 
-    /** Clients change between two gateways; everything else comes through the first. */
+    /** Session commands use either of two gateways. All other commands use the first. */
     int gatewayId() {
         return (kind == CommandKind.OPEN_SESSION || kind == CommandKind.END_SESSION) && (timestampNs & 1) == 1
             ? EngineDriver.OTHER_GATEWAY_ID : EngineDriver.GATEWAY_ID;
     }
 
-    /** An order of a NEW_ORDER_LIST, as the NEW_ORDER that it would be alone. */
+    /** Returns one order of a NEW_ORDER_LIST as a NEW_ORDER. */
     Command order(final int index) {
         final long[] order = new long[ORDER_FIELDS];
         for (int i = 0; i < LISTED.length; i++) {
@@ -69,7 +69,7 @@ public record Command(CommandKind kind, long timestampNs, long accountId, long[]
         return new Command(CommandKind.NEW_ORDER, timestampNs, accountId, order, session, request);
     }
 
-    /** Puts the fields of an order into those of a list; what the orders share comes from the first. */
+    /** Copies an order into a list. Shared fields are taken from the first order. */
     static void setOrder(final long[] list, final int index, final long[] order) {
         for (int i = 0; i < LISTED.length; i++) {
             list[LIST_ORDERS + index * LIST_ORDER_FIELDS + i] = order[LISTED[i]];

@@ -87,7 +87,7 @@ public enum CommandKind {
         return names[index];
     }
 
-    /** What is left of a value in the width of the field. */
+    /** Truncates a value to the width of the field. */
     long fit(final int index, final long value) {
         return widths[index] == '#' ? (int) value : widths[index] == '?' ? value & 1 : value;
     }

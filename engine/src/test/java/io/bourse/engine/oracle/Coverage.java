@@ -8,7 +8,7 @@ import io.bourse.engine.RejectReason;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What has occurred: a run that meets only rejects would agree as well. */
+/** Tracks which outcomes have occurred. Without it, a run of only rejects would pass. */
 final class Coverage {
     private static final int CODES = 80;
 
@@ -60,7 +60,7 @@ final class Coverage {
         return events[kind.ordinal()];
     }
 
-    /** Names of what has not occurred. */
+    /** Returns the names of the outcomes that have not occurred. */
     List<String> missing() {
         final List<String> names = new ArrayList<>();
         for (final RejectReason reason : RejectReason.values()) {

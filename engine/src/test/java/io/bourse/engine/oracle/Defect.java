@@ -2,7 +2,7 @@ package io.bourse.engine.oracle;
 
 import java.util.List;
 
-/** A small mistake in a copy of the engine's sources: a text that occurs once in a file, and what stands there instead. */
+/** A mutation of the engine's source: a string that occurs once in a file, and its replacement. */
 record Defect(String name, String file, String original, String replacement) {
     static final List<Defect> ALL = List.of(
         new Defect("price improvement stays locked (fault 4)", "Trades", "reserved - quote, -reserved", "0, -quote"),

@@ -11,7 +11,7 @@ import io.bourse.engine.MassQuoteRequest;
 import io.bourse.engine.OrderListRequest;
 import io.bourse.engine.OrderRequest;
 
-/** Executes commands on a real engine and records what it says. */
+/** Executes commands on the real engine and records its events. */
 final class EngineDriver {
     static final int GATEWAY_ID = 1;
     static final int OTHER_GATEWAY_ID = 2;
@@ -29,13 +29,13 @@ final class EngineDriver {
         engine = new Engine(limits, recorder);
     }
 
-    /** Its events are in the log of the recorder afterwards. */
+    /** Executes a command and leaves its events in the recorder's log. */
     void execute(final Command command) {
         final int gatewayId = command.gatewayId();
         execute(engine.lastInSequence(gatewayId) < 0 ? GATEWAY_ID : gatewayId, command);
     }
 
-    /** As the next one of a gateway. */
+    /** Executes a command with the gateway's next sequence number. */
     void execute(final int gatewayId, final Command command) {
         recorder.log.clear();
         header.timestampNs = command.timestampNs();

@@ -20,7 +20,7 @@ import io.bourse.engine.book.Side;
 import java.util.Arrays;
 import java.util.stream.LongStream;
 
-/** Writes down whatever the engine says. */
+/** Records every event of the engine. */
 final class EngineRecorder implements EngineListener {
     final EventLog log = new EventLog();
 

@@ -2,7 +2,7 @@ package io.bourse.engine.oracle;
 
 import java.util.Arrays;
 
-/** Events as longs, one record behind the other: cheap to write and to compare, text only for people. */
+/** Stores events as consecutive records of longs, which are cheap to write and compare. */
 final class EventLog {
     private long[] longs = new long[1024];
     private int length;
@@ -35,7 +35,7 @@ final class EventLog {
         return Arrays.equals(longs, 0, length, other.longs, 0, other.length);
     }
 
-    /** Goes on from a hash of what came before. */
+    /** Extends a running hash with these events. */
     long hash(final long before) {
         long hash = before;
         for (int i = 0; i < length; i++) {

@@ -3,10 +3,7 @@ package io.bourse.engine.oracle;
 import java.util.HashMap;
 import java.util.Map;
 
-/**
- * Knows nothing but the events of the engine: rebuilds books from deltas and balances from ledger lines, counts ids, and adds
- * up the money of each asset after every command.
- */
+/** Rebuilds books and balances from the engine's events alone. Checks id sequences and asset totals after every command. */
 final class EventReader {
     private record Key(long one, long two, long three) {
     }
@@ -14,7 +11,7 @@ final class EventReader {
     private final Map<Key, long[]> levels = new HashMap<>();
     private final Map<Key, long[]> balances = new HashMap<>();
     private final Map<Key, long[]> lastIds = new HashMap<>();
-    /** By asset: what all accounts and the fee account have, and what has come in and not gone out. */
+    /** Per asset: the sum of all balances including fees, and deposits minus withdrawals. */
     private final Map<Long, long[]> money = new HashMap<>();
 
     void read(final EventLog log) {
@@ -57,7 +54,7 @@ final class EventReader {
         return money.computeIfAbsent(asset, any -> new long[2]);
     }
 
-    /** Every level of the oracle, and none besides. */
+    /** Checks that the rebuilt levels equal those of the oracle. */
     void checkLevels(final NaiveState state) {
         final Map<Key, long[]> expected = new HashMap<>();
         for (final NaiveOrder order : state.open) {
@@ -72,7 +69,7 @@ final class EventReader {
         expected.forEach((key, level) -> require(java.util.Arrays.equals(level, levels.get(key)), "level", key));
     }
 
-    /** 1, 2, 3 ... without gaps. */
+    /** Checks that ids start at 1 and have no gaps. */
     private void next(final EventKind kind, final long scope, final long id) {
         final Key key = new Key(kind.ordinal(), scope, 0);
         require(++lastIds.computeIfAbsent(key, any -> new long[1])[0] == id, "id " + id + " of " + kind, key);

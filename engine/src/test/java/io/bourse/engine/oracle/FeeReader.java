@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Adds up from the events what each order has paid in each asset: at least rate x amount, and less than one unit more. */
+/** Checks from events that an order's total fee in each asset is rate x amount, rounded up. */
 final class FeeReader {
     private static final BigInteger MILLION = BigInteger.valueOf(1_000_000);
 
@@ -53,7 +53,7 @@ final class FeeReader {
         final BigInteger amount = asset == 0 ? instrument.baseOf(log.at(i + 5)) : BigInteger.valueOf(log.at(i + 6));
         order.surplus[asset] = order.surplus[asset].add(BigInteger.valueOf(log.at(i + 7 + role)).multiply(MILLION))
             .subtract(amount.multiply(BigInteger.valueOf(ppm)));
-        // The fee account may be too poor for a rebate: then an order pays more than its rate.
+        // An order pays more than its rate if the fee account cannot fund a rebate.
         order.hasRebates |= ppm < 0;
         if (order.surplus[asset].signum() < 0 || !order.hasRebates && order.surplus[asset].compareTo(MILLION) >= 0) {
             throw new AssertionError("fees of order " + orderId + " differ from its rate by " + order.surplus[asset] + " ppm");

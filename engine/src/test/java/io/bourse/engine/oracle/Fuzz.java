@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
-/** {@code ./bourse fuzz}: engine against oracle for as long as wanted. Ends with 1 when they differ. */
+/** Implements {@code ./bourse fuzz}, which compares the engine with the oracle. Exits with status 1 on a difference. */
 public final class Fuzz {
     private static final int COMMANDS_PER_SEED = 2_000;
     private static final long PROGRESS_MS = 5_000;
@@ -35,7 +35,7 @@ public final class Fuzz {
         System.out.println("engine and oracle agree");
     }
 
-    /** Minimises a failure, writes it to target/fuzz (as it is, and as a scenario), and says how to repeat it. */
+    /** Minimises a failure, writes it to target/fuzz in raw and scenario form, and describes how to reproduce it. */
     static String describe(final FuzzCase.Failure failure) {
         final FuzzCase.Failure shortest = Minimiser.minimise(failure, MINIMISE_NS);
         final StringBuilder text = new StringBuilder();

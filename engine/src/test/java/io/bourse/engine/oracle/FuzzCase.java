@@ -10,7 +10,7 @@ final class FuzzCase {
     private static final int DEEP_CHECK_EVERY = 128;
     private static final int REPLAY_ODDS = 8;
 
-    /** What differs. */
+    /** A difference between engine and oracle, with the commands that cause it. */
     record Failure(long seed, EngineLimits limits, List<Command> commands, String message) {
     }
 
@@ -34,7 +34,7 @@ final class FuzzCase {
         snapshotEvery = 20 + (int) Math.floorMod(seed * 37, 500L);
     }
 
-    /** Commands of a seed; null when all is well. */
+    /** Runs the commands generated from a seed. Returns null on success. */
     static Failure run(final long seed, final int commands, final Coverage coverage) {
         final Swarm swarm = new Swarm(seed);
         final Generator generator = new Generator(swarm);
@@ -54,7 +54,7 @@ final class FuzzCase {
         return fuzz.finish();
     }
 
-    /** A given list of commands; null when all is well. */
+    /** Runs the given commands. Returns null on success. */
     static Failure run(final long seed, final EngineLimits limits, final List<Command> commands) {
         final FuzzCase fuzz = new FuzzCase(seed, limits);
         for (final Command command : commands) {
@@ -117,7 +117,7 @@ final class FuzzCase {
         return null;
     }
 
-    /** Goes on with an engine out of a snapshot. */
+    /** Replaces the engine with one restored from its snapshot. */
     private void reload() {
         final StateRecords records = new StateRecords();
         driver.engine.accept(records);
@@ -130,7 +130,7 @@ final class FuzzCase {
         driver = loaded;
     }
 
-    /** The same commands on an engine that never was in a snapshot: same events, same state. */
+    /** Replays the commands without snapshots and checks that events and state are identical. */
     private Failure replay() {
         final EngineDriver again = new EngineDriver(limits);
         long hash = 0;

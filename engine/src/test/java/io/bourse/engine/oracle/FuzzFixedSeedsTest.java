@@ -7,7 +7,7 @@ import java.util.stream.LongStream;
 
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-/** Few short seeds that are the same for ever: for tools that run the tests many times. */
+/** Runs a few short, fixed seeds. Intended for tools that repeat the tests many times. */
 class FuzzFixedSeedsTest {
     private static final int SEEDS = 24;
     private static final int COMMANDS = 500;

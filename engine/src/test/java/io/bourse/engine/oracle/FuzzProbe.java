@@ -3,15 +3,15 @@ package io.bourse.engine.oracle;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 
-/** What {@link MutantLoader} calls, by name: seeds one after the other until one fails. */
+/** Runs consecutive seeds until one fails. {@link MutantLoader} loads this class by name. */
 public final class FuzzProbe implements java.util.function.LongFunction<String> {
     private static final int COMMANDS = 1_000;
     private static final long FIRST_SEED = 1_000_000;
 
-    /** Description of the first difference; null when so much processor time is used up without one. */
+    /** Describes the first difference, or returns null if none is found within the CPU time budget. */
     @Override
     public String apply(final long budgetNs) {
-        // What others do on the machine must not decide whether a defect is found.
+        // Use CPU time, so that the result does not depend on machine load.
         final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         final long endNs = threads.getCurrentThreadCpuTime() + budgetNs;
         for (long seed = FIRST_SEED; threads.getCurrentThreadCpuTime() < endNs; seed++) {

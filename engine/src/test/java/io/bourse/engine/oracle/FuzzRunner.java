@@ -66,7 +66,7 @@ final class FuzzRunner {
                 final FuzzCase.Failure found = FuzzCase.run(firstSeed + i, commandsPerSeed, ofSeed);
                 failure.compareAndSet(null, found);
             } catch (final Throwable thrown) {
-                // Whatever it is, it must not end a thread in silence: no seeds would then look like no failure.
+                // Record every throwable. A worker that died silently would look like a pass.
                 broken.compareAndSet(null, new IllegalStateException("seed=" + (firstSeed + i), thrown));
             }
             add(ofSeed);

@@ -12,8 +12,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
- * Ten million commands on engine and oracle: the same events after each, the same state now and then, snapshots and replays
- * in between. Every commit begins at another seed; {@code -Dseed=} chooses one, {@code -Dfuzz.seeds=} how many.
+ * Runs ten million commands on engine and oracle. Events are compared after each command and state periodically, with snapshots
+ * and replays in between. The first seed depends on the commit. {@code -Dseed=} overrides it, and {@code -Dfuzz.seeds=} sets the
+ * number of seeds.
  */
 class FuzzTest {
     private static final int SEEDS = Integer.getInteger("fuzz.seeds", 5_100);
@@ -47,7 +48,7 @@ class FuzzTest {
         assertTrue(coverage.of(EventKind.PREVENTED) * 1_000 > 2 * coverage.commands, "prevented matches: " + coverage);
     }
 
-    /** Another one for every commit, and the same one when a commit is tested again. */
+    /** Derives a reproducible seed from the commit hash. */
     private static long seedOfCommit() {
         String commit = System.getenv("GITHUB_SHA");
         try {

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** The next command, by the weights of the seed and by what the oracle has in its books; now and then a hostile one. */
+/** Generates commands from the seed's weights and the oracle's state. Some commands are deliberately invalid. */
 final class Generator {
     private static final int ASSETS = 3;
     private static final int TRADERS = 5;
@@ -69,10 +69,10 @@ final class Generator {
     }
 
     Command next(final NaiveEngine oracle) {
-        // Now and then time jumps, and more is due at once than a command may do.
+        // Time occasionally jumps, so that more work is due than one command may process.
         nowNs += swarm.oneIn(swarm.jumpOdds) ? swarm.horizonNs : swarm.stepNs == 0 ? 0 : swarm.random.nextInt(swarm.stepNs + 1);
         if (swarm.sessionOdds > 0 && swarm.oneIn(SECONDS_ODDS)) {
-            // Lost clients are given up, sessions are forgotten.
+            // Let the reconnect period or idle sessions expire.
             nowNs += swarm.oneIn(3) ? DAY_NS : RECONNECT_NS;
         }
         if (swarm.oneIn(swarm.millisecondsOdds)) {
@@ -125,7 +125,7 @@ final class Generator {
         return remember(ofSession(finish(kind, account, it), oracle.state));
     }
 
-    /** Mostly the next request of a session of the account, sometimes one that was there, or of a session that is not. */
+    /** Usually assigns the next request number of a session, and sometimes a used number or an unknown session. */
     private Command ofSession(final Command command, final NaiveState state) {
         final boolean isRequest = switch (command.kind()) {
             case NEW_ORDER, NEW_ORDER_LIST, CANCEL_ORDER_LIST, CANCEL, CANCEL_ALL, AMEND, REPLACE, MASS_QUOTE,
@@ -171,7 +171,7 @@ final class Generator {
         return instrument.state != NaiveInstrument.TRADING && instrument.state != NaiveInstrument.DELISTED;
     }
 
-    /** About a third of the rules, now or soon. */
+    /** Changes about a third of the rules, effective now or soon. */
     private void fillChange(final long[] it, final int instrument) {
         set(it, instrument, swarm.pick(0, 1) * (nowNs + swarm.random.nextInt(swarm.horizonNs)), swarm.pick(1, 1, 2, 5),
             swarm.pick(1, 1, 2), swarm.pick(1, 2), swarm.quantityMax * (long) swarm.pick(1, 2, 1_000), swarm.pick(0, 30),
@@ -187,7 +187,7 @@ final class Generator {
         switch (kind) {
             case LOGON -> set(it, 1 + swarm.random.nextInt(4), 1 + swarm.random.nextInt(3));
             case CANCEL_ALL -> set(it, swarm.pick(0, instrument), swarm.pick(255, 0, 1), swarm.pick(0, 1, 2));
-            // Now and then more of them than an account may have.
+            // Occasionally exceed the session limit of an account.
             case OPEN_SESSION -> set(it, 1 + swarm.random.nextInt(swarm.pick(3, 3, 40)));
             case FEE_ASSET -> set(it, swarm.pick(0, 1, 1));
             case GATEWAY_CLOSED -> set(it, 1 + swarm.random.nextInt(3));
@@ -197,7 +197,7 @@ final class Generator {
                 1 + swarm.random.nextInt(swarm.pick(2, 2, 40)));
             case DEAD_MAN_TIMER -> set(it, swarm.pick(0, 1 + swarm.random.nextInt(swarm.horizonNs)));
             case TRANSFER, DEPOSIT, WITHDRAW -> {
-                // Account 0 pays out what the exchange has earned.
+                // Account 0 pays out collected fees.
                 final long payer = kind == CommandKind.TRANSFER && swarm.oneIn(5) ? 0 : account;
                 fillTransfer(kind, it, state, payer);
                 return payer;
@@ -282,7 +282,7 @@ final class Generator {
         return state.open.isEmpty() || swarm.oneIn(15) ? null : state.open.get(swarm.random.nextInt(state.open.size()));
     }
 
-    /** Widths, time, and the odd hostile value. */
+    /** Builds the command: truncates the fields, sets the time and occasionally injects an invalid value. */
     private Command finish(final CommandKind kind, final long account, final long[] it) {
         long who = account;
         if (swarm.hostileOdds > 0) {
@@ -318,7 +318,7 @@ final class Generator {
         return command;
     }
 
-    /** A command once more, sometimes with one field changed. */
+    /** Repeats an earlier command, sometimes with one field changed. */
     private Command repeat() {
         final Command again = repeatable[swarm.random.nextInt(Math.min(repeatableCount, REPEATABLE))];
         final long[] it = again.fields().clone();

@@ -2,7 +2,7 @@ package io.bourse.engine.oracle;
 
 import io.bourse.engine.EngineLimits;
 
-/** Commands on an engine and on the oracle, one by one; after each of them both must have said the same. */
+/** Executes each command on both engine and oracle and compares their events. */
 public final class Lockstep {
     private final NaiveEngine oracle;
     private final EngineDriver driver;
@@ -12,7 +12,7 @@ public final class Lockstep {
         driver = new EngineDriver(limits);
     }
 
-    /** What they say differently of the next command of a gateway; null: nothing. */
+    /** Executes a gateway's next command. Returns a description of the difference, or null if there is none. */
     public String execute(final int gatewayId, final Command command) {
         oracle.execute(gatewayId, command);
         driver.execute(gatewayId, command);
@@ -25,7 +25,7 @@ public final class Lockstep {
         return driver.engine.lastInSequence(gatewayId);
     }
 
-    /** Of the engine. */
+    /** Returns the engine's state hash. */
     public long stateHash() {
         return driver.engine.stateHash();
     }

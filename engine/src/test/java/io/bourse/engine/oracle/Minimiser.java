@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Leaves out commands for as long as what is left still fails (delta debugging), and for a bounded time. Order ids shift when
- * an order is left out, so commands name the command that entered their order, and get its new id each time.
+ * Shrinks a failing command list by delta debugging, within a time limit. Removing an order shifts later order ids, so each step
+ * refers to the command that entered its order, and the id is resolved on every run.
  */
 final class Minimiser {
     private static final long GONE = 1_000_000_000L;
@@ -18,7 +18,7 @@ final class Minimiser {
     private final FuzzCase.Failure failure;
     private FuzzCase.Failure best;
 
-    /** A command, and the one that entered the order that it names (null: none). */
+    /** A command and the step that entered the order it refers to, or null. */
     private record Step(Command command, Step entry) {
     }
 
@@ -106,7 +106,7 @@ final class Minimiser {
         };
     }
 
-    /** Of the order that a command has entered; 0 for none. */
+    /** Returns the id of the accepted order, or 0 if there is none. */
     private static long acceptedId(final EventLog log) {
         long id = 0;
         int i = 0;

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Map;
 
-/** Loads engine and oracle anew, with some classes of the engine exchanged, beside the ones that the test itself uses. */
+/** Loads a separate copy of engine and oracle in which some engine classes are replaced. */
 final class MutantLoader extends ClassLoader {
     private static final String ANEW = "io.bourse.engine.";
 

@@ -18,10 +18,10 @@ final class NaiveAccount {
     long group;
     int tier;
     int maxOrders;
-    /** Reports so far. */
+    /** The number of reports so far. */
     long reports;
     long maxNotional;
-    /** 0: none. */
+    /** Deadline of the dead-man timer, or 0 if it is not set. */
     long deadlineNs;
     final BigInteger[] available = new BigInteger[ASSETS_MAX];
     final BigInteger[] locked = new BigInteger[ASSETS_MAX];

@@ -3,14 +3,14 @@ package io.bourse.engine.oracle;
 import java.util.Comparator;
 import java.util.List;
 
-/** The price of an auction, found by trying every limit in the book, and its trades. */
+/** Finds the auction price by trying every limit price in the book, and executes the trades. */
 final class NaiveAuctions {
     private final NaiveState state;
     private final NaiveLifecycle lifecycle;
     private final NaiveMatching matching;
     private final NaiveStops stops;
 
-    /** What would happen at a price. The surplus is positive if buyers are left. */
+    /** The volume and imbalance at a price. A positive surplus is on the buy side. */
     record Outcome(long price, long lots, long surplus) {
     }
 

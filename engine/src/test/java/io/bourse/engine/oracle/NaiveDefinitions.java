@@ -6,7 +6,7 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What the operator sets up: assets, accounts and instruments. */
+/** Operator commands that define assets, accounts and instruments. */
 final class NaiveDefinitions {
     private static final int DECIMALS_MAX = 18;
     private static final int BASIS_POINTS_MAX = 1_000_000;
@@ -171,7 +171,7 @@ final class NaiveDefinitions {
         return instrument;
     }
 
-    /** 1, 2, 3 ... or 0. */
+    /** Returns the one-based index of the symbol, or 0 if it is unknown. */
     private static int indexOf(final List<long[]> symbols, final Command command) {
         for (int i = 0; i < symbols.size(); i++) {
             if (symbols.get(i)[0] == command.field(0) && symbols.get(i)[1] == command.field(1)) {

@@ -5,8 +5,8 @@ import io.bourse.engine.EngineLimits;
 import io.bourse.engine.RejectReason;
 
 /**
- * The rules of docs/ENGINE.md a second time, written to be read: flat lists, linear scans, BigInteger. It shares nothing with
- * the engine but the commands and the words (codes of outcomes).
+ * An independent implementation of docs/ENGINE.md, written for clarity with flat lists, linear scans and BigInteger. It shares
+ * only the commands and outcome codes with the engine.
  */
 final class NaiveEngine {
     final NaiveState state;
@@ -44,13 +44,13 @@ final class NaiveEngine {
         return definitions.assetCount();
     }
 
-    /** Its events are in the log of the state afterwards. */
+    /** Executes a command and leaves its events in {@code state.log}. */
     void execute(final Command command) {
         final int gatewayId = command.gatewayId();
         execute(sessions.gateway(gatewayId) == null ? EngineDriver.GATEWAY_ID : gatewayId, command);
     }
 
-    /** As the next one of a gateway. */
+    /** Executes a command with the gateway's next sequence number. */
     void execute(final int gatewayId, final Command command) {
         state.log.clear();
         if (command.kind() == CommandKind.LOGON) {
@@ -89,7 +89,7 @@ final class NaiveEngine {
         result.write(state.log, reason);
     }
 
-    /** Of no account and no gateway, and no moment for due work. */
+    /** Handles a storage report. It has no account or gateway and does not run due work. */
     private void storage(final int member, final int members, final boolean isLow) {
         if (members < 1 || members > NaiveState.MEMBERS_MAX || member < 0 || member >= members) {
             state.log.add(EventKind.STORAGE_REFUSED, member, members);
@@ -126,7 +126,7 @@ final class NaiveEngine {
         state.log.add(EventKind.LOGGED_ON, id, epoch, gateway.lastInSequence);
     }
 
-    /** Expiries, dead-man timers and lost clients, as many as a command may do. */
+    /** Processes expiries, dead-man timers and disconnected clients, up to the per-command limit. */
     private void doDueWork() {
         int budget = state.limits.expiriesPerCommand();
         for (; budget > 0; budget--) {

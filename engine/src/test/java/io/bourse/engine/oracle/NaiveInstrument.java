@@ -40,7 +40,7 @@ final class NaiveInstrument {
     long priceStep = 1;
     long quantityStep = 1;
     long interruptionMs;
-    /** 0: none. */
+    /** The scheduled end of the auction, or 0 if there is none. */
     long auctionEndNs;
     long indicationNs;
     /** The change that is announced, or null. */
@@ -98,7 +98,7 @@ final class NaiveInstrument {
         return away.compareTo(room(bandReference(), band).max(BigInteger.valueOf(priceStep))) > 0;
     }
 
-    /** The limit, or the end of the band when that is nearer. */
+    /** Clamps a limit price to the price band. */
     long withinBand(final boolean buy, final long price) {
         if (band == 0 || state == AUCTION || bandReference() == 0) {
             return price;

@@ -4,7 +4,7 @@ import io.bourse.engine.BalanceCause;
 
 import java.math.BigInteger;
 
-/** Balances, and a line for every change. */
+/** Updates balances and logs an event for each change. */
 final class NaiveLedger {
     private static final BigInteger MILLION = BigInteger.valueOf(1_000_000);
 
@@ -30,7 +30,7 @@ final class NaiveLedger {
             reference, instrumentId);
     }
 
-    /** What an order pays with. */
+    /** Returns the asset that an order spends. */
     int assetOf(final NaiveOrder order) {
         final NaiveInstrument instrument = state.instrument(order.instrumentId);
         return order.isBuy() ? instrument.quote : instrument.base;
@@ -48,7 +48,7 @@ final class NaiveLedger {
             order.id, order.instrumentId);
     }
 
-    /** Reservation of so many lots of an order with a limit, or of a sell. */
+    /** Returns the funds to reserve for {@code lots} of a limit order or a sell order. */
     BigInteger reservation(final NaiveOrder order, final long price, final long lots) {
         final NaiveInstrument instrument = state.instrument(order.instrumentId);
         return order.isBuy() ? instrument.quoteOf(price, lots) : instrument.baseOf(lots);
@@ -61,7 +61,7 @@ final class NaiveLedger {
         }
     }
 
-    /** The fee of a fill. That of the taker comes first (null), and a rebate is paid in its asset. */
+    /** Computes a fill's fee. {@code ofTaker} is null for the taker. A rebate is paid in the asset of the taker's fee. */
     Fee fee(final NaiveOrder order, final BigInteger base, final BigInteger quote, final int ppm, final Fee ofTaker) {
         final NaiveInstrument instrument = state.instrument(order.instrumentId);
         final NaiveAccount account = state.account(order.accountId);
@@ -76,7 +76,7 @@ final class NaiveLedger {
         return new Fee(asset, ppm < 0 ? fee.max(state.fees().available[asset].add(ofTaker.amount).negate()) : fee);
     }
 
-    /** What all fills cost, rounded up, less what the earlier ones have cost. */
+    /** Returns the increase in an order's cumulative fee, which is rounded up. */
     private static BigInteger more(final BigInteger beforePpm, final BigInteger addedPpm) {
         return roundUp(beforePpm.add(addedPpm)).subtract(roundUp(beforePpm));
     }

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** How orders end: the event and the rest of the money. */
+/** Closes orders: logs the event and releases the remaining funds. */
 final class NaiveLifecycle {
     private final NaiveState state;
     private final NaiveLedger ledger;
@@ -31,13 +31,13 @@ final class NaiveLifecycle {
         endList(order, null);
     }
 
-    /** It has all that it wanted. */
+    /** Closes a filled order. */
     void fill(final NaiveOrder order) {
         end(order);
         endList(order, null);
     }
 
-    /** The others of its list: pending ones enter, or all end. Without a reason the order was not cancelled. */
+    /** Activates or closes the other orders of the list. {@code reason} is null unless the order was cancelled. */
     private void endList(final NaiveOrder order, final CloseReason reason) {
         final List<NaiveOrder> pending = new ArrayList<>();
         for (final NaiveOrder other : order.list) {
@@ -71,7 +71,7 @@ final class NaiveLifecycle {
         }
     }
 
-    /** An order outside of the book that is to do no more than so many lots. */
+    /** Reduces an order that is not in the book to at most {@code lots}. */
     void lower(final NaiveOrder order, final long lots) {
         if (lots < order.remaining) {
             amend(order, lots);
@@ -84,7 +84,7 @@ final class NaiveLifecycle {
         state.log.add(EventKind.AMENDED, order.id, order.price, order.quantity, lots, 1, state.report(order));
     }
 
-    /** Whether it depends on another open order, or another one on it. */
+    /** Returns whether the order is linked to another open order of its list. */
     boolean isLinked(final NaiveOrder order) {
         for (final NaiveOrder other : order.list) {
             if (state.open.contains(other) &&
@@ -95,12 +95,12 @@ final class NaiveLifecycle {
         return false;
     }
 
-    /** An order whose time has come. */
+    /** Expires a GTD or DAY order that is due. */
     void expireDue(final NaiveOrder order) {
         expire(order, order.sessionEnded ? CloseReason.SESSION_END : CloseReason.EXPIRY_TIME);
     }
 
-    /** Lowest id first; how many. */
+    /** Cancels the matching orders in id order and returns their number. */
     int cancelAll(final Predicate<NaiveOrder> which, final CloseReason reason) {
         final List<NaiveOrder> chosen = new ArrayList<>();
         for (final NaiveOrder order : state.open) {

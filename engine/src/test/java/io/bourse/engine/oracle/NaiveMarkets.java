@@ -6,7 +6,7 @@ import io.bourse.engine.RejectReason;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
-/** What the operator and time do to an instrument: states, reference price and changes of its rules. */
+/** Operator commands and timed changes for an instrument: state, reference price and trading rules. */
 final class NaiveMarkets {
     static final long HOUR_MS = 3_600_000;
     static final long KEEP = Long.MIN_VALUE;

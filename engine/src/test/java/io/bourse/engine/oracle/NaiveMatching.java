@@ -8,7 +8,7 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.function.LongPredicate;
 
-/** One order against the book, until it is filled, rests or has ended. */
+/** Matches one order against the book until it fills, rests or expires. */
 final class NaiveMatching {
     static final int EXPIRE_TAKER = 1;
     static final int EXPIRE_MAKER = 2;
@@ -31,7 +31,7 @@ final class NaiveMatching {
         this.stops = stops;
     }
 
-    /** Its status afterwards. */
+    /** Matches the order and returns its resulting status. */
     OrderStatus match(final NaiveOrder taker) {
         final OrderStatus status = matchAll(taker);
         protectQuotes();
@@ -102,7 +102,7 @@ final class NaiveMatching {
         return status;
     }
 
-    /** A limit with which no trade is outside the range, at either end. */
+    /** Returns a limit price that keeps all trades within the price range. */
     private long withinRange(final NaiveOrder taker, final long limit, final NaiveInstrument instrument) {
         final long high = instrument.rangeEnd(true, instrument.average.price());
         final long low = instrument.rangeEnd(false, instrument.average.price());
@@ -113,7 +113,7 @@ final class NaiveMatching {
         return taker.isBuy() ? Math.min(limit, high) : Math.max(limit, low);
     }
 
-    /** A stop at the end of the range becomes a limit order for as many lots as its money covers. */
+    /** Converts a stop at the edge of the range into a limit order for the quantity that its funds cover. */
     private void giveLimit(final NaiveOrder order, final long price) {
         final long lots =
             mostLots(order.remaining, count -> ledger.reservation(order, price, count).compareTo(order.locked) <= 0);
@@ -131,7 +131,7 @@ final class NaiveMatching {
         ledger.release(order, order.locked.subtract(ledger.reservation(order, price, order.remaining)));
     }
 
-    /** A triggered stop: its limit moves to the end of the band, or it may use all the money that there is. */
+    /** Activates a triggered stop. Its limit is clamped to the band. Without a limit it may use all available funds. */
     void activate(final NaiveOrder order) {
         final NaiveInstrument instrument = state.instrument(order.instrumentId);
         if (order.hasLimit()) {
@@ -153,7 +153,7 @@ final class NaiveMatching {
         match(order);
     }
 
-    /** The other one of a pair ends; this one takes what that has left, and the money that it needs for it. */
+    /** Closes the other order of an OCO pair. This order takes over the remaining quantity and the funds for it. */
     void takeOver(final NaiveOrder order) {
         final NaiveOrder other = order.other();
         if (other == null || !state.open.contains(other)) {
@@ -174,7 +174,7 @@ final class NaiveMatching {
         }
     }
 
-    /** The working order of a pending one has ended. Whether it enters the market now, or else is parked or has ended. */
+    /** Activates a pending order after its working order closes. Returns false if it is parked or closed instead of matched. */
     boolean isForMarket(final NaiveOrder order) {
         final NaiveInstrument instrument = state.instrument(order.instrumentId);
         if (order.trailing != 0 && (!order.dormant || order.conditionHolds(instrument.lastPrice))) {
@@ -185,7 +185,7 @@ final class NaiveMatching {
         final long wanted = first == null ? order.remaining : Math.min(order.remaining, first.remaining);
         final BigInteger money = state.account(order.accountId).available[ledger.assetOf(order)];
         final long price = order.hasLimit() ? order.price : Math.max(1, order.stop);
-        // Fewer lots, until there is the money for them.
+        // Reduce the quantity until the funds cover it.
         final long lots = mostLots(wanted, count ->
             ledger.reservation(order, price, count).subtract(shared(first, count)).compareTo(money) <= 0);
         if (lots == 0) {
@@ -206,7 +206,7 @@ final class NaiveMatching {
         return false;
     }
 
-    /** What the first of a pair has locked for so many lots; when it is not in the book, it has not traded and will not. */
+    /** Returns the funds that the first order of a pair locks for {@code lots}. Outside the book, that order has no fills. */
     private BigInteger shared(final NaiveOrder first, final long lots) {
         return first == null ? BigInteger.ZERO
             : first.location == NaiveOrder.Location.RESTING ? ledger.reservation(first, first.price, lots) : first.locked;
@@ -261,7 +261,7 @@ final class NaiveMatching {
         state.touch(order);
     }
 
-    /** A new slice, behind all others of its level. */
+    /** Displays a new slice at the back of the price level. */
     private void show(final NaiveOrder order) {
         order.shown = order.display == 0 ? order.remaining : Math.min(order.display, order.remaining);
         order.turn = ++state.lastTurn;
@@ -274,7 +274,7 @@ final class NaiveMatching {
             : wanted;
     }
 
-    /** What a fill-or-kill order could get: level by level, first what is displayed, then what is hidden. */
+    /** Returns the executable quantity. At each level, displayed quantity counts before hidden quantity. */
     private BigInteger executable(final NaiveOrder taker, final long end) {
         BigInteger sum = BigInteger.ZERO;
         final java.util.List<NaiveOrder> queue = new java.util.ArrayList<>();
@@ -306,7 +306,7 @@ final class NaiveMatching {
         return sum.add(BigInteger.valueOf(hidden));
     }
 
-    /** In an auction the taker rests, too. */
+    /** Executes and settles a trade. In an auction the taker is also a resting order. */
     void trade(
         final NaiveOrder taker, final NaiveOrder maker, final long price, final long lots, final NaiveInstrument instrument) {
         final boolean auction = taker.location == NaiveOrder.Location.RESTING;
@@ -358,7 +358,7 @@ final class NaiveMatching {
             order.instrumentId);
     }
 
-    /** After it has lost lots: gone, or the next slice. */
+    /** Updates a maker after a fill: closes it if filled, or replenishes an exhausted slice. */
     private void settleMaker(final NaiveOrder maker, final long lots) {
         maker.shown -= lots;
         state.touch(maker);
@@ -373,7 +373,7 @@ final class NaiveMatching {
         }
     }
 
-    /** Whether the taker has ended. */
+    /** Applies self-trade prevention. Returns whether the taker must expire. */
     private boolean prevent(final NaiveOrder taker, final NaiveOrder maker, final NaiveInstrument instrument) {
         final int mode = taker.prevention;
         final long smaller = Math.min(maker.shown, taker.remaining);

@@ -21,7 +21,6 @@ final class NaiveOrder {
     static final int MARKET_PEG = 2;
     static final int SLIDE = 3;
 
-    /** Where it is. */
     enum Location { PENDING, ENTERING, PARKED, WAITING, RESTING, MATCHING, ENDED }
 
     final Command command;
@@ -38,9 +37,9 @@ final class NaiveOrder {
     long executed;
     long executedQuote;
     long prevented;
-    /** Of all its fills: amount x rate, in the base and in the quote asset. */
+    /** The sum of amount x rate over all fills, in the base and the quote asset. */
     final BigInteger[] owedPpm = {BigInteger.ZERO, BigInteger.ZERO};
-    /** A trailing stop that does not follow prices yet, and whether a trade has reached its activation price. */
+    /** Set for a trailing stop that is not trailing yet. {@code woken} is set once a trade reaches its activation price. */
     boolean dormant;
     boolean woken;
     /** Present trigger price. */
@@ -60,14 +59,14 @@ final class NaiveOrder {
     Location location = Location.MATCHING;
     boolean triggered;
     boolean activated;
-    /** Of two orders at a price the one with the lower number is first. */
+    /** Time priority within a price level. Lower values match first. */
     long turn;
-    /** All orders of its list in the order of the request; none of a single order. */
+    /** The orders of its list in request order. Empty for a single order. */
     List<NaiveOrder> list = List.of();
-    /** Of its list. */
+    /** The command that created the list. */
     Command listCommand;
     long listId;
-    /** Of a quote; 0: it is none. */
+    /** The quote set id, or 0 if the order is not a quote. */
     int quoteSet;
     boolean sessionEnded;
     long sessionEndNs;
@@ -98,7 +97,7 @@ final class NaiveOrder {
         return listCommand != null && listCommand.intField(Command.LIST_TYPE) == type;
     }
 
-    /** The other one of a pair, open or not; else null. */
+    /** Returns the other order of an OCO pair, even if it is closed, or null. */
     NaiveOrder other() {
         final int first = list.size() - 2;
         final int index = list.indexOf(this);
@@ -106,7 +105,7 @@ final class NaiveOrder {
             : list.get(index == first ? first + 1 : first);
     }
 
-    /** The order for whose end this one waits or has waited; else null. */
+    /** Returns the working order that activates this order, or null. */
     NaiveOrder working() {
         return listCommand == null || isListOf(NaiveOrderLists.OCO) || list.get(0) == this ? null : list.get(0);
     }
@@ -131,7 +130,7 @@ final class NaiveOrder {
         return timeInForce == IOC || timeInForce == FOK;
     }
 
-    /** A trigger at or above the stop price; otherwise at or below. Trailing ones buy after a rise and sell after a fall. */
+    /** Returns whether the stop triggers at or above its price. A trailing buy triggers on a rise, a trailing sell on a fall. */
     boolean triggersUpwards() {
         return trailing != 0 && !dormant ? isBuy() : (type == STOP_LOSS || type == STOP_LOSS_LIMIT) == isBuy();
     }
@@ -146,12 +145,12 @@ final class NaiveOrder {
         return triggersUpwards() ? tradePrice >= stop : tradePrice <= stop;
     }
 
-    /** An order without a limit buys as far as its money goes. */
+    /** A buy without a limit price is bounded by its funds. */
     boolean isBoundedByMoney() {
         return isBuy() && !hasLimit();
     }
 
-    /** Must not trade any more. */
+    /** Returns whether the order is due to expire and must not trade. */
     boolean isDue(final long nowNs) {
         return timeInForce == GTD && expires <= nowNs || sessionEnded;
     }
@@ -169,7 +168,7 @@ final class NaiveOrder {
             clientId(3) == words[offset + 3];
     }
 
-    /** The same request again: every field but the session, and for a replacement instrument and side, which it ignores. */
+    /** Returns whether the request is a retry. The session is ignored, as are the instrument and side of a replace. */
     boolean hasContentOf(final Command other) {
         if (listCommand != null || command.kind() != other.kind()) {
             return false;

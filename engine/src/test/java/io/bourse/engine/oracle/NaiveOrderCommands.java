@@ -131,7 +131,7 @@ final class NaiveOrderCommands {
         }
     }
 
-    /** It has its id now. */
+    /** Assigns the order id and reports the order as accepted. */
     void announce(final NaiveOrder order) {
         order.id = ++state.lastOrderId;
         order.enteredNs = state.nowNs;
@@ -238,7 +238,7 @@ final class NaiveOrderCommands {
         return quantity <= 0 ? RejectReason.INVALID_QUANTITY : null;
     }
 
-    /** The rules for one that stays open; they are asked with its new numbers, and it has the old ones again afterwards. */
+    /** Validates an amend that leaves the order open. The new values are applied for the checks and then reverted. */
     private RejectReason rejectOpenAmend(
         final NaiveOrder order, final NaiveAccount account, final long price, final long quantity) {
         final NaiveInstrument instrument = state.instrument(order.instrumentId);
@@ -295,7 +295,7 @@ final class NaiveOrderCommands {
         stops.collect(state.instrument(order.instrumentId));
     }
 
-    /** By order id, or, when that is 0, by the four words behind it. */
+    /** Finds an order by id or, if the id is 0, by the client order id in the next four fields. */
     private NaiveOrder find(final Command command, final int offset) {
         return state.find(command.accountId(), command.field(offset), command.fields(), offset + 1);
     }

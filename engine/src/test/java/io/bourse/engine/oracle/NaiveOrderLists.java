@@ -8,7 +8,7 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Lists of orders: entry and cancel. What the end of one means for the others is in {@link NaiveLifecycle}. */
+/** Enters and cancels order lists. {@link NaiveLifecycle} handles the effect of a closed order on its list. */
 final class NaiveOrderLists {
     static final int OCO = 1;
     static final int OTO = 2;
@@ -74,7 +74,7 @@ final class NaiveOrderLists {
             other.isStop();
     }
 
-    /** The first order is open, and every order of its list was asked for in the same words. */
+    /** A request is a retry if the first order is open and all orders of the list have the same content. */
     private boolean isRepeat(final Command command, final List<NaiveOrder> list, final NaiveResult result) {
         if (state.account(command.accountId()) == null) {
             return false;
@@ -114,7 +114,7 @@ final class NaiveOrderLists {
         return reason;
     }
 
-    /** From the last to the first. A pair locks what the dearer of the two needs. */
+    /** Accepts the orders from last to first. An OCO pair locks the larger of its two reservations. */
     private void accept(final int type, final List<NaiveOrder> list, final NaiveResult result) {
         final NaiveOrder first = list.get(0);
         final Command command = first.listCommand;

@@ -91,7 +91,7 @@ final class NaiveQuotes {
         for (int i = Command.QUOTES; i < command.fields().length; i += Command.QUOTE_FIELDS) {
             final int instrument = command.intField(i + 4);
             final NaiveOrder ask = state.quote(set, instrument, 1);
-            // The sides of a quote never meet: where the new bid is in the way, the old ask leaves first.
+            // The sides of a quote must not cross. Update the ask first if the new bid would reach it.
             final boolean bidLast = ask != null && command.field(i + 1) > 0 && command.field(i) >= ask.price;
             final int first = bidLast ? 1 : 0;
             side(command, i, set, instrument, first, result);
@@ -173,7 +173,7 @@ final class NaiveQuotes {
         return reason;
     }
 
-    /** A quote has traded; true when that was too much. */
+    /** Records a fill of a quote and returns whether it triggers the protection. */
     static boolean isTooMuch(final QuoteSet set, final long lots, final long nowNs) {
         if (set.fills.isEmpty() || nowNs >= set.beganNs + set.windowNs) {
             set.fills.clear();

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 final class NaiveReference {
     long windowMs;
     private final NaiveState state;
-    /** The price from each millisecond on. */
+    /** Price changes, keyed by time in milliseconds. */
     private final TreeMap<Long, Long> history = new TreeMap<>();
     private long firstPrice;
 

@@ -3,7 +3,6 @@ package io.bourse.engine.oracle;
 import io.bourse.engine.OrderStatus;
 import io.bourse.engine.RejectReason;
 
-/** The answer of a command. */
 final class NaiveResult {
     long subject;
     long status;
@@ -16,7 +15,7 @@ final class NaiveResult {
     long report;
     final long[] id = new long[4];
 
-    /** Shows a client order id, unless it is none. */
+    /** Echoes the client order id if it is well-formed. */
     void echo(final long[] words, final int offset) {
         if (NaiveText.isText(words, offset)) {
             System.arraycopy(words, offset, id, 0, id.length);

@@ -6,7 +6,7 @@ final class NaiveSession {
     long id;
     long lastRequest;
     long usedNs;
-    /** 0: its client is not connected. */
+    /** The gateway id, or 0 if the client is disconnected. */
     int gateway;
     long epoch;
 }

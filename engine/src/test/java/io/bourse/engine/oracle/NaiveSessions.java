@@ -6,19 +6,19 @@ import io.bourse.engine.RejectReason;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Client sessions: each numbered request once, and what becomes of orders whose client does not come back. */
+/** Client sessions: deduplication of numbered requests and cancel on disconnect. */
 final class NaiveSessions {
     private static final int OF_ACCOUNT_MAX = 16;
     private static final int MAX = 65_536;
     private static final long SECOND_NS = 1_000_000_000L;
 
-    /** A gateway as its last logon left it. */
+    /** The state of a gateway as of its last logon. */
     static final class Gateway {
         int id;
         long epoch;
         long lastInSequence;
         boolean closed;
-        /** When its lost clients are given up; 0: there are none. */
+        /** The reconnect deadline of its disconnected clients, or 0 if there are none. */
         long giveUpNs;
     }
 
@@ -83,7 +83,7 @@ final class NaiveSessions {
         return true;
     }
 
-    /** Null: the request is to be executed. */
+    /** Returns the reject reason, or null if the request may be executed. */
     RejectReason admit(final Command command) {
         final NaiveSession session = find(command.accountId(), command.session());
         if (session == null) {
@@ -97,7 +97,7 @@ final class NaiveSessions {
         return null;
     }
 
-    /** Whether a client that has left this gateway is gone; else it is connected to another one. */
+    /** Returns whether a client that left this gateway is disconnected, rather than connected to another gateway. */
     boolean isGone(final long accountId, final long sessionId, final int gateway) {
         final NaiveSession session = find(accountId, sessionId);
         if (session == null) {
@@ -119,7 +119,7 @@ final class NaiveSessions {
         }
     }
 
-    /** Clients of the gateway, or of its process before, have ten seconds from now. */
+    /** Gives the clients of the gateway, or of its previous process, ten seconds to reconnect. */
     void lose(final Gateway gateway) {
         if (!lost(gateway).isEmpty()) {
             gateway.giveUpNs = state.nowNs + 10 * SECOND_NS;

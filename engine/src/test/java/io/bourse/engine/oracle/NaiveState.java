@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** All that the oracle knows, in flat lists, and the ways to look at it. */
+/** The state of the oracle, held in flat lists, and queries on it. */
 final class NaiveState {
     static final int MEMBERS_MAX = 62;
 
@@ -17,7 +17,7 @@ final class NaiveState {
     final List<NaiveInstrument> instruments = new ArrayList<>();
     /** By id; 0 is the fee account. */
     final List<NaiveAccount> accounts = new ArrayList<>();
-    /** Open orders, lowest id first, wherever they wait. */
+    /** All open orders in id order, including those outside the book. */
     final List<NaiveOrder> open = new ArrayList<>();
     /** Account and session. */
     final List<long[]> blockedSessions = new ArrayList<>();
@@ -29,14 +29,14 @@ final class NaiveState {
     final List<NaiveQuotes.QuoteSet> triggeredSets = new ArrayList<>();
     /** Instrument, side and price of the levels that the command has changed. */
     final List<long[]> touched = new ArrayList<>();
-    /** Members with too little room on their disks. */
+    /** Cluster members that are low on disk space. */
     final Set<Integer> lowMembers = new TreeSet<>();
     int members;
     long nowNs;
     long lastOrderId;
     long lastTurn;
 
-    /** So few have room that a majority cannot be had of them. */
+    /** Returns whether fewer than a majority of members have enough disk space. */
     boolean isStorageLow() {
         return members > 0 && members - lowMembers.size() < members / 2 + 1;
     }
@@ -50,7 +50,7 @@ final class NaiveState {
         return id < 1 || id > instruments.size() ? null : instruments.get((int) id - 1);
     }
 
-    /** Null for 0 as well: the fee account is nobody's. */
+    /** Returns null for an unknown id and for the fee account (0). */
     NaiveAccount account(final long id) {
         return id < 1 || id >= accounts.size() ? null : accounts.get((int) id);
     }
@@ -121,7 +121,7 @@ final class NaiveState {
         return false;
     }
 
-    /** By order id, for the operator any, or by client order id. */
+    /** Finds an order by order id or client order id. The operator can find any account's order by order id. */
     NaiveOrder find(final long accountId, final long orderId, final long[] words, final int offset) {
         for (final NaiveOrder order : open) {
             if (orderId != 0 ? order.id == orderId && (accountId == 0 || order.accountId == accountId)
@@ -141,7 +141,7 @@ final class NaiveState {
         return null;
     }
 
-    /** The order of a side of a quote; else null. */
+    /** Returns the order for one side of a quote, or null. */
     NaiveOrder quote(final NaiveQuotes.QuoteSet set, final int instrumentId, final int side) {
         for (final NaiveOrder order : open) {
             if (order.accountId == set.accountId && order.quoteSet == set.id && order.instrumentId == instrumentId &&
@@ -152,7 +152,7 @@ final class NaiveState {
         return null;
     }
 
-    /** First in matching order of those that rest on a side. */
+    /** Returns the resting order with the highest priority on a side. */
     NaiveOrder best(final int instrumentId, final boolean buy, final boolean liveOnly) {
         NaiveOrder best = null;
         for (final NaiveOrder order : open) {
@@ -195,9 +195,7 @@ final class NaiveState {
             order.location == NaiveOrder.Location.PARKED && order.trailing == 0;
     }
 
-    /**
-     * Whether an order that is about to take this place finds room there; another one counts as gone, so many levels as taken.
-     */
+    /** Returns whether the order fits at this location, with {@code gone} removed and {@code taken} more levels in use. */
     boolean hasRoom(final NaiveOrder order, final NaiveOrder.Location location, final NaiveOrder gone, final int taken) {
         if (open.size() + taken < limits.levels()) {
             return true;
@@ -231,7 +229,7 @@ final class NaiveState {
         touched.add(new long[] {order.instrumentId, order.side, order.price});
     }
 
-    /** The end of a command: what the changed levels show now, instrument by instrument, in the order of the first change. */
+    /** Logs the changed levels at the end of a command, grouped by instrument in order of first change. */
     void flush() {
         while (!touched.isEmpty()) {
             final long instrumentId = touched.get(0)[0];
@@ -258,7 +256,7 @@ final class NaiveState {
         log.add(EventKind.BOOK, level[0], level[1], level[2], lots, count, ++instrument(level[0]).lastUpdateId);
     }
 
-    /** Limit, or trigger price at entry, times what is open. */
+    /** Returns the open quantity times the limit price or, without one, the initial trigger price. */
     BigInteger openNotional(final NaiveOrder order) {
         return instrument(order.instrumentId).quoteOf(order.hasLimit() ? order.price : order.firstStop, order.remaining);
     }

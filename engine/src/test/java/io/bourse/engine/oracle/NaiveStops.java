@@ -3,7 +3,7 @@ package io.bourse.engine.oracle;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Stops: parked, triggered by trades, waiting, activated. */
+/** Parks, triggers, queues and activates stop orders. */
 final class NaiveStops {
     private final NaiveState state;
     private final NaiveLifecycle lifecycle;
@@ -18,7 +18,7 @@ final class NaiveStops {
         activations = 0;
     }
 
-    /** Trailing stops follow first; then every condition is looked at. */
+    /** Moves the trailing stops, then evaluates all triggers. */
     void onTrade(final NaiveInstrument instrument) {
         final long price = instrument.lastPrice;
         for (final NaiveOrder order : state.open) {
@@ -37,7 +37,7 @@ final class NaiveStops {
         }
     }
 
-    /** An order has finished matching: what it has triggered waits, lowest id first. */
+    /** Queues the stops that an order has triggered, in id order, after it finishes matching. */
     void collect(final NaiveInstrument instrument) {
         final List<NaiveOrder> triggered = new ArrayList<>();
         for (final NaiveOrder order : state.open) {
@@ -54,7 +54,7 @@ final class NaiveStops {
         }
     }
 
-    /** Waiting stops enter the market, as many as this command may still activate. */
+    /** Activates queued stops, up to the per-command limit. */
     void activate(final NaiveMatching matching) {
         for (final NaiveInstrument instrument : state.instruments) {
             while (instrument.state == NaiveInstrument.TRADING && !instrument.waiting.isEmpty() &&

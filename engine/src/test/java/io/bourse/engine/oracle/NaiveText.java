@@ -1,6 +1,6 @@
 package io.bourse.engine.oracle;
 
-/** Packed texts, a character at a time: nine of 7 bits to a word, the first one lowest, no hole before the end. */
+/** Packed strings: nine 7-bit characters per word, starting at the low bits, with no zero before the end. */
 final class NaiveText {
     private static final int BITS = 7;
     private static final int CHARACTERS = 9;
@@ -8,12 +8,12 @@ final class NaiveText {
     private NaiveText() {
     }
 
-    /** Four words, perhaps empty. */
+    /** Returns whether four words hold a valid string, which may be empty. */
     static boolean isText(final long[] words, final int offset) {
         return isText(words, offset, 4);
     }
 
-    /** Two words, not empty, of A-Z, 0-9 and underscore. */
+    /** Returns whether two words hold a non-empty string of A-Z, 0-9 and underscore. */
     static boolean isSymbol(final long[] words, final int offset) {
         if (!isText(words, offset, 2) || words[offset] == 0) {
             return false;

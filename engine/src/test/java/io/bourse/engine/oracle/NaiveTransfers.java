@@ -9,7 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Money in, out, and from account to account. */
+/** Deposits, withdrawals and transfers between accounts. */
 final class NaiveTransfers {
     private static final BigInteger SUPPLY_MAX = BigInteger.valueOf(Long.MAX_VALUE / 2);
     private static final BigInteger LONG_MAX = BigInteger.valueOf(Long.MAX_VALUE);
@@ -18,7 +18,7 @@ final class NaiveTransfers {
     private final NaiveLedger ledger;
     /** Commands with an id that had an effect, oldest first. */
     private final List<Known> known = new ArrayList<>();
-    /** Account and id of those that are known no more. */
+    /** Account and id of commands whose results have been evicted. */
     private final Set<List<Long>> forgotten = new HashSet<>();
     final List<Pending> pending = new ArrayList<>();
     final BigInteger[] deposited = new BigInteger[NaiveAccount.ASSETS_MAX];
@@ -40,7 +40,7 @@ final class NaiveTransfers {
         }
     }
 
-    /** A withdrawal that waits for its end. */
+    /** A withdrawal that is not yet settled or rejected. */
     record Pending(long id, NaiveAccount account, int asset, BigInteger amount) {
     }
 
@@ -79,7 +79,7 @@ final class NaiveTransfers {
         return null;
     }
 
-    /** Whose id it is: fees are paid out under an id of who gets them. */
+    /** Returns the account that owns the id. A fee payout uses an id of the payee. */
     private static long owner(final Command command) {
         return command.kind() == CommandKind.TRANSFER && command.accountId() == 0 ? command.field(0) : command.accountId();
     }

@@ -6,13 +6,13 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Rules 2 to 28 of a new order, in order. A replacement comes with its original, which counts as gone. */
+/** Checks rules 2 to 28 for a new order, in order. For a replace, the original order is treated as cancelled. */
 final class NaiveValidator {
     private static final int TRAILING_MAX = 9_999;
 
     private final NaiveState state;
     private final NaiveLedger ledger;
-    /** Orders of the same list that were let in before; they count as if they were there. */
+    /** Orders of the same list that have passed validation. They count as open orders. */
     final List<NaiveOrder> listed = new ArrayList<>();
 
     NaiveValidator(final NaiveState state, final NaiveLedger ledger) {
@@ -45,7 +45,7 @@ final class NaiveValidator {
         return reason != null ? reason : rejectState(order, original, instrument, account);
     }
 
-    /** An order that will wait for the end of its working order, which was let in. */
+    /** Validates a pending order whose working order has passed validation. */
     RejectReason rejectPending(final NaiveOrder order) {
         final NaiveInstrument instrument = state.instrument(order.instrumentId);
         final long price = order.hasLimit() ? order.price : order.stop;
@@ -251,7 +251,7 @@ final class NaiveValidator {
         return state.open.size() - gone >= state.limits.openOrders() ? RejectReason.LIMIT_REACHED : null;
     }
 
-    /** Whether a stop finds a place to be parked. */
+    /** Returns whether there is capacity to park the stop. */
     boolean hasStopRoom(final NaiveOrder order, final NaiveOrder original) {
         if (order.trailing == 0) {
             return state.hasRoom(order, NaiveOrder.Location.PARKED, original, listed.size());
@@ -292,7 +292,7 @@ final class NaiveValidator {
         return original == null ? available : available.add(original.locked);
     }
 
-    /** What must be there. */
+    /** Returns the minimum balance that the order requires. */
     private BigInteger needed(final NaiveOrder order, final NaiveOrder original) {
         final NaiveInstrument instrument = state.instrument(order.instrumentId);
         if (!order.isBuy() || order.hasLimit() || order.isByAmount()) {
@@ -305,7 +305,7 @@ final class NaiveValidator {
         return instrument.quoteOf(best == null ? 1 : best.price, 1);
     }
 
-    /** What is locked: without a limit the most that it may cost, as far as there is money. */
+    /** Returns the funds to lock. For a buy without a limit this is the maximum cost, capped by the balance. */
     BigInteger reservation(final NaiveOrder order, final NaiveOrder original) {
         return order.hasLimit() || !order.isBuy() || order.isByAmount() ? most(order) : most(order).min(money(order, original));
     }
@@ -323,7 +323,7 @@ final class NaiveValidator {
         return instrument.quoteOf(worst, order.quantity);
     }
 
-    /** How far a market order may go: around the reference price, without one around the best live price opposite. */
+    /** Returns the worst price for a market order, based on the reference price or else the best live opposite price. */
     long marketEnd(final NaiveOrder order) {
         final NaiveInstrument instrument = state.instrument(order.instrumentId);
         long around = instrument.average.price();

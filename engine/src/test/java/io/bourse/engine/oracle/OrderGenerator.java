@@ -1,8 +1,8 @@
 package io.bourse.engine.oracle;
 
-/** Orders, amends and replacements that mostly make sense where the book is now. */
+/** Generates orders, amends and replaces, most of them valid for the current book. */
 final class OrderGenerator {
-    /** Quantities below it are those of swarms with small ones. */
+    /** Quantities below this value come from swarms that use small quantities. */
     private static final int SMALL_MAX = 10_000;
     /** Nine characters. */
     private static final long FULL_WORD = fullWord();
@@ -45,7 +45,7 @@ final class OrderGenerator {
             it[Command.EXPIRES] = state.nowNs + 1 + random(swarm.horizonNs);
         }
         if (it[Command.PRICE] != 0 && tif != NaiveOrder.IOC && tif != NaiveOrder.FOK && swarm.oneIn(swarm.displayOdds)) {
-            // Quantities are small, or so large that slices come near the most there may be.
+            // For large quantities, choose a display size near the limit on the number of slices.
             final long quantity = it[Command.QUANTITY];
             it[Command.DISPLAY] = quantity < SMALL_MAX
                 ? 1 + random(Math.clamp(quantity, 1, 4)) : quantity / (swarm.oneIn(20) ? 999 + random(3) : 1 + random(20));
@@ -71,7 +71,7 @@ final class OrderGenerator {
         }
     }
 
-    /** A list whose orders mostly go together: a pair on either side of the market, behind a working order or alone. */
+    /** Generates a mostly valid list: an OCO pair around the market price, with or without a working order. */
     void fillList(final long[] it, final NaiveState state) {
         final int type = 1 + random(3);
         final int count = type == NaiveOrderLists.OTOCO ? 3 : 2;
@@ -118,7 +118,7 @@ final class OrderGenerator {
         return it;
     }
 
-    /** Quotes around the market, mostly of a set that takes them; some sides as they are. Whose they are. */
+    /** Generates quotes near the market, usually for an enabled set, with some sides unchanged. Returns the account. */
     long fillQuotes(final long[] it, final NaiveState state, final long account) {
         long owner = account;
         it[Command.QUOTE_SET] = 1 + random(2);
@@ -180,12 +180,12 @@ final class OrderGenerator {
             : Math.ceilDiv(instrument.minQuantity + random(swarm.quantityMax), instrument.quantityStep) * instrument.quantityStep;
     }
 
-    /** Where the instrument trades. */
+    /** Returns the price around which orders are generated. */
     private long around(final NaiveInstrument instrument) {
         return instrument.lastPrice != 0 ? instrument.lastPrice : swarm.basePrice;
     }
 
-    /** A limit that crosses by at most so many ticks. */
+    /** Returns a limit price that crosses by at most {@code crossing} ticks. */
     long near(final NaiveInstrument instrument, final boolean buy, final int crossing) {
         final long ticks = random(swarm.spread + crossing + 1) - crossing;
         return clamp(instrument, swarm.oneIn(100) ? instrument.maxPrice + random(3) - 1
@@ -196,7 +196,7 @@ final class OrderGenerator {
         return swarm.oneIn(80) ? price : instrument.onStep(true, Math.clamp(price, instrument.priceStep, instrument.maxPrice));
     }
 
-    /** A client order id out of few; some are long. */
+    /** Picks a client order id from a small set. Some ids are long. */
     void name(final long[] it, final int offset) {
         final long character = '!' + random(swarm.ids);
         if (character == '!') {
@@ -209,7 +209,7 @@ final class OrderGenerator {
         }
     }
 
-    /** Names an open order of the account, or what might be one. */
+    /** Writes a reference to an open order of the account, or a plausible id. */
     void reference(final long[] it, final int offset, final NaiveOrder order) {
         if (order != null && order.hasClientId() && random(2) == 0) {
             for (int word = 0; word < 4; word++) {

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Knows nothing but the events of the engine and rebuilds every order from them: what it has left, what of it shows, where it
- * waits, and its place among those of its price. What it cannot know from them a reader of the third level could not either.
+ * Rebuilds every order from the engine's events alone: remaining and displayed quantity, location and queue position. This shows
+ * that the events are sufficient for a level 3 feed.
  */
 final class OrderReader {
     private static final class Known {
@@ -20,7 +20,7 @@ final class OrderReader {
         long shown;
         long turn;
         boolean parked;
-        /** Comes into the market with this command; what it shows is cut from what is left when it rests. */
+        /** Set if the order enters the market in this command. Its slice is taken from the remainder when it rests. */
         boolean entering;
 
         void enter(final long newTurn) {
@@ -90,7 +90,7 @@ final class OrderReader {
         orders.put(log.at(i), order);
     }
 
-    /** By a trade or by prevention; a maker loses of what it shows. */
+    /** Reduces an order after a trade or a prevented match. A maker also loses displayed quantity. */
     private void lose(final long id, final long lots, final boolean maker) {
         final Known order = orders.get(id);
         if (order == null) {
@@ -121,7 +121,7 @@ final class OrderReader {
         }
     }
 
-    /** Every open order of the oracle, and none besides. */
+    /** Checks that the rebuilt orders equal the open orders of the oracle. */
     void check(final NaiveState state) {
         final List<NaiveOrder> resting = new ArrayList<>();
         for (final NaiveOrder expected : state.open) {

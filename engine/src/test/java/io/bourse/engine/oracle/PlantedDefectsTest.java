@@ -14,7 +14,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The fuzz finds mistakes: every planted one, within seconds, and none where there is none. */
+/** Checks that the fuzzer finds every planted defect within seconds and reports none in the unmodified engine. */
 class PlantedDefectsTest {
     private static final long BUDGET_NS = TimeUnit.SECONDS.toNanos(10);
     private static final int DEFECTS_MIN = 24;

@@ -6,8 +6,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Checks the promises of price protection on the events of a command: no trade beyond a limit or outside the range, one price
- * for an auction, and no stop that expires because of where it was triggered.
+ * Checks price protection on a command's events: no trade violates a limit or the range, an auction has a single price, and no
+ * stop expires because of the price at which it triggered.
  */
 final class ProtectionReader {
     private static final class Known {

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Commands in the words of the scenario files (resources/scenarios/README.txt), so that a failing list becomes a scenario. What
- * the words cannot say (a name that is no text) stays as a comment.
+ * Formats commands in the scenario syntax (resources/scenarios/README.txt), so that a failure can become a scenario. A command
+ * that the syntax cannot express, such as one with a malformed id, is written as a comment.
  */
 final class ScenarioText {
     private static final String[] ORDER_NAMES = {null, "side", "type", "tif", "price", null, "amount", "stop", "trailing",

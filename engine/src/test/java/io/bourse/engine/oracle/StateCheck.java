@@ -8,7 +8,7 @@ import io.bourse.engine.Order;
 import java.math.BigInteger;
 import java.util.List;
 
-/** The whole state of the engine against that of the oracle, and what must always hold of it. */
+/** Compares the engine's whole state with the oracle's and checks its invariants. */
 final class StateCheck {
     private StateCheck() {
     }

@@ -5,8 +5,8 @@ import io.bourse.engine.EngineLimits;
 import java.util.SplittableRandom;
 
 /**
- * What a seed is about: features are switched on and off, and weighted, by seed, because a run that does everything a little
- * does nothing in depth.
+ * Swarm testing configuration. Each seed enables and weights a subset of features, which tests them in more depth than a uniform
+ * mix.
  */
 final class Swarm {
     private static final int[] USUAL = usual();
@@ -22,7 +22,7 @@ final class Swarm {
     final int quantityMax;
     final long wealth;
     final int depthMax;
-    /** One in so many; 0: never. */
+    /** Odds of one in n. 0 means never. */
     final int hostileOdds;
     final int idOdds;
     /** How many client order ids there are. */
@@ -55,7 +55,7 @@ final class Swarm {
         preventionWeights[0] += 1;
         basePrice = pick(4, 20, 100, 100, 100, 1000, 50_000);
         spread = pick(2, 4, 8, 20);
-        // The most that an instrument takes of the last is more than 31 bits.
+        // With the last value, an instrument's maximum quantity exceeds 31 bits.
         quantityMax = pick(3, 10, 10, 10, 50, 1 << 24);
         wealth = pick(6, 60, 600, 6_000);
         depthMax = pick(15, 30, 45, 60);
@@ -117,7 +117,7 @@ final class Swarm {
         return odds > 0 && random.nextInt(odds) == 0;
     }
 
-    /** Index, by weight. */
+    /** Picks a random index according to the weights. */
     int weighted(final int[] weights) {
         int sum = 0;
         for (final int weight : weights) {
