@@ -17,7 +17,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 @Timeout(120)
 class EventStreamReaderTest {
     private static final long DIVERGED_AFTER_NS = TimeUnit.SECONDS.toNanos(1);
-    /** Above the five seconds for which an archive bears with a session that reads no answer. */
+    /** Longer than the five seconds after which an archive closes a session that reads no responses. */
     private static final long ARCHIVE_PATIENCE_NS = TimeUnit.SECONDS.toNanos(7);
 
     @TempDir
@@ -92,7 +92,7 @@ class EventStreamReaderTest {
         }
     }
 
-    /** A consumer whose database hangs polls nothing: the archive gives its session up, which must not be the end. */
+    /** A consumer stops polling while its database hangs. It must recover after the archive closes its session. */
     @Test
     void shouldGoOnAfterNobodyPolledItForLongerThanAnArchiveIsPatient() {
         try (ClusterOfOne cluster = new ClusterOfOne(folder)) {

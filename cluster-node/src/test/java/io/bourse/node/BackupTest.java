@@ -15,7 +15,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** What a backup has copied is as good as a member's own folder. */
+/** Checks that a backup can replace a member's data folder. */
 @Timeout(240)
 class BackupTest {
     private static final String[] SMALL = {
@@ -27,7 +27,7 @@ class BackupTest {
     @TempDir
     Path folder;
 
-    /** The log is purged, so that the member cannot copy it from the others as it does otherwise. */
+    /** The log is purged, so the member cannot replicate it from the others. */
     @Test
     void shouldReplaceAMemberThatIsLostAfterThePurge() throws IOException {
         try (TestCluster cluster = new TestCluster(folder, 3).with(SMALL).startAll();
@@ -46,7 +46,7 @@ class BackupTest {
             gateway.depositSurely(1, 1);
             cluster.assertSameEvents(EVENTS_OF_SETUP + (deposits + 3) * EVENTS_PER_DEPOSIT + relogons(gateway));
 
-            // The others may go on without the one that led, so the new one counts.
+            // Stop the leader, so that the new member is needed for a majority.
             cluster.stop(cluster.awaitLeader());
             gateway.depositSurely(1, 1);
             cluster.stopAll();
@@ -61,7 +61,7 @@ class BackupTest {
             EventLog log = cluster.eventLog()) {
             final int deposits = purgedCluster(cluster, gateway);
             log.awaitCount(EVENTS_OF_SETUP + deposits * EVENTS_PER_DEPOSIT);
-            // It follows, and goes on after a stop and after the end of the member that it copied from.
+            // The backup keeps replicating after its own restart and after its source member stops.
             try (BackupNode backup = launch(cluster)) {
                 TestCluster.await("a complete copy", backup::isComplete);
                 gateway.depositSurely(1, 1);

@@ -29,7 +29,7 @@ import static io.bourse.node.TestTrader.SELLER;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** What an auditor finds in the files of three members: nothing, and then whatever was forged in them. */
+/** Audits the files of three members. Intact files must pass, and every forgery must be detected. */
 @Timeout(120)
 class ClusterAuditTest {
     private static final int LOG = ConsensusModule.Configuration.LOG_STREAM_ID_DEFAULT;

@@ -23,7 +23,7 @@ import java.util.Random;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** What three running members do with what gateways send. */
+/** Tests how a running cluster of three members handles gateway messages. */
 @Timeout(120)
 class ClusterNodeTest {
     private static final int HEADER_LENGTH = MessageHeaderEncoder.ENCODED_LENGTH;

@@ -7,7 +7,7 @@ import io.bourse.config.PrincipalKey;
 import java.nio.file.Path;
 import java.util.function.BooleanSupplier;
 
-/** A running member that makes events, for tests of what reads them. */
+/** A single-member cluster that produces events for consumer tests. */
 public final class ClusterOfOne implements AutoCloseable {
     private final TestCluster cluster;
     private final TestGateway gateway;
@@ -19,7 +19,7 @@ public final class ClusterOfOne implements AutoCloseable {
         gateway.connectAndLogon();
     }
 
-    /** At least so many events. */
+    /** Produces at least {@code count} events. */
     public void produce(final int count) {
         for (int i = 0; i < count; i++) {
             gateway.depositSurely(1, 1);
@@ -31,17 +31,16 @@ public final class ClusterOfOne implements AutoCloseable {
         TestCluster.await("events", condition);
     }
 
-    /** Of a reader of events. */
+    /** Returns the key of an event consumer. */
     public PrincipalKey key() {
         return cluster.key("md-1");
     }
 
-    /** A media driver apart from the member's. */
+    /** Returns a connection to a media driver other than the member's. */
     public AeronConnection connection() {
         return cluster.connection;
     }
 
-    /** Of the member. */
     public ClusterEndpoints endpoints() {
         return cluster.endpoints;
     }

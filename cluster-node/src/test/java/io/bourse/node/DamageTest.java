@@ -19,7 +19,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** What a member finds on its disk is not what it wrote. */
+/** Tests how a member handles corrupt files. */
 @Timeout(180)
 class DamageTest {
     private static final int LOG = ConsensusModule.Configuration.LOG_STREAM_ID_DEFAULT;
@@ -67,7 +67,7 @@ class DamageTest {
         }
     }
 
-    /** After an orderly stop there is no torn tail: what is wrong then was whole before. */
+    /** A clean shutdown leaves no torn tail, so any invalid frame is corruption. */
     @Test
     void shouldLookAtEverythingAlsoAfterAnOrderlyStop() throws Exception {
         try (TestCluster cluster = new TestCluster(folder, 1); TestGateway gateway = cluster.gateway(1)) {
@@ -77,7 +77,7 @@ class DamageTest {
             assertTrue(cluster.node(0).snapshot());
             TestCluster.await("snapshot", () -> cluster.node(0).snapshotCount() == 1);
             cluster.stop(0);
-            // Before the snapshot, so that nothing would have been read of it.
+            // Corrupt a frame before the snapshot, which recovery would not read.
             final long flipped = RecordedFiles.flipBit(cluster.dataDir(0), LOG, 4);
             assertEquals(MemberExit.DAMAGED, assertThrows(NodeException.class, () -> cluster.start(0)).exit());
             RecordedFiles.flipBitAt(cluster.dataDir(0), LOG, flipped);
@@ -88,7 +88,7 @@ class DamageTest {
         }
     }
 
-    /** The member that copies hears of the damage too; it is not the one to stop. */
+    /** The member that replicates the corrupt data also sees the error, but must keep running. */
     @Test
     void shouldStopAMemberWhoseDamageAppearsWhileItRuns() throws Exception {
         try (TestCluster cluster = new TestCluster(folder, 3); TestGateway gateway = cluster.gateway(1)) {

@@ -21,7 +21,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Members on disks of their own that fill up: new orders stop before the disks are full, cancels do not. */
+/** Fills the members' disks. New orders must be rejected before the disks are full, while cancels are still accepted. */
 @Timeout(180)
 class DiskSpaceTest {
     private static final int DISKS = 3;
@@ -69,7 +69,7 @@ class DiskSpaceTest {
             trader.cancelAll(TestTrader.SELLER);
             gateway.depositSurely(TestTrader.SELLER, 1);
 
-            // It stands in the snapshot, and goes on with another leader.
+            // The storage state survives a snapshot and a leader change.
             assertTrue(cluster.node(cluster.awaitLeader()).snapshot());
             TestCluster.await("snapshot", () -> cluster.node(0).snapshotCount() == 1);
             cluster.stopAll();
@@ -96,7 +96,7 @@ class DiskSpaceTest {
         }
     }
 
-    /** Three quarters, with something in it: tmpfs knows no holes that count. */
+    /** Fills three quarters of the disk with data. Sparse files use no space on tmpfs. */
     private void fill(final int member) throws IOException {
         final ByteBuffer bytes = ByteBuffer.allocate(1 << 20);
         try (FileChannel file = FileChannel.open(filler(member), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {

@@ -16,7 +16,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** One of three members computes something else than the others: it is the one that stops, and only it. */
+/** One of three members diverges from the others. Only that member must stop. */
 @Timeout(120)
 class DivergenceTest {
     private static final String TRANSFERS = "io/bourse/engine/Transfers.java";
@@ -41,7 +41,7 @@ class DivergenceTest {
                 deposit(gateway, 30);
                 assertEnded(cluster, third);
 
-                // The others go on; the one that was stopped does not come back by being started again.
+                // The others continue. A restart does not let the diverged member rejoin.
                 deposit(gateway, 10);
                 third = cluster.startProcess(BENT);
                 assertEnded(cluster, third);
@@ -51,7 +51,7 @@ class DivergenceTest {
                 assertTrue(differences.stream().anyMatch(each -> each.matches("events of members \\d and \\d differ .*")),
                     differences::toString);
 
-                // Its folder put aside, it copies everything from the others.
+                // With an empty data folder, it replicates everything from the others.
                 Files.move(cluster.dataDir(BENT), folder.resolve("aside"));
                 third = cluster.startProcess(BENT);
                 deposit(gateway, 10);
@@ -64,7 +64,7 @@ class DivergenceTest {
         }
     }
 
-    /** What no event tells is in the snapshots. */
+    /** A divergence that affects no event is detected at the next snapshot. */
     @Test
     void shouldStopAMemberWhoseStateIsSilentlyNotThatOfTheMajority() throws Exception {
         final Path bent = PatchedClasses.compile(folder, TRANSFERS,

@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 
-/** A consumer of tests: keeps every event it is handed. */
+/** A test consumer that stores every event it receives. */
 final class EventLog implements AutoCloseable {
     final List<UnsafeBuffer> frames = new ArrayList<>();
     final List<Long> sequences = new ArrayList<>();
@@ -32,7 +32,7 @@ final class EventLog implements AutoCloseable {
         reopen();
     }
 
-    /** A new process of the consumer, at its stored checkpoint. */
+    /** Simulates a consumer restart from its stored checkpoint. */
     void reopen() {
         if (reader != null) {
             reader.close();
@@ -56,7 +56,7 @@ final class EventLog implements AutoCloseable {
         });
     }
 
-    /** Every sequence once, from 1. */
+    /** Returns whether the sequence numbers start at 1 and have no gaps or duplicates. */
     boolean isContiguous() {
         for (int i = 0; i < sequences.size(); i++) {
             if (sequences.get(i) != i + 1) {
@@ -66,14 +66,14 @@ final class EventLog implements AutoCloseable {
         return true;
     }
 
-    /** Idempotency ids of the deposits: of a {@link TestGateway}, its sequence. */
+    /** Returns the idempotency ids of the deposits. {@link TestGateway} uses its sequence numbers as ids. */
     List<Long> depositIds() {
         return frames.stream().filter(frame -> EventFrame.templateId(frame, 0) == DepositAppliedDecoder.TEMPLATE_ID)
             .map(frame -> new DepositAppliedDecoder().wrapAndApplyHeader(frame, 0, new MessageHeaderDecoder())
                 .idempotencyId().low()).toList();
     }
 
-    /** One line per event: where it stands and what it holds. */
+    /** Returns the position and content of each event, one per line. */
     List<String> describe() {
         final List<String> lines = new ArrayList<>();
         for (int i = 0; i < frames.size(); i++) {

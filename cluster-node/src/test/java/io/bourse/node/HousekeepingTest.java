@@ -25,7 +25,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The disk of a member stays bounded, and nothing goes that somebody needs. */
+/** Checks that a member's disk usage stays bounded and that no data is purged while it is needed. */
 @Timeout(180)
 class HousekeepingTest {
     private static final long MEGABYTE = 1024 * 1024;
@@ -42,13 +42,13 @@ class HousekeepingTest {
         try (TestCluster cluster = new TestCluster(folder, 3).with(SMALL).startAll();
             TestGateway gateway = cluster.gateway(1)) {
             setUp(gateway);
-            // Some 30 MB of log; as much as that in segments would stay without housekeeping.
+            // Write about 30 MB of log, all of which would remain without housekeeping.
             for (int i = 0; i < 15; i++) {
                 grow(gateway, 2 * MEGABYTE);
                 gateway.depositSurely(1, 1);
                 cluster.awaitInStep();
             }
-            // That was faster than a snapshot a second; now the log behind the older snapshot is short.
+            // The log grew faster than snapshots were taken. Further snapshots shorten the part that must be retained.
             for (int i = 0; i < 3; i++) {
                 final long before = cluster.node(0).snapshotCount();
                 grow(gateway, 2 * MEGABYTE + MEGABYTE / 2);
@@ -64,7 +64,7 @@ class HousekeepingTest {
             }
             final long hash = gateway.stateHash();
 
-            // What a member that is down lacks is kept for it, however short the history.
+            // The log that a stopped member needs is kept, regardless of the retention setting.
             final int down = (cluster.awaitLeader() + 1) % 3;
             final int other = 3 - down - cluster.awaitLeader();
             cluster.stop(down);
@@ -77,10 +77,10 @@ class HousekeepingTest {
             TestCluster.await("the member that was down", () -> cluster.node(down).isActive());
             TestCluster.await("the log to go", () -> logLength(cluster, other) <= 12 * MEGABYTE);
 
-            // What is left is enough to start from, for one and for all.
+            // The retained data is sufficient to restart one member or all of them.
             final int follower = (cluster.awaitLeader() + 1) % 3;
             cluster.assertAudited();
-            // Behind the snapshot, or nothing could bring back what a kill then takes from the recorded events.
+            // Write events after the snapshot. Only those can be regenerated if a kill truncates the recording.
             gateway.depositSurely(1, 1);
             cluster.assertSameEvents((int) eventCount(cluster));
             cluster.stop(follower);
@@ -178,7 +178,7 @@ class HousekeepingTest {
             TestCluster.await("all segments but the last to go", () -> marketData.poll() + persistence.poll() >= 0 &&
                 eventStart(cluster) == confirmed / (4 * MEGABYTE) * 4 * MEGABYTE);
 
-            // Who has read on goes on; who has not is told.
+            // A consumer that kept up resumes. One that fell behind gets an error.
             away.reopen();
             gateway.depositSurely(1, 7);
             away.awaitCount(84_008 + 3);
@@ -189,7 +189,7 @@ class HousekeepingTest {
             assertTrue(sentence.contains("the members have removed the events after") &&
                 sentence.contains("its history begins at position="), sentence);
 
-            // And the member starts from what it has.
+            // The member restarts from the retained data.
             final long hash = gateway.stateHash();
             cluster.stop(0);
             cluster.startAll();
@@ -239,7 +239,7 @@ class HousekeepingTest {
         gateway.createAccount(1);
     }
 
-    /** Log without events: messages that nobody understands. */
+    /** Grows the log with unknown messages, which produce no events. */
     private static void grow(final TestGateway gateway, final long bytes) {
         final UnsafeBuffer garbage = new UnsafeBuffer(new byte[GARBAGE_LENGTH]);
         for (long sent = 0; sent < bytes; sent += GARBAGE_LENGTH) {
@@ -296,7 +296,7 @@ class HousekeepingTest {
         }
     }
 
-    /** Of the files of a recording. */
+    /** Returns the total size of a recording's files. */
     private static long length(final TestCluster cluster, final int memberId, final long recordingId) {
         try (Stream<Path> files = Files.list(cluster.dataDir(memberId).resolve("archive"))) {
             return files.filter(file -> file.getFileName().toString().startsWith(recordingId + "-"))

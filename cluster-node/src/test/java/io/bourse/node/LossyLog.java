@@ -17,19 +17,19 @@ import java.net.InetSocketAddress;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** What members receive with that loses frames of the log that their leader sends: one in ten, or all. */
+/** A receive endpoint that drops a percentage of the log frames sent by the leader. */
 public final class LossyLog implements ReceiveChannelEndpointSupplier {
     private static final AtomicInteger LOST = new AtomicInteger();
     private static volatile int lossPercent;
 
-    /** Members that start until {@link #uninstall} have it. */
+    /** Applies to all members started before {@link #uninstall}. */
     static void install(final int percent) {
         LOST.set(0);
         lose(percent);
         System.setProperty(Configuration.RECEIVE_CHANNEL_ENDPOINT_SUPPLIER_PROP_NAME, LossyLog.class.getName());
     }
 
-    /** From now on so many of 100 frames are lost. */
+    /** Sets the percentage of frames to drop. */
     static void lose(final int percent) {
         lossPercent = percent;
     }
@@ -38,7 +38,7 @@ public final class LossyLog implements ReceiveChannelEndpointSupplier {
         System.clearProperty(Configuration.RECEIVE_CHANNEL_ENDPOINT_SUPPLIER_PROP_NAME);
     }
 
-    /** Frames with messages so far. */
+    /** Returns the number of data frames dropped so far. */
     static int lostCount() {
         return LOST.get();
     }
@@ -51,7 +51,7 @@ public final class LossyLog implements ReceiveChannelEndpointSupplier {
             channel, dispatcher, status, context, new Loss(), (address, buffer, length) -> false);
     }
 
-    /** Of data; a random one, so that a frame that is sent again comes through in the end. */
+    /** Drops data frames at random, so that a retransmission eventually succeeds. */
     private static final class Loss implements LossGenerator {
         private final Random random = new Random(1);
 

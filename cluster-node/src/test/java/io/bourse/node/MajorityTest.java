@@ -26,14 +26,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** What is acknowledged is what a majority has: without one nothing is, and whoever lags, loses or led ends with the same. */
+/**
+ * Checks that only commands replicated to a majority are acknowledged, and that slow members, members with packet loss and
+ * deposed leaders converge to the same state.
+ */
 @Timeout(240)
 class MajorityTest {
     private static final int LOG = ConsensusModule.Configuration.LOG_STREAM_ID_DEFAULT;
     private static final long ACCOUNT = 1;
-    /** The asset and the account were made under the first two of the sequence. */
+    /** Sequence numbers 1 and 2 create the asset and the account. */
     private static final long FIRST_DEPOSIT = 3;
-    /** The sequence is added, so that each is found in the files of a log. */
+    /** The sequence number is added to this amount, so that each deposit can be found in the log files. */
     private static final long AMOUNT = 0x1234_5678_0000L;
     private static final int ALONE = 30;
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(5);
@@ -41,7 +44,7 @@ class MajorityTest {
     @TempDir
     Path folder;
 
-    /** One of the others has stopped orderly, the other one has died. */
+    /** One follower shuts down cleanly and the other is killed. */
     @Test
     void shouldAcknowledgeNothingAloneAndExecuteWhatIsPendingWhenAnotherComesBack() {
         LossyLog.install(0);
@@ -60,7 +63,7 @@ class MajorityTest {
             assertTrue(answered(gateway).getLast() <= executed, "acknowledged without a majority");
 
             cluster.start(other);
-            // The other one lacks what this one has.
+            // This member wins the election because its log is longer.
             assertEquals(alone, cluster.awaitLeader());
             gateway.connectAndLogon();
             assertTrue(gateway.inSequence > executed && gateway.inSequence <= sent, () -> "last=" + gateway.inSequence);
@@ -73,7 +76,7 @@ class MajorityTest {
         }
     }
 
-    /** The tail is of a term that the others know nothing of, and they have been through two since. */
+    /** The uncommitted tail belongs to a term unknown to the other members, which are two terms ahead. */
     @Test
     void shouldRollBackWhatADeposedLeaderAloneHadInItsLog() throws IOException {
         LossyLog.install(0);
@@ -150,7 +153,7 @@ class MajorityTest {
         }
     }
 
-    /** A member whose service takes its time holds up nobody, and gets where the others are. */
+    /** A slow member does not delay the others and eventually catches up. */
     @Test
     void shouldNotWaitForASlowMember() throws Exception {
         final Path slow = PatchedClasses.compile(folder, "io/bourse/service/ExchangeService.java",
@@ -163,7 +166,7 @@ class MajorityTest {
             try (EventLog log = cluster.eventsOf(follower)) {
                 TestCluster.await("the process", () -> said(cluster, follower).contains(" started in "));
                 log.awaitCount(1);
-                // That may have taken longer than a silent session lives.
+                // The idle session may have timed out.
                 gateway.connectAndLogon();
                 for (int i = 0; i < 100; i++) {
                     gateway.deposit(ACCOUNT, 1);
@@ -186,8 +189,8 @@ class MajorityTest {
     }
 
     /**
-     * Stops the last follower, after some messages that reach the leader's log alone. A leader whose last follower has left in
-     * order takes nothing more.
+     * Sends messages that reach only the leader's log, then stops the last follower. A leader accepts no messages after its last
+     * follower has shut down cleanly.
      */
     private static void leaveAlone(final TestGateway gateway, final ClusterNode leader, final Runnable stop) {
         LossyLog.lose(100);
@@ -207,7 +210,7 @@ class MajorityTest {
         });
     }
 
-    /** Stops a member and leaves its files as if it had not had the time for that. */
+    /** Stops a member and leaves its files as a crash would. */
     private static void kill(final TestCluster cluster, final int memberId) {
         cluster.stop(memberId);
         try {
@@ -219,7 +222,7 @@ class MajorityTest {
         }
     }
 
-    /** For a second there are no answers and no events; returns the last of the sequence that was executed. */
+    /** Asserts that no replies or events arrive for a second. Returns the last executed sequence number. */
     private static long assertStandsStill(final TestCluster cluster, final TestGateway gateway, final int memberId) {
         try (EventLog log = cluster.eventsOf(memberId)) {
             log.awaitCount(1);
@@ -251,7 +254,7 @@ class MajorityTest {
         }
     }
 
-    /** What of the sequence was answered by egress. */
+    /** Returns the sequence numbers acknowledged on egress. */
     private static List<Long> answered(final TestGateway gateway) {
         final List<Long> sequences = new ArrayList<>();
         gateway.forEachFrame(frame -> {

@@ -24,7 +24,7 @@ import java.util.TreeMap;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** What a market snapshot in the stream says is what its reader would know who has seen every event. */
+/** Checks that a market snapshot equals the state built from all preceding events. */
 @Timeout(120)
 class MarketSnapshotTest {
     private static final MessageHeaderDecoder HEADER = new MessageHeaderDecoder();
@@ -52,7 +52,7 @@ class MarketSnapshotTest {
             trader.stop(TestTrader.BUYER, Side.BUY, 200, 150);
             final long hash = gateway.stateHash();
 
-            // Only market-data is heard.
+            // A snapshot request from persistence is ignored.
             persistence.wantMarketSnapshot(true);
             final long endNs = System.nanoTime() + 3_000_000_000L;
             while (System.nanoTime() < endNs) {

@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import javax.tools.ToolProvider;
 
-/** A class of the exchange compiled from its source with a few words exchanged, to stand before the real one. */
+/** Compiles a class from patched source, to precede the original on the class path. */
 final class PatchedClasses {
     private PatchedClasses() {
     }

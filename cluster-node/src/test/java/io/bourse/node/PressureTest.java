@@ -35,7 +35,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** More than usual of everything, and of one gateway nothing at all; what is silent is so while the other tests run. */
+/** Tests large messages, high volumes and many gateways. One gateway stays idle while the other tests run. */
 @Timeout(240)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class PressureTest {
@@ -105,7 +105,7 @@ class PressureTest {
         final int datagram = Configuration.mtuLength();
         try (TestGateway gateway = cluster.gateway(2); EventLog log = cluster.eventLog()) {
             gateway.connectAndLogon();
-            // What a later version of a command may have at its end is not looked at.
+            // Trailing fields from a later schema version are ignored.
             final UnsafeBuffer message = new UnsafeBuffer(new byte[6 * datagram]);
             message.setMemory(0, message.capacity(), (byte) -1);
             final DepositEncoder deposit = new DepositEncoder().wrapAndApplyHeader(message, 0, new MessageHeaderEncoder());
@@ -127,7 +127,7 @@ class PressureTest {
             });
             assertEquals(gateway.inSequence, gateway.resultCorrelationIds().size());
 
-            // Too long for any answer: the stream has it all the same, and the gateway goes on.
+            // The reply is too long for egress. The events are still recorded, and the gateway continues.
             final long dropped = counter(DROPPED_REPLIES);
             cancel(trader, gateway, 100);
             TestCluster.await("all that was cancelled", () -> {
@@ -154,7 +154,7 @@ class PressureTest {
                 trader.sendLimit(TestTrader.SELLER, Side.SELL, 500 + i % 100);
                 assertFalse(gateway.isClosed());
                 if (i % 100 == 0) {
-                    // No more answers are under way than there is room for, and none is looked for among so many.
+                    // Limit the replies in flight to the buffer capacity, and discard old ones to keep searches short.
                     gateway.egress.clear();
                     trader.limit(TestTrader.BUYER, Side.BUY, 400, 0);
                 }
@@ -193,7 +193,7 @@ class PressureTest {
                 gateways.forEach(TestGateway::poll);
             }
             for (int i = 0; i < SESSIONS; i++) {
-                // Nobody is there yet in the sequence; which one it was is in the answer.
+                // Send a sequence number that is too high. The reply echoes it, which identifies the gateway.
                 gateways.get(i).deposit(TestTrader.SELLER, 1, FAR + i);
             }
             TestCluster.await("answers", () -> {
@@ -234,7 +234,7 @@ class PressureTest {
         trader.sendCancelAll(TestTrader.BUYER);
     }
 
-    /** The sequence of the results of a gateway, from one of them on. */
+    /** Returns the sequence numbers of a gateway's results, starting at {@code from}. */
     private static List<Long> results(final EventLog log, final int gatewayId, final int from) {
         while (log.reader.poll(1_000) > 0) {
             continue;
@@ -251,7 +251,7 @@ class PressureTest {
         return new CommandResultDecoder().wrapAndApplyHeader(frame, 0, new MessageHeaderDecoder());
     }
 
-    /** As AeronStat shows it. */
+    /** Reads an Aeron counter by its label. */
     private static long counter(final String label) {
         final long[] value = {-1};
         try (Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(cluster.node(0).aeronDirectoryName()))) {

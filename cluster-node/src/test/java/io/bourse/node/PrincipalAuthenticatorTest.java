@@ -16,7 +16,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-/** Limits and order of the handshake, with time in the test's hand. */
+/** Tests the limits and message order of the handshake with a controlled clock. */
 class PrincipalAuthenticatorTest {
     private static final long NOW_MS = 1_000_000;
     private static final byte[] NAME = "gw-1".getBytes(StandardCharsets.US_ASCII);
@@ -115,7 +115,7 @@ class PrincipalAuthenticatorTest {
         authenticator.onChallengedSession(session, nowMs);
     }
 
-    /** What Aeron would be told to do with a session. */
+    /** Records the authenticator's decisions about a session. */
     private static final class Session implements SessionProxy {
         private final long id;
         private byte[] challenge;

@@ -23,7 +23,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Members die, come back, and have lost nothing. */
+/** Checks that members recover from a crash without data loss. */
 @Timeout(180)
 class RecoveryTest {
     /** Events of one deposit: DepositApplied, BalanceChanged, CommandResult. */
@@ -91,7 +91,7 @@ class RecoveryTest {
             deposit(gateway, 10);
             final long hashAtEnd = gateway.stateHash();
 
-            // Replays what came after the snapshot, its events suppressed; the tail of the recording is torn besides.
+            // The member replays the log after the snapshot without duplicating events. The recording also has a torn tail.
             cluster.stop(0);
             RecordedFiles.tearTail(cluster.dataDir(0), EventFrame.STREAM_ID);
             RecordedFiles.reopen(cluster.dataDir(0), EventFrame.STREAM_ID);
@@ -111,7 +111,7 @@ class RecoveryTest {
         }
     }
 
-    /** Its archive has to prove who it is to the others' archives: the log of earlier terms is replicated, not replayed. */
+    /** The log of earlier terms is replicated between archives, so the member's archive must authenticate to the others. */
     @Test
     void shouldCopyTheLogOfSeveralTermsToAnEmptyMember() throws IOException {
         try (TestCluster cluster = new TestCluster(folder, 3);
@@ -136,7 +136,7 @@ class RecoveryTest {
         }
     }
 
-    /** The disk of one member has lost events that its snapshot is behind, another one has lost its Raft log. */
+    /** One member has lost events that precede its snapshot. Another has lost its Raft log. */
     @Test
     void shouldGoOnBehindAGapInTheEventsAndWithoutARaftLog() throws IOException {
         try (TestCluster cluster = new TestCluster(folder, 3); TestGateway gateway = cluster.gateway(1)) {
@@ -157,7 +157,7 @@ class RecoveryTest {
             cluster.awaitLeader();
             deposit(gateway, 5);
             final int count = EVENTS_OF_SETUP + 30 * EVENTS_PER_DEPOSIT + relogons(gateway);
-            // Whichever member it begins with: who has the gap is left at its edge.
+            // The reader may start at any member. It switches to another when it reaches the gap.
             try (EventLog log = cluster.eventLog()) {
                 log.awaitCount(count);
                 assertTrue(log.isContiguous());

@@ -37,7 +37,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Whom a running member lets in, and what it does for whom. */
+/** Tests authentication and authorisation on a running member. */
 @Timeout(120)
 class SecurityTest {
     private static final long RECORDING_ID = 0;
@@ -191,7 +191,7 @@ class SecurityTest {
     }
 
     private static void assertGoesOn() {
-        // Not at once: it is not active while it takes a snapshot.
+        // The member is not active while it takes a snapshot.
         TestCluster.await("the member to be active", () -> cluster.node(0).isActive());
         gateway.stateHash();
     }
@@ -266,7 +266,7 @@ class SecurityTest {
         return counter(refusal.label());
     }
 
-    /** As AeronStat shows it. */
+    /** Reads an Aeron counter by its label. */
     private static long counter(final String label) {
         final long[] value = {-1};
         try (Aeron aeron = Aeron.connect(

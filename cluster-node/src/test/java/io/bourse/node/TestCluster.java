@@ -35,7 +35,7 @@ public final class TestCluster implements AutoCloseable {
     private final Path folder;
     private final ClusterNode[] nodes;
     private final List<String> options = new ArrayList<>();
-    /** In memory, of this cluster alone. */
+    /** Aeron directories in shared memory, unique to this cluster. */
     private final String aeronDirs = CommonContext.generateRandomDirName();
 
     TestCluster(final Path folder, final int memberCount) {
@@ -122,7 +122,7 @@ public final class TestCluster implements AutoCloseable {
         return startProcess(memberId, null);
     }
 
-    /** The same with classes that go before all others. */
+    /** Runs a member in its own process with {@code classes} first on the class path. */
     Process startProcess(final int memberId, final Path classes) throws IOException {
         final List<String> command = new ArrayList<>(List.of(
             ProcessHandle.current().info().command().orElseThrow(), "-Xmx256m",
@@ -136,7 +136,7 @@ public final class TestCluster implements AutoCloseable {
             .redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.appendTo(output(memberId).toFile())).start();
     }
 
-    /** What the processes of a member have printed. */
+    /** Returns the file with a member's console output. */
     Path output(final int memberId) {
         return folder.resolve("member-" + memberId + ".out");
     }
@@ -153,7 +153,7 @@ public final class TestCluster implements AutoCloseable {
             List.of("localhost"), endpoints.portBase() + ClusterEndpoints.PORTS_PER_MEMBER * memberId), key("md-1"));
     }
 
-    /** Asserts that all members have recorded the same frames at the same positions, so many or more. */
+    /** Asserts that all members have recorded at least {@code count} events, with identical frames and positions. */
     void assertSameEvents(final int count) {
         final List<EventLog> logs = new ArrayList<>();
         try {
@@ -173,7 +173,7 @@ public final class TestCluster implements AutoCloseable {
         }
     }
 
-    /** Waits until all members have what the leader has now. Who lags while log is purged could not come back. */
+    /** Waits until all members reach the leader's commit position. A member that lags during a purge cannot catch up. */
     void awaitInStep() {
         final long position = node(awaitLeader()).commitPosition();
         await("all members in step", () -> {
@@ -186,18 +186,18 @@ public final class TestCluster implements AutoCloseable {
         });
     }
 
-    /** Asserts that the log leads to what all members have recorded, be they running or not. */
+    /** Asserts that replaying the log reproduces the recordings of all members, running or stopped. */
     void assertAudited() {
         final List<Path> folders = IntStream.range(0, nodes.length).mapToObj(this::dataDir).toList();
         final List<String> said = new ArrayList<>();
         Assertions.assertEquals(List.of(), ClusterAudit.run(folders, AUDIT_INTERVAL, false, said::add), said::toString);
     }
 
-    /** A recording of a member, as its archive says. */
+    /** An entry in a member's archive catalog. */
     record Recording(long recordingId, long startPosition, String channel) {
     }
 
-    /** What a member's archive holds. */
+    /** Lists the recordings in a member's archive. */
     List<Recording> recordings(final int memberId) {
         final List<Recording> recordings = new ArrayList<>();
         try (AeronArchive archive = AeronArchive.connect(new AeronArchive.Context()
@@ -256,7 +256,7 @@ public final class TestCluster implements AutoCloseable {
     public void close() {
         stopAll();
         connection.close();
-        // Members whose processes were killed have left theirs.
+        // Killed members leave their Aeron directories behind.
         for (int i = 0; i < nodes.length; i++) {
             IoUtil.delete(new File(aeronDir(i)), true);
         }

@@ -32,7 +32,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** A gateway of tests: one session, real ingress and egress, resends after a leader change as gateways do. */
+/** A test gateway with one cluster session and real ingress and egress. It resends commands after a leader change. */
 final class TestGateway implements AutoCloseable, EgressListener {
     static final long OPERATOR = 0;
 
@@ -60,7 +60,7 @@ final class TestGateway implements AutoCloseable, EgressListener {
         this.gatewayEpoch = System.currentTimeMillis();
     }
 
-    /** A session of whatever credentials. */
+    /** Opens a session with the given credentials. */
     AeronCluster connect(final CredentialsSupplier credentials) {
         return AeronCluster.connect(context(credentials));
     }
@@ -78,11 +78,11 @@ final class TestGateway implements AutoCloseable, EgressListener {
             .credentialsSupplier(credentials);
     }
 
-    /** Begins or goes on with a session without logon, never waiting; true when there is one. */
+    /** Advances a non-blocking connect without logon. Returns true once the session is open. */
     boolean pollSession() {
         try {
             if (cluster == null) {
-                // Many of them share one publication.
+                // Many test gateways share one publication.
                 connecting = connecting != null ? connecting : AeronCluster.asyncConnect(
                     context(new PrincipalCredentials(key)).isIngressExclusive(false));
                 cluster = connecting.poll();
@@ -111,12 +111,11 @@ final class TestGateway implements AutoCloseable, EgressListener {
         }
     }
 
-    /** That the session is with. */
     int leaderMemberId() {
         return cluster.leaderMemberId();
     }
 
-    /** A session without logon, as soon as there is a leader. */
+    /** Opens a session without logon as soon as there is a leader. */
     void session() {
         final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
         while (true) {
@@ -132,7 +131,7 @@ final class TestGateway implements AutoCloseable, EgressListener {
         }
     }
 
-    /** Deposits, as often as it takes until the result is there, executed once. */
+    /** Resends a deposit until its result arrives. It is executed once. */
     void depositSurely(final long accountId, final long amount) {
         final long sequence = ++inSequence;
         final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
@@ -166,7 +165,7 @@ final class TestGateway implements AutoCloseable, EgressListener {
                 MessageHeaderDecoder.ENCODED_LENGTH, java.nio.ByteOrder.LITTLE_ENDIAN) == expectedCorrelationId);
     }
 
-    /** Logs on; the sequence goes on behind what the cluster has. */
+    /** Logs on and resumes after the last sequence number that the cluster executed. */
     void logon() {
         final GatewayLogonEncoder encoder = new GatewayLogonEncoder().wrapAndApplyHeader(buffer, 0, messageHeader);
         header(encoder.header(), OPERATOR, 0);
@@ -194,12 +193,12 @@ final class TestGateway implements AutoCloseable, EgressListener {
         offer(MessageHeaderEncoder.ENCODED_LENGTH + encoder.encodedLength());
     }
 
-    /** Deposits under the given place in the sequence. */
+    /** Sends a deposit with the given sequence number. */
     void deposit(final long accountId, final long amount, final long sequence) {
         offer(encodeDeposit(accountId, amount, sequence));
     }
 
-    /** Deposits under the next place in the sequence if the ingress takes it at once. */
+    /** Sends a deposit with the next sequence number, unless ingress is back-pressured. */
     boolean tryDeposit(final long accountId, final long amount) {
         cluster.pollEgress();
         if (cluster.offer(buffer, 0, encodeDeposit(accountId, amount, inSequence + 1)) <= 0) {
@@ -217,7 +216,7 @@ final class TestGateway implements AutoCloseable, EgressListener {
         return MessageHeaderEncoder.ENCODED_LENGTH + encoder.encodedLength();
     }
 
-    /** Deposits under the next place in the sequence. */
+    /** Sends a deposit with the next sequence number. */
     void deposit(final long accountId, final long amount) {
         deposit(accountId, amount, ++inSequence);
     }
@@ -241,7 +240,7 @@ final class TestGateway implements AutoCloseable, EgressListener {
         return correlationId;
     }
 
-    /** Sends what stands in the buffer given. */
+    /** Sends an encoded message. */
     void offer(final DirectBuffer message, final int length) {
         await("ingress", () -> cluster.offer(message, 0, length) > 0);
     }
@@ -251,7 +250,7 @@ final class TestGateway implements AutoCloseable, EgressListener {
         cluster.sendKeepAlive();
     }
 
-    /** Whether the session has ended, without saying that somebody is there. */
+    /** Returns whether the session is closed, without sending a keep-alive. */
     boolean isClosed() {
         cluster.pollEgress();
         return cluster.isClosed();

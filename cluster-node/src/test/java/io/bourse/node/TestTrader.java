@@ -19,7 +19,7 @@ import io.bourse.schema.TimeInForce;
 import io.bourse.wire.EventFrame;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Orders and timers through a test gateway; each call waits for its result and wants it to be OK. */
+/** Sends orders and timers through a test gateway. By default a call waits for its result and asserts that it is OK. */
 final class TestTrader {
     static final long SELLER = 1;
     static final long BUYER = 2;
@@ -63,12 +63,12 @@ final class TestTrader {
         }
     }
 
-    /** A limit order that expires at a time, or rests when that is 0. */
+    /** Enters a GTD limit order, or a GTC order if the expiry time is 0. */
     void limit(final long account, final Side side, final long priceTicks, final long expireTimeNs) {
         order(account, side, OrderType.LIMIT, priceTicks, 0, expireTimeNs);
     }
 
-    /** As {@link #limit}, to rest, whatever the answer, which is returned. */
+    /** Enters a GTC limit order and returns its result code. */
     ResultCode tryLimit(final long account, final Side side, final long priceTicks) {
         encodeOrder(account, side, OrderType.LIMIT, priceTicks, 0, 0);
         final long correlationId = gateway.lastCorrelationId();
@@ -81,7 +81,7 @@ final class TestTrader {
         return answer[0];
     }
 
-    /** As {@link #limit}, to rest, without waiting for the answer. */
+    /** Sends a GTC limit order without waiting for the result. */
     void sendLimit(final long account, final Side side, final long priceTicks) {
         encodeOrder(account, side, OrderType.LIMIT, priceTicks, 0, 0);
     }
@@ -100,7 +100,7 @@ final class TestTrader {
         gateway.offer(message, HEADER_LENGTH + command.encodedLength());
     }
 
-    /** A stop-loss order by limit. */
+    /** Enters a stop-loss limit order. */
     void stop(final long account, final Side side, final long priceTicks, final long stopPriceTicks) {
         order(account, side, OrderType.STOP_LOSS_LIMIT, priceTicks, stopPriceTicks, 0);
     }
@@ -112,7 +112,7 @@ final class TestTrader {
         send(command.encodedLength());
     }
 
-    /** Now, as the log is stamped. */
+    /** Returns the current time on the clock used for log timestamps. */
     static long nowNs() {
         return System.currentTimeMillis() * 1_000_000;
     }
@@ -160,7 +160,7 @@ final class TestTrader {
         return code != null;
     }
 
-    /** Null while there is none. */
+    /** Returns the result code, or null if it has not arrived. */
     private ResultCode answer(final long correlationId) {
         final ResultCode[] answer = new ResultCode[1];
         gateway.forEachFrame(frame -> {

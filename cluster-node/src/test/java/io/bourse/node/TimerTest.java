@@ -22,7 +22,7 @@ import static io.bourse.node.TestTrader.SELLER;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** What is due happens while nobody sends anything: also after a restart, and whoever leads. */
+/** Checks that timers fire without incoming messages, also after a restart or a leader change. */
 @Timeout(180)
 class TimerTest {
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
@@ -39,7 +39,7 @@ class TimerTest {
             final TestTrader trader = new TestTrader(gateway);
             trader.setUp();
             trader.limit(BUYER, Side.BUY, 50, 0);
-            // The later one first: the timer must be set anew for the earlier.
+            // Enter the later expiry first, so that the timer must be rescheduled.
             final long nowNs = TestTrader.nowNs();
             trader.limit(SELLER, Side.SELL, 100, nowNs + 4 * SECOND_NS);
             trader.limit(SELLER, Side.SELL, 101, nowNs + 3 * SECOND_NS);
@@ -80,7 +80,7 @@ class TimerTest {
             cluster.stop(0);
             cluster.startAll();
 
-            // Before any message: the timer comes back with the snapshot.
+            // The timer is restored from the snapshot and fires before any message is sent.
             awaitFrame(log, OrderExpiredDecoder.TEMPLATE_ID, 1);
             gateway.session();
             assertTrue(hash != gateway.stateHash());
@@ -90,7 +90,7 @@ class TimerTest {
             awaitFrame(log, OrderTriggeredDecoder.TEMPLATE_ID, 1);
             final long hashAtEnd = gateway.stateHash();
 
-            // The log behind the snapshot, the timer in it, is replayed.
+            // The log after the snapshot is replayed, including the timer event.
             cluster.stop(0);
             cluster.startAll();
             gateway.session();
@@ -131,7 +131,7 @@ class TimerTest {
         }
     }
 
-    /** Nothing is due, so no timer is set: the stream stands still. */
+    /** Asserts that no events appear while nothing is due. */
     private static void assertIdle(final EventLog log) {
         while (log.reader.poll(100) > 0) {
             continue;

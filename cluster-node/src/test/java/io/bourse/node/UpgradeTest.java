@@ -18,7 +18,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** A rolling upgrade as docs/OPERATIONS.md has it: the leader last, orders all the time. */
+/** Tests the rolling upgrade of docs/OPERATIONS.md under continuous order flow. The leader is upgraded last. */
 @Timeout(240)
 class UpgradeTest {
     private static final long ACCOUNT = 1;

@@ -9,7 +9,7 @@ import io.bourse.schema.ResultCode;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/** Assets, instruments and accounts with money, by messages. Every instrument is of asset 1 against asset 2. */
+/** Creates assets, instruments and funded accounts through messages. Every instrument trades asset 1 against asset 2. */
 final class BenchMarket {
     private BenchMarket() {
     }

@@ -8,13 +8,13 @@ import java.util.TreeMap;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/** Fuzz and bad input know every command of the schema and every field of it. */
+/** Checks that the fuzz and bad input tests cover every command and field of the schema. */
 class CommandKindTest {
-    /** Queries and whatever follows them change nothing. */
+    /** Template ids from this one on are not commands. */
     private static final int FIRST_QUERY = 30;
     /** In the schema a replacement has no instrument and no side: they are those of its original. */
     private static final int NOT_IN_A_REPLACE = 2;
-    /** The two lengths of the group of quotes are the adapter's. */
+    /** The two fields of the quote group's header are read only by the adapter. */
     private static final int ONLY_IN_THE_SCHEMA = 2;
 
     private static final Map<String, CommandKind> KINDS = Map.ofEntries(

@@ -10,25 +10,24 @@ import java.util.List;
 import java.util.Map;
 import javax.xml.parsers.DocumentBuilderFactory;
 
-/** Commands, queries and events as the schema has them, so that a test cannot forget a field of theirs. */
+/** Reads commands, queries and events from the SBE schema, so that tests cover every field. */
 public final class CommandSchema {
     private static final String SCHEMA = "/bourse-internal.xml";
     private static final int FIRST_OF_OTHERS = 40;
     private static final int FIRST_REPLY = 50;
     private static final Map<String, Integer> LENGTHS = Map.of("uint8", 1, "uint16", 2, "int32", 4, "uint32", 4, "int64", 8);
 
-    /** A number on the wire: its name (with that of its composite), its place in the block, its bytes. */
+    /** A numeric field: its name qualified by its composite, its offset in the block and its length in bytes. */
     public record Field(String name, int offset, int length) {
     }
 
-    /** A message that begins with a header; of its fields, the first {@link #headerFields()} are that. */
+    /** A message whose first {@link #headerFields()} fields form the header. */
     public record Message(String name, int templateId, int blockLength, List<Field> fields) {
         /** Length of the block and of a group behind it. */
         int length() {
             return fields.getLast().offset() + fields.getLast().length();
         }
 
-        /** Number of numbers of the header. */
         public int headerFields() {
             return (int) fields.stream().filter(field -> field.name().startsWith("header.")).count();
         }
@@ -39,24 +38,23 @@ public final class CommandSchema {
         }
     }
 
-    /** As many of each group as a test fills in. */
+    /** Number of entries that tests write in each repeating group. */
     static final int GROUP_ENTRIES = 3;
 
     private CommandSchema() {
     }
 
-    /** What gateways send, in the order of the schema. */
+    /** Returns the messages that gateways send, in schema order. */
     public static List<Message> messages() {
         return messages("commandHeader");
     }
 
-    /** What others than gateways send, which has no header: templates 40 to 49. */
+    /** Returns the messages of other principals (templates 40 to 49), which have no command header. */
     static List<Message> messagesOfOthers() {
         return messages("int64", "int32").stream()
             .filter(message -> message.templateId() >= FIRST_OF_OTHERS && message.templateId() < FIRST_REPLY).toList();
     }
 
-    /** What the event stream is made of. */
     static List<Message> events() {
         return messages("eventHeader");
     }
@@ -87,7 +85,7 @@ public final class CommandSchema {
         }
         final int blockLength = offset;
         for (final Element group : children(message, "group")) {
-            // Its two lengths, then its entries, numbered from 1.
+            // Add the group header, then the entries, numbered from 1.
             final String name = group.getAttribute("name");
             numbers.add(new Field(name + ".blockLength", offset, 2));
             numbers.add(new Field(name + ".numInGroup", offset + 2, 2));
@@ -101,7 +99,7 @@ public final class CommandSchema {
         return new Message(message.getAttribute("name"), Integer.parseInt(message.getAttribute("id")), blockLength, numbers);
     }
 
-    /** Adds the numbers of a field and returns its end. */
+    /** Adds the primitive parts of a field and returns its end offset. */
     private static int add(
         final Element field, final String prefix, final int offset, final Map<String, List<Field>> types,
         final List<Field> numbers) {

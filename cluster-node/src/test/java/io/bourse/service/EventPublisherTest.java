@@ -46,8 +46,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
- * Every effect that the engine tells is one frame of the stream, with every number of it in its field: in one sequence without
- * gaps, with the time of the command, its position in the log and the place within it.
+ * Checks that each engine event becomes one frame with the correct fields, a gapless sequence number, the command's timestamp and
+ * log position, and its index within the command.
  */
 class EventPublisherTest {
     private static final long EPOCH = 5;
@@ -321,7 +321,7 @@ class EventPublisherTest {
         assertEquals(new TreeMap<>(expected), actual, method.getName());
     }
 
-    /** What the fields of an event must hold, written down from the arguments and not from the publisher. */
+    /** Derives an event's expected fields from the listener arguments, independently of the publisher. */
     private static Map<String, Long> expected(final String method, final Object[] it) {
         return switch (method) {
             case "onGatewayLoggedOn" -> named("gatewayId gatewayEpoch lastInSequence", it[0], it[1], it[2]);

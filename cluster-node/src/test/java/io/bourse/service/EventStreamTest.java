@@ -34,7 +34,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertThrowsExactly;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** A recording of events from one start of the service to the next, in a real archive. */
+/** Tests event recording across service restarts with a real archive. */
 @Timeout(60)
 class EventStreamTest {
     private static final long EPOCH = 77;
@@ -90,7 +90,7 @@ class EventStreamTest {
         CloseHelper.closeAll(client, aeron, archive, driver);
     }
 
-    /** A service that ended without a word: its publication is there, its recording goes on. */
+    /** The previous service ended abruptly, so its publication and recording are still active. */
     @Test
     void shouldGoOnBehindARecordingThatStillRuns() {
         try (EventStream former = start(0); EventStream next = new EventStream(ServiceCounters.unpublished())) {
@@ -112,7 +112,7 @@ class EventStreamTest {
         }
     }
 
-    /** The disk has lost the newest events and has the snapshot behind them: history here begins anew at the snapshot. */
+    /** The events just before the snapshot are lost, so a new recording starts at the snapshot. */
     @Test
     void shouldBeginAnotherRecordingBehindAGap() {
         try (EventStream former = start(0)) {
@@ -131,7 +131,7 @@ class EventStreamTest {
             assertEquals(end, recordings().getFirst().stop());
             assertEquals(statePosition, recordings().getLast().start());
         }
-        // The one behind the gap is the one to go on with.
+        // The next start extends the recording after the gap.
         awaitStopped();
         sequence = stateSequence;
         hash = stateHash;

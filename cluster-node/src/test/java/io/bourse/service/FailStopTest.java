@@ -17,8 +17,8 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 /**
- * A clustered service that throws a plain exception goes on with half the state changed. Whatever is thrown here, out of
- * whichever callback, ends the member; a service that was never started has plenty to throw.
+ * Checks that an exception in any callback terminates the member. Aeron would otherwise continue with partially updated state.
+ * The tests provoke exceptions by calling a service that was never started.
  */
 class FailStopTest {
     private final List<Throwable> told = new ArrayList<>();

@@ -27,7 +27,7 @@ import java.util.List;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-/** What a gateway is told that is no event: its place in the sequence, why it may not log on, whether the money adds up. */
+/** Tests the replies that are not events: sequence replies, logon rejects and asset totals. */
 class GatewayRepliesTest {
     private static final EngineLimits ALL = EngineLimits.defaults();
     /** Two gateways. */

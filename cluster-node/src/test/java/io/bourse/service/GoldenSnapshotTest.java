@@ -39,15 +39,15 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
- * The format of snapshots, held by a file of real bytes with every kind of record. Renewed on purpose alone, see
- * docs/SNAPSHOT.md: {@code -Dsnapshot.rewrite=true}.
+ * Pins the snapshot format with a file that contains every record kind. Regenerate it only for a deliberate format change, with
+ * {@code -Dsnapshot.rewrite=true}. See docs/SNAPSHOT.md.
  */
 @Timeout(120)
 class GoldenSnapshotTest {
     private static final Path FILE = Path.of("src/test/resources/snapshots/golden-7.bin");
-    /** Of messages without a checksum, and with records of an older format. */
+    /** A snapshot without a checksum, in an older record format. */
     private static final Path OLDER_FILE = Path.of("src/test/resources/snapshots/golden-2.bin");
-    /** Messages as today, with records of the format before this one. Nobody can write either any more. */
+    /** Current messages with an older record format. The older formats can no longer be written. */
     private static final Path FORMER_FILE = Path.of("src/test/resources/snapshots/golden-3.bin");
     private static final Path BEFORE_LISTS_FILE = Path.of("src/test/resources/snapshots/golden-4.bin");
     private static final Path BEFORE_QUOTES_FILE = Path.of("src/test/resources/snapshots/golden-5.bin");
@@ -248,7 +248,7 @@ class GoldenSnapshotTest {
             assertRefused(missing, "without message=" + i);
             final List<byte[]> twice = new ArrayList<>(messages);
             twice.add(i, message);
-            // What is behind the end is the next snapshot to a loader that has all that it wants.
+            // The loader stops at the end marker, so it does not see a duplicate of the last message.
             if (i < messages.size() - 1) {
                 assertRefused(twice, "twice message=" + i);
                 final List<byte[]> swapped = new ArrayList<>(messages);
@@ -279,7 +279,7 @@ class GoldenSnapshotTest {
         return messages;
     }
 
-    /** Through a real publication; what a loader does not want is skipped. */
+    /** Loads the messages through a real publication and discards any that the loader leaves unread. */
     private SnapshotLoader load(final List<byte[]> messages, final Engine engine) {
         final Image image = subscription.imageAtIndex(0);
         for (final byte[] message : messages) {
@@ -298,7 +298,7 @@ class GoldenSnapshotTest {
         return loader;
     }
 
-    /** Makes the checksum that of the bytes again. */
+    /** Recomputes the checksum. */
     private static void seal(final List<byte[]> messages) {
         final CRC32C checksum = new CRC32C();
         final ByteBuffer end = ByteBuffer.wrap(messages.get(messages.size() - 1)).order(ByteOrder.LITTLE_ENDIAN);
@@ -322,7 +322,7 @@ class GoldenSnapshotTest {
         return messages;
     }
 
-    /** Each behind its length, an int32. */
+    /** Concatenates the messages, each prefixed with its length as an int32. */
     private static byte[] join(final List<byte[]> messages) {
         final ByteArrayOutputStream joined = new ByteArrayOutputStream();
         for (final byte[] message : messages) {
@@ -332,7 +332,7 @@ class GoldenSnapshotTest {
         return joined.toByteArray();
     }
 
-    /** A loader that waits for more when nothing comes has met the end of the recording. */
+    /** Treats a loader that keeps idling as having reached the end of the recording. */
     private static final class EndOfMessages implements IdleStrategy {
         private int idles;
 

@@ -20,7 +20,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Messages of this and of older versions, and what the engine is told. */
+/** Tests the decoding of current and older message versions into engine calls. */
 class IngressAdapterTest {
     private static final int BLOCK_OF_NEW_ORDER_0 = 95;
     private static final int BLOCK_OF_CANCEL_ALL_0 = 36;
@@ -38,7 +38,7 @@ class IngressAdapterTest {
         newOrder(OrderType.STOP_LOSS_LIMIT, 0, 110_000);
         bench.deliver(ServiceBench.HEADER_LENGTH + NewOrderEncoder.BLOCK_LENGTH);
 
-        // A stop needs a last trade to be compared with only when there is one.
+        // A stop is accepted before the first trade.
         assertEquals(ResultCode.OK, bench.result().resultCode());
         final Order order = bench.engine.nextOpenOrder(1, 0, 0);
         assertEquals(110_000, order.stopPriceTicks());
@@ -104,7 +104,7 @@ class IngressAdapterTest {
         assertEquals(Long.MAX_VALUE, bench.engine.nextDeadlineNs());
     }
 
-    /** Expires at a time or, with 0, late enough. */
+    /** Encodes an order. An expiry time of 0 means that it does not expire during the test. */
     private void newOrder(final OrderType type, final long expireTimeNs, final long stopPriceTicks) {
         final NewOrderEncoder order = new NewOrderEncoder().wrapAndApplyHeader(bench.message, 0, bench.messageHeader);
         bench.header(order.header(), 1);
@@ -116,7 +116,7 @@ class IngressAdapterTest {
             .minimumLots(0).pegOffsetLevels(0).pricing(Pricing.FIXED);
     }
 
-    /** The same message as version 0 wrote it. */
+    /** Rewrites the message as schema version 0. */
     private void downgrade(final int blockLength) {
         final MessageHeaderEncoder header = new MessageHeaderEncoder().wrap(bench.message, 0);
         header.version(0).blockLength(blockLength);

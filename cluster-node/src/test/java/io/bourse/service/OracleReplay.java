@@ -69,7 +69,7 @@ public final class OracleReplay {
     private String difference = "";
     private long commandCount;
 
-    /** An entry of the log; nothing is played behind the first difference. */
+    /** Replays one log entry. Entries after the first difference are ignored. */
     public void onEntry(final DirectBuffer buffer, final int offset, final int length) {
         clusterHeader.wrap(buffer, offset);
         switch (clusterHeader.templateId()) {
@@ -96,12 +96,12 @@ public final class OracleReplay {
                 onMessage(principals.get(session.clusterSessionId()), session.timestamp());
             }
             default -> {
-                // Terms and snapshots: no command.
+                // Term and snapshot entries contain no command.
             }
         }
     }
 
-    /** What engine and oracle have said differently, with the command; empty: nothing. */
+    /** Describes the first difference and its command. Empty if there is none. */
     public String difference() {
         return difference;
     }
@@ -111,12 +111,12 @@ public final class OracleReplay {
         return commandCount;
     }
 
-    /** Of the engine. */
+    /** Returns the engine's state hash. */
     public long stateHash() {
         return lockstep.stateHash();
     }
 
-    /** The last session of a gateway. */
+    /** Reports a gateway as closed when its last session closes. */
     private void onClose(final byte[] principal, final long timestampNs) {
         if (principal != null && Principal.kindOf(principal) == Principal.GATEWAY &&
             principals.values().stream().noneMatch(other -> Arrays.equals(other, principal))) {

@@ -19,8 +19,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
- * What members, market-data and persistence send, every number at its extremes and in whoever's name: it never throws, and of
- * the state nothing but the report of a member about its disk can come of it.
+ * Sends the messages of members, market-data and persistence with extreme values, as every principal. Nothing may throw, and only
+ * a member's storage report may change the state.
  */
 class PrincipalBadInputTest {
     private static final long[] EXTREMES = {0, -1, 1, 2, 3, 5, 61, 62, 63, 64, 255, Long.MAX_VALUE, Long.MIN_VALUE,
@@ -99,7 +99,7 @@ class PrincipalBadInputTest {
         }
     }
 
-    /** The numbers of the state by name and place. */
+    /** Returns the state's fields, keyed by name and position. */
     private TreeMap<String, Long> state() {
         final TreeMap<String, Long> fields = new TreeMap<>();
         bench.engine.accept(new StateVisitor() {

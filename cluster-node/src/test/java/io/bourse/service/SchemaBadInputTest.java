@@ -26,8 +26,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
- * Every number of every command of the schema at its extremes, as bytes through the adapter into an engine with open orders,
- * stops and withdrawals: it never throws, every command has its one result, and what is refused changes nothing.
+ * Sends every command with extreme field values through the adapter to an engine with open orders, stops and withdrawals. Nothing
+ * may throw, each command must have one result, and a rejected command must change nothing.
  */
 class SchemaBadInputTest {
     private static final long[] EXTREMES = {0, -1, 1, 2, 3, 4, 5, 7, 'A', 255, 256, Long.MAX_VALUE, Long.MIN_VALUE,
@@ -40,7 +40,7 @@ class SchemaBadInputTest {
     private static final int TEMPLATES = 300;
     private static final long ID = PackedAscii.pack("id", 0);
 
-    /** Something of everything, with ids that are among the extremes: orders 1 to 7, a last trade, blocked ones, limits. */
+    /** The initial state: orders 1 to 7, a last trade, blocks and limits. Its ids are among the extreme values. */
     private static final List<String> MARKET = List.of(
         "DefineAsset symbol.word0=65",
         "DefineAsset symbol.word0=66",
@@ -75,7 +75,7 @@ class SchemaBadInputTest {
         "SetAccountSettings targetAccountId=2 tradeGroup=3 feeTier=1 maxOpenNotional=2000000",
         "SetAccountSettings targetAccountId=3 maxOpenOrders=1");
 
-    /** At least one of each message of the schema; with nothing spoilt it is carried out. */
+    /** At least one valid example of each message in the schema. */
     private static final List<String> EXAMPLES = List.of(
         "GatewayLogon gatewayEpoch=1",
         "NewOrder account=1 priceTicks=100500 quantityLots=10 instrumentId=1 orderType=1 timeInForce=1 displayLots=5 " +
@@ -185,12 +185,12 @@ class SchemaBadInputTest {
         }
         final Set<ResultCode> missing = EnumSet.allOf(ResultCode.class);
         missing.removeAll(met);
-        // The engine is neither full nor low on storage, has forgotten no transfer, and which codes there are not is not sent.
+        // These codes cannot occur: there is free capacity and storage, no transfer is evicted, and undefined codes are not sent.
         assertEquals(EnumSet.of(ResultCode.LIMIT_REACHED, ResultCode.STORAGE_LOW, ResultCode.ALREADY_EXECUTED,
             ResultCode.NULL_VAL, ResultCode.SBE_UNKNOWN), missing, "no field of any command was refused with these");
     }
 
-    /** Several numbers at once, one command after the other: overflowing products, ids that come again, ids of others. */
+    /** Combines extreme values in consecutive commands to produce overflows, reused ids and ids of other accounts. */
     @Test
     void shouldRefuseSeveralExtremesAtOnceAndChangeNothing() {
         final long base = Long.getLong("seed", System.nanoTime());
@@ -212,7 +212,7 @@ class SchemaBadInputTest {
         }
     }
 
-    /** Cut off anywhere, a block length that is not that of the message, versions and templates that there are not. */
+    /** Covers truncated messages, wrong block lengths, and unknown versions and templates. */
     @Test
     void shouldRefuseMessagesOfAnotherShapeAndChangeNothing() {
         begin();
@@ -249,7 +249,7 @@ class SchemaBadInputTest {
 
     /** True when the message was carried out. */
     private boolean deliver(final int length, final String text) {
-        // What is due must not be taken for a consequence of the message.
+        // Drain due work first, so that it is not mistaken for an effect of the message.
         bench.timer();
         bench.timestampNs--;
         final int templateId = new MessageHeaderDecoder().wrap(bench.message, 0).templateId();
@@ -290,7 +290,7 @@ class SchemaBadInputTest {
         }
     }
 
-    /** Writes a message as the next of its gateway; what is not named is 0. */
+    /** Encodes a message with the gateway's next sequence number. Omitted fields are 0. */
     private CommandSchema.Message encode(final String text) {
         final String[] words = text.split(" ");
         final CommandSchema.Message message = messages.get(words[0]);

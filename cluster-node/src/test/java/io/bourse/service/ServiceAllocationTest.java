@@ -23,7 +23,7 @@ import java.lang.management.ManagementFactory;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Nothing is allocated from the bytes of a command to the bytes of its events, whatever kind of command it is. */
+/** Checks that no kind of command allocates between decoding it and encoding its events. */
 class ServiceAllocationTest {
     private static final int WARM_UP = 1_500_000;
     private static final int MEASURED = 1_500_000;
@@ -62,7 +62,7 @@ class ServiceAllocationTest {
         final com.sun.management.ThreadMXBean threads =
             (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
         BenchMarket.define(bench, INSTRUMENTS, ACCOUNTS, Long.MAX_VALUE / 1_000);
-        // The ids of transfers are kept for ever: their table has room for those to come.
+        // Transfer ids are never discarded, so grow their table before measuring.
         for (int i = 0; i < ACCOUNTS * USED_IDS; i++) {
             transfer(1 + i % ACCOUNTS);
         }

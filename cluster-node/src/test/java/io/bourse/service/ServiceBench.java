@@ -16,7 +16,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 import org.agrona.concurrent.status.CountersReader;
 
-/** The service without Aeron: messages in from a buffer, events out to nowhere. A session that takes every answer. */
+/** Runs the service without Aeron. Messages come from a buffer and events are discarded. Also acts as the client session. */
 final class ServiceBench implements ClientSession {
     static final int HEADER_LENGTH = MessageHeaderEncoder.ENCODED_LENGTH;
 
@@ -66,20 +66,20 @@ final class ServiceBench implements ClientSession {
         header.inSequence(++inSequence).correlationId(inSequence).accountId(accountId).gatewayId(1).clientSessionId(0);
     }
 
-    /** Hands over what stands in the buffer as one entry of the log. */
+    /** Delivers the buffer's content as one log entry. */
     void deliver(final int length) {
         timestampNs++;
         logPosition += 256;
         ingress.onMessage(this, timestampNs, logPosition, message, 0, length);
     }
 
-    /** The engine's timer, when its time has come. */
+    /** Fires the engine's timer. */
     void timer() {
         logPosition += 64;
         ingress.onTimer(timestampNs, logPosition);
     }
 
-    /** The newest event, which a command ends with. */
+    /** Returns the latest event, which is the result of the last command. */
     CommandResultDecoder result() {
         return lastResult.wrapAndApplyHeader(packet.frame(), 0, frameHeader);
     }

@@ -17,7 +17,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Who is in the minority, and who only might be. */
+/** Tests when state reports prove that a member has diverged, and when they are inconclusive. */
 class StateAuditTest implements StateAuditListener {
     private static final long POSITION = 1_024;
 
@@ -95,7 +95,7 @@ class StateAuditTest implements StateAuditListener {
         assertEquals(List.of(), differences);
     }
 
-    /** These numbers are what two versions of this program must agree upon to compare what they have made of the log. */
+    /** Two program versions can compare state hashes only if these numbers are equal. */
     @Test
     void shouldRaiseTheVersionOfHashesWithTheFormatOfTheState() {
         final long[] engineFormat = new long[1];

@@ -26,7 +26,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** One member in this JVM. */
+/** Tests the cluster client against one member in this JVM. */
 @Timeout(90)
 final class ClusterAgentTest {
     private static final long DEADLINE_NS = TimeUnit.SECONDS.toNanos(10);
@@ -117,7 +117,7 @@ final class ClusterAgentTest {
         assertEquals(OrderStatus.PARTIALLY_FILLED, sweep.status());
         assertEquals(100 + makers - 1, sweep.fills().get(makers - 1).priceTicks());
         assertEquals(sweep.executedQuote(), sweep.fills().stream().mapToLong(Outcome.Fill::quoteAmount).sum());
-        // Seven to set up, the makers, the taker: the listener hears every command once.
+        // Expect one result per command: seven for the setup, one per maker and one for the taker.
         MemberProcesses.await("results", () -> results.get() == 7 + makers + 1);
     }
 
@@ -177,7 +177,7 @@ final class ClusterAgentTest {
         assertEquals(0, TestMarket.get(connect2(cluster).stateHash()).accountCount());
     }
 
-    /** With more patience than the agent under test. */
+    /** Connects with longer timeouts than the agent under test. */
     private ClusterRequests connect2(final MemberProcesses cluster) {
         final AeronConnection aeron = closed(AeronConnection.connect(null, cluster.endpoints()));
         final ClusterAgent agent = closed(new ClusterAgent(

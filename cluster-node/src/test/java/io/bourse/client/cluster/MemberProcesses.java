@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/** Members in processes of their own, on free ports, so that they can be killed as processes are. */
+/** Runs members as separate processes on free ports, so that tests can kill them. */
 final class MemberProcesses implements AutoCloseable {
     private static final long AWAIT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
     private static final int PORT_FIRST = 20_000;
@@ -88,7 +88,7 @@ final class MemberProcesses implements AutoCloseable {
             "--leader-timeout", "2000", "--snapshot-interval", "0"};
     }
 
-    /** The member that says that it leads; -1 for none. */
+    /** Returns the member that reports itself as leader, or -1. */
     int leader() {
         for (int i = 0; i < processes.length; i++) {
             if (processes[i] != null && processes[i].isAlive() && ClusterNode.isLeader(dataDir(i))) {
@@ -98,7 +98,7 @@ final class MemberProcesses implements AutoCloseable {
         return -1;
     }
 
-    /** As kill -9 does. */
+    /** Kills the member with SIGKILL. */
     void kill(final int memberId) {
         processes[memberId].destroyForcibly();
         try {

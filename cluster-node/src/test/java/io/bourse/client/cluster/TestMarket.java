@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/** A market with two accounts that have enough of everything. */
+/** A market with two well-funded accounts. */
 final class TestMarket {
     static final long AMOUNT = 1_000_000_000_000_000L;
     private static final long TIMEOUT_SECONDS = 30;

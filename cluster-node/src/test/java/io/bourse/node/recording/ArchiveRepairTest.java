@@ -33,7 +33,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** What may stand in the files of an archive, written by Aeron itself, and what a start makes of it. */
+/** Damages archive files written by Aeron and tests the check and repair at startup. */
 @Timeout(60)
 class ArchiveRepairTest {
     private static final int TERM_LENGTH = 64 * 1024;
@@ -43,7 +43,7 @@ class ArchiveRepairTest {
     private static final int BYTES = 300_000;
     private static final int PAGE = 4_096;
 
-    /** Messages of all lengths, some of several frames, over three files; stopped in the orderly way. */
+    /** A cleanly stopped recording of three segment files. Message lengths vary, and some messages are fragmented. */
     @TempDir
     private static Path written;
     private static final List<Frame> FRAMES = new ArrayList<>();
@@ -119,7 +119,7 @@ class ArchiveRepairTest {
         assertTrue(FRAMES.getLast().next() > 2 * SEGMENT_LENGTH, "three files");
     }
 
-    /** Of every byte of a frame one bit, in the first file, which Aeron's own verification does not look at. */
+    /** Flips one bit in each byte of a frame in the first segment, which Aeron's own verification skips. */
     @Test
     void shouldFindAFlippedBitWhereverItIs() throws IOException {
         final Random random = new Random(2);
@@ -139,7 +139,7 @@ class ArchiveRepairTest {
         assertTrue(flipped > 160);
     }
 
-    /** The same when the recording was being written: what was whole must not be cut off with what was not. */
+    /** Corruption in an unfinished recording must not be truncated as a torn tail. */
     @Test
     void shouldNotTakeAFlippedBitForATornEnd() throws IOException {
         final Random random = new Random(3);
@@ -186,7 +186,7 @@ class ArchiveRepairTest {
         assertTrue(isZeroBehind(stop));
     }
 
-    /** The end is in the catalog, the newest pages before it never came to the disk. */
+    /** The catalog has the stop position, but the last pages before it never reached the disk. */
     @Test
     void shouldCutOffWhatAPowerCutAfterAnOrderlyStopHasLost() throws IOException {
         final long page = FRAMES.getLast().next() / PAGE * PAGE - PAGE;
@@ -231,7 +231,7 @@ class ArchiveRepairTest {
         }
     }
 
-    /** What Aeron's archive does when it starts after a kill: the end, but no new checksum. A second kill found damage. */
+    /** After a kill, Aeron sets the stop position without updating the checksum. This is not corruption. */
     @Test
     void shouldNotTakeAnEndWithoutChecksumForDamage() throws IOException {
         final Recording recording = recording();
@@ -255,7 +255,7 @@ class ArchiveRepairTest {
         assertEquals(MemberExit.DAMAGED, assertThrows(NodeException.class, () -> ArchiveRepair.repair(archive)).exit());
     }
 
-    /** A file system that has lost its power knows the length of a file that was not synced, or not even that. */
+    /** After a power loss, an unsynced file may have lost its content, or its length as well. */
     @Test
     void shouldRefuseACatalogThatNeverReachedTheDisk() throws IOException {
         final Path catalog = archive.resolve("archive.catalog");
@@ -271,7 +271,7 @@ class ArchiveRepairTest {
         }
     }
 
-    /** As a replay would have come upon it, there or at the next frame. */
+    /** Returns whether a replay would find damage at this frame or the next. */
     private boolean isDamagedNear(final Frame frame) {
         return ArchiveRepair.isDamaged(archive, 0, frame.begin()) || ArchiveRepair.isDamaged(archive, 0, frame.next());
     }
@@ -282,7 +282,7 @@ class ArchiveRepairTest {
         }
     }
 
-    /** As a kill leaves it. */
+    /** Marks the recording as unfinished, as after a kill. */
     private void open() throws IOException {
         try (ArchiveCatalog catalog = ArchiveCatalog.open(archive, true)) {
             catalog.stop(catalog.recordings().getFirst(), AeronArchive.NULL_POSITION, AeronArchive.NULL_TIMESTAMP);
@@ -307,7 +307,7 @@ class ArchiveRepairTest {
         }
     }
 
-    /** A bit of a byte of a frame; of the length none that leaves the place of the next frame where it is. */
+    /** Picks a bit to flip. In the length field, it picks only bits that move the next frame. */
     private static int mask(final long offset, final Random random) {
         return offset == 0 ? 1 << 5 + random.nextInt(3) : 1 << random.nextInt(8);
     }

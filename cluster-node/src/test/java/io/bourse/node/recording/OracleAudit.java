@@ -13,9 +13,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Whether the rules, as the oracle has them, lead from the log of a cluster to its events: the log is played through the
- * production service, which {@link ClusterAudit} holds against what was recorded, through the engine alone, whose state must
- * be that of the service at each snapshot, and through the oracle, whose events must be those of the engine.
+ * Verifies a cluster's events against the oracle. The log is replayed through the production service, the bare engine and the
+ * oracle. {@link ClusterAudit} compares the service with the recordings. The engine's state must match the service's at each
+ * snapshot, and the oracle's events must match the engine's.
  */
 public final class OracleAudit {
     private OracleAudit() {
@@ -26,8 +26,8 @@ public final class OracleAudit {
      *
      * @param memberFolders data folders of all members
      * @param auditInterval {@code --audit-interval} of the members
-     * @param progress      is told what was done
-     * @return what is different; empty if nothing is
+     * @param progress      receives progress messages
+     * @return the differences; empty if there are none
      */
     public static List<String> run(
         final List<Path> memberFolders, final long auditInterval, final Consumer<String> progress) {
@@ -43,7 +43,7 @@ public final class OracleAudit {
         }
     }
 
-    /** The member with most events of those whose log was never cut. */
+    /** Returns the member with the most events among those whose log was never purged. */
     private static Optional<MemberRecordings> whole(final List<Path> memberFolders) throws IOException {
         MemberRecordings most = null;
         for (int i = 0; i < memberFolders.size(); i++) {
@@ -79,7 +79,7 @@ public final class OracleAudit {
         return differences;
     }
 
-    /** Of the service and of the engine that the oracle was compared with. */
+    /** Compares the state hashes of the service and of the engine that runs in lockstep with the oracle. */
     private static final class States implements LogReplay.Listener {
         private final OracleReplay oracle;
         private final List<String> differences = new ArrayList<>();
@@ -91,7 +91,7 @@ public final class OracleAudit {
 
         @Override
         public void onEvents(final DirectBuffer buffer, final int length, final long begin, final long end) {
-            // Held against the recording by ClusterAudit.
+            // ClusterAudit compares the events with the recording.
         }
 
         @Override

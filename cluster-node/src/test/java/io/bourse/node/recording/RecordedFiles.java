@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.function.Predicate;
 import java.util.zip.CRC32C;
 
-/** Finds its way about the files of an archive, for tests that damage them. */
+/** Locates and corrupts frames in archive files. */
 public final class RecordedFiles {
     private static final int FRAME_ALIGNMENT = 32;
 
@@ -46,12 +46,12 @@ public final class RecordedFiles {
         }
     }
 
-    /** Zeroes what the last frame carries, as a stop in the middle of writing leaves it. */
+    /** Zeroes the payload of the last frame to simulate a torn write. */
     public static void tearTail(final Path dataDir, final int streamId) throws IOException {
         zero(dataDir, streamId, frame(dataDir, streamId, Integer.MAX_VALUE)[0]);
     }
 
-    /** Zeroes the file that holds a position from there on. */
+    /** Zeroes a segment file from the given position to its end. */
     public static void zero(final Path dataDir, final int streamId, final long position) throws IOException {
         try (RecordingReader reader = new RecordingReader(archive(dataDir), recording(dataDir, streamId));
             RandomAccessFile bytes = new RandomAccessFile(reader.fileOf(position).toFile(), "rw")) {
@@ -61,7 +61,7 @@ public final class RecordedFiles {
         }
     }
 
-    /** Position of the body of the first frame behind a position whose body is wanted. */
+    /** Returns the position of the first matching frame body after {@code behind}. */
     public static long find(final Path dataDir, final int streamId, final long behind, final Predicate<DirectBuffer> isWanted)
         throws IOException {
         final Recording recording = recording(dataDir, streamId);
@@ -82,7 +82,7 @@ public final class RecordedFiles {
         return found[0];
     }
 
-    /** Flips a bit of a frame's body and puts the checksum right, as a program that writes something else would. */
+    /** Flips a bit in a frame's body and recomputes the checksum, to simulate a program that wrote different data. */
     public static void forge(
         final Path dataDir, final int streamId, final long bodyPosition, final int index) throws IOException {
         flipBitAt(dataDir, streamId, bodyPosition + index);
@@ -102,14 +102,14 @@ public final class RecordedFiles {
         }
     }
 
-    /** As a kill leaves the catalog: a recording that has not ended. */
+    /** Marks a recording as unfinished in the catalog, as after a kill. */
     public static void reopen(final Path dataDir, final int streamId) throws IOException {
         try (ArchiveCatalog catalog = ArchiveCatalog.open(archive(dataDir), true)) {
             catalog.stop(recording(dataDir, streamId), AeronArchive.NULL_POSITION, AeronArchive.NULL_TIMESTAMP);
         }
     }
 
-    /** Where the body of a frame begins and where the next frame does; of the last frame if there are not so many. */
+    /** Returns the start of a frame's body and the start of the next frame. An index past the end selects the last frame. */
     public static long[] frame(final Path dataDir, final int streamId, final int frame) throws IOException {
         final Recording recording = recording(dataDir, streamId);
         final long[] bodyAndEnd = new long[2];
