@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { texts as en } from '../../main/resources/web/texts/en.js';
 import { texts as zh } from '../../main/resources/web/texts/zh.js';
 
-/** Codes of errors may be missing: then the exchange's own words are shown. */
+/** Error texts are optional. The server's message is the fallback. */
 const OPTIONAL = 'errors';
 
 function sameKeys(a, b, path = '') {

@@ -199,7 +199,7 @@ class AbuseTest {
         }
     }
 
-    /** Alternates calm and abuse. With {@code -Dabuse.rounds=N} on an idle machine it also asserts the ratio of the p99. */
+    /** Alternates normal and abusive load. With {@code -Dabuse.rounds=N} (idle machine) it also asserts the p99 ratio. */
     @Test
     void shouldServeAHealthyClientDuringAbuse() throws Exception {
         final int rounds = Integer.getInteger("abuse.rounds", 1);

@@ -32,7 +32,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Who may do what: a gateway with signed identity beside one of the demo, both of one exchange. */
+/** Tests authorisation with two gateways of one exchange: one with signed identity and one in demo mode. */
 class AccountsTest {
     private static final String MARKET = "ACC_QQQ";
     private static final String PASSWORD = "correct horse";
@@ -140,7 +140,7 @@ class AccountsTest {
         assertEquals(id, ok(person.key.post("/api/v1/user/withdraw", withdrawal)).text("withdrawal_id"));
         assertEquals("6", available(person.key));
 
-        // What the engine refuses does not count for the day, what it has taken does.
+        // Only withdrawals that the engine accepts count towards the daily limit.
         ok(operator.post("/api/v1/admin/assets/QQQ/withdrawal-limit", Map.of("per_day", "9")));
         final Map<String, String> more = new LinkedHashMap<>(withdrawal);
         more.putAll(Map.of("quantity", "5", "idempotency_key", "x"));
@@ -154,7 +154,7 @@ class AccountsTest {
         ok(person.key.post("/api/v1/user/withdraw", more));
     }
 
-    /** Each kind of key at one route of each kind: status and code. */
+    /** Checks the status and error code for each kind of key on each kind of route. */
     @Test
     void shouldLetAKeyDoWhatItWasMadeForAndNothingElse() throws Exception {
         final Person person = person();
@@ -253,7 +253,7 @@ class AccountsTest {
         refused(400, "WRONG_CODE", session.post("/api/v1/user/second-factor", Map.of("secret", secret, "code", "12345")));
         person.logIn();
         final long nowMs = System.currentTimeMillis();
-        // The code before: the present one is still to be used.
+        // Use the code of the previous period, because the current one is needed later.
         ok(session.post("/api/v1/user/second-factor",
             Map.of("secret", secret, "code", SecondFactors.code(secret, nowMs - 30_000))));
         final Map<String, String> logIn = new LinkedHashMap<>(Map.of("username", person.name, "password", PASSWORD));
@@ -342,8 +342,8 @@ class AccountsTest {
     }
 
     /**
-     * Every route that is not public, asked by another user, by his session, by nobody and by an operator, with the ids of
-     * what is the first one's: it stays his, and nobody learns that it exists.
+     * Calls every private route with one user's ids as another user (by key and by session), anonymously and as an operator. The
+     * resources must stay unchanged, and their existence must not be revealed.
      */
     @Test
     void shouldGiveNobodyWhatIsAnothers() throws Exception {
@@ -375,7 +375,7 @@ class AccountsTest {
                     owner.userId : addressId).replace("{symbol}", MARKET);
             final boolean isAnothers = route.path().contains("{") || route.fields().containsKey("order_id") ||
                 "/api/v1/user/withdraw".equals(route.path());
-            // Some routes end them.
+            // Some routes end the session.
             if (otherSession == null || otherSession.get("/api/v1/orders").status() == 401) {
                 otherSession = other.logIn();
                 otherKey = null;
@@ -413,14 +413,14 @@ class AccountsTest {
         assertEquals(1, ok(owner.key.get("/api/v1/user/addresses")).json().size());
         ok(session.get("/api/v1/orders"));
 
-        // An operator may cancel it, which is written down.
+        // An operator may cancel the order. This is recorded in the audit log.
         ok(operator.delete("/api/v1/order?order_id=" + orderId));
         final JsonNode entry = ok(operator.get("/api/v1/admin/audit?limit=1")).json().path(0);
         assertEquals("DELETE /api/v1/order", entry.path("action").asText());
         assertEquals(orderId, entry.path("request").path("order_id").asText());
     }
 
-    /** With those values that the route knows. */
+    /** Calls a route with only the values that it accepts. */
     private static Answer ask(
         final RestClient caller, final Route route, final String target, final Map<String, Object> values) throws Exception {
         final Map<String, Object> known = new LinkedHashMap<>(values);
@@ -471,7 +471,7 @@ class AccountsTest {
             final long nowMs = System.currentTimeMillis();
             socket.send("{\"method\":\"AUTH\",\"params\":{\"api_key\":\"" + person.key.apiKey() + "\",\"timestamp\":" + nowMs +
                 ",\"signature\":\"" + RestClient.sign(person.key.apiSecret(), nowMs + "\nGET\n/ws\n") + "\"},\"id\":1}");
-            // Without waiting for the answer: what follows takes effect after it.
+            // Do not wait for the reply: commands take effect in order.
             socket.send("{\"method\":\"SUBSCRIBE\",\"params\":[\"user\"],\"id\":2}");
             assertTrue(socket.awaitReply().path("result").has("user_id"));
             assertEquals("{\"result\":null,\"id\":2}", socket.awaitReply().toString());
@@ -502,7 +502,7 @@ class AccountsTest {
         }
         assertEquals(accounts, accountCount(), "a refused sign-up costs an account");
 
-        // Of one asset there is as much as the engine takes, of another one unit is more than a number can hold of the usual.
+        // One asset has reached its maximum supply. For another, the usual amount overflows in minor units.
         ok(operator.post("/api/v1/admin/assets", Map.of("symbol", "FULL", "decimals", 0)));
         ok(operator.post("/api/v1/admin/assets", Map.of("symbol", "TINY", "decimals", 18)));
         fillSupply("FULL", person);

@@ -21,7 +21,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Bars and best prices as streams, while parts of the exchange fail. */
+/** Tests the bar and best price streams while components fail. */
 @ExtendWith(LeakWatch.class)
 class BarStreamsTest {
     private static final String MARKET = "BAR_QQQ";
@@ -57,7 +57,7 @@ class BarStreamsTest {
             exchange.pausePostgres();
             try {
                 trade("11");
-                // More than a bar passes without PostgreSQL.
+                // PostgreSQL is unavailable for longer than one bar interval.
                 final long resumeNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(2_500);
                 TestExchange.await(() -> System.nanoTime() - resumeNs > 0);
             } finally {

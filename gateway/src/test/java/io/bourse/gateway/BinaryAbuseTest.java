@@ -54,7 +54,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-/** What the binary port answers to clients that break the rules, with and without TLS. */
+/** Tests the binary port's responses to protocol violations, with and without TLS. */
 @Timeout(120)
 @ExtendWith(LeakWatch.class)
 class BinaryAbuseTest {
@@ -241,7 +241,7 @@ class BinaryAbuseTest {
             client.await("LogonAck");
             refusesLogon(SessionCode.NOT_AUTHENTICATED.value(), user, logon -> logon.timestampNs(onceNs));
         }
-        // An operator has no account, and the exchange says so.
+        // An operator has no account, so the logon is rejected.
         refusesLogon(12, exchange.operator(), logon -> { });
     }
 
@@ -295,7 +295,7 @@ class BinaryAbuseTest {
         }
     }
 
-    /** Messages with random bytes in them, whole and cut anywhere: connections end or go on, and others notice nothing. */
+    /** Sends corrupted and truncated messages. The connection may close, but other connections must be unaffected. */
     @Test
     void shouldSurviveRandomMessages() throws Exception {
         final long seed = Long.getLong("seed", System.nanoTime());
@@ -318,7 +318,7 @@ class BinaryAbuseTest {
                     }
                     client.sendBytes(bytes("5a00 010203"));
                 } catch (final IOException closed) {
-                    // By the gateway, in the middle of what was sent.
+                    // The gateway closed the connection during the send.
                     assertTrue(i > 0);
                 }
                 healthy.send(new NewOrderEncoder(), order(i).andThen(order -> order.quantity(0)));

@@ -30,8 +30,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
- * What messages, sessions and subscribers cost. The test prints its figures and asserts no times. docs/BENCHMARKS.md has the
- * properties for a long run.
+ * Measures the cost of messages, sessions and subscribers. The test prints its figures and asserts no times. See
+ * docs/BENCHMARKS.md for the properties of a long run.
  */
 @Timeout(400)
 class BinaryLoadTest {
@@ -163,7 +163,7 @@ class BinaryLoadTest {
             !others.contains(thread) && thread.getName().matches("gateway-http.*|cluster-agent")).toList();
     }
 
-    /** What a counter of each thread gains per request. */
+    /** Returns the increase per request of a per-thread counter. */
     private static Map<String, Double> cost(
         final UnaryOperator<long[]> counters, final List<Thread> threads, final int requests, final Runnable work) {
         final long[] ids = threads.stream().mapToLong(Thread::threadId).toArray();

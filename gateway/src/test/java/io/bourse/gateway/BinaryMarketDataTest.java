@@ -45,7 +45,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Market data and old reports at an exchange that removes its events as soon as it may. */
+/** Tests market data and report retransmission on an exchange that purges events as early as possible. */
 @Timeout(180)
 @ExtendWith(LeakWatch.class)
 class BinaryMarketDataTest {

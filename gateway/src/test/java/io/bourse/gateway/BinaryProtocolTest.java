@@ -43,7 +43,7 @@ import static io.bourse.gateway.testing.TestExchange.ok;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The binary protocol at two gateways of one exchange, with connections that end in every way. */
+/** Tests the binary protocol on two gateways of one exchange, including all kinds of disconnect. */
 @Timeout(120)
 @ExtendWith(LeakWatch.class)
 class BinaryProtocolTest {
@@ -116,7 +116,7 @@ class BinaryProtocolTest {
             maker.send(new CancelOrderEncoder(), cancel -> cancel.request(5).clientOrderId(7));
             assertFields("request=5 code=27 status=NULL_VAL", maker.await("RequestDone"));
 
-            // An order of another door: the same reports, and in REST the number is a text.
+            // An order entered over REST produces the same reports. REST carries the client order id as a string.
             ok(user.post("/api/v1/order", Map.of("market", MARKET, "side", "Buy", "type", "Limit", "price", "1.23",
                 "quantity", "1", "client_order_id", "4711")));
             assertFields("clientOrderId=4711 price=123 quantity=1000", maker.await("OrderAccepted"));
@@ -128,7 +128,7 @@ class BinaryProtocolTest {
         }
     }
 
-    /** Quotes of a market maker: rejected sides are told, and the fill that is too much takes all of them. */
+    /** Rejected sides are reported, and the fill that triggers the protection cancels all quotes. */
     @Test
     void shouldReplaceQuotesUntilTheyHaveTradedTooMuch() throws Exception {
         final RestClient user = exchange.trader("MMB", "MMQ");
@@ -175,7 +175,7 @@ class BinaryProtocolTest {
             .bidPrice(bid).bidQuantity(10).askPrice(ask).askQuantity(10);
     }
 
-    /** Answers are never read, the connection is cut, and everything is there once at another gateway. */
+    /** The connection is cut with reports unread. Another gateway delivers each report exactly once. */
     @Test
     void shouldGoOnAtAnyGatewayWithoutLossOrRepetition() throws Exception {
         final RestClient user = exchange.trader("BIN", "QUO");
@@ -190,7 +190,7 @@ class BinaryProtocolTest {
         for (final Gateway gateway : List.of(second, first, second)) {
             try (BinaryClient client = new BinaryClient(gateway.binaryPort()).logOn(user, 1, 1)) {
                 final Message ack = client.await("LogonAck");
-                // All that was received may still be under way; sent again it is executed once all the same.
+                // Earlier requests may still be in flight. A resent request is executed only once.
                 for (long request = ack.number("lastRequest") + 1; request <= 50; request++) {
                     client.send(new NewOrderEncoder(), limit(request, Side.BUY, 1, 100 + request));
                 }
@@ -243,7 +243,7 @@ class BinaryProtocolTest {
                 elsewhere.send(new NewOrderEncoder(), limit(3, Side.BUY, 1, 102));
                 watching.await(each -> each.fields().containsKey("request") && each.number("request") == 3, "answer 3");
             }
-            // Now it is gone for good.
+            // This time the client does not reconnect.
             assertFields("clientOrderId=1001 status=CANCELLED reason=12", watching.await("OrderClosed"));
             watching.send(new OpenOrdersRequestEncoder(), request -> request.queryId(5));
             assertEquals("1002", watching.await("OpenOrder").text("clientOrderId"));
@@ -272,7 +272,7 @@ class BinaryProtocolTest {
         }
     }
 
-    /** A market of its own, whose book two readers follow, one of them from the middle on. */
+    /** Two readers follow the book of a dedicated market. The second subscribes midway. */
     @Test
     void shouldTellBooksAndTradesWithoutAGap() throws Exception {
         exchange.defineMarket("QUO", "BIN");
@@ -293,7 +293,7 @@ class BinaryProtocolTest {
                 trader.send(new NewOrderEncoder(), limit(i, Side.BUY, i, price).andThen(order -> order.instrumentId(market)));
             }
             trader.send(new NewOrderEncoder(), limit(21, Side.SELL, 30, 119).andThen(order -> order.instrumentId(market)));
-            // The first sees 20 levels come, and two go and change.
+            // The first reader sees 20 levels added, one removed and one changed.
             final TreeMap<Long, Long> seen = new TreeMap<>();
             for (int updateId = 1; updateId <= 22; updateId++) {
                 final Message change = early.await("BookChange");
@@ -303,7 +303,7 @@ class BinaryProtocolTest {
             seen.values().removeIf(quantity -> quantity == 0);
             assertEquals(19, seen.size());
             assertEquals(9, seen.get(119L));
-            // That gateway may be behind: then the book begins earlier, and the changes follow.
+            // If that gateway lags, the snapshot is older and the missing changes follow.
             late.send(new SubscribeEncoder(), subscribe -> subscribe.instrumentId(market));
             final Message begin = late.await("BookBegin");
             final TreeMap<Long, Long> told = new TreeMap<>();
@@ -339,14 +339,14 @@ class BinaryProtocolTest {
             final Message refused = client.await("RequestRefused");
             assertEquals(SessionCode.THROTTLED.value(), refused.number("code"), refused.toString());
             assertTrue(refused.number("retryAfterMs") > 0, refused.toString());
-            // Cancels have a budget of their own.
+            // Cancels have a separate rate limit.
             client.send(new CancelOrderEncoder(), cancel -> cancel.request(1_000).clientOrderId(1_005));
             assertFields("code=0", client.await(each ->
                 "RequestDone".equals(each.name()) && each.number("request") == 1_000, "the answer to a cancel"));
         }
     }
 
-    /** The gateway keeps a megabyte of reports: whoever does not read is told so, and gets the rest from the recordings. */
+    /** The gateway buffers 1 MB of reports. A slow reader is disconnected and recovers the rest from the recordings. */
     @Test
     void shouldDisconnectAReaderThatIsTooSlowAndLoseNothing(@TempDir final Path store) throws Exception {
         final RestClient user = exchange.trader("BIN", "QUO");

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/** Signatures and error codes of {@code /api/v3}; that a client works with it is tested with the client. */
+/** Tests signatures and error codes of {@code /api/v3}. The system tests cover client libraries. */
 class CompatibleApiTest {
     private static final String LIMIT = "symbol=CCCQQQ&side=BUY&type=LIMIT&timeInForce=GTC&quantity=1&price=";
     private static TestExchange exchange;
@@ -120,7 +120,7 @@ class CompatibleApiTest {
             assertEquals(List.of("NEW NEW 0", "TRADE PARTIALLY_FILLED 0.4", "REPLACED PARTIALLY_FILLED 0.4",
                 "CANCELED CANCELED 0.4"), reports(socket, 4));
 
-            // By amount: that it is filled is known only at its end.
+            // An order by amount is known to be filled only when it closes.
             sell(other, "1");
             sell(other, "1");
             signed("POST", "/api/v3/order", "symbol=CCCQQQ&side=BUY&type=MARKET&quoteOrderQty=10.5");
@@ -134,7 +134,7 @@ class CompatibleApiTest {
             Map.of("market", "CCC_QQQ", "side", "SELL", "price", "7", "quantity", quantity)).status());
     }
 
-    /** Kind, status and executed quantity of the next reports; balances are told between them. */
+    /** Returns the kind, status and executed quantity of the next reports, skipping balance updates. */
     private static List<String> reports(final WebSocketClient socket, final int count) throws Exception {
         final List<String> reports = new ArrayList<>();
         while (reports.size() < count) {
@@ -274,7 +274,7 @@ class CompatibleApiTest {
         assertEquals(-2010, signed("POST", "/api/v3/orderList/oco", pair.replace("LIMIT_MAKER", "LIMIT")).json()
             .path("code").asInt());
 
-        // As it was asked for before there were other lists.
+        // The legacy OCO endpoint.
         final JsonNode older = signed("POST", "/api/v3/order/oco",
             "symbol=CCCQQQ&side=BUY&quantity=1&price=2&stopPrice=900&stopLimitPrice=901&stopLimitTimeInForce=GTC").json();
         assertEquals("OCO", older.path("contingencyType").asText(), older.toString());

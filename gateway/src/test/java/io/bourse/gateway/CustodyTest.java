@@ -82,7 +82,7 @@ class CustodyTest {
         final String small = withdraw("100", "small");
         final String large = withdraw("100.000001", "large");
         final String path = "/api/v1/admin/approvals/" + large;
-        // A later limit does not concern it.
+        // A later change of the limit does not affect this withdrawal.
         ok(operator.post("/api/v1/admin/assets/BIG/withdrawal-limit", Map.of("approval_above", "500")));
         refused(409, "APPROVAL_NEEDED", operator.post("/api/v1/admin/withdrawals/" + large, Map.of("outcome", "settle")));
         assertEquals(List.of(large), ids("/api/v1/admin/approvals"));
@@ -107,7 +107,7 @@ class CustodyTest {
         ok(operator.post("/api/v1/admin/withdrawals/" + small, Map.of("outcome", "reject")));
     }
 
-    /** One without an address was not checked against any limit either. */
+    /** A withdrawal without an address has also bypassed the limit checks. */
     @Test
     void shouldOnlyRejectAWithdrawalWithoutAnAddress() throws Exception {
         final String id = ok(exchange.trader("BIG").post("/api/v1/user/withdraw",

@@ -29,7 +29,7 @@ import static io.bourse.gateway.testing.TestExchange.ok;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** FIX at two gateways of one exchange, with an unmodified initiator of QuickFIX/J and with bytes of our own. */
+/** Tests FIX on two gateways of one exchange, with an unmodified QuickFIX/J initiator and with raw messages. */
 @Timeout(120)
 class FixTest {
     private static final String MARKET = "FIX_QUO";
@@ -91,7 +91,7 @@ class FixTest {
             taker.await("35=8 150=F 39=2 11=t-1 31=150 32=4 14=4 151=0 6=150 851=2 479=FIX");
             maker.await("35=8 150=F 39=1 11=m-1 31=150 32=4 14=4 151=6 6=150 851=1 479=QUO 37=" + orderId);
 
-            // The total of a replacement holds what was executed; the order keeps its OrderID.
+            // The quantity of a replace includes the executed quantity. The order keeps its OrderID.
             maker.send("G", "41=m-1 " + limit("m-2", 2, "8", "151.00"));
             maker.await("35=8 150=5 39=1 11=m-2 41=m-1 38=8 44=151 14=4 151=4 37=" + orderId);
             maker.send("H", "11=m-2 55=FIX_QUO 54=2");
@@ -106,7 +106,7 @@ class FixTest {
             maker.send("D", limit("m-5", 1, "1", "10"));
             maker.send("D", limit("m-6", 1, "1", "11"));
             maker.await("150=0 11=m-6");
-            // An order of another door is reported, too.
+            // An order entered over REST is also reported.
             ok(user.post("/api/v1/order", Map.of("market", MARKET, "side", "Buy", "type", "Limit", "price", "1.23",
                 "quantity", "1")));
             maker.await("150=0 44=1.23 11=");
@@ -121,7 +121,7 @@ class FixTest {
         }
     }
 
-    /** Cut off, at the same gateway and at another one, with its files and without: every report once, and no order twice. */
+    /** Reconnects to either gateway, with and without a message store. No report is lost and no order is duplicated. */
     @Test
     void shouldGoOnAtAnyGatewayWithAndWithoutStore() throws Exception {
         final RestClient user = exchange.trader("FIX", "QUO");
@@ -138,7 +138,7 @@ class FixTest {
                     desk.await("150=0 11=" + resting);
                     expected.add(resting + " 0 ");
                     desk.cut();
-                    // What is sent and what happens while nobody is connected.
+                    // Send an order and cause reports while the client is disconnected.
                     desk.send("D", limit("cut-" + round, 1, "1", "5"));
                     expected.add("cut-" + round + " 0 ");
                     desk.awaitLogon();
@@ -157,7 +157,7 @@ class FixTest {
         assertEquals(round, ok(user.get("/api/v1/orders")).json().size(), "open orders");
     }
 
-    /** Orders without an answer may have been executed or not: each is entered once in the end. */
+    /** Unacknowledged orders may or may not have been executed. Each must be entered exactly once. */
     @Test
     void shouldEnterEachOrderOnceWhenTheGatewayStops() throws Exception {
         final RestClient user = exchange.trader("FIX", "QUO");
@@ -212,7 +212,7 @@ class FixTest {
         client.await(answer);
     }
 
-    /** Fields that are changed in a right logon, then what comes back. */
+    /** Each row has the fields to change in a valid Logon and the expected response. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         553=0123456789012345678901 | Username (553) or Password (554) is wrong
@@ -241,7 +241,7 @@ class FixTest {
             "108", "30", "553", shared.apiKey(), "554", shared.apiSecret()));
     }
 
-    /** Sent behind a right logon, in place of the next message. */
+    /** Each case is sent as the first message after a valid Logon. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         34=1 | MsgSeqNum too low, expecting 2 but received 1
@@ -262,14 +262,14 @@ class FixTest {
         assertTrue(answers.contains("2 "), answers.toString());
     }
 
-    /** Each byte by itself: a message may come in any number of reads. */
+    /** Sends one byte at a time, because a message may span any number of reads. */
     @Test
     void shouldTakeMessagesInPieces() throws Exception {
         final String messages = message("A", logon(12)) + message("5", Map.of("34", "2", "49", "12", "56", "BOURSE"));
         assertEquals(List.of("A ", "5 "), answers(messages.split("")));
     }
 
-    /** More than is read at once, and more than may be without an answer. */
+    /** The orders exceed both one read and the limit on requests in flight. */
     @Test
     void shouldAnswerManyOrdersAtOnce() throws Exception {
         final int count = 1_200;

@@ -16,7 +16,7 @@ import java.util.Map;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** What a front end needs of {@code /api/v1} and {@code /ws}. */
+/** Tests the parts of {@code /api/v1} and {@code /ws} that a front end uses. */
 class FrontEndTest {
     private static final String ORIGIN = "http://localhost:5173";
 

@@ -34,7 +34,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Everything that a client can ask of a gateway, against a whole exchange. */
+/** Tests the gateway's client API against a complete exchange. */
 @ExtendWith(LeakWatch.class)
 class GatewayTest {
     private static final AtomicInteger NUMBER = new AtomicInteger();
@@ -153,7 +153,7 @@ class GatewayTest {
             while (newest.path(0).path("trade_id").asInt() < count) {
                 newest = ok(anybody.get("/api/v1/trades?limit=1&symbol=" + market)).json();
             }
-            // The page that would have been next had one more trade come before it.
+            // Request the page before a trade id one past the newest.
             final JsonNode older = ok(anybody.get("/api/v1/trades?symbol=" + market + "&before=" + (count + 1))).json();
             assertEquals(count, older.size());
             assertEquals(newest.path(0), older.path(0));

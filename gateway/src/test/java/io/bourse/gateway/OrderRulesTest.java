@@ -85,7 +85,7 @@ class OrderRulesTest {
         return "0/0";
     }
 
-    /** One lot changes hands at a price, so that there is a last trade. */
+    /** Trades one lot to set the last price. */
     private static void tradeAt(final String market, final String price) throws Exception {
         ok(order(anybody.newUser(), market, "SELL", "price", price, "quantity", "0.001"));
         assertEquals("FILLED", ok(order(anybody.newUser(), market, "BUY", "price", price, "quantity", "0.001"))
@@ -141,7 +141,7 @@ class OrderRulesTest {
         refused(422, "INSUFFICIENT_BALANCE",
             exchange.operator().post(path, fields("asset", "AAA", "quantity", "1000", "reference", "february")));
         refused(403, "OPERATOR_ONLY", owner.post(path, fields("asset", "AAA", "quantity", "0.00001", "reference", "march")));
-        // Answered when PostgreSQL has taken the events of the transfer.
+        // This query waits until PostgreSQL has stored the transfer's events.
         assertEquals(1, ok(owner.get("/api/v1/orders?status=all")).json().size());
     }
 
@@ -470,7 +470,7 @@ class OrderRulesTest {
                 kinds.add(report.path(report.path("e").asText().equals("order") ? "order_status" : "e").asText());
             }
             kinds.removeIf("balance"::equals);
-            // Prevention is told of both orders.
+            // A prevented match is reported for both orders.
             assertEquals(List.of("NEW", "amended", "NEW", "prevented", "prevented", "EXPIRED_IN_MATCH", "NEW", "triggered",
                 "transfer"), kinds);
         }

@@ -151,12 +151,12 @@ class PasskeyTest {
         ok(anybody.post(SESSION, Map.of("username", person.name, "password", password)));
     }
 
-    /** Changes an honest answer, or the passkey before it answers. */
+    /** Tampers with a valid response, or with the passkey before it responds. */
     private interface Fraud {
         Map<String, String> answer(Person victim) throws Exception;
     }
 
-    /** False answers for a log-in without a password, by what is wrong with them and the code of their refusal. */
+    /** Returns forged responses for a passwordless login, keyed by the defect and the expected error code. */
     private static Map<String, Fraud> frauds(final Person thief) {
         final Map<String, Fraud> frauds = new LinkedHashMap<>();
         frauds.put("of a foreign page WRONG_PASSKEY", victim -> {

@@ -9,9 +9,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
-/** What is known before Redis or an event says it. */
+/** Tests catalogue entries that are available before they arrive from Redis or the event stream. */
 class CatalogueTest {
-    /** Redis is not asked: there is none. */
+    /** These tests do not use Redis. */
     private final Catalogue catalogue = new Catalogue(null, new Workers());
 
     @Test

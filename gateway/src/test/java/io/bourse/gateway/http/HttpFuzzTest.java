@@ -76,7 +76,7 @@ public final class HttpFuzzTest {
     /** Called by Jazzer before its time starts. */
     public static void fuzzerInitialize() {
         WebSocketTest.define(CATALOGUE);
-        // What needs a database is answered with 503 at once, so that an input is processed on one thread.
+        // Requests that need a database get 503 immediately, so that each input is processed on one thread.
         WORKERS.close();
         seeds().forEach(HttpFuzzTest::fuzzerTestOneInput);
     }

@@ -192,7 +192,7 @@ class HttpProtocolTest {
             client.send(("GET /slow HTTP/1.1\r\n" + HOST + "\r\n").repeat(100));
             awaitSlow();
             try (RawClient other = new RawClient(server.port())) {
-                // The same event loop has handled everything that it was willing to read by the time it answers this.
+                // When the event loop answers this request, it has handled all earlier input that it accepted.
                 assertEquals(200, other.send("GET /ping HTTP/1.1\r\n" + HOST + "\r\n").response().status());
             }
             assertTrue(SLOW.size() < HttpLimits.PIPELINED_REQUESTS_MAX, "started: " + SLOW.size());

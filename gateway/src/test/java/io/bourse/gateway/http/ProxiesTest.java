@@ -38,7 +38,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Who a client is when a proxy stands before the gateway, and HTTPS without one. */
+/** Tests client address resolution behind a proxy, and HTTPS without a proxy. */
 class ProxiesTest {
     private static final Proxies PROXIES =
         new Proxies(List.of("10.0.0.0/24", "127.0.0.1", "2001:db8::/32"), "X-Forwarded-For");
@@ -146,7 +146,7 @@ class ProxiesTest {
         try (HttpClient client = HttpClient.newBuilder().sslContext(trusting(certificate)).build()) {
             final HttpRequest request = HttpRequest.newBuilder(URI.create("https://localhost:" + server.port() + "/who"))
                 .header("X-Forwarded-For", "198.51.100.7").build();
-            // More at a time than one address may have: they are of the proxy.
+            // The per-address connection limit does not apply to the proxy.
             final List<CompletableFuture<HttpResponse<String>>> answers = List.of(
                 client.sendAsync(request, HttpResponse.BodyHandlers.ofString()),
                 client.sendAsync(request, HttpResponse.BodyHandlers.ofString()));

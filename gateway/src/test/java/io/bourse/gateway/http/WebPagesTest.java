@@ -28,7 +28,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The files of the web page: complete, those of others unchanged, packed and kept; and its calculations. */
+/** Tests the web page's files (completeness, unmodified libraries, compression, caching) and its calculations. */
 class WebPagesTest {
     private static final Path FOLDER = Path.of("src/main/resources/web");
     /** As published: {@code npm pack lightweight-charts@5.4.0 lit-html@3.3.3 qrcode-generator@2.0.4}. */
@@ -97,7 +97,7 @@ class WebPagesTest {
         assertFalse(policy.contains("unsafe"), policy);
     }
 
-    /** {@code node --test}, for which nothing is installed. */
+    /** Runs {@code node --test}, which needs no packages. */
     @Test
     void shouldCalculateRight() throws Exception {
         final Path output = Files.createTempFile("bourse-web", ".txt");

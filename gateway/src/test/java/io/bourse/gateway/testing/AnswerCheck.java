@@ -15,7 +15,7 @@ import java.util.Set;
  * errors may have fields that are not described.
  */
 final class AnswerCheck {
-    /** All gateways of a build have the same. */
+    /** The document is the same for all gateways of a build. */
     private static JsonNode document;
 
     private AnswerCheck() {

@@ -26,7 +26,7 @@ import javax.crypto.spec.SecretKeySpec;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/** A client of the binary protocol as simple as can be: one socket, one message at a time. */
+/** A minimal binary protocol client with one socket, which handles one message at a time. */
 public final class BinaryClient implements AutoCloseable {
     private static final int TIMEOUT_MS = 20_000;
     private static final int RECEIVE_BUFFER = 16 * 1024;
@@ -39,7 +39,7 @@ public final class BinaryClient implements AutoCloseable {
     private final DataInputStream in;
     private long lastReport;
 
-    /** A message by the names of the schema. */
+    /** A decoded message with the field names of the schema. */
     public record Message(String name, Map<String, String> fields) {
         public long number(final String field) {
             return Long.parseLong(fields.get(field));
@@ -52,7 +52,7 @@ public final class BinaryClient implements AutoCloseable {
 
     public BinaryClient(final int port) throws IOException {
         socket = new Socket();
-        // So that a test which does not read is noticed soon.
+        // A small buffer lets the gateway detect a slow reader quickly.
         socket.setReceiveBufferSize(RECEIVE_BUFFER);
         socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
         socket.setSoTimeout(TIMEOUT_MS);
@@ -96,12 +96,11 @@ public final class BinaryClient implements AutoCloseable {
         socket.getOutputStream().write(buffer.byteArray(), 0, HEADER + blockLength);
     }
 
-    /** Sends anything. */
     public void sendBytes(final byte... bytes) throws IOException {
         socket.getOutputStream().write(bytes);
     }
 
-    /** The next message but heartbeats; empty when the connection is closed. Reports must come without a gap. */
+    /** Returns the next message other than a heartbeat, or empty if the connection is closed. Fails on a report gap. */
     public Optional<Message> read() throws Exception {
         while (true) {
             final byte[] frame;
@@ -127,7 +126,7 @@ public final class BinaryClient implements AutoCloseable {
         }
     }
 
-    /** The next message of this name; what comes before it is dropped. */
+    /** Skips to the next message with this name. */
     public Message await(final String name) throws Exception {
         return await(message -> message.name.equals(name), name);
     }
@@ -143,7 +142,7 @@ public final class BinaryClient implements AutoCloseable {
         }
     }
 
-    /** Lets the next report follow this one, for a retransmission. */
+    /** Expects the next report to follow {@code report}. Used for retransmissions. */
     public void expectAfter(final long report) {
         lastReport = report;
     }
@@ -161,7 +160,7 @@ public final class BinaryClient implements AutoCloseable {
         return lastReport;
     }
 
-    /** Without a word, as a cable that is pulled. */
+    /** Drops the connection without a Logout. */
     @Override
     public void close() throws IOException {
         if (!socket.isClosed()) {

@@ -27,13 +27,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 
-/**
- * A trading desk with an unmodified initiator of QuickFIX/J. Its messages go into files; what it was told of its orders it
- * remembers itself, by ExecID as FIX has it.
- */
+/** An unmodified QuickFIX/J initiator with a file message store. It tracks execution reports by ExecID. */
 public final class FixClient extends ApplicationAdapter implements AutoCloseable {
     private static final int PATIENCE_SECONDS = 30;
-    /** QuickFIX/J knows a session in the whole JVM by its name. */
+    /** QuickFIX/J session names must be unique within the JVM. */
     private static final AtomicInteger NAMES = new AtomicInteger();
 
     private final BlockingQueue<Message> messages = new LinkedBlockingQueue<>();
@@ -46,7 +43,7 @@ public final class FixClient extends ApplicationAdapter implements AutoCloseable
      * Connects and logs on, and again when the connection is lost.
      *
      * @param store   folder of its messages
-     * @param reports what earlier clients of the session were told, by ExecID
+     * @param reports reports received by earlier clients of the session, by ExecID
      */
     public FixClient(
         final int port, final RestClient user, final int sessionId, final Path store, final Map<Long, String> reports)
@@ -83,7 +80,7 @@ public final class FixClient extends ApplicationAdapter implements AutoCloseable
         }
     }
 
-    /** What a client that remembers nothing begins with. */
+    /** Returns an empty report map for a new client. */
     public static Map<Long, String> noReports() {
         return new ConcurrentSkipListMap<>();
     }
@@ -106,7 +103,7 @@ public final class FixClient extends ApplicationAdapter implements AutoCloseable
         }
     }
 
-    /** ClOrdID, what happened, and how much of it. */
+    /** Formats a report's ClOrdID, ExecType and quantity. */
     private static String told(final Message report) {
         return text(report, 11) + " " + text(report, ExecType.FIELD) + " " + text(report, 32);
     }
@@ -138,7 +135,7 @@ public final class FixClient extends ApplicationAdapter implements AutoCloseable
         Session.lookupSession(session).send(message);
     }
 
-    /** The next message that has these fields; what comes before it is dropped. */
+    /** Skips to the next message with these fields. */
     public Message await(final String fields) throws Exception {
         return await(message -> hasAll(message, fields), fields);
     }
@@ -170,12 +167,12 @@ public final class FixClient extends ApplicationAdapter implements AutoCloseable
         return true;
     }
 
-    /** Cuts the connection without a word. */
+    /** Drops the connection without a Logout. */
     public void cut() throws Exception {
         Session.lookupSession(session).disconnect("cut by the test", false);
     }
 
-    /** Leaves without a word. */
+    /** Stops the initiator without waiting for a Logout. */
     @Override
     public void close() {
         initiator.stop(true);

@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** A {@link TradingClient} that a test drives on its own thread. Subclasses listen to more. */
+/** A {@link TradingClient} polled on the test thread. Subclasses override further callbacks. */
 public class PolledClient implements TradingListener, AutoCloseable {
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(40);
 

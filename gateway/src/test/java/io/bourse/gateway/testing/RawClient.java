@@ -80,7 +80,6 @@ public final class RawClient implements AutoCloseable {
         socket.close();
     }
 
-    /** What came back. */
     public record Response(int status, String head, String body) {
     }
 }

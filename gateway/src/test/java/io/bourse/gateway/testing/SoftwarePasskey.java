@@ -19,7 +19,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Browser and authenticator in one, which also give answers that real ones would not. Fields are public to be falsified. */
+/** Simulates a browser and an authenticator. Tests modify the public fields to produce invalid responses. */
 public final class SoftwarePasskey {
     public static final int USER_PRESENT = 0x01;
     public static final int USER_VERIFIED = 0x04;

@@ -40,7 +40,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 /** A whole exchange in this JVM: one member, PostgreSQL, Redis, market-data, persistence and a gateway. */
 public final class TestExchange implements AutoCloseable {
     private static final int PORTS = 100;
-    /** Unpacked once: the library remembers for the whole JVM where, so it must outlive each exchange. */
+    /** The library caches this location for the whole JVM, so the folder must outlive each exchange. */
     private static final Path POSTGRES_BINARIES = Path.of("target", "embedded-postgres").toAbsolutePath();
 
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
@@ -172,7 +172,7 @@ public final class TestExchange implements AutoCloseable {
         await(() -> client.get("/api/v1/health").status() == 200);
     }
 
-    /** Has PostgreSQL answer nobody, without closing a connection, until told to go on. */
+    /** Suspends PostgreSQL with SIGSTOP. Its connections stay open. */
     public void pausePostgres() throws Exception {
         signalPostgres("STOP");
     }
@@ -206,7 +206,7 @@ public final class TestExchange implements AutoCloseable {
         return file.toString();
     }
 
-    /** The gateway's arguments with others, of name and value, in the place of some. */
+    /** Returns the gateway's arguments, overridden by the given name and value pairs. */
     public String[] gatewayOptions(final String... others) {
         final Map<String, String> all = new LinkedHashMap<>();
         for (int i = 0; i < gatewayOptions.size(); i += 2) {
@@ -254,7 +254,7 @@ public final class TestExchange implements AutoCloseable {
         }
     }
 
-    /** First of ports that no cluster uses. */
+    /** Returns the first port of a free block. */
     public static int freePortBase() {
         while (true) {
             final int base = 20_000 + PORTS * ThreadLocalRandom.current().nextInt(100);

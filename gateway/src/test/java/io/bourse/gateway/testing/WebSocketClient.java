@@ -17,7 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** A WebSocket that sorts what it hears by stream. */
+/** A WebSocket client that queues received messages by stream. */
 public final class WebSocketClient implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String REPLY = "";
@@ -71,7 +71,7 @@ public final class WebSocketClient implements AutoCloseable {
         socket.sendText(text, true).join();
     }
 
-    /** The next message that is of no stream. */
+    /** Returns the next message that does not belong to a stream. */
     public JsonNode awaitReply() throws InterruptedException {
         return await(REPLY);
     }

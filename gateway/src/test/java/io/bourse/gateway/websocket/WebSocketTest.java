@@ -235,7 +235,7 @@ public class WebSocketTest {
             for (int i = 1; i <= updates; i++) {
                 hub.onUpdate("depth.A_Q", depth(i));
                 if (i % 500 == 0) {
-                    // The quick one has heard everything while the slow one has read nothing.
+                    // The fast reader receives every update while the slow one reads nothing.
                     while (quick.awaitStream("depth.A_Q").path("u").asInt() < i) {
                         Thread.onSpinWait();
                     }
@@ -273,7 +273,7 @@ public class WebSocketTest {
                     }
                 }
             }
-            // Trades are never left out: what was sent has no gap, and then the connection ends.
+            // Trades are never skipped: the reader receives a gapless prefix, and then the connection closes.
             int last = 0;
             try {
                 while (true) {
@@ -299,7 +299,7 @@ public class WebSocketTest {
                 return null;
             });
             isBusy.await();
-            // The loop is told to publish before there is a gap, and gets to it when there is one.
+            // The publish is scheduled before the gap, but the event loop runs it afterwards.
             hub.onUpdate("depth.A_Q", depth(1));
             hub.onUpdate("reconnect", "{}");
             hub.onUpdate("depth.A_Q", depth(3));
