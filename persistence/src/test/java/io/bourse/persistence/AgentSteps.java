@@ -32,14 +32,14 @@ final class AgentSteps {
         }
     }
 
-    /** Writes the whole log with an agent of its own. */
+    /** Writes the whole log with a new agent. */
     static void apply(final Postgres database, final EventLog log) {
         final PersistenceAgent agent = agent(database, log);
         drain(agent, database, log);
         agent.onClose();
     }
 
-    /** Steps an agent until a condition, which is looked at whenever there is nothing to do, holds. */
+    /** Steps an agent until the condition holds. The condition is checked whenever the agent is idle. */
     static void awaitWith(final PersistenceAgent agent, final BooleanSupplier condition) {
         final long deadlineNs = System.nanoTime() + DEADLINE_NS;
         while (true) {

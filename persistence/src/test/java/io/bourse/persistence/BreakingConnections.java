@@ -6,7 +6,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Random;
 
-/** Connections of which some break just before a commit, and some just after it, when nobody can tell which it was. */
+/** Supplies connections that fail just before or just after a commit, so that the caller cannot know the outcome. */
 final class BreakingConnections implements PersistenceAgent.Connector {
     private final Postgres database;
     private final Random random;

@@ -16,7 +16,7 @@ import java.util.UUID;
 import static io.bourse.persistence.TestPostgres.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/** Each kind of event, from its frame to its row. */
+/** Tests the conversion of each event kind from frame to row. */
 class EventBatchTest {
     private static final long TIME_NS = 1_700_000_000_123_456_789L;
 

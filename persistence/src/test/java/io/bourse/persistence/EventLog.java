@@ -57,7 +57,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 
-/** An event stream in memory, of frames as members record them: a test appends events and reads from any checkpoint. */
+/** An in-memory event stream in the recorded frame format. Tests append events and read from any checkpoint. */
 final class EventLog {
     static final long EPOCH = 77;
     static final int ALIGNMENT = 32;
@@ -178,7 +178,7 @@ final class EventLog {
         return this;
     }
 
-    /** A stop-loss order of a session that its end cancels; by market when the price is 0. */
+    /** Appends a cancel-on-disconnect stop-loss order. A price of 0 makes it a stop-market order. */
     EventLog stopAccepted(
         final long orderId, final long accountId, final Side side, final long priceTicks, final long quantityLots,
         final long stopPriceTicks) {
@@ -346,7 +346,7 @@ final class EventLog {
         return result(orderId, NewOrderDecoder.TEMPLATE_ID, status);
     }
 
-    /** An event that no version so far knows. */
+    /** Appends an event with an unknown template id. */
     EventLog unknown() {
         final GatewayLoggedOnEncoder event = new GatewayLoggedOnEncoder();
         fill(event.wrapAndApplyHeader(cleared(), 0, header).header());

@@ -125,7 +125,7 @@ class KlinesTest {
             new KlineRow(lastMs, lastMs + 60_000, close, close, close, close, 0, 0, 0)), bars);
     }
 
-    /** Asks after random times, now and then after so long that an answer does not hold all bars. */
+    /** Polls at random intervals, some so long that one response cannot hold all bars. */
     @ParameterizedTest
     @ValueSource(strings = {"1m", "15m", "1h", "12h", "1d", "3d", "1w", "1M"})
     void shouldTellEachBarOnceToWhoFollows(final String name) {

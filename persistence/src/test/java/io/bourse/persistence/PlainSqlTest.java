@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-/** No text of ours or of a client becomes SQL: statements are built from the generated tables and from bind values. */
+/** Checks that statements are built only from generated tables and bind values, never from strings. */
 class PlainSqlTest {
     @Test
     void shouldNotCallWhatTakesSqlAsText() throws Exception {

@@ -35,20 +35,20 @@ import static io.bourse.persistence.jooq.Tables.TRADES;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** No query of the APIs reads through a large table. Each is run on a generated past, and PostgreSQL is asked how it does it. */
+/** Checks that no API query scans a large table, by examining its plan on generated history. */
 class QueryPlansTest {
     private static final long TRADE_COUNT = Long.getLong("trades", 60_000);
     private static final int ROWS_LARGE = 5_000;
     private static final int RUNS = 5;
     private static final Pattern SEQUENTIAL = Pattern.compile("Seq Scan on (\\w+)");
-    /** Of the load tool, or for people who want to know something of the whole database. */
+    /** Methods used only by the load tool or for database-wide checks. */
     private static final Set<String> NOT_OF_THE_API = Set.of("runTrades", "consistency", "close");
 
     private static final GeneratedHistory PAST = GeneratedHistory.of(TRADE_COUNT);
     private static Postgres database;
     private static Set<String> largeTables;
 
-    /** The statements that went out. */
+    /** Records the executed statements. */
     private static final class Statements implements ExecuteListener {
         private static final long serialVersionUID = 1L;
         private final transient List<Query> queries = new ArrayList<>();

@@ -17,7 +17,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class RebuildTest {
-    /** Written by requests, or for them, and not by events. */
+    /** Tables that are not derived from events. */
     private static final List<String> NOT_OF_EVENTS = List.of("api_keys", "audit_log", "audit_outcomes", "consumer_checkpoint",
         "flyway_schema_history", "imported_klines", "passkey_challenges", "passkeys", "second_factors", "sessions", "users",
         "withdrawal_addresses", "withdrawal_approvals", "withdrawal_limits", "withdrawal_targets");

@@ -20,7 +20,7 @@ import static io.bourse.persistence.TestPostgres.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The events of stops, amendments, self-trade prevention, transfers and settings as rows. */
+/** Tests the rows written for stops, amends, self-trade prevention, transfers and settings. */
 class RuleBookEventsTest {
     private static final long TIME_NS = 1_700_000_000_123_456_789L;
 

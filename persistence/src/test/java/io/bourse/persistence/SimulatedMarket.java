@@ -13,10 +13,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.UUID;
 
-/**
- * Appends to an event log what an engine would emit for random orders: sells rest, buys take them, some are cancelled,
- * and the money adds up.
- */
+/** Generates consistent engine events for random orders. Sells rest, buys match them, and some orders are cancelled. */
 final class SimulatedMarket {
     private static final int BASE = 1;
     private static final int QUOTE = 2;
@@ -62,7 +59,7 @@ final class SimulatedMarket {
         return orderId;
     }
 
-    /** Appends commands until the log has so many events more. */
+    /** Appends commands until the log has grown by {@code events}. */
     SimulatedMarket run(final int events) {
         final long until = log.eventSequence() + events;
         while (log.eventSequence() < until) {
@@ -80,8 +77,8 @@ final class SimulatedMarket {
     }
 
     /**
-     * Appends commands, until the log has so many events more, as an exchange sees them: a quarter of the new orders trade,
-     * most others are cancelled, and so many are open all the time.
+     * Appends realistic order flow until the log has grown by {@code events}. A quarter of new orders trade, most others are
+     * cancelled, and {@code openOrders} stay open.
      */
     SimulatedMarket runOrderFlow(final int events, final int openOrders) {
         final long until = log.eventSequence() + events;

@@ -12,7 +12,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A PostgreSQL that is as careful as in production, with a fresh migrated database for whoever asks. */
+/** A PostgreSQL server with production durability settings. It creates fresh, migrated databases on request. */
 final class TestPostgres {
     private static final AtomicInteger DATABASE = new AtomicInteger();
     private static TestPostgres shared;
@@ -24,7 +24,7 @@ final class TestPostgres {
         Migrations.run(of("template1"));
     }
 
-    /** For all tests of this JVM. */
+    /** Returns the server shared by all tests in this JVM. */
     static synchronized TestPostgres shared() throws IOException {
         if (shared == null) {
             shared = new TestPostgres();

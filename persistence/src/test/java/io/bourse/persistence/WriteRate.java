@@ -14,10 +14,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
 
-/**
- * How fast events become committed rows, against COPY of the same rows into the same tables in the same run: the best
- * that PostgreSQL could do if there were nothing to decide.
- */
+/** Measures how fast events become committed rows. The baseline is a plain COPY of the same rows in the same run. */
 final class WriteRate {
     private static final List<String> TABLES = List.of("orders", "trades", "ledger_entries", "balances", "klines_1s",
         "klines_1m", "klines_minutes", "klines_hours", "klines_days");

@@ -10,8 +10,8 @@ import java.util.List;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
- * Writes the rate to the figures with which {@code ./bourse test} ends. For one that says more, with the compilers warm:
- * {@code mvn -pl persistence -am test -Dtest=WriteRateTest -Dsurefire.failIfNoSpecifiedTests=false -Devents=700000 -Drounds=4}.
+ * Adds the write rate to the figures printed by {@code ./bourse test}. For a longer run with a warm JIT: {@code mvn -pl
+ * persistence -am test -Dtest=WriteRateTest -Dsurefire.failIfNoSpecifiedTests=false -Devents=700000 -Drounds=4}.
  */
 class WriteRateTest {
     private static final int EVENTS = Integer.getInteger("events", 60_000);
