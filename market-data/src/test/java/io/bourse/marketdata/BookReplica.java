@@ -17,8 +17,8 @@ import java.util.zip.CRC32;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /**
- * A reader that does what the protocol tells it: keep updates, take a snapshot, go on with the first update that follows
- * it; and checks after every update that it holds the book of that moment.
+ * Builds a book as the protocol specifies: buffer updates, load a snapshot, then apply the updates that follow it. Compares the
+ * result with the expected book after every update.
  */
 final class BookReplica implements MarketDataReader.Listener {
     private final String symbol;
@@ -56,7 +56,7 @@ final class BookReplica implements MarketDataReader.Listener {
         }
     }
 
-    /** Joins with a snapshot, as {@link MarketDataReader#depth} returns it, unless it has joined. */
+    /** Initialises the book from a {@link MarketDataReader#depth} snapshot, unless it is already initialised. */
     synchronized void join(final String snapshot) {
         if (isJoined) {
             return;
@@ -85,7 +85,7 @@ final class BookReplica implements MarketDataReader.Listener {
         return reconnects.get();
     }
 
-    /** Everything that a stream has told so far. */
+    /** Returns the messages received on a stream so far. */
     synchronized List<String> told(final String stream) {
         return List.copyOf(byStream.getOrDefault(stream, List.of()));
     }
@@ -94,7 +94,7 @@ final class BookReplica implements MarketDataReader.Listener {
         return List.copyOf(byStream.keySet());
     }
 
-    /** Throws what went wrong on the thread of the updates. */
+    /** Rethrows any failure from the update thread. */
     synchronized void verify() {
         if (failure != null) {
             throw failure;

@@ -31,7 +31,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class MarketDataAgentTest {
-    /** After which one that hears late stands by: its first writes have met those of the other. */
+    /** Time for a delayed agent to detect a write conflict and enter standby. */
     private static final long STANDBY_NS = 2_000_000_000L;
     private static final long START_MS = 1_760_000_040_000L;
 
@@ -152,7 +152,7 @@ class MarketDataAgentTest {
         joinAndAwaitBook();
         assertEquals(1, stream.openedFromBeginning());
 
-        // One that has seen everything is not confused by a snapshot for another.
+        // An up-to-date agent is unaffected by a snapshot that another agent requested.
         stream.marketSnapshot();
         commands(20);
         joinAndAwaitBook();
@@ -176,7 +176,7 @@ class MarketDataAgentTest {
     @Test
     void shouldShowNoOlderBookWhileAllEventsAreReadAgain() {
         awaitApplied();
-        // More than the late one reads in 4 s.
+        // Produce more events than the delayed agent reads in 4 s.
         while (stream.eventSequence() < 20 * MarketDataAgent.POLL_EVENTS_MAX) {
             commands(100);
         }
@@ -223,7 +223,7 @@ class MarketDataAgentTest {
         joinAndAwaitBook();
     }
 
-    /** What docs/HISTORY.md says that a Redis needs to allow. */
+    /** Uses only the Redis permissions listed in docs/HISTORY.md. */
     @Test
     void shouldDoWithAUserWhoMayTouchNothingElse() {
         awaitApplied();
@@ -394,7 +394,7 @@ class MarketDataAgentTest {
         commands(100);
         joinAndAwaitBook();
         try (RunningMarketData second = RunningMarketData.late(stream, redis.url())) {
-            // Until the other one has begun and met what this one has written before it.
+            // Continue until the second agent has started and detected the first agent's writes.
             final long busyUntilNs = System.nanoTime() + STANDBY_NS;
             while (System.nanoTime() - busyUntilNs < 0) {
                 commands(10);
@@ -402,7 +402,7 @@ class MarketDataAgentTest {
             }
             joinAndAwaitBook();
             final int before = replica.reconnects();
-            // As long as the other one is there, quiet is no reason.
+            // An idle stream must not cause a takeover while the active agent is alive.
             final long quietUntilNs =
                 System.nanoTime() + MarketDataAgent.TAKEOVER_NS + 2 * MarketDataAgent.STANDBY_LOOK_NS;
             await("more than a take-over takes", () -> System.nanoTime() - quietUntilNs > 0);
@@ -462,7 +462,7 @@ class MarketDataAgentTest {
         assertEquals("unknown symbol: " + "X".repeat(18), messageOf(() -> reader.trades("X".repeat(100), 1, 0)));
     }
 
-    /** All that readers are shown of a market; the ticker follows a second later. */
+    /** Returns the published data of a market. The ticker lags by a second. */
     private List<String> shown() {
         return List.of(reader.depth("SOL_USDC", 5_000), reader.trades("SOL_USDC", 1_000, 0), storedBars().toString(),
             reader.depth("BTC_USDT", 5_000), reader.instruments().toString(), reader.books().toString());

@@ -27,7 +27,7 @@ class RedisClientTest {
         final JavaClasses classes = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS).importPackages("io.bourse.marketdata");
         assertTrue(classes.contain(RedisStore.class));
-        // Every other codec makes objects out of what Redis holds.
+        // All other codecs deserialise objects from Redis data.
         noClasses().should().dependOnClassesThat().resideInAnyPackage("org.redisson.codec..", "com.esotericsoftware..")
             .check(classes);
         noClasses().should().dependOnClassesThat().haveNameMatching("org\\.redisson\\.client\\.codec\\.(?!StringCodec$).*")

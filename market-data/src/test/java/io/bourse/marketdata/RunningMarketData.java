@@ -22,7 +22,7 @@ final class RunningMarketData implements AutoCloseable {
         this(stream, stream, redisUrl);
     }
 
-    /** One that hears of events so much later that another one has written them, and stands by. */
+    /** Starts an agent that receives events late, so that another agent writes first and this one enters standby. */
     static RunningMarketData late(final TestStream stream, final String redisUrl) {
         return new RunningMarketData(stream, (from, handler) -> new LateFeed(stream.open(from, handler)), redisUrl);
     }

@@ -33,7 +33,7 @@ final class TestRedis implements AutoCloseable {
         return "redis://127.0.0.1:" + port;
     }
 
-    /** Starts with what the append-only file holds. */
+    /** Starts the server from its append-only file. */
     void start() {
         try {
             server = RedisServer.newRedisServer().port(port).bind("127.0.0.1").setting("appendonly yes")
@@ -53,7 +53,7 @@ final class TestRedis implements AutoCloseable {
         }
     }
 
-    /** Forgets everything; only while stopped. */
+    /** Deletes all data. The server must be stopped. */
     void deleteData() {
         final File[] files = directory.toFile().listFiles();
         for (final File file : files == null ? new File[0] : files) {
@@ -63,7 +63,7 @@ final class TestRedis implements AutoCloseable {
         }
     }
 
-    /** One command of plain words; the first line of the answer. */
+    /** Sends an inline command and returns the first line of the reply. */
     String command(final String words) {
         return command(port, words);
     }

@@ -62,7 +62,7 @@ final class TestStream implements EventSource.Opener {
         timeMs = startMs;
     }
 
-    /** With the two demo markets defined. */
+    /** Creates a stream with the two demo markets defined. */
     static TestStream ofDemoMarkets(final long epoch, final long startMs) {
         final TestStream stream = new TestStream(epoch, startMs);
         stream.asset(1, "SOL", 9).asset(2, "USDC", 6).asset(3, "BTC", 8).asset(4, "USDT", 8);
@@ -128,7 +128,7 @@ final class TestStream implements EventSource.Opener {
         return result();
     }
 
-    /** Rates of a fee tier, and an event of an order that market-data must not mind. */
+    /** Appends the rates of a fee tier, and an order event that market-data must ignore. */
     TestStream fees(final int id, final int feeTier, final int makerFeePpm, final int takerFeePpm) {
         final FeeRatesChangedEncoder fees = new FeeRatesChangedEncoder().wrapAndApplyHeader(buffer, 0, messageHeader);
         header(fees.header());
@@ -140,7 +140,7 @@ final class TestStream implements EventSource.Opener {
         return result();
     }
 
-    /** An event within a command. */
+    /** Appends a book delta to the current command. */
     TestStream level(final int id, final Side side, final long priceTicks, final long lots) {
         final BookDeltaEncoder event = new BookDeltaEncoder().wrapAndApplyHeader(buffer, 0, messageHeader);
         header(event.header());
@@ -156,7 +156,7 @@ final class TestStream implements EventSource.Opener {
         return this;
     }
 
-    /** An event within a command. */
+    /** Appends a trade to the current command. */
     TestStream trade(final int id, final Side takerSide, final long priceTicks, final long lots, final long quote) {
         final TradeEncoder event = new TradeEncoder().wrapAndApplyHeader(buffer, 0, messageHeader);
         header(event.header());
@@ -177,7 +177,7 @@ final class TestStream implements EventSource.Opener {
         return this;
     }
 
-    /** Ends the command; what it did can be read from now on. */
+    /** Ends the command and makes its events readable. */
     TestStream result() {
         final CommandResultEncoder event = new CommandResultEncoder().wrapAndApplyHeader(buffer, 0, messageHeader);
         header(event.header());
@@ -190,7 +190,7 @@ final class TestStream implements EventSource.Opener {
         return this;
     }
 
-    /** Changes some levels, now and then with a trade; nobody can read it before {@code beforeResult} has run. */
+    /** Changes random levels, sometimes with a trade. The events become readable after {@code beforeResult} has run. */
     TestStream randomCommand(final Random random, final int id, final Runnable beforeResult) {
         final long middle = 10_000 + random.nextInt(5);
         if (random.nextInt(4) == 0) {
@@ -206,7 +206,7 @@ final class TestStream implements EventSource.Opener {
         return result();
     }
 
-    /** What a member puts there when it is asked. */
+    /** Appends a market snapshot, as a member does on request. */
     void marketSnapshot() {
         final MarketSnapshotBeginEncoder begin = new MarketSnapshotBeginEncoder().wrapAndApplyHeader(buffer, 0, messageHeader);
         header(begin.header());
@@ -229,17 +229,15 @@ final class TestStream implements EventSource.Opener {
         });
     }
 
-    /** Members have removed what is there. */
+    /** Simulates a purge of all events so far. */
     synchronized void remove() {
         removedCount = frames.size();
     }
 
-    /** Whether somebody asks for a snapshot. */
     boolean isSnapshotWanted() {
         return isSnapshotWanted;
     }
 
-    /** What was confirmed last. */
     long confirmedPosition() {
         return confirmedPosition;
     }
@@ -286,7 +284,7 @@ final class TestStream implements EventSource.Opener {
         return this;
     }
 
-    /** How often somebody began with the first event. */
+    /** Returns how often the stream was opened at its first event. */
     synchronized int openedFromBeginning() {
         return openedFromBeginning;
     }

@@ -22,7 +22,7 @@ class ThroughputTest {
             MarketDataReader reader = MarketDataReader.connect(redis.url());
             RunningMarketData marketData = new RunningMarketData(stream, redis.url())) {
             await(marketData + " follows", () -> reader.appliedEventSequence() == stream.eventSequence());
-            // Nothing can be read before the last result: so the commands are one batch after the other at full speed.
+            // Hold back all events, so that the agent then reads consecutive batches at full speed.
             stream.hold();
             for (int i = 0; i < COMMANDS; i++) {
                 stream.randomCommand(random, SOL_USDC, () -> { });
