@@ -24,7 +24,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- What the bourse script puts on the class path: every jar, those of the other modules included. -->
+        <!-- Copies all jars, including those of other modules, for the class path of the bourse script. -->
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Commands that only look: warnings and errors. -->
+<!-- Logging for inspection commands: warnings and errors only. -->
 <configuration>
   <statusListener class="ch.qos.logback.core.status.NopStatusListener"/>
   <appender name="ERR" class="ch.qos.logback.core.ConsoleAppender">

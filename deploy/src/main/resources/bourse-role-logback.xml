@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- A role in a process of its own: to standard output, which the launcher keeps in the log folder. -->
+<!-- Logging for a role in its own process. The launcher redirects standard output to the log folder. -->
 <configuration>
   <statusListener class="ch.qos.logback.core.status.NopStatusListener"/>
   <appender name="OUT" class="ch.qos.logback.core.ConsoleAppender">
@@ -12,7 +12,7 @@
   <logger name="org.jooq" level="WARN"/>
   <logger name="org.flywaydb" level="WARN"/>
   <logger name="com.zaxxer.hikari" level="WARN"/>
-  <!-- It warns of defaults of functions that are not used. -->
+  <!-- This library warns about the defaults of unused functions. -->
   <logger name="com.password4j" level="ERROR"/>
   <root level="INFO">
     <appender-ref ref="OUT"/>

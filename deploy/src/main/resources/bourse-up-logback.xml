@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- The exchange in one process: everything into the log folder, the console is for progress. -->
+<!-- Logging for the single-process exchange. Logs go to the log folder, and the console shows progress. -->
 <configuration>
   <statusListener class="ch.qos.logback.core.status.NopStatusListener"/>
   <appender name="FILE" class="ch.qos.logback.core.rolling.RollingFileAppender">
@@ -21,7 +21,7 @@
   <logger name="org.jooq" level="WARN"/>
   <logger name="org.flywaydb" level="WARN"/>
   <logger name="com.zaxxer.hikari" level="WARN"/>
-  <!-- It warns of defaults of functions that are not used. -->
+  <!-- This library warns about the defaults of unused functions. -->
   <logger name="com.password4j" level="ERROR"/>
   <root level="INFO">
     <appender-ref ref="FILE"/>

@@ -1,4 +1,4 @@
-# Each alert of src/package/monitoring fires by its fault, and none while all is well. AlertRulesTest has promtool run it.
+# Checks that each alert in src/package/monitoring fires on its fault and not otherwise. AlertRulesTest runs it with promtool.
 rule_files: [../../package/monitoring/bourse-alerts.yml]
 evaluation_interval: 10s
 tests:

@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 class AlertRulesTest {
-    /** With the tool of Prometheus itself, where it is installed (Debian, Ubuntu: apt-get install prometheus). */
+    /** Runs promtool if it is installed (Debian, Ubuntu: apt-get install prometheus). */
     @Test
     void shouldFireByFaultsOnly() throws IOException, InterruptedException {
         Assumptions.assumeTrue(Processes.onPath("promtool"), "SKIPPED alert rules: there is no promtool");

@@ -19,7 +19,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** What the commands answer when they cannot do what is asked: a sentence, exit code 1, and nothing changed. */
+/** Checks that a failing command prints one sentence, exits with status 1 and changes nothing. */
 class CommandsTest {
     @TempDir
     private Path temporary;

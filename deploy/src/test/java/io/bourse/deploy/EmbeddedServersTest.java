@@ -81,7 +81,7 @@ class EmbeddedServersTest {
     @Test
     void shouldNotTakeAnotherProcessForTheServer() throws Exception {
         startPostgres().close();
-        // What is left of a killed server whose id is in use again, or of one whose end nobody has taken note of.
+        // Simulate the stale pid file of a killed server whose pid was reused or that was not reaped.
         Files.writeString(folder.postgres().resolve("postmaster.pid"),
             ProcessHandle.current().pid() + "\n" + folder.postgres() + "\n");
         assertTrue(PostgresServer.running(folder.postgres()).isEmpty());

@@ -22,7 +22,7 @@ class LogRotationTest {
         final Path log = folder.resolve("gateway.log");
         Files.writeString(folder.resolve("short.log"), "short");
         Files.writeString(folder.resolve("bourse.log"), "rotated by who writes it");
-        // As a process does it whose output was appended to the file.
+        // Open the file in append mode, like a process with redirected output.
         try (Writer writer = Files.newBufferedWriter(log, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
             for (int i = 1; i <= 8; i++) {
                 writer.write("line " + i);

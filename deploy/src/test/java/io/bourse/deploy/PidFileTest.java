@@ -16,7 +16,7 @@ final class PidFileTest {
     @TempDir
     private Path folder;
 
-    /** A clock that is set moves every time of day that is computed from it, as that of a process's start. */
+    /** Setting the system clock shifts derived times, such as the start time of a process. */
     @Test
     void shouldKnowAProcessWithoutTheTimeOfDay() throws IOException {
         final PidFile file = new PidFile(folder.resolve("a.pid"));

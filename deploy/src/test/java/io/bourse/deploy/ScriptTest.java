@@ -24,7 +24,7 @@ class ScriptTest {
         List.of("bash", "env", "dirname", "readlink", "sed", "grep", "head", "cat", "find", "mkdir");
     private static final long TIMEOUT_S = 30;
 
-    /** What a run ended with and said, both streams. */
+    /** The exit code and combined stdout and stderr of a run. */
     private record Run(int exitCode, String text) {
     }
 
@@ -85,7 +85,7 @@ class ScriptTest {
         assertFalse(run.text.contains("JDK 25 found"), run.text);
     }
 
-    /** As ./bourse package makes it; its Java says what it was called with. */
+    /** Uses the layout of ./bourse package, with a stub java that prints its arguments. */
     @Test
     void shouldRunWhatIsInstalledWithTheOptionsOfTheHostsConfiguration() throws Exception {
         final Path installation = Files.createDirectories(temporary.resolve("bourse-1 é"));

@@ -19,7 +19,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 final class SupervisorTest {
     private static final long PATIENCE_MS = 30_000;
-    /** The supervisor looks several times meanwhile. */
+    /** Long enough for several polls of the supervisor. */
     private static final long LOOKS_MS = 600;
 
     @TempDir
@@ -27,7 +27,7 @@ final class SupervisorTest {
     private DataFolder folder;
     private Thread supervisor;
 
-    /** A role that ends at once with the exit code that it is given, or stays when that is none. */
+    /** A role that exits immediately with the given code, or keeps running if none is given. */
     static final class Role {
         public static void main(final String[] arguments) throws InterruptedException {
             final String text = readArguments(arguments[0]);
@@ -84,7 +84,7 @@ final class SupervisorTest {
         awaitOther(gateway, second.pid());
     }
 
-    /** As a restart does: the request comes before the process has quite ended. */
+    /** During a restart, the start request can arrive before the process has exited. */
     @Test
     void shouldStartWhatIsRequestedWhileItEnds() throws IOException {
         final RoleProcess member = role("member-2", "");

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-/** The oracle against the published data set, where that is at hand: {@code -Dbourse.orderflow=DIR}. */
+/** Tests the oracle against the published data set, if available: {@code -Dbourse.orderflow=DIR}. */
 final class OracleBookTest {
     private static final Path DATA_SET = DataSet.folder();
 

@@ -45,14 +45,14 @@ import java.util.concurrent.locks.LockSupport;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** A replay through a real member, its trades as the event stream tells them. */
+/** Replays order flows through a real member and checks the trades in the event stream. */
 @Timeout(180)
 final class ReplayTest {
     private static final long DEADLINE_NS = TimeUnit.SECONDS.toNanos(60);
     private static final int WINDOW = 512;
     private static final String RUN = "rtest";
 
-    /** Puts trades and the client order ids of their orders together. Written by the agent, read after the answers. */
+    /** Joins trades with their client order ids. The agent writes it, and the test reads it after all results arrive. */
     private static final class Trades {
         private final MessageHeaderDecoder header = new MessageHeaderDecoder();
         private final OrderAcceptedDecoder accepted = new OrderAcceptedDecoder();
@@ -132,7 +132,7 @@ final class ReplayTest {
             replay.results());
     }
 
-    /** A random one always; the edge cases and a whole stream of the data set where that is at hand. */
+    /** Returns a random flow and, if the data set is available, its edge cases and one full stream. */
     private static List<OrderFlow> flows() throws IOException {
         final List<OrderFlow> flows = new ArrayList<>();
         final long seed = Long.getLong("seed", Instant.now().toEpochMilli());
