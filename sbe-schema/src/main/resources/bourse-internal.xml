@@ -26,17 +26,17 @@
       <type name="numInGroup" primitiveType="uint16"/>
     </composite>
 
-    <composite name="commandHeader" description="Who asks, and the place in its gateway's sequence">
+    <composite name="commandHeader" description="Identifies the sender and the command's sequence number">
       <type name="inSequence" primitiveType="int64" description="1, 2, 3 ... per gateway epoch; 0 for queries, which are not sequenced"/>
       <type name="correlationId" primitiveType="int64" description="Chosen by the gateway, echoed in the answer; the number of a request of a client session"/>
-      <type name="accountId" primitiveType="int64" description="Account on whose behalf; 0 for the operator"/>
+      <type name="accountId" primitiveType="int64" description="Account for which the command is executed; 0 for the operator"/>
       <type name="gatewayId" primitiveType="int32" description="Must be that of the authenticated principal"/>
-      <type name="clientSessionId" primitiveType="int32" description="Client session of the account whose request it is, see OpenSession; 0 for none"/>
+      <type name="clientSessionId" primitiveType="int32" description="Client session that sent the request, see OpenSession; 0 for none"/>
     </composite>
 
     <composite name="eventHeader" description="Begins every event; a frame ends with a uint32 chain hash behind the block">
       <type name="eventSequence" primitiveType="int64" description="1, 2, 3 ... without gaps, for ever"/>
-      <type name="epoch" primitiveType="int64" description="Names this stream; changes only when history is given up"/>
+      <type name="epoch" primitiveType="int64" description="Identifies the stream; changes only when the history is reset"/>
       <type name="timestampNs" primitiveType="int64" description="Engine time of the command"/>
       <type name="logPosition" primitiveType="int64" description="Raft log position of the command"/>
       <type name="indexInCommand" primitiveType="int32" description="0, 1, 2 ... within the command"/>
@@ -187,7 +187,7 @@
       <validValue name="SETTLED">1</validValue>
       <validValue name="REJECTED">2</validValue>
     </enum>
-    <enum name="ResultCode" encodingType="uint16" description="Stable for ever: 0 or the reason of a reject">
+    <enum name="ResultCode" encodingType="uint16" description="0 or the reject reason; codes never change">
       <validValue name="OK">0</validValue>
       <validValue name="MALFORMED">1</validValue>
       <validValue name="NOT_AUTHORISED">2</validValue>
@@ -251,7 +251,7 @@
 
   <sbe:message name="GatewayLogon" id="1" description="First message of a gateway process; answered by GatewayLogonReply">
     <field name="header" id="1" type="commandHeader"/>
-    <field name="gatewayEpoch" id="2" type="int64" description="Rises with every process of the gateway; a higher one starts its sequence at 1"/>
+    <field name="gatewayEpoch" id="2" type="int64" description="Increases with each gateway restart; a higher epoch restarts the sequence at 1"/>
   </sbe:message>
   <sbe:message name="NewOrder" id="2">
     <field name="header" id="1" type="commandHeader"/>
@@ -264,13 +264,13 @@
     <field name="orderType" id="8" type="OrderType"/>
     <field name="timeInForce" id="9" type="TimeInForce"/>
     <field name="stopPriceTicks" id="10" type="int64" sinceVersion="1" description="Trigger of a stop, or activation price of a trailing stop; else 0"/>
-    <field name="displayLots" id="11" type="int64" sinceVersion="1" description="What an iceberg shows; else 0"/>
-    <field name="expireTimeNs" id="12" type="int64" sinceVersion="1" description="GTD; else 0"/>
+    <field name="displayLots" id="11" type="int64" sinceVersion="1" description="Display quantity of an iceberg; else 0"/>
+    <field name="expireTimeNs" id="12" type="int64" sinceVersion="1" description="Expiry time of a GTD order; else 0"/>
     <field name="sessionId" id="13" type="int64" sinceVersion="1" description="The client's session, opaque; 0 for none"/>
     <field name="trailingDeltaBasisPoints" id="14" type="int32" sinceVersion="1"/>
     <field name="selfTradePrevention" id="15" type="SelfTradePrevention" sinceVersion="1"/>
-    <field name="cancelOnDisconnect" id="16" type="uint8" sinceVersion="1" description="1: the end of the session cancels it"/>
-    <field name="minimumLots" id="17" type="int64" sinceVersion="2" description="LIMIT IOC: it trades at least this much or nothing; else 0"/>
+    <field name="cancelOnDisconnect" id="16" type="uint8" sinceVersion="1" description="1: cancel the order when its session ends"/>
+    <field name="minimumLots" id="17" type="int64" sinceVersion="2" description="Minimum executed quantity of a LIMIT IOC order; else 0"/>
     <field name="pegOffsetLevels" id="18" type="int32" sinceVersion="2" description="Price levels behind the best price of a peg; else 0"/>
     <field name="pricing" id="19" type="Pricing" sinceVersion="2"/>
   </sbe:message>
@@ -288,7 +288,7 @@
   <sbe:message name="ReplaceOrder" id="5" description="Cancels one order and enters a new one on its instrument and side: the new one only if the cancel succeeded. Loses time priority">
     <field name="header" id="1" type="commandHeader"/>
     <field name="originalClientOrderId" id="2" type="packed4"/>
-    <field name="clientOrderId" id="3" type="packed4" description="Of the new order"/>
+    <field name="clientOrderId" id="3" type="packed4" description="Client order id of the new order"/>
     <field name="originalOrderId" id="4" type="int64" description="0 to go by originalClientOrderId"/>
     <field name="priceTicks" id="5" type="int64"/>
     <field name="quantityLots" id="6" type="int64" description="Open quantity of the new order"/>
@@ -296,25 +296,25 @@
     <field name="timeInForce" id="8" type="TimeInForce"/>
     <field name="quoteAmount" id="9" type="int64" sinceVersion="1"/>
     <field name="stopPriceTicks" id="10" type="int64" sinceVersion="1" description="Trigger of a stop, or activation price of a trailing stop; else 0"/>
-    <field name="displayLots" id="11" type="int64" sinceVersion="1" description="What an iceberg shows; else 0"/>
-    <field name="expireTimeNs" id="12" type="int64" sinceVersion="1" description="GTD; else 0"/>
+    <field name="displayLots" id="11" type="int64" sinceVersion="1" description="Display quantity of an iceberg; else 0"/>
+    <field name="expireTimeNs" id="12" type="int64" sinceVersion="1" description="Expiry time of a GTD order; else 0"/>
     <field name="sessionId" id="13" type="int64" sinceVersion="1" description="The client's session, opaque; 0 for none"/>
     <field name="trailingDeltaBasisPoints" id="14" type="int32" sinceVersion="1"/>
     <field name="selfTradePrevention" id="15" type="SelfTradePrevention" sinceVersion="1"/>
-    <field name="cancelOnDisconnect" id="16" type="uint8" sinceVersion="1" description="1: the end of the session cancels it"/>
+    <field name="cancelOnDisconnect" id="16" type="uint8" sinceVersion="1" description="1: cancel the order when its session ends"/>
     <field name="mode" id="17" type="uint8" sinceVersion="1" description="Bit set. 1: cancel even if the new order is rejected; 2: subtract the executed quantity of the original; 4: only if the original has not traded"/>
-    <field name="minimumLots" id="18" type="int64" sinceVersion="2" description="LIMIT IOC: it trades at least this much or nothing; else 0"/>
+    <field name="minimumLots" id="18" type="int64" sinceVersion="2" description="Minimum executed quantity of a LIMIT IOC order; else 0"/>
     <field name="pegOffsetLevels" id="19" type="int32" sinceVersion="2" description="Price levels behind the best price of a peg; else 0"/>
     <field name="pricing" id="20" type="Pricing" sinceVersion="2"/>
   </sbe:message>
-  <sbe:message name="AmendOrder" id="6" description="New limit and new total of a resting order; the same limit and no higher total keep its place">
+  <sbe:message name="AmendOrder" id="6" description="Changes the price and total quantity of a resting order; it keeps time priority if the price is the same and the quantity does not increase">
     <field name="header" id="1" type="commandHeader"/>
     <field name="clientOrderId" id="2" type="packed4"/>
     <field name="orderId" id="3" type="int64" description="0 to go by clientOrderId"/>
     <field name="priceTicks" id="4" type="int64"/>
-    <field name="quantityLots" id="5" type="int64" description="Total, what is executed included"/>
+    <field name="quantityLots" id="5" type="int64" description="Total quantity, including the executed part"/>
   </sbe:message>
-  <sbe:message name="EndSession" id="7" description="Cancels the orders of a session that asked for it">
+  <sbe:message name="EndSession" id="7" description="Cancels the cancel-on-disconnect orders of a session">
     <field name="header" id="1" type="commandHeader"/>
     <field name="sessionId" id="2" type="int64"/>
   </sbe:message>
@@ -328,7 +328,7 @@
   </sbe:message>
   <sbe:message name="Deposit" id="10">
     <field name="header" id="1" type="commandHeader"/>
-    <field name="idempotencyId" id="2" type="id128" description="The same id twice has one effect and one answer"/>
+    <field name="idempotencyId" id="2" type="id128" description="A retry with the same id has no further effect"/>
     <field name="amount" id="3" type="int64"/>
     <field name="assetId" id="4" type="int32"/>
   </sbe:message>
@@ -347,7 +347,7 @@
   <sbe:message name="CreateAccount" id="13" description="Idempotent by external id">
     <field name="header" id="1" type="commandHeader"/>
     <field name="externalId" id="2" type="id128"/>
-    <field name="masterAccountId" id="3" type="int64" sinceVersion="2" description="Of a sub-account; else 0"/>
+    <field name="masterAccountId" id="3" type="int64" sinceVersion="2" description="Master of a sub-account; else 0"/>
   </sbe:message>
   <sbe:message name="DefineAsset" id="14" description="Operator only">
     <field name="header" id="1" type="commandHeader"/>
@@ -370,9 +370,9 @@
     <field name="takerFeePpm" id="13" type="int32"/>
     <field name="priceRangeBasisPoints" id="14" type="int32" description="A market order trades within this distance of the last trade; 0: unlimited"/>
     <field name="initialState" id="15" type="InstrumentState"/>
-    <field name="referencePriceTicks" id="16" type="int64" sinceVersion="1" description="Of the price band before the first trade; 0: none until then"/>
+    <field name="referencePriceTicks" id="16" type="int64" sinceVersion="1" description="Reference price before the first trade; 0 for none"/>
     <field name="priceBandBasisPoints" id="17" type="int32" sinceVersion="1" description="0: no band"/>
-    <field name="priceBandMode" id="18" type="uint8" sinceVersion="1" description="0: a limit outside is refused; 1: what is left of it expires"/>
+    <field name="priceBandMode" id="18" type="uint8" sinceVersion="1" description="0: an order priced outside the band is rejected; 1: its unfilled part expires"/>
     <field name="referenceWindowMs" id="19" type="int32" sinceVersion="2" description="Time over which the reference price is averaged; 0: it is the last trade"/>
   </sbe:message>
   <sbe:message name="SetInstrumentState" id="16" description="Operator only">
@@ -391,7 +391,7 @@
   <sbe:message name="BlockAccount" id="18" description="Operator only. Kill switch: cancels all its orders and refuses new ones">
     <field name="header" id="1" type="commandHeader"/>
     <field name="targetAccountId" id="2" type="int64"/>
-    <field name="blocked" id="3" type="uint8" description="0: not blocked; 1: frozen; 2: trading only"/>
+    <field name="blocked" id="3" type="uint8" description="0: not blocked; 1: frozen; 2: only trading is blocked"/>
   </sbe:message>
   <sbe:message name="BlockSession" id="19" description="Operator only. Kill switch of one session of an account">
     <field name="header" id="1" type="commandHeader"/>
@@ -416,15 +416,15 @@
   </sbe:message>
   <sbe:message name="NewOrderList" id="22" description="Orders that depend on each other: all are entered, or none">
     <field name="header" id="1" type="commandHeader"/>
-    <field name="clientListId" id="2" type="packed4" description="Named by the client, only passed on; zeros for none"/>
+    <field name="clientListId" id="2" type="packed4" description="Chosen by the client and not interpreted; zeros for none"/>
     <field name="first" id="3" type="listedOrder" description="The working order; without one the first of the pair"/>
     <field name="second" id="4" type="listedOrder"/>
-    <field name="third" id="5" type="listedOrder" description="Of an OTOCO; else not looked at"/>
-    <field name="quoteAmount" id="6" type="int64" description="Of the first order, when that is a MARKET BUY by amount; else 0"/>
-    <field name="sessionId" id="7" type="int64" description="Of all orders, as in NewOrder"/>
+    <field name="third" id="5" type="listedOrder" description="Third order of an OTOCO; otherwise ignored"/>
+    <field name="quoteAmount" id="6" type="int64" description="Amount of the first order if it is a MARKET BUY by amount; else 0"/>
+    <field name="sessionId" id="7" type="int64" description="As in NewOrder; applies to all orders"/>
     <field name="instrumentId" id="8" type="int32"/>
     <field name="listType" id="9" type="OrderListType"/>
-    <field name="cancelOnDisconnect" id="10" type="uint8" description="Of all orders, as in NewOrder"/>
+    <field name="cancelOnDisconnect" id="10" type="uint8" description="As in NewOrder; applies to all orders"/>
   </sbe:message>
   <sbe:message name="CancelOrderList" id="23" description="All open orders of a list">
     <field name="header" id="1" type="commandHeader"/>
@@ -460,7 +460,7 @@
   </sbe:message>
   <sbe:message name="ChangeInstrument" id="28" sinceVersion="2" description="Operator only">
     <field name="header" id="1" type="commandHeader"/>
-    <field name="effectiveNs" id="2" type="int64" description="In the past: at once"/>
+    <field name="effectiveNs" id="2" type="int64" description="A time in the past takes effect immediately"/>
     <field name="rules" id="3" type="instrumentRules" description="The null value keeps a rule"/>
     <field name="instrumentId" id="4" type="int32"/>
   </sbe:message>
@@ -480,7 +480,7 @@
     <field name="afterOrderId" id="2" type="int64"/>
     <field name="instrumentId" id="3" type="int32" description="0 for every instrument"/>
   </sbe:message>
-  <sbe:message name="QueryAssetTotals" id="33" description="Operator only: does the money add up?">
+  <sbe:message name="QueryAssetTotals" id="33" description="Operator only. Returns the totals of each asset for reconciliation">
     <field name="header" id="1" type="commandHeader"/>
     <field name="assetId" id="2" type="int32"/>
   </sbe:message>
@@ -488,24 +488,24 @@
     <field name="header" id="1" type="commandHeader"/>
   </sbe:message>
 
-  <!-- ======== of other principals: attributed to the session's name, not sequenced, not answered ======== -->
+  <!-- ======== messages of other principals: attributed to the session, not sequenced, not answered ======== -->
 
-  <sbe:message name="ConsumerProgress" id="40" description="market-data or persistence: events before this are in its store and not needed again">
+  <sbe:message name="ConsumerProgress" id="40" description="Sent by market-data or persistence: events before this position are stored and no longer needed">
     <field name="nextPosition" id="1" type="int64" description="Event stream position behind the newest event that is stored"/>
   </sbe:message>
-  <sbe:message name="StorageReport" id="42" description="A member: whether its disk is nearly full">
-    <field name="memberCount" id="1" type="int32" description="Of the cluster"/>
-    <field name="freePercent" id="2" type="int32" description="For people"/>
+  <sbe:message name="StorageReport" id="42" description="Sent by a member to report whether its disk is nearly full">
+    <field name="memberCount" id="1" type="int32" description="Number of cluster members"/>
+    <field name="freePercent" id="2" type="int32" description="Informational only"/>
     <field name="isLow" id="3" type="uint8" description="1 or 0"/>
   </sbe:message>
-  <sbe:message name="RequestMarketSnapshot" id="41" description="market-data, when its store is empty and the first events are gone, or a gateway, for its first subscriber: puts a market snapshot into the event stream">
+  <sbe:message name="RequestMarketSnapshot" id="41" description="Writes a market snapshot to the event stream. Sent by market-data if its store is empty and early events are purged, and by a gateway for its first subscriber">
     <field name="reserved" id="1" type="int64"/>
   </sbe:message>
-  <sbe:message name="StateReport" id="45" description="What a member has made of the log up to a position; only in the name of that member">
-    <field name="logPosition" id="1" type="int64" description="At which the sender's state had the hash"/>
+  <sbe:message name="StateReport" id="45" description="A member's state hash at a log position; accepted only from that member">
+    <field name="logPosition" id="1" type="int64" description="Log position at which the hash was computed"/>
     <field name="hash" id="2" type="int64"/>
-    <field name="hashVersion" id="3" type="int32" description="What the hash is of; only reports of one version are compared"/>
-    <field name="kind" id="4" type="uint8" description="0: of all events so far; 1: of these and the whole state, at a snapshot"/>
+    <field name="hashVersion" id="3" type="int32" description="Version of the hashed format; only reports of the same version are compared"/>
+    <field name="kind" id="4" type="uint8" description="0: hash of all events so far; 1: hash of the events and the whole state, at a snapshot"/>
   </sbe:message>
 
   <!-- ======== replies: cluster to gateway, egress only, never recorded ======== -->
@@ -513,20 +513,20 @@
   <sbe:message name="GatewayLogonReply" id="50">
     <field name="correlationId" id="1" type="int64"/>
     <field name="gatewayEpoch" id="2" type="int64"/>
-    <field name="lastInSequence" id="3" type="int64" description="Highest executed of this gateway epoch"/>
-    <field name="eventSequence" id="4" type="int64" description="Of the newest event"/>
+    <field name="lastInSequence" id="3" type="int64" description="Highest sequence number executed in this gateway epoch"/>
+    <field name="eventSequence" id="4" type="int64" description="Sequence number of the newest event"/>
     <field name="eventPosition" id="5" type="int64" description="End of the newest event in the event stream"/>
     <field name="resultCode" id="6" type="ResultCode"/>
   </sbe:message>
-  <sbe:message name="SequenceReply" id="51" description="Answer to a message that is not the next of its gateway: not executed now">
-    <field name="correlationId" id="1" type="int64" description="Of the message that was not executed"/>
+  <sbe:message name="SequenceReply" id="51" description="Reply to an out-of-sequence message, which is not executed">
+    <field name="correlationId" id="1" type="int64" description="Correlation id of the message that was not executed"/>
     <field name="inSequence" id="2" type="int64"/>
     <field name="lastInSequence" id="3" type="int64"/>
   </sbe:message>
   <sbe:message name="BalancesReply" id="52">
     <field name="correlationId" id="1" type="int64"/>
     <field name="accountId" id="2" type="int64"/>
-    <field name="eventSequence" id="3" type="int64" description="Current to this event"/>
+    <field name="eventSequence" id="3" type="int64" description="Newest event reflected in this reply"/>
     <field name="resultCode" id="4" type="ResultCode"/>
     <field name="reportNumber" id="6" type="int64" description="Newest report of the account"/>
     <group name="balances" id="5" dimensionType="groupSizeEncoding">
@@ -554,13 +554,13 @@
       <field name="side" id="9" type="Side"/>
       <field name="orderType" id="10" type="OrderType"/>
       <field name="timeInForce" id="11" type="TimeInForce"/>
-      <field name="stopPriceTicks" id="12" type="int64" sinceVersion="1" description="Trigger of a stop, of a trailing one as it is now; 0 for all others"/>
-      <field name="displayLots" id="13" type="int64" sinceVersion="1" description="What an iceberg shows; else 0"/>
-      <field name="expireTimeNs" id="14" type="int64" sinceVersion="1" description="GTD; else 0"/>
+      <field name="stopPriceTicks" id="12" type="int64" sinceVersion="1" description="Current trigger price of a stop; else 0"/>
+      <field name="displayLots" id="13" type="int64" sinceVersion="1" description="Display quantity of an iceberg; else 0"/>
+      <field name="expireTimeNs" id="14" type="int64" sinceVersion="1" description="Expiry time of a GTD order; else 0"/>
       <field name="sessionId" id="15" type="int64" sinceVersion="1" description="The client's session, opaque; 0 for none"/>
       <field name="trailingDeltaBasisPoints" id="16" type="int32" sinceVersion="1"/>
       <field name="selfTradePrevention" id="17" type="SelfTradePrevention" sinceVersion="1"/>
-      <field name="cancelOnDisconnect" id="18" type="uint8" sinceVersion="1" description="1: the end of the session cancels it"/>
+      <field name="cancelOnDisconnect" id="18" type="uint8" sinceVersion="1" description="1: cancel the order when its session ends"/>
       <field name="preventedLots" id="19" type="int64" sinceVersion="1"/>
       <field name="remainingLots" id="20" type="int64" sinceVersion="1"/>
       <field name="orderListId" id="21" type="int64" description="0 for none"/>
@@ -588,8 +588,8 @@
   <!-- ======== events: recorded in packets, one or more for a command; each by itself in the egress answer ======== -->
 
   <sbe:message name="EventPacket" id="99" description="Begins a frame of the recorded stream, see io.bourse.wire.EventPacketWriter">
-    <field name="header" id="1" type="eventHeader" description="Of the first event of the packet"/>
-    <field name="previousChainHash" id="2" type="uint32" description="Of the event before the first; 0 before the first of all"/>
+    <field name="header" id="1" type="eventHeader" description="Header of the first event in the packet"/>
+    <field name="previousChainHash" id="2" type="uint32" description="Chain hash of the preceding event; 0 at the start of the stream"/>
     <field name="eventCount" id="3" type="uint32" description="Events that follow"/>
   </sbe:message>
   <sbe:message name="GatewayLoggedOn" id="100">
@@ -636,7 +636,7 @@
     <field name="header" id="1" type="eventHeader"/>
     <field name="externalId" id="2" type="id128"/>
     <field name="accountId" id="3" type="int64"/>
-    <field name="masterAccountId" id="4" type="int64" sinceVersion="2" description="Of a sub-account; else 0"/>
+    <field name="masterAccountId" id="4" type="int64" sinceVersion="2" description="Master of a sub-account; else 0"/>
   </sbe:message>
   <sbe:message name="OrderAccepted" id="105">
     <field name="header" id="1" type="eventHeader"/>
@@ -650,17 +650,17 @@
     <field name="side" id="9" type="Side"/>
     <field name="orderType" id="10" type="OrderType"/>
     <field name="timeInForce" id="11" type="TimeInForce"/>
-    <field name="stopPriceTicks" id="12" type="int64" sinceVersion="1" description="Trigger of a stop, of a trailing one as it is now; 0 for all others"/>
-    <field name="displayLots" id="13" type="int64" sinceVersion="1" description="What an iceberg shows; else 0"/>
-    <field name="expireTimeNs" id="14" type="int64" sinceVersion="1" description="GTD; else 0"/>
+    <field name="stopPriceTicks" id="12" type="int64" sinceVersion="1" description="Current trigger price of a stop; else 0"/>
+    <field name="displayLots" id="13" type="int64" sinceVersion="1" description="Display quantity of an iceberg; else 0"/>
+    <field name="expireTimeNs" id="14" type="int64" sinceVersion="1" description="Expiry time of a GTD order; else 0"/>
     <field name="sessionId" id="15" type="int64" sinceVersion="1" description="The client's session, opaque; 0 for none"/>
     <field name="trailingDeltaBasisPoints" id="16" type="int32" sinceVersion="1"/>
     <field name="selfTradePrevention" id="17" type="SelfTradePrevention" sinceVersion="1"/>
-    <field name="cancelOnDisconnect" id="18" type="uint8" sinceVersion="1" description="1: the end of the session cancels it"/>
-    <field name="reportNumber" id="19" type="int64" description="Number of this event among the reports of the account, see io.bourse.engine.Order"/>
+    <field name="cancelOnDisconnect" id="18" type="uint8" sinceVersion="1" description="1: cancel the order when its session ends"/>
+    <field name="reportNumber" id="19" type="int64" description="Report sequence number within the account, see io.bourse.engine.Order"/>
     <field name="orderListId" id="20" type="int64" description="0 for none"/>
     <field name="isPending" id="21" type="uint8" description="1: it waits for the end of the working order of its list, and then for its price"/>
-    <field name="quoteSetId" id="22" type="int32" description="Of a quote; 0 for all other orders"/>
+    <field name="quoteSetId" id="22" type="int32" description="Quote set of a quote; 0 for other orders"/>
   </sbe:message>
   <sbe:message name="OrderCancelled" id="106">
     <field name="header" id="1" type="eventHeader"/>
@@ -674,7 +674,7 @@
     <field name="side" id="9" type="Side"/>
     <field name="reason" id="10" type="CloseReason"/>
     <field name="preventedLots" id="11" type="int64" sinceVersion="1" description="Lost to self-trade prevention"/>
-    <field name="reportNumber" id="12" type="int64" description="Number of this event among the reports of the account, see io.bourse.engine.Order"/>
+    <field name="reportNumber" id="12" type="int64" description="Report sequence number within the account, see io.bourse.engine.Order"/>
   </sbe:message>
   <sbe:message name="OrderExpired" id="107">
     <field name="header" id="1" type="eventHeader"/>
@@ -688,12 +688,12 @@
     <field name="side" id="9" type="Side"/>
     <field name="reason" id="10" type="CloseReason"/>
     <field name="preventedLots" id="11" type="int64" sinceVersion="1" description="Lost to self-trade prevention"/>
-    <field name="reportNumber" id="12" type="int64" description="Number of this event among the reports of the account, see io.bourse.engine.Order"/>
+    <field name="reportNumber" id="12" type="int64" description="Report sequence number within the account, see io.bourse.engine.Order"/>
   </sbe:message>
   <sbe:message name="Trade" id="108">
     <field name="header" id="1" type="eventHeader"/>
     <field name="tradeId" id="2" type="int64" description="1, 2, 3 ... per instrument"/>
-    <field name="priceTicks" id="3" type="int64" description="The resting order's"/>
+    <field name="priceTicks" id="3" type="int64" description="Price of the resting order"/>
     <field name="quantityLots" id="4" type="int64"/>
     <field name="quoteAmount" id="5" type="int64"/>
     <field name="makerOrderId" id="6" type="int64"/>
@@ -706,8 +706,8 @@
     <field name="takerRemainingLots" id="13" type="int64" description="0 when the taker is filled; not known (0) for orders by quote amount"/>
     <field name="instrumentId" id="14" type="int32"/>
     <field name="takerSide" id="15" type="Side"/>
-    <field name="makerReportNumber" id="16" type="int64" description="Number of this event among the reports of the account, see io.bourse.engine.Order"/>
-    <field name="takerReportNumber" id="17" type="int64" description="Number of this event among the reports of the account, see io.bourse.engine.Order"/>
+    <field name="makerReportNumber" id="16" type="int64" description="Report sequence number within the account, see io.bourse.engine.Order"/>
+    <field name="takerReportNumber" id="17" type="int64" description="Report sequence number within the account, see io.bourse.engine.Order"/>
     <field name="makerFeeAssetId" id="18" type="int32" sinceVersion="2" description="Before version 2 the asset that the maker received"/>
     <field name="takerFeeAssetId" id="19" type="int32" sinceVersion="2" description="Before version 2 the asset that the taker received"/>
     <field name="isAuction" id="20" type="uint8" sinceVersion="2" description="1: both orders rested in the book, and the price is that of the auction"/>
@@ -721,7 +721,7 @@
     <field name="lockedDelta" id="6" type="int64"/>
     <field name="referenceId" id="7" type="int64" description="Order id, trade id or withdrawal id, by cause; 0 for deposits"/>
     <field name="assetId" id="8" type="int32"/>
-    <field name="instrumentId" id="9" type="int32" description="0 where none is concerned"/>
+    <field name="instrumentId" id="9" type="int32" description="0 if not applicable"/>
     <field name="cause" id="10" type="BalanceCause"/>
   </sbe:message>
   <sbe:message name="BookDelta" id="110" description="New total of one price level; at most one per level and command, at the end of the command">
@@ -768,36 +768,36 @@
     <field name="instrumentId" id="9" type="int32"/>
     <field name="side" id="10" type="Side"/>
     <field name="keepsPriority" id="11" type="uint8"/>
-    <field name="reportNumber" id="12" type="int64" description="Number of this event among the reports of the account, see io.bourse.engine.Order"/>
+    <field name="reportNumber" id="12" type="int64" description="Report sequence number within the account, see io.bourse.engine.Order"/>
   </sbe:message>
   <sbe:message name="OrderTriggered" id="115" description="A stop enters the market">
     <field name="header" id="1" type="eventHeader"/>
     <field name="orderId" id="2" type="int64"/>
     <field name="accountId" id="3" type="int64"/>
     <field name="clientOrderId" id="4" type="packed4"/>
-    <field name="stopPriceTicks" id="5" type="int64" description="The trigger price; of a trailing stop as it was in the end"/>
+    <field name="stopPriceTicks" id="5" type="int64" description="Trigger price; the final value for a trailing stop"/>
     <field name="lastTradePriceTicks" id="6" type="int64"/>
     <field name="instrumentId" id="7" type="int32"/>
     <field name="side" id="8" type="Side"/>
-    <field name="reportNumber" id="9" type="int64" description="Number of this event among the reports of the account, see io.bourse.engine.Order"/>
+    <field name="reportNumber" id="9" type="int64" description="Report sequence number within the account, see io.bourse.engine.Order"/>
   </sbe:message>
   <sbe:message name="PreventedMatch" id="116" description="Self-trade prevention has kept two orders from trading">
     <field name="header" id="1" type="eventHeader"/>
     <field name="preventedMatchId" id="2" type="int64" description="1, 2, 3 ... per instrument"/>
-    <field name="priceTicks" id="3" type="int64" description="The resting order's"/>
+    <field name="priceTicks" id="3" type="int64" description="Price of the resting order"/>
     <field name="makerOrderId" id="4" type="int64"/>
     <field name="takerOrderId" id="5" type="int64"/>
     <field name="makerAccountId" id="6" type="int64"/>
     <field name="takerAccountId" id="7" type="int64"/>
-    <field name="makerPreventedLots" id="8" type="int64" description="What the maker has lost"/>
+    <field name="makerPreventedLots" id="8" type="int64" description="Quantity removed from the maker"/>
     <field name="takerPreventedLots" id="9" type="int64"/>
     <field name="makerRemainingLots" id="10" type="int64"/>
     <field name="takerRemainingLots" id="11" type="int64"/>
     <field name="instrumentId" id="12" type="int32"/>
     <field name="takerSide" id="13" type="Side"/>
     <field name="selfTradePrevention" id="14" type="SelfTradePrevention"/>
-    <field name="makerReportNumber" id="15" type="int64" description="Number of this event among the reports of the account, see io.bourse.engine.Order"/>
-    <field name="takerReportNumber" id="16" type="int64" description="Number of this event among the reports of the account, see io.bourse.engine.Order"/>
+    <field name="makerReportNumber" id="15" type="int64" description="Report sequence number within the account, see io.bourse.engine.Order"/>
+    <field name="takerReportNumber" id="16" type="int64" description="Report sequence number within the account, see io.bourse.engine.Order"/>
   </sbe:message>
   <sbe:message name="TransferApplied" id="117">
     <field name="header" id="1" type="eventHeader"/>
@@ -835,7 +835,7 @@
     <field name="makerFeePpm" id="4" type="int32"/>
     <field name="takerFeePpm" id="5" type="int32"/>
   </sbe:message>
-  <sbe:message name="MarketSnapshotBegin" id="123" description="What is public, as it is here; nothing has changed. MarketSnapshotEnd is the last of it">
+  <sbe:message name="MarketSnapshotBegin" id="123" description="Begins a snapshot of the market state at this position, which ends with MarketSnapshotEnd. It changes no state">
     <field name="header" id="1" type="eventHeader"/>
     <field name="assetCount" id="2" type="int32"/>
     <field name="instrumentCount" id="3" type="int32"/>
@@ -857,7 +857,7 @@
     <field name="maxPriceTicks" id="8" type="int64"/>
     <field name="minNotional" id="9" type="int64"/>
     <field name="maxNotional" id="10" type="int64"/>
-    <field name="updateId" id="11" type="int64" description="Of the newest BookDelta; 0 before the first"/>
+    <field name="updateId" id="11" type="int64" description="Update id of the newest BookDelta; 0 before the first"/>
     <field name="instrumentId" id="12" type="int32"/>
     <field name="baseAssetId" id="13" type="int32"/>
     <field name="quoteAssetId" id="14" type="int32"/>
@@ -869,7 +869,7 @@
     <field name="announcedRules" id="20" type="instrumentRules" sinceVersion="2"/>
     <field name="announcedNs" id="21" type="int64" sinceVersion="2" description="When announcedRules take effect; 0: no change is announced"/>
   </sbe:message>
-  <sbe:message name="MarketSnapshotLevel" id="126" description="Of the newest instrument, best price first, bids first">
+  <sbe:message name="MarketSnapshotLevel" id="126" description="A level of the preceding instrument; bids first, best price first">
     <field name="header" id="1" type="eventHeader"/>
     <field name="priceTicks" id="2" type="int64"/>
     <field name="quantityLots" id="3" type="int64" description="As in BookDelta"/>
@@ -902,7 +902,7 @@
   <sbe:message name="QuoteRejected" id="129" description="A side of a quote was rejected. Its order, if there was one, has been cancelled">
     <field name="header" id="1" type="eventHeader"/>
     <field name="accountId" id="2" type="int64"/>
-    <field name="reportNumber" id="3" type="int64" description="Number of this event among the reports of the account, see io.bourse.engine.Order"/>
+    <field name="reportNumber" id="3" type="int64" description="Report sequence number within the account, see io.bourse.engine.Order"/>
     <field name="quoteSetId" id="4" type="int32"/>
     <field name="instrumentId" id="5" type="int32"/>
     <field name="side" id="6" type="Side"/>
@@ -929,7 +929,7 @@
     <field name="correlationId" id="3" type="int64"/>
     <field name="inSequence" id="4" type="int64"/>
     <field name="accountId" id="5" type="int64"/>
-    <field name="subjectId" id="6" type="int64" description="Order, account, withdrawal, asset or instrument id that the command was about; 0 when none came to be"/>
+    <field name="subjectId" id="6" type="int64" description="Id of the affected order, account, withdrawal, asset or instrument; 0 for none"/>
     <field name="executedLots" id="7" type="int64"/>
     <field name="executedQuote" id="8" type="int64"/>
     <field name="remainingLots" id="9" type="int64"/>
@@ -937,10 +937,10 @@
     <field name="locked" id="11" type="int64"/>
     <field name="gatewayId" id="12" type="int32"/>
     <field name="clientSessionId" id="13" type="int32"/>
-    <field name="count" id="14" type="int32" description="Orders cancelled by CancelAll; sides rejected by MassQuote; of OpenSession the id of the session"/>
+    <field name="count" id="14" type="int32" description="CancelAll: orders cancelled; MassQuote: sides rejected; OpenSession: the session id"/>
     <field name="commandTemplateId" id="15" type="uint16"/>
     <field name="resultCode" id="16" type="ResultCode"/>
     <field name="orderStatus" id="17" type="OrderStatus" description="255 (null) where no order is concerned"/>
-    <field name="reportNumber" id="18" type="int64" description="Of an answer to a client session: its number among the reports of the account, or, of OpenSession, the newest; else 0"/>
+    <field name="reportNumber" id="18" type="int64" description="Report number of the result of a session request; for OpenSession, the account's newest report number; else 0"/>
   </sbe:message>
 </sbe:messageSchema>

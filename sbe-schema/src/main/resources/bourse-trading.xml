@@ -13,7 +13,7 @@
                    id="510" version="1" semanticVersion="1.1" byteOrder="littleEndian"
                    description="Bourse order entry">
   <types>
-    <composite name="messageHeader" description="Behind the length of the frame">
+    <composite name="messageHeader" description="Follows the frame length">
       <type name="blockLength" primitiveType="uint16"/>
       <type name="templateId" primitiveType="uint16"/>
       <type name="schemaId" primitiveType="uint16"/>
@@ -23,7 +23,7 @@
       <type name="blockLength" primitiveType="uint16"/>
       <type name="numInGroup" primitiveType="uint16"/>
     </composite>
-    <type name="ApiKey" primitiveType="char" length="22" description="As POST /api/v1/keys answers it"/>
+    <type name="ApiKey" primitiveType="char" length="22" description="As returned by POST /api/v1/keys"/>
     <type name="Signature" primitiveType="uint8" length="32" description="HMAC-SHA256, or one half of an Ed25519 signature"/>
     <type name="Symbol" primitiveType="char" length="18" description="Padded with zeros"/>
 
@@ -71,19 +71,19 @@
     </enum>
     <enum name="SessionCode" encodingType="uint16" description="Codes of the gateway; those below 1000 are the exchange's, see ENGINE.md">
       <validValue name="LOGGED_OUT" description="The client asked for it">1000</validValue>
-      <validValue name="MALFORMED_FRAME" description="A length, schema, template or version that there is not">1001</validValue>
+      <validValue name="MALFORMED_FRAME" description="Invalid length, schema, template or version">1001</validValue>
       <validValue name="NOT_LOGGED_ON" description="Another message came before Logon, or Logon came twice">1002</validValue>
       <validValue name="LOGON_TIMEOUT" description="No Logon in time, or the exchange has not answered one">1003</validValue>
       <validValue name="NOT_AUTHENTICATED" description="Unknown key, or a wrong signature">1004</validValue>
       <validValue name="BAD_TIMESTAMP" description="More than 5 s from the gateway's clock">1005</validValue>
       <validValue name="SCOPE_MISSING" description="The key was made without the scope TRADE">1006</validValue>
       <validValue name="INVALID_FIELD" description="A field of Logon is out of its range">1007</validValue>
-      <validValue name="REPORTS_GONE" description="The first report wanted is older than those that can be had here">1008</validValue>
+      <validValue name="REPORTS_GONE" description="The first requested report is no longer retained">1008</validValue>
       <validValue name="SESSION_MOVED" description="The session was opened on another connection">1009</validValue>
-      <validValue name="HEARTBEAT_MISSED" description="Nothing came for twice the agreed time">1010</validValue>
-      <validValue name="TOO_SLOW" description="The client did not read its reports. Logon again goes on where it was">1011</validValue>
+      <validValue name="HEARTBEAT_MISSED" description="No message was received for two heartbeat intervals">1010</validValue>
+      <validValue name="TOO_SLOW" description="The client did not read its reports. It can log on again and resume">1011</validValue>
       <validValue name="GATEWAY_STOPS" description="Connect to another gateway">1012</validValue>
-      <validValue name="BUSY" description="The gateway is out of room">1013</validValue>
+      <validValue name="BUSY" description="The gateway is at capacity">1013</validValue>
       <validValue name="THROTTLED" description="More requests a second than LogonAck allows">1014</validValue>
       <validValue name="NO_LEADER" description="The exchange did not take the request in time">1015</validValue>
       <validValue name="NUMBER_TOO_LOW" description="The request number is not above that of the request before">1016</validValue>
@@ -116,51 +116,51 @@
     <field name="apiKey" id="1" type="ApiKey"/>
     <field name="sessionId" id="2" type="int32" description="Chosen by the client, at least 1. Names a sequence of requests of the account"/>
     <field name="timestampNs" id="3" type="int64" description="At most 5 s from the gateway's clock"/>
-    <field name="nextReport" id="4" type="int64" description="Number of the first report wanted; 0 for only those that are new"/>
-    <field name="heartbeatMs" id="5" type="int32" description="500 to 30,000. Both sides send something at least so often"/>
-    <field name="disconnectGraceMs" id="6" type="int32" description="0 to 300,000. How long after a loss of the connection cancel-on-disconnect orders stay"/>
+    <field name="nextReport" id="4" type="int64" description="Number of the first requested report; 0 for new reports only"/>
+    <field name="heartbeatMs" id="5" type="int32" description="500 to 30,000. Maximum interval between messages in each direction"/>
+    <field name="disconnectGraceMs" id="6" type="int32" description="0 to 300,000. Delay between a disconnect and the cancellation of cancel-on-disconnect orders"/>
     <field name="signature" id="7" type="Signature"/>
     <field name="signatureEnd" id="8" type="Signature" sinceVersion="1" description="Second half of an Ed25519 signature; ignored for an HMAC key"/>
   </sbe:message>
-  <sbe:message name="LogonAck" id="2" description="Reports from nextReport on follow">
+  <sbe:message name="LogonAck" id="2" description="Accepts the logon. Reports follow, starting at nextReport">
     <field name="lastRequest" id="1" type="int64" description="Highest request number executed; the next one must be higher"/>
     <field name="nextReport" id="2" type="int64" description="Number of the first report that follows"/>
-    <field name="newestReport" id="3" type="int64" description="Reports up to this one were there before. Then a request up to lastRequest without a RequestDone was not executed"/>
+    <field name="newestReport" id="3" type="int64" description="Newest report at logon. A request up to lastRequest that has no RequestDone by this report was not executed"/>
     <field name="accountId" id="4" type="int64"/>
     <field name="requestsPerSecond" id="5" type="int32" description="More are refused as THROTTLED; cancels have a separate limit of twice the size"/>
     <field name="retainedSinceNs" id="6" type="int64" sinceVersion="1" description="Reports from this time on are available"/>
   </sbe:message>
-  <sbe:message name="LogonReject" id="3" description="The connection is closed behind it">
-    <field name="oldestReport" id="1" type="int64" description="With REPORTS_GONE: the oldest report that can be had here"/>
+  <sbe:message name="LogonReject" id="3" description="Rejects the logon. The connection is then closed">
+    <field name="oldestReport" id="1" type="int64" description="With REPORTS_GONE: the oldest retained report"/>
     <field name="code" id="2" type="uint16"/>
   </sbe:message>
   <sbe:message name="Heartbeat" id="4" description="Sent by both sides when they have sent nothing else for the agreed time">
     <field name="newestReport" id="1" type="int64" description="From the gateway: newest report sent. From the client: newest report received"/>
   </sbe:message>
-  <sbe:message name="Logout" id="5" description="From the client: it leaves, as if the connection was lost. From the gateway: why it closes the connection">
+  <sbe:message name="Logout" id="5" description="From the client: has the same effect as a disconnect. From the gateway: gives the reason for closing the connection">
     <field name="code" id="1" type="SessionCode"/>
   </sbe:message>
 
   <!-- ======== requests ======== -->
 
   <sbe:message name="NewOrder" id="10">
-    <field name="request" id="1" type="int64" description="Number of the request: higher than that of any before"/>
+    <field name="request" id="1" type="int64" description="Request number; must be strictly increasing"/>
     <field name="sendTimeNs" id="2" type="int64" description="Echoed in RequestDone"/>
     <field name="clientOrderId" id="3" type="int64" description="Unique among the open orders of the account; 0 for none. In REST it is the same number as a text"/>
     <field name="price" id="4" type="int64" description="Limit; 0 for orders without one"/>
     <field name="quantity" id="5" type="int64" description="0 when quoteAmount is used"/>
     <field name="quoteAmount" id="6" type="int64" description="MARKET BUY for an amount of the quote asset; else 0"/>
     <field name="stopPrice" id="7" type="int64" description="Trigger of a stop, or activation price of a trailing stop; else 0"/>
-    <field name="displayQuantity" id="8" type="int64" description="What an iceberg shows; else 0"/>
-    <field name="expireTimeNs" id="9" type="int64" description="GTD; else 0"/>
+    <field name="displayQuantity" id="8" type="int64" description="Display quantity of an iceberg; else 0"/>
+    <field name="expireTimeNs" id="9" type="int64" description="Expiry time of a GTD order; else 0"/>
     <field name="instrumentId" id="10" type="int32"/>
     <field name="trailingDeltaBasisPoints" id="11" type="int32" description="Trailing stops; else 0"/>
     <field name="side" id="12" type="Side"/>
     <field name="orderType" id="13" type="OrderType"/>
     <field name="timeInForce" id="14" type="TimeInForce"/>
     <field name="selfTradePrevention" id="15" type="SelfTradePrevention"/>
-    <field name="cancelOnDisconnect" id="16" type="uint8" description="1: the loss of this session cancels it"/>
-    <field name="minimumQuantity" id="17" type="int64" sinceVersion="1" description="LIMIT IOC: it trades at least this much or nothing; else 0"/>
+    <field name="cancelOnDisconnect" id="16" type="uint8" description="1: cancel the order when its session ends"/>
+    <field name="minimumQuantity" id="17" type="int64" sinceVersion="1" description="Minimum executed quantity of a LIMIT IOC order; else 0"/>
     <field name="pegOffsetLevels" id="18" type="int32" sinceVersion="1" description="Price levels behind the best price of a peg, up to 100; else 0"/>
     <field name="pricing" id="19" type="Pricing" sinceVersion="1" description="With a peg, price is 0 or a cap. OrderAccepted has the resulting price"/>
   </sbe:message>
@@ -170,28 +170,28 @@
     <field name="orderId" id="3" type="int64" description="0 to go by clientOrderId"/>
     <field name="clientOrderId" id="4" type="int64"/>
   </sbe:message>
-  <sbe:message name="AmendOrder" id="12" description="New limit and new total of a resting order; the same limit and no higher total keep its place in the queue">
+  <sbe:message name="AmendOrder" id="12" description="Changes the price and total quantity of a resting order; it keeps time priority if the price is the same and the quantity does not increase">
     <field name="request" id="1" type="int64"/>
     <field name="sendTimeNs" id="2" type="int64"/>
     <field name="orderId" id="3" type="int64" description="0 to go by clientOrderId"/>
     <field name="clientOrderId" id="4" type="int64"/>
     <field name="price" id="5" type="int64"/>
-    <field name="quantity" id="6" type="int64" description="Total, what is executed included"/>
+    <field name="quantity" id="6" type="int64" description="Total quantity, including the executed part"/>
   </sbe:message>
   <sbe:message name="ReplaceOrder" id="13" description="Cancels an order and enters another on its instrument and side: both or neither">
     <field name="request" id="1" type="int64"/>
     <field name="sendTimeNs" id="2" type="int64"/>
     <field name="originalOrderId" id="3" type="int64" description="0 to go by originalClientOrderId"/>
     <field name="originalClientOrderId" id="4" type="int64"/>
-    <field name="clientOrderId" id="5" type="int64" description="Of the new order; 0 for none"/>
+    <field name="clientOrderId" id="5" type="int64" description="Client order id of the new order; 0 for none"/>
     <field name="price" id="6" type="int64"/>
     <field name="quantity" id="7" type="int64" description="Open quantity of the new order"/>
-    <field name="expireTimeNs" id="8" type="int64" description="GTD; else 0"/>
+    <field name="expireTimeNs" id="8" type="int64" description="Expiry time of a GTD order; else 0"/>
     <field name="orderType" id="9" type="OrderType" description="LIMIT or LIMIT_MAKER"/>
     <field name="timeInForce" id="10" type="TimeInForce"/>
     <field name="selfTradePrevention" id="11" type="SelfTradePrevention"/>
     <field name="cancelOnDisconnect" id="12" type="uint8"/>
-    <field name="minimumQuantity" id="13" type="int64" sinceVersion="1" description="LIMIT IOC: it trades at least this much or nothing; else 0"/>
+    <field name="minimumQuantity" id="13" type="int64" sinceVersion="1" description="Minimum executed quantity of a LIMIT IOC order; else 0"/>
     <field name="pegOffsetLevels" id="14" type="int32" sinceVersion="1" description="Price levels behind the best price of a peg, up to 100; else 0"/>
     <field name="pricing" id="15" type="Pricing" sinceVersion="1" description="With a peg, price is 0 or a cap. OrderAccepted has the resulting price"/>
     <field name="mode" id="16" type="uint8" sinceVersion="1" description="Bit set. 1: cancel even if the new order is rejected; 2: subtract the executed quantity of the original; 4: only if the original has not traded"/>
@@ -245,7 +245,7 @@
 
   <sbe:message name="Subscribe" id="30" description="Answered with a snapshot or the missed updates, then with every change of the book and every trade">
     <field name="instrumentId" id="1" type="int32"/>
-    <field name="nextTrade" id="2" type="int64" description="Id of the first trade wanted; 0 for only those that are new"/>
+    <field name="nextTrade" id="2" type="int64" description="Id of the first requested trade; 0 for new trades only"/>
     <field name="nextUpdateId" id="3" type="int64" sinceVersion="1" description="updateId of the last BestPrices received + 1; 0 for a snapshot"/>
     <field name="depth" id="4" type="BookDepth" sinceVersion="1"/>
   </sbe:message>
@@ -257,9 +257,9 @@
 
   <sbe:message name="OrderAccepted" id="110">
     <field name="report" id="1" type="int64"/>
-    <field name="timeNs" id="2" type="int64" description="Of the log"/>
+    <field name="timeNs" id="2" type="int64" description="Timestamp in the replicated log"/>
     <field name="orderId" id="3" type="int64"/>
-    <field name="clientOrderId" id="4" type="int64" description="0: none, or one that is no number"/>
+    <field name="clientOrderId" id="4" type="int64" description="0 if absent or not numeric"/>
     <field name="price" id="5" type="int64"/>
     <field name="quantity" id="6" type="int64"/>
     <field name="quoteAmount" id="7" type="int64"/>
@@ -273,13 +273,13 @@
     <field name="timeInForce" id="15" type="TimeInForce"/>
     <field name="selfTradePrevention" id="16" type="SelfTradePrevention"/>
     <field name="cancelOnDisconnect" id="17" type="uint8"/>
-    <field name="quoteSetId" id="18" type="int32" description="Of a quote; 0 for all other orders"/>
+    <field name="quoteSetId" id="18" type="int32" description="Quote set of a quote; 0 for other orders"/>
   </sbe:message>
   <sbe:message name="Fill" id="111" description="One for each order of the account that has traded">
     <field name="report" id="1" type="int64"/>
     <field name="timeNs" id="2" type="int64"/>
     <field name="orderId" id="3" type="int64"/>
-    <field name="tradeId" id="4" type="int64" description="1, 2, 3 ... of the instrument"/>
+    <field name="tradeId" id="4" type="int64" description="1, 2, 3 ... per instrument"/>
     <field name="price" id="5" type="int64"/>
     <field name="quantity" id="6" type="int64"/>
     <field name="quoteAmount" id="7" type="int64"/>
@@ -309,7 +309,7 @@
     <field name="orderId" id="3" type="int64"/>
     <field name="clientOrderId" id="4" type="int64"/>
     <field name="stopPrice" id="5" type="int64"/>
-    <field name="lastPrice" id="6" type="int64" description="Of the trade that has triggered it"/>
+    <field name="lastPrice" id="6" type="int64" description="Price of the triggering trade"/>
     <field name="instrumentId" id="7" type="int32"/>
     <field name="side" id="8" type="Side"/>
   </sbe:message>
@@ -319,7 +319,7 @@
     <field name="orderId" id="3" type="int64"/>
     <field name="clientOrderId" id="4" type="int64"/>
     <field name="price" id="5" type="int64"/>
-    <field name="remaining" id="6" type="int64" description="What was still open"/>
+    <field name="remaining" id="6" type="int64" description="Quantity that was still open"/>
     <field name="executed" id="7" type="int64"/>
     <field name="instrumentId" id="8" type="int32"/>
     <field name="side" id="9" type="Side"/>
@@ -331,28 +331,28 @@
     <field name="timeNs" id="2" type="int64"/>
     <field name="orderId" id="3" type="int64"/>
     <field name="price" id="4" type="int64"/>
-    <field name="prevented" id="5" type="int64" description="What the order has lost"/>
+    <field name="prevented" id="5" type="int64" description="Quantity removed from the order"/>
     <field name="remaining" id="6" type="int64"/>
     <field name="instrumentId" id="7" type="int32"/>
     <field name="side" id="8" type="Side"/>
     <field name="isMaker" id="9" type="uint8"/>
   </sbe:message>
-  <sbe:message name="RequestDone" id="116" description="A request was executed or refused by the exchange: one for each, behind the reports of what it did">
+  <sbe:message name="RequestDone" id="116" description="Sent once for each executed or rejected request, after the reports that it caused">
     <field name="report" id="1" type="int64"/>
-    <field name="timeNs" id="2" type="int64" description="Of the log"/>
+    <field name="timeNs" id="2" type="int64" description="Timestamp in the replicated log"/>
     <field name="request" id="3" type="int64"/>
-    <field name="orderId" id="4" type="int64" description="That it was about; 0 when there is none"/>
+    <field name="orderId" id="4" type="int64" description="The affected order; 0 for none"/>
     <field name="clientOrderId" id="5" type="int64"/>
-    <field name="executed" id="6" type="int64" description="Of the order so far"/>
+    <field name="executed" id="6" type="int64" description="Cumulative executed quantity of the order"/>
     <field name="executedQuote" id="7" type="int64" description="Quote minor units"/>
     <field name="remaining" id="8" type="int64"/>
     <field name="sendTimeNs" id="9" type="int64" description="Echoed where the request came in on this connection; else 0"/>
-    <field name="receivedTimeNs" id="10" type="int64" description="By this gateway; 0 as before"/>
-    <field name="sentTimeNs" id="11" type="int64" description="By this gateway"/>
-    <field name="sessionId" id="12" type="int32" description="Whose request it was"/>
+    <field name="receivedTimeNs" id="10" type="int64" description="When this gateway received the request; 0 if it came on another connection"/>
+    <field name="sentTimeNs" id="11" type="int64" description="When this gateway sent the report"/>
+    <field name="sessionId" id="12" type="int32" description="Session that sent the request"/>
     <field name="count" id="13" type="int32" description="Orders cancelled by MassCancel; sides rejected by MassQuote"/>
     <field name="code" id="14" type="uint16" description="0: executed"/>
-    <field name="status" id="15" type="OrderStatus" description="Of the order; 255 where there is none"/>
+    <field name="status" id="15" type="OrderStatus" description="Order status; 255 if there is no order"/>
   </sbe:message>
 
   <sbe:message name="QuoteRejected" id="117" description="A side of a quote was rejected. If it had an order, that was cancelled">
@@ -369,12 +369,12 @@
   <sbe:message name="RequestRefused" id="120" description="A request never reached the exchange. Send it again under a new number">
     <field name="request" id="1" type="int64"/>
     <field name="sendTimeNs" id="2" type="int64" description="Echoed"/>
-    <field name="retryAfterMs" id="3" type="int32" description="0: not before something has changed"/>
+    <field name="retryAfterMs" id="3" type="int32" description="0: waiting alone does not help"/>
     <field name="code" id="4" type="uint16"/>
   </sbe:message>
   <sbe:message name="OpenOrder" id="121">
     <field name="queryId" id="1" type="int64"/>
-    <field name="timeNs" id="2" type="int64" description="Of entry"/>
+    <field name="timeNs" id="2" type="int64" description="Time of entry"/>
     <field name="orderId" id="3" type="int64"/>
     <field name="clientOrderId" id="4" type="int64"/>
     <field name="price" id="5" type="int64"/>
@@ -383,7 +383,7 @@
     <field name="executed" id="8" type="int64"/>
     <field name="stopPrice" id="9" type="int64"/>
     <field name="instrumentId" id="10" type="int32"/>
-    <field name="sessionId" id="11" type="int32" description="That entered it; 0: another way"/>
+    <field name="sessionId" id="11" type="int32" description="Session that entered the order; 0 for none"/>
     <field name="side" id="12" type="Side"/>
     <field name="orderType" id="13" type="OrderType"/>
     <field name="timeInForce" id="14" type="TimeInForce"/>
@@ -412,7 +412,7 @@
     <field name="quoteAssetId" id="12" type="int32"/>
     <field name="baseDecimals" id="13" type="int32"/>
     <field name="quoteDecimals" id="14" type="int32"/>
-    <field name="makerFeePpm" id="15" type="int32" description="Of the amount received, parts per million; negative: a rebate"/>
+    <field name="makerFeePpm" id="15" type="int32" description="Parts per million of the amount received; negative: a rebate"/>
     <field name="takerFeePpm" id="16" type="int32"/>
     <field name="state" id="17" type="InstrumentState"/>
     <field name="symbol" id="18" type="Symbol"/>
@@ -426,16 +426,16 @@
   </sbe:message>
   <sbe:message name="QueryDone" id="125">
     <field name="queryId" id="1" type="int64"/>
-    <field name="newestReport" id="2" type="int64" description="What was answered is as it was behind this report; 0 for instruments"/>
-    <field name="count" id="3" type="int32" description="Answers before this one"/>
-    <field name="code" id="4" type="uint16" description="0, or why there are none"/>
+    <field name="newestReport" id="2" type="int64" description="Newest report reflected in the answer; 0 for instruments"/>
+    <field name="count" id="3" type="int32" description="Number of preceding answer messages"/>
+    <field name="code" id="4" type="uint16" description="0 or an error code"/>
   </sbe:message>
 
   <sbe:message name="BookBegin" id="130" description="Begins a snapshot, which replaces the book. BestPrices ends it">
-    <field name="updateId" id="1" type="int64" description="Of the newest change that is in it"/>
+    <field name="updateId" id="1" type="int64" description="Id of the newest change in the snapshot"/>
     <field name="instrumentId" id="2" type="int32"/>
     <field name="levelCount" id="3" type="int32"/>
-    <field name="code" id="4" type="uint16" description="0, or why there is none"/>
+    <field name="code" id="4" type="uint16" description="0 or an error code"/>
   </sbe:message>
   <sbe:message name="BookLevel" id="131">
     <field name="price" id="1" type="int64"/>
@@ -444,8 +444,8 @@
     <field name="side" id="4" type="Side"/>
   </sbe:message>
   <sbe:message name="BookChange" id="132" description="New total of one price">
-    <field name="updateId" id="1" type="int64" description="1, 2, 3 ... of the instrument, without gaps"/>
-    <field name="timeNs" id="2" type="int64" description="Of the log"/>
+    <field name="updateId" id="1" type="int64" description="1, 2, 3 ... per instrument, without gaps"/>
+    <field name="timeNs" id="2" type="int64" description="Timestamp in the replicated log"/>
     <field name="price" id="3" type="int64"/>
     <field name="quantity" id="4" type="int64" description="0: nothing is left at this price"/>
     <field name="orderCount" id="5" type="int32"/>
@@ -453,7 +453,7 @@
     <field name="side" id="7" type="Side"/>
   </sbe:message>
   <sbe:message name="PublicTrade" id="133">
-    <field name="tradeId" id="1" type="int64" description="1, 2, 3 ... of the instrument. A gap: the client was too slow"/>
+    <field name="tradeId" id="1" type="int64" description="1, 2, 3 ... per instrument. A gap means that the client was too slow"/>
     <field name="timeNs" id="2" type="int64"/>
     <field name="price" id="3" type="int64"/>
     <field name="quantity" id="4" type="int64"/>
@@ -470,7 +470,7 @@
     <field name="action" id="7" type="BookAction"/>
   </sbe:message>
   <sbe:message name="BestPrices" id="135" sinceVersion="1" description="Ends a snapshot or an update. The book is consistent here">
-    <field name="updateId" id="1" type="int64" description="Of the newest change of the book"/>
+    <field name="updateId" id="1" type="int64" description="Id of the newest change of the book"/>
     <field name="previousUpdateId" id="2" type="int64" description="Before this update; in a snapshot equal to updateId"/>
     <field name="timeNs" id="3" type="int64" description="Timestamp in the replicated log"/>
     <field name="bidPrice" id="4" type="int64" description="0: no bid"/>
@@ -480,7 +480,7 @@
     <field name="instrumentId" id="8" type="int32"/>
     <field name="isChanged" id="9" type="uint8" description="0: the update has changed neither the best prices nor their quantities"/>
   </sbe:message>
-  <sbe:message name="AuctionIndication" id="136" sinceVersion="1" description="What an auction would trade if it ended now">
+  <sbe:message name="AuctionIndication" id="136" sinceVersion="1" description="The result of an auction if it ended now">
     <field name="price" id="1" type="int64" description="0: the book is not crossed"/>
     <field name="quantity" id="2" type="int64"/>
     <field name="surplus" id="3" type="int64" description="Unmatched at that price: positive for buyers, negative for sellers"/>

@@ -14,7 +14,7 @@ class MediaDriverSettingsTest {
     @TempDir
     private Path temporary;
 
-    /** Where there is little shared memory, drivers that start make room scarce, and drivers that end make it free. */
+    /** The amount of free shared memory changes as drivers start and stop. */
     @Test
     void shouldFindTheFolderOfARunningDriverHoweverMuchMemoryIsFree() throws IOException {
         final String name = "bourse-test-" + UUID.randomUUID();

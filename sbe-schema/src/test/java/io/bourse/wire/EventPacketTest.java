@@ -59,7 +59,7 @@ class EventPacketTest {
         assertEquals(count, taken(new UnsafeBuffer(writer.buffer(), 0, length)));
     }
 
-    /** Every bit counts: the packet is refused, or one of its events is. */
+    /** Any flipped bit must invalidate the packet or one of its events. */
     @Test
     void shouldNoticeEveryDamage() {
         final UnsafeBuffer packet = packet(3);

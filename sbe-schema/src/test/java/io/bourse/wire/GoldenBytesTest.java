@@ -31,7 +31,7 @@ import java.util.Properties;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Logs and recordings are kept for ever: bytes once written must keep their meaning, so they are added to, not edited. */
+/** Logs and recordings are kept indefinitely, so encodings must stay stable. Add golden entries, but never edit them. */
 class GoldenBytesTest {
     private final MutableDirectBuffer buffer = new ExpandableArrayBuffer(512);
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();

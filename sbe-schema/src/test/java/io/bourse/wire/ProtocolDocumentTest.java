@@ -12,7 +12,7 @@ import javax.xml.parsers.DocumentBuilderFactory;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/** docs/INTERNAL-PROTOCOL.md says what the schema says: every message, field and result code. */
+/** Checks that docs/INTERNAL-PROTOCOL.md lists every message, field and result code of the schema. */
 class ProtocolDocumentTest {
     private static final Path SCHEMA = Path.of("src/main/resources/bourse-internal.xml");
     private static final Path DOCUMENT = Path.of("../docs/INTERNAL-PROTOCOL.md");

@@ -26,7 +26,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** docs/PROTOCOL.md says what the schema says, and the generated codecs read its examples as it does. */
+/** Checks that docs/PROTOCOL.md matches the schema and that the generated codecs decode its examples as documented. */
 class TradingProtocolDocumentTest {
     private static final Path SCHEMA = Path.of("src/main/resources/bourse-trading.xml");
     private static final Path DOCUMENT = Path.of("../docs/PROTOCOL.md");
@@ -129,7 +129,7 @@ class TradingProtocolDocumentTest {
         assertEquals(List.of(), missing);
     }
 
-    /** The bytes between the fences: the length of the frame, and as many as it says. */
+    /** Parses the fenced example: a frame length followed by that many bytes. */
     private static DirectBuffer example(final String name, final String section) {
         final int begin = section.indexOf(FENCE);
         assertTrue(begin >= 0, name + " has no example");
@@ -139,7 +139,7 @@ class TradingProtocolDocumentTest {
         return frame;
     }
 
-    /** As the document writes it: a value that an enumeration does not have is a number. */
+    /** Formats a field as the document does. An undefined enum value is shown as a number. */
     private static String value(final Object decoder, final String field) throws ReflectiveOperationException {
         final Object value = decoder.getClass().getMethod(field).invoke(decoder);
         return value.toString().equals("NULL_VAL") ?
