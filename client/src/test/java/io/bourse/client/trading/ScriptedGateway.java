@@ -27,7 +27,7 @@ import java.nio.ByteOrder;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 
-/** Answers one client as a test says, on the test's own thread: what real gateways do at the worst moment only. */
+/** A scripted gateway for one client. It runs on the test thread and reproduces rare failure timings. */
 final class ScriptedGateway implements AutoCloseable {
     private static final int BLOCK = 2 + MessageHeaderEncoder.ENCODED_LENGTH;
 

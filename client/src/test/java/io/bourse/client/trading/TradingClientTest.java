@@ -30,8 +30,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
- * The rules for requests and reports when connections are lost at the worst moment, against gateways that do just that. A real
- * exchange is in the system tests.
+ * Tests request and report recovery with scripted gateways that disconnect at critical points. The system tests cover a real
+ * exchange.
  */
 class TradingClientTest {
     private static final int SESSION = 7;
@@ -108,7 +108,7 @@ class TradingClientTest {
         assertTrue(order() > lost);
     }
 
-    /** Frames of different lengths, sent again as they were. */
+    /** Variable-length frames must be resent unchanged. */
     @Test
     void shouldSendMassQuotesAgainWithAllTheirQuotes() {
         logOn(first, 1, 0);
@@ -177,7 +177,7 @@ class TradingClientTest {
         awaitOrder(second, request);
         second.sendRequestRefused(request, SessionCode.BUSY, 10);
 
-        // The first gateway has brought it in the meantime.
+        // The first gateway has delivered the request in the meantime.
         logOn(first, 1, request);
         first.sendRequestDone(1, SESSION, request);
         awaitTold("done " + request);
@@ -305,7 +305,7 @@ class TradingClientTest {
         }
     }
 
-    /** The gateway runs on this thread, too, and is counted with it. */
+    /** The gateway runs on the same thread, so its allocations are included. */
     @Test
     void shouldAllocateNothingPerMessage() {
         final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
