@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** A short run of {@code ./bourse bench cluster}: that it measures, not how much. The build prints its figures. */
+/** A smoke test of {@code ./bourse bench cluster}. The build prints the figures but sets no thresholds. */
 @Timeout(300)
 final class ClusterCommandTest {
     @Test

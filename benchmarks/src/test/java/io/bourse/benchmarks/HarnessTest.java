@@ -18,7 +18,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Every engine on small streams of every shape: they must agree, and the harness must see what they report. */
+/** Runs every engine on small streams of every shape. The engines must agree, and the harness must capture their reports. */
 final class HarnessTest {
     private static final int MESSAGES = 4_000;
 
@@ -49,7 +49,7 @@ final class HarnessTest {
     void shouldHashTheCanonicalText() {
         final ReportRing ring = new ReportRing(8);
         final CanonicalText text = new CanonicalText();
-        // The modify's own report goes behind its trade.
+        // The modify acknowledgement is ordered after its trade.
         ring.onModifyAck(0, 1, 5, 100, 7);
         ring.onTrade(0, 101, 3, 4, 5);
         ring.onCancelReject(1, -1);
