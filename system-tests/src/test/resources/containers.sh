@@ -1,6 +1,8 @@
-# What a container engine does for the services of compose.yaml: programs that cannot be written, no root, process 1, an address that the others
-# learn when the container starts. InstallationSystemTest runs this inside namespaces that end with it, after a function for each service.
-# Environment: WORK, an empty folder; ARCHIVE, of ./bourse package; POSTGRES, a folder with bin/postgres; REDIS, a program.
+# Emulates a container engine for the services of compose.yaml: read-only programs, a non-root user, PID 1, and an address
+# assigned at container start. InstallationSystemTest prepends a function for each service and runs this in temporary namespaces.
+#
+# Environment: WORK, an empty folder; ARCHIVE, the output of ./bourse package; POSTGRES, a folder with bin/postgres; REDIS, a
+# program.
 
 build() { # does what Containerfile says, over the root folder of this machine
   mkdir -p "$WORK"/{upper,work,image,volumes}
@@ -61,7 +63,7 @@ remove() { # name: as when the container is made anew, or its machine is lost
   ip netns pids "$1" | xargs kill -KILL
   wait "${processes[$1]}" || true
   ip netns del "$1"
-  # The same file for all: it is bound into the containers.
+  # Rewrite the file in place, because it is bind-mounted into all containers.
   sed "/ $1\$/d" "$WORK/hosts" > "$WORK/hosts.new"
   cat "$WORK/hosts.new" > "$WORK/hosts"
 }
@@ -112,7 +114,7 @@ start member-0 member-1 persistence market-data gateway
 await_healthy member-0 member-1 gateway
 start member-2
 await_healthy member-2 persistence market-data
-# Made anew, a container has another address.
+# A recreated container gets a new address.
 remove member-2
 start member-2
 await_healthy member-2

@@ -1,9 +1,11 @@
-# What the guide of three hosts finds: hosts, and a fourth with PostgreSQL and Redis. Each has a network namespace and a root folder of its own,
-# an overlay over that of this machine in memory. InstallationSystemTest runs this, and then the guide, inside namespaces that end with it. Environment:
-# WORK, an empty folder; METRICS, a file to write; PACKAGE, a Debian package; POSTGRES, a folder with bin/postgres; REDIS, a program.
+# Sets up the hosts for the three-host guide, and a fourth with PostgreSQL and Redis. Each has its own network namespace and an
+# in-memory overlay of this machine's root folder. InstallationSystemTest runs this and then the guide in temporary namespaces.
+#
+# Environment: WORK, an empty folder; METRICS, a file to write; PACKAGE, a Debian package; POSTGRES, a folder with bin/postgres;
+# REDIS, a program.
 set -euo pipefail
 
-# Only what lies between hosts is not real: ssh, and systemd, of which this does what the units of the package say.
+# Only ssh and systemd are emulated. The systemd stub follows the package's unit files.
 write_tools() { # folder
   cat > "$1/scp" <<'TOOL'
 #!/bin/bash
@@ -31,7 +33,7 @@ unit=/usr/lib/systemd/system/bourse@.service
 command=$(sed -n "s/^ExecStart=//p" $unit)
 forbidden=" 0 $(sed -n 's/^\(RestartPreventExitStatus\|SuccessExitStatus\)=//p' $unit $unit.d/* 2> /dev/null | tr '\n' ' ')"
 while true; do
-  # One compiler of the two: ten processes start on a few cores.
+  # Use only the C1 compiler, because ten processes start on few cores.
   env -i PATH=/usr/bin:/bin HOME=/var/lib/bourse BOURSE_JAVA_OPTS=-XX:TieredStopAtLevel=1 setpriv --reuid=bourse --regid=bourse --clear-groups \
     ${command//%i/${1#bourse@}} &
   echo $! > "/run/$1.pid"
@@ -92,7 +94,7 @@ on() { # address: runs what is on standard input there, as an administrator
 save_metrics() { # of every role, as Prometheus gets them
   local host port
   for host in 10.0.0.11 10.0.0.12; do
-    # One that is refused, since refusals are counted, too.
+    # Send a request that is rejected, because rejects are also counted.
     get "$host" 8080 /api/v1/user/balances
     for port in 9401 9402 9403 9404; do
       get "$host" $port /metrics
@@ -139,5 +141,5 @@ start_stores
 for address in 10.0.0.11 10.0.0.12 10.0.0.13; do
   new_host $address
 done
-# What the roles log is of interest only when a step fails.
+# Print the logs of the roles only if a step fails.
 trap 'code=$?; [ $code = 0 ] || tail -n 30 "$WORK"/*/root/var/log/bourse@*.log "$WORK"/db/*.log; exit $code' EXIT

@@ -71,7 +71,7 @@ const tests = {
     const isHeard = () => Object.values(told).every((box) => box.heard.length > 0);
     const endMs = Date.now() + 25_000;
     while (!isHeard() && Date.now() < endMs) {
-      // Connections are opened one by one, and nothing tells when.
+      // Connections are opened one after the other, without a notification.
       await client.order({ symbol: SYMBOL, side: 'BUY', type: 'MARKET', quantity: '0.1' });
       await new Promise((resolve) => setTimeout(resolve, 200));
     }

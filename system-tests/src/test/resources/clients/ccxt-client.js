@@ -16,7 +16,7 @@ export function client(options) {
   return exchange;
 }
 
-/** Waits until the book that watchOrderBook has built from updates is seen to be that of the exchange. */
+/** Waits until the book that watchOrderBook builds from updates equals the exchange's book. */
 export async function awaitSameBook(exchange) {
   await until('same book', async () => {
     const now = await exchange.fetchOrderBook(SYMBOL, LEVELS);

@@ -1,5 +1,5 @@
-// The streams of ccxt while the exchange loses its leader and its gateway. The program goes on after errors of the network, as
-// the library's manual says, until there is a file that says that the faults are over.
+// Tests ccxt streams while the leader and the gateway fail. The program retries after network errors, as the ccxt manual advises,
+// until a marker file signals that the faults are over.
 import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
 import ccxt from 'ccxt';
@@ -21,7 +21,7 @@ function note(name, error) {
   }
 }
 
-/** While nobody listens at the port the library rejects promises of its own, too. */
+/** While the port is closed, the library also rejects its internal promises. */
 process.on('unhandledRejection', (error) => note('library', error));
 
 async function goOnAfter(name, error) {
@@ -29,7 +29,7 @@ async function goOnAfter(name, error) {
   await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
 }
 
-/** Watches for as long as the program runs. Returns a list for each connection, of what it told. */
+/** Watches a stream until the program ends. Returns one list of received values per connection. */
 function watch(name, valuesOf) {
   const connections = [[]];
   (async () => {
@@ -89,12 +89,12 @@ for (const ids of trades) {
 for (const nonces of books) {
   assert(nonces.every((nonce, i) => i === 0 || nonce >= nonces[i - 1]), 'the book went back');
 }
-// What ended while there was no connection is read afterwards.
+// Fetch the orders that closed while there was no connection.
 const missed = ended.filter((id) => !orders.flat().includes(id));
 for (const id of missed) {
   assert.equal((await exchange.fetchOrder(id, SYMBOL)).status, 'canceled');
 }
-// A cancel may have met a fault.
+// A cancel may have failed during a fault.
 for (const order of await exchange.fetchOpenOrders(SYMBOL)) {
   await exchange.cancelOrder(order.id, SYMBOL);
 }

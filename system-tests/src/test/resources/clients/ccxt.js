@@ -6,7 +6,7 @@ import { apiKey, noted, run, secret, until } from './harness.js';
 
 const plain = client({ apiKey, secret });
 const exchange = noted(plain);
-// What the library wants before it opens a WebSocket without TLS.
+// The library requires this before it opens a WebSocket without TLS.
 await plain.loadHttpProxyAgent();
 const tests = {
   async fetchTime() {

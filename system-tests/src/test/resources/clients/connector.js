@@ -11,7 +11,7 @@ const limit = { timeInForce: 'GTC', quantity: 0.5 };
 /** Prices of a pair to buy: a limit below, a stop above. */
 const stops = { belowPrice: 41, aboveStopPrice: 2000, abovePrice: 2001, aboveTimeInForce: 'GTC' };
 
-/** A connection and what it hears. */
+/** Opens a connection with an inbox for its messages. */
 async function connected(type, given, options) {
   const box = inbox();
   let isOpen = false;
@@ -89,7 +89,7 @@ const tests = {
     user.socket.userData(listenKey);
     await user.isOpen();
     const order = await until('report', async () => {
-      // The stream begins when the gateway has read the open orders, which nothing tells.
+      // The stream starts, without a notification, once the gateway has read the open orders.
       const entered = await data(rest.newOrder(SYMBOL, 'BUY', 'LIMIT', { ...limit, price: 40 }));
       await data(rest.cancelOrder(SYMBOL, { orderId: entered.orderId }));
       return user.box.heard.find((event) => event.e === 'executionReport');

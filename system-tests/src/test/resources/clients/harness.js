@@ -9,7 +9,7 @@ export const SYMBOL = 'SOLUSDC';
 
 const called = new Set();
 
-/** The client with its calls noted. Each method runs on the client itself, so that it finds what is private to it. */
+/** Wraps a client to record its calls. Methods run on the original object, so that private fields work. */
 export function noted(client) {
   return new Proxy(client, {
     get(target, name) {
@@ -35,7 +35,7 @@ export function methodsOf(object, isWanted = () => true) {
   return [...names];
 }
 
-/** Waits for a value of a function that is not undefined. */
+/** Polls a function until it returns a value other than undefined. */
 export async function until(what, read) {
   const endMs = Date.now() + TEST_LIMIT_MS;
   for (;;) {
@@ -48,7 +48,7 @@ export async function until(what, read) {
   }
 }
 
-/** Keeps what a stream tells; the first that fits can be waited for. */
+/** Buffers stream messages and lets a test wait for the first match. */
 export function inbox() {
   const heard = [];
   return { add: (message) => heard.push(message), first: (what, fits) => until(what, () => heard.find(fits)), heard };

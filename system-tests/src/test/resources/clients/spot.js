@@ -15,7 +15,7 @@ const rawStreams = await client.websocketStreams.connect();
 const streams = noted(rawStreams);
 
 
-/** What came back; messages of the WebSocket API hold it, answers of REST read it. */
+/** Returns the payload of a WebSocket API message or a REST response. */
 async function data(call) {
   const answer = await call;
   return typeof answer.data === 'function' ? answer.data() : answer.data;
@@ -24,7 +24,7 @@ async function data(call) {
 const limit = { symbol: SYMBOL, side: 'BUY', type: 'LIMIT', timeInForce: 'GTC', quantity: 0.5 };
 const market = { symbol: SYMBOL, side: 'BUY', type: 'MARKET', quantity: 0.1 };
 
-/** The same of REST and of the WebSocket API, whose methods have other names. */
+/** Tests shared by REST and the WebSocket API, whose method names differ. */
 function sharedTests(api, names) {
   return {
     async general() {

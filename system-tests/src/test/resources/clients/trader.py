@@ -20,7 +20,7 @@ HEARTBEAT_MS = 2_000
 SESSION_ID = 77
 BUSY_CODES = (1003, 1012, 1013, 1015)
 
-# Template id, then the fields in their order, each with its format for struct. What is read may be longer: the rest is skipped.
+# Template id and fields in order, each with its struct format. Extra bytes at the end of a received message are skipped.
 MESSAGES = {
     'Logon': (1, 'apiKey:22s sessionId:i timestampNs:q nextReport:q heartbeatMs:i disconnectGraceMs:i signature:32s'),
     'LogonAck': (2, 'lastRequest:q nextReport:q newestReport:q accountId:q requestsPerSecond:i'),
@@ -97,7 +97,7 @@ class Trader:
                     raise SystemExit(f'no gateway takes the logon: {failure}')
                 time.sleep(0.1)
         self.next_report = answer['nextReport']
-        # An earlier run of this program may have requests on their way: their numbers are left out.
+        # Skip request numbers that an earlier run may still have in flight.
         self.next_request = max(self.next_request or answer['lastRequest'] + 1_000, answer['lastRequest'] + 1)
         for number, (name, fields) in self.unanswered.items():
             if number > answer['lastRequest']:
@@ -250,7 +250,7 @@ def main(addresses, api_key, api_secret, symbol='SOL_USDC'):
         trader.request('NewOrder', instrumentId=market['instrumentId'], side=BUY, orderType=LIMIT, timeInForce=GTC, price=price,
                        quantity=quantity, clientOrderId=client_order_id)
         if client_order_id % 20 == 0:
-            # What the gateway has not read yet is lost, too.
+            # Requests that the gateway has not read yet are also lost.
             trader.log_on()
     trader.read_until(lambda: not trader.unanswered)
     assert all(trader.accepted[each] == 1 for each in ids), [each for each in ids if trader.accepted[each] != 1]

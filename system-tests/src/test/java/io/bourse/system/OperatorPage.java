@@ -9,7 +9,7 @@ import java.nio.file.Files;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
-/** What an operator does on the operator's page, and what the operator sees there. */
+/** Page object for the operator page. */
 final class OperatorPage {
     private OperatorPage() {
     }

@@ -146,7 +146,7 @@ final class OperatorPageSystemTest {
         final String address = RestClient.JSON.readTree(first.request().post(exchange.url() + "/api/v1/user/addresses",
             session(exchange.url(), "walter", PASSWORD).setData(Map.of("asset", "USDC", "address", "bank-1"))).text())
             .path("address_id").asText();
-        // Lets the day pass that a new address has to wait.
+        // Skip the one-day waiting period of a new address.
         exchange.database().number("update withdrawal_addresses set usable = now() - interval '1 hour' returning 1");
         trader.post("/api/v1/user/withdraw",
             Map.of("asset", "USDC", "quantity", "500", "address_id", address, "idempotency_key", "out")).ok();
@@ -155,7 +155,7 @@ final class OperatorPageSystemTest {
         act(row(first, "walter"), "Approve");
         assertThat(panel(first, "To approve")).containsText("operator:admin");
         assertAccessible(first);
-        // The name of a trader is free for an operator.
+        // An operator may have the same name as a trader.
         final Page second = OperatorPage.as(chromium, url, "walter", add("walter", "operator").path("password").asText());
         open(second, "Withdrawals");
         act(row(second, "bank-1"), "Approve");
@@ -195,7 +195,7 @@ final class OperatorPageSystemTest {
         page.getByText("Review").click();
         OperatorPage.confirm(page);
         final Page again = OperatorPage.as(chromium, url, "vera", password);
-        // Each code counts once: this is the next one.
+        // A code is valid only once, so use the next one.
         again.getByLabel("Code").fill(SecondFactors.code(secret, System.currentTimeMillis() + 30_000));
         again.keyboard().press("Enter");
         open(again, "Operators");

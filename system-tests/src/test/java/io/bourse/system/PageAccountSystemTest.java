@@ -55,7 +55,7 @@ final class PageAccountSystemTest {
         exchange = ExchangeProcess.allInOne("page-account", "--no-demo", "--members", "1");
         exchange.up();
         gateway = Gateway.launch(signedGateway());
-        // Passkeys need a name; an IP address has none.
+        // Passkeys require a host name, not an IP address.
         url = "http://localhost:" + gateway.port();
         // The gateway answers 503 until it has read the markets, and the browser logs this on the console.
         Await.until("the second gateway to be well", PATIENCE,

@@ -31,7 +31,7 @@ import static io.bourse.system.TraderPage.orders;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The web page in the moving market of the demo: how it looks, how fast it begins, and how much memory it takes. */
+/** Tests the appearance, load time and memory use of the web page in the live demo market. */
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
 final class PageDemoSystemTest {
     private static final String CHANGING = "#candles, .asks, .bids, .middle, .tape, #last, .figures, .market, "
@@ -77,7 +77,7 @@ final class PageDemoSystemTest {
     @Test
     void shouldLookLikeItsPictures() throws IOException {
         final Page desk = TraderPage.open(chromium, exchange.url(), desktop().setColorScheme(ColorScheme.DARK));
-        // The average of 25 bars is there only if the market has a past.
+        // The 25-bar average appears only if the market has enough history.
         assertThat(desk.locator("#legend")).containsText("MA25");
         desk.getByText("15m").click();
         trade(desk);

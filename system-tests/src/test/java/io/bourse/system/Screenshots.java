@@ -29,7 +29,7 @@ final class Screenshots {
     private static final Path PICTURES = Path.of(System.getProperty("bourse.root", ".."), "docs/images");
     private static final Path TARGET = Path.of(System.getProperty("bourse.target", "target"));
     private static final int SQUARE_CSS_PIXELS = 12;
-    /** Of 255, in the mean of red, green or blue. */
+    /** Allowed difference in the mean of a colour channel, out of 255. */
     private static final int COLOUR_TOLERANCE = 24;
 
     private Screenshots() {

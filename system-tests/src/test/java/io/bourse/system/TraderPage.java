@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/** What a trader does on the web page, and what the trader sees there. */
+/** Page object for the trading page. */
 final class TraderPage {
     /** Rules that axe-core has found violated, with the first elements of each. */
     private static final String VIOLATIONS = """
