@@ -1,6 +1,6 @@
 <?xml version="1.0"?>
 <!DOCTYPE module PUBLIC "-//Checkstyle//DTD Checkstyle Configuration 1.3//EN" "https://checkstyle.org/dtds/configuration_1_3.dtd">
-<!-- The rules of CONVENTIONS.md that a machine can hold. Severity error: every one fails the build. -->
+<!-- The rules of CONVENTIONS.md that can be checked automatically. Any violation fails the build. -->
 <module name="Checker">
   <property name="severity" value="error"/>
   <property name="fileExtensions" value="java"/>

@@ -215,8 +215,8 @@
           <configuration>
             <argLine>"@${project.basedir}/../jvm.options" ${test.jvm.flags}</argLine>
             <trimStackTrace>false</trimStackTrace>
-            <!-- Many tests wait for whole exchanges, on whatever machine runs them. Random tests repeat their seed, so a defect
-                 fails twice. ./bourse test lists what passed only the second time. -->
+            <!-- Failed tests are retried once, because many depend on machine speed. Random tests reuse their seed, so a defect
+                 fails twice. ./bourse test lists the tests that passed only on retry. -->
             <rerunFailingTestsCount>1</rerunFailingTestsCount>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
           </configuration>
@@ -257,7 +257,7 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- Maven may run on any JDK from 17; what is compiled, generated and tested runs on 25 or later. -->
+        <!-- Maven may run on JDK 17 or later. Compilation, code generation and tests use JDK 25 or later. -->
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-toolchains-plugin</artifactId><version>3.3.0</version>
         <executions>
           <execution>
