@@ -4,7 +4,7 @@
 # Environment: WORK, an empty folder; ARCHIVE, the output of ./bourse package; POSTGRES, a folder with bin/postgres; REDIS, a
 # program.
 
-build() { # does what Containerfile says, over the root folder of this machine
+build() { # runs the steps of Containerfile on an overlay of the root folder of this machine
   mkdir -p "$WORK"/{upper,work,image,volumes}
   mount -t overlay overlay -o "lowerdir=/,upperdir=$WORK/upper,workdir=$WORK/work" "$IMAGE"
   rm -rf "$IMAGE"/{usr/bin,usr/lib,etc,var/lib}/bourse
@@ -58,7 +58,7 @@ start() { # names of services
   done
 }
 
-remove() { # name: as when the container is made anew, or its machine is lost
+remove() { # name: simulates the removal of a container or the loss of its machine
   echo "== remove $1, after $SECONDS s"
   ip netns pids "$1" | xargs kill -KILL
   wait "${processes[$1]}" || true

@@ -84,14 +84,14 @@ power_off() { # address
   mv "$WORK/$1" "$WORK/$1.lost"
 }
 
-on() { # address: runs what is on standard input there, as an administrator
+on() { # address: runs the script on standard input on that host, as root
   echo "== on $1, after $SECONDS s"
   cat > "$WORK/$1/root/home/admin/step.sh"
   nsenter --net="/run/netns/$1" env -i PATH=/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin HOME=/home/admin \
     chroot "$WORK/$1/root" bash -c 'cd && exec bash -euo pipefail -x step.sh' < /dev/null 2>&1
 }
 
-save_metrics() { # of every role, as Prometheus gets them
+save_metrics() { # scrapes the metrics of every role
   local host port
   for host in 10.0.0.11 10.0.0.12; do
     # Send a request that is rejected, because rejects are also counted.

@@ -73,8 +73,8 @@ class Trader:
         self.connection = None
         self.next_report = 1
         self.next_request = 0
-        self.unanswered = {}  # By number, in their order: name and fields.
-        self.repeated = 0     # Requests up to this one may have a copy on its way through another gateway.
+        self.unanswered = {}  # Name and fields by request number, in send order.
+        self.repeated = 0     # Requests up to this one may still be in flight through another gateway.
         self.done = {}        # RequestDone of each request, by number.
         self.accepted = collections.Counter()  # Client order ids.
         self.open_orders = set()
