@@ -64,8 +64,7 @@ final class GenerateJooq {
                     .withInputSchema("public")
                     .withOutputSchemaToDefault(true)
                     .withIncludes(".*")
-                    .withExcludes(
-                        "flyway_.*|.*_view|decimal_amount|ns_time|klines_.+|bar_start|make_.*bars|month_.+|archiv(e|able)_.+"))
+                    .withExcludes("flyway_.*|.*_view|decimal_amount|ns_time|klines_.+|bar_start|make_.*bars|month_.+|archiv(e|able)_.+"))
                 .withGenerate(new Generate()
                     .withDeprecated(false)
                     .withComments(false)

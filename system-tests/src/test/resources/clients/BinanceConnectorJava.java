@@ -129,8 +129,7 @@ final class BinanceConnectorJava {
         streams.closeAllConnections();
     }
 
-    private static void socketApi(final WebSocketApiClientImpl socket, final BlockingQueue<String> answers,
-        final Trade trade) throws Exception {
+    private static void socketApi(final WebSocketApiClientImpl socket, final BlockingQueue<String> answers, final Trade trade) throws Exception {
         for (final String name : List.of("ping", "serverTime", "exchangeInfo")) {
             ask(answers, socket.general(), name, new JSONObject());
         }
