@@ -4,7 +4,7 @@
 set -euo pipefail
 
 # All of Java SE, so that no library misses a module, and what Agrona, Aeron, and those who look for a fault need beside it.
-MODULES=java.se,jdk.unsupported,jdk.management,jdk.zipfs,jdk.naming.dns,jdk.httpserver,jdk.jfr,jdk.jcmd
+MODULES=java.se,jdk.unsupported,jdk.management,jdk.net,jdk.zipfs,jdk.naming.dns,jdk.httpserver,jdk.jfr,jdk.jcmd
 HERE="$ROOT/deploy/src/package"
 OUT="$ROOT/target/package"
 

@@ -1,9 +1,13 @@
 package io.bourse.marketdata;
 
+import io.netty.channel.Channel;
 import io.netty.resolver.DefaultAddressResolverGroup;
 import org.redisson.Redisson;
 import org.redisson.api.RedissonClient;
+import org.redisson.client.DefaultNettyHook;
 import org.redisson.client.codec.StringCodec;
+import org.redisson.client.handler.CommandPubSubDecoder;
+import org.redisson.client.handler.PingConnectionHandler;
 import org.redisson.config.BaseConfig;
 import org.redisson.config.BaseMasterSlaveServersConfig;
 import org.redisson.config.Config;
@@ -30,6 +34,8 @@ final class RedisClient {
     /** Interval of keep-alive pings on idle connections. */
     static final int PING_INTERVAL_MS = 10_000;
 
+    private static final int KEEP_ALIVE_SECONDS = 2;
+    private static final int KEEP_ALIVE_PROBES = 4;
     private static final int THREADS = 2;
     private static final int CONNECTIONS = 2;
     private static final int TOPOLOGY_INTERVAL_MS = 1_000;
@@ -58,6 +64,8 @@ final class RedisClient {
             // Uses the resolver of the system. The default one listens for DNS responses on all addresses of the host.
             .setAddressResolverGroupFactory((datagrams, sockets, nameServers) -> DefaultAddressResolverGroup.INSTANCE);
         config.setUsername(target.user()).setPassword(target.password());
+        config.setNettyHook(new NoPingsOnSubscriptions()).setTcpKeepAliveIdle(KEEP_ALIVE_SECONDS)
+            .setTcpKeepAliveInterval(KEEP_ALIVE_SECONDS).setTcpKeepAliveCount(KEEP_ALIVE_PROBES);
         servers(config, target)
             .setTimeout(TIMEOUT_MS).setConnectTimeout(CONNECT_TIMEOUT_MS).setSubscriptionTimeout(TIMEOUT_MS)
             .setRetryAttempts(RETRY_ATTEMPTS).setRetryDelay(new ConstantDelay(Duration.ofMillis(RETRY_DELAY_MS)))
@@ -87,5 +95,18 @@ final class RedisClient {
             .setMasterConnectionMinimumIdleSize(1).setMasterConnectionPoolSize(CONNECTIONS)
             .setSubscriptionConnectionMinimumIdleSize(1).setSubscriptionConnectionPoolSize(CONNECTIONS)
             .setDnsMonitoringInterval(DNS_INTERVAL_MS);
+    }
+
+    /**
+     * Redisson 4.7 skips a published message if one read ends within it and also contains the reply to a ping. TCP keep-alive
+     * detects a dead subscription instead.
+     */
+    private static final class NoPingsOnSubscriptions extends DefaultNettyHook {
+        @Override
+        public void afterChannelInitialization(final Channel channel) {
+            if (channel.pipeline().get(CommandPubSubDecoder.class) != null) {
+                channel.pipeline().remove(PingConnectionHandler.class);
+            }
+        }
     }
 }

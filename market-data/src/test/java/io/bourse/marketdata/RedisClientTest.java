@@ -5,10 +5,19 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.redisson.Redisson;
+import org.redisson.api.RedissonClient;
 import org.redisson.client.codec.StringCodec;
 import org.redisson.config.Config;
+
+import java.nio.file.Path;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -19,6 +28,33 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class RedisClientTest {
+    @Test
+    void shouldLoseNoPublishedMessageToPings(@TempDir final Path folder) {
+        final int bursts = 10;
+        final int messagesPerBurst = 1_000;
+        try (TestRedis redis = new TestRedis(folder)) {
+            final Config config = RedisClient.config(redis.url(), "test");
+            config.useSingleServer().setPingConnectionInterval(1_000);
+            final RedissonClient client = Redisson.create(config);
+            try {
+                final Queue<String> received = new ConcurrentLinkedQueue<>();
+                client.getPatternTopic("t*").addListener(String.class, (pattern, channel, data) -> received.add(data));
+                for (int burst = 0; burst < bursts; burst++) {
+                    // A ping that arrives during the pause is answered together with the burst.
+                    redis.command("CLIENT PAUSE 300");
+                    LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(290));
+                    redis.command("EVAL \"for i = 1, " + messagesPerBurst +
+                        " do redis.call('publish', 't', string.rep('x', 100)) end\" 0");
+                }
+                redis.command("PUBLISH t last");
+                Await.await("the last message has arrived", () -> received.contains("last"));
+                assertEquals(bursts * messagesPerBurst + 1, received.size());
+            } finally {
+                client.shutdown();
+            }
+        }
+    }
+
     @Test
     void shouldOnlyUseTheCodecForTexts() {
         assertSame(StringCodec.INSTANCE, RedisClient.config("redis://localhost:1", "test").getCodec());

@@ -139,10 +139,9 @@ final class ArchitectureTest {
 
     @Test
     void shouldSpeakHttpOnlyInTheGateway() {
-        // market-data uses this resolver for its Redis client, because the default one listens on all addresses.
-        check(noClasses().that().resideOutsideOfPackage(GATEWAY).should().dependOnClassesThat(
-            JavaClass.Predicates.resideInAPackage("io.netty..")
-                .and(DescribedPredicate.not(JavaClass.Predicates.resideInAPackage("io.netty.resolver")))));
+        // RedisClient configures the Netty inside Redisson.
+        check(noClasses().that().resideOutsideOfPackage(GATEWAY).and().haveNameNotMatching(".*\\.RedisClient(\\$.*)?").should()
+            .dependOnClassesThat().resideInAPackage("io.netty.."));
     }
 
     @Test
