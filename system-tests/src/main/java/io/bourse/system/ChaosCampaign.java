@@ -146,10 +146,12 @@ final class ChaosCampaign {
             final String name = "t" + traders.size();
             final long accountId = accounts.get(user.userId());
             final long seed = plan.seed() + traders.size();
+            final List<String> addresses = new ArrayList<>(exchange.binaryAddresses());
+            Collections.rotate(addresses, traders.size());
             traders.add(traders.size() < load.traders() ?
                 new Trader(ChaosExchange.GATEWAYS.stream().map(gateway -> user.at(exchange.gatewayUrl(gateway))).toList(), name,
                     accountId, seed, Math.max(1, load.requestsPerSecond() / load.traders()), progress) :
-                new BinaryTrader(user, exchange.binaryAddresses(), accountId, instrumentId, seed,
+                new BinaryTrader(user, addresses, accountId, instrumentId, seed,
                     Math.max(1, load.binaryRequestsPerSecond() / load.binaryTraders()), progress));
         }
         traders.forEach(trader ->
@@ -210,7 +212,7 @@ final class ChaosCampaign {
             coldStart == null ? "" : ", leader " + coldStart.leaderMs() + " ms after the last start, gateways " +
                 coldStart.gatewaysMs() + " ms later"));
         if (!isWell) {
-            violate("I14 not well " + wellWithin.toSeconds() + " s after fault " + fault.number() + " " + kind.text() + " " +
+            violate("I14 not recovered " + wellWithin.toSeconds() + " s after fault " + fault.number() + " " + kind.text() + " " +
                 fault.text() + ": " + (ailment[0].isEmpty() ? "no orders are acknowledged" : ailment[0]));
             return false;
         }

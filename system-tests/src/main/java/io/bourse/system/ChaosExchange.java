@@ -14,6 +14,7 @@ import io.bourse.persistence.Users;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -364,11 +365,16 @@ final class ChaosExchange implements AutoCloseable {
             throw new UncheckedIOException(ex);
         }
         final String classPath = System.getProperty("java.class.path");
-        define(host, List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        final List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
+        // Hosts use the AOT cache of this process, if it has one.
+        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+            .filter(option -> option.matches("-XX:AOTCache=.*|-Xlog:(aot|cds)=off")).forEach(command::add);
+        command.addAll(List.of(
             "@" + Path.of(System.getProperty("bourse.root", "."), "jvm.options"), "-XX:+UseSerialGC", "-Xmx256m",
             "-XX:ErrorFile=" + folder.resolve("log/hs_err_" + host + "_%p.log"),
             "-Dlogback.configurationFile=bourse-role-logback.xml", "-cp",
             patches.containsKey(host) ? patches.get(host) + ":" + classPath : classPath, mainClass, "@" + file));
+        define(host, command);
     }
 
     private void define(final String host, final List<String> command) {

@@ -33,7 +33,7 @@ final class Trader implements ChaosTrader {
     private static final int LOT_DECIMALS = 3;
     private static final int FAR_ORDERS_MAX = 200;
 
-    private final List<RestClient> doors;
+    private final List<RestClient> gateways;
     private final String name;
     private final long accountId;
     private final Random random;
@@ -44,23 +44,23 @@ final class Trader implements ChaosTrader {
     private final List<Attempt> open = new ArrayList<>();
     private final List<String> complaints = new CopyOnWriteArrayList<>();
     private final AtomicBoolean isReading = new AtomicBoolean();
-    private int door;
+    private int gateway;
     private int farCount;
     private int orderCount;
     private volatile boolean isRunning = true;
     private volatile RuntimeException failure;
 
-    /** @param doors clients of the same user, one per gateway */
+    /** @param gateways clients of the same user, one per gateway */
     Trader(
-        final List<RestClient> doors, final String name, final long accountId, final long seed, final int requestsPerSecond,
+        final List<RestClient> gateways, final String name, final long accountId, final long seed, final int requestsPerSecond,
         final Progress progress) {
-        this.doors = List.copyOf(doors);
+        this.gateways = List.copyOf(gateways);
         this.name = name;
         this.accountId = accountId;
         this.random = new Random(seed);
         this.pauseNs = TimeUnit.SECONDS.toNanos(1) / requestsPerSecond;
         this.progress = progress;
-        this.door = (int) Math.floorMod(seed, (long) doors.size());
+        this.gateway = (int) Math.floorMod(seed, (long) gateways.size());
     }
 
     @Override
@@ -101,7 +101,7 @@ final class Trader implements ChaosTrader {
 
     @Override
     public RestClient client() {
-        return doors.getFirst();
+        return gateways.getFirst();
     }
 
     long accountId() {
@@ -116,7 +116,7 @@ final class Trader implements ChaosTrader {
             // The trader replaces an order by a cancel and a new order.
             cancelOne();
             enterOne();
-        } else if (dice < 32 && doors.size() > 1 && farCount < FAR_ORDERS_MAX) {
+        } else if (dice < 32 && gateways.size() > 1 && farCount < FAR_ORDERS_MAX) {
             enterTwice();
         } else if (dice < 38) {
             readAside(dice < 35 && !open.isEmpty() ? open.get(random.nextInt(open.size())) : null);
@@ -149,10 +149,11 @@ final class Trader implements ChaosTrader {
         farCount++;
         final boolean isBuy = random.nextBoolean();
         final Map<String, Object> order = order(isBuy, MIDDLE_TICKS + (isBuy ? -FAR_TICKS : FAR_TICKS));
-        final RestClient other = doors.get((door + 1) % doors.size());
+        final RestClient other = gateways.get((gateway + 1) % gateways.size());
         final long sentNs = System.nanoTime();
+        // The common pool has one thread on two cores: a gateway that does not answer would block all traders.
         final CompletableFuture<Answer> second =
-            CompletableFuture.supplyAsync(() -> answerOf(() -> other.post("/api/v1/order", order)));
+            CompletableFuture.supplyAsync(() -> answerOf(() -> other.post("/api/v1/order", order)), Thread::startVirtualThread);
         final Answer answer = ask(client -> client.post("/api/v1/order", order));
         final List<Attempt> attempts = List.of(attempt(order, answer, sentNs), attempt(order, second.join(), sentNs));
         final List<Attempt> taken =
@@ -202,7 +203,7 @@ final class Trader implements ChaosTrader {
      */
     private void readAside(final Attempt order) {
         if (isReading.compareAndSet(false, true)) {
-            final RestClient client = doors.get(door);
+            final RestClient client = gateways.get(gateway);
             Thread.ofVirtual().start(() -> {
                 try {
                     if (order == null) {
@@ -244,10 +245,10 @@ final class Trader implements ChaosTrader {
     }
 
     private Answer ask(final Request request) {
-        final RestClient client = doors.get(door);
+        final RestClient client = gateways.get(gateway);
         final Answer answer = answerOf(() -> request.sentBy(client));
         if (answer.status() == 0 || answer.status() == 503) {
-            door = (door + 1) % doors.size();
+            gateway = (gateway + 1) % gateways.size();
         }
         return answer;
     }
