@@ -40,15 +40,15 @@ final class LargeExchange {
         header.gatewayId = GATEWAY_ID;
         header.timestampNs = 1_700_000_000_000_000_000L;
         engine.gatewayLogon(header, 1);
-        engine.defineAsset(next(0), 'A', 0, 0);
-        engine.defineAsset(next(0), 'B', 0, 0);
+        engine.markets().defineAsset(next(0), 'A', 0, 0);
+        engine.markets().defineAsset(next(0), 'B', 0, 0);
         for (int i = 0; i < instruments; i++) {
-            engine.defineInstrument(next(0), definition(i));
+            engine.markets().defineInstrument(next(0), definition(i));
         }
         for (int i = 1; i <= accounts; i++) {
-            engine.createAccount(next(0), random.nextLong(), i, 0);
-            engine.deposit(next(i), 1, MONEY, 0, 1);
-            engine.deposit(next(i), 2, MONEY, 0, 2);
+            engine.accounts().createAccount(next(0), random.nextLong(), i, 0);
+            engine.accounts().deposit(next(i), 1, MONEY, 0, 1);
+            engine.accounts().deposit(next(i), 2, MONEY, 0, 2);
         }
         for (int i = 0; i < orders; i++) {
             for (int ended = 0; ended < endedBetween; ended++) {

@@ -75,22 +75,23 @@ final class AccountCommandAdapter {
             case DepositDecoder.TEMPLATE_ID -> {
                 deposit.wrap(message, HEADER_LENGTH, blockLength, version);
                 final Id128Decoder id = deposit.idempotencyId();
-                engine.deposit(header, deposit.assetId(), deposit.amount(), id.high(), id.low());
+                engine.accounts().deposit(header, deposit.assetId(), deposit.amount(), id.high(), id.low());
             }
             case RequestWithdrawalDecoder.TEMPLATE_ID -> {
                 requestWithdrawal.wrap(message, HEADER_LENGTH, blockLength, version);
                 final Id128Decoder id = requestWithdrawal.idempotencyId();
-                engine.requestWithdrawal(header, requestWithdrawal.assetId(), requestWithdrawal.amount(), id.high(), id.low(),
+                engine.accounts().requestWithdrawal(header, requestWithdrawal.assetId(), requestWithdrawal.amount(), id.high(),
+                    id.low(),
                     requestWithdrawal.settleAtOnce() == 1);
             }
             case FinishWithdrawalDecoder.TEMPLATE_ID -> {
                 finishWithdrawal.wrap(message, HEADER_LENGTH, blockLength, version);
-                engine.finishWithdrawal(header, finishWithdrawal.withdrawalId(), finishWithdrawal.outcomeRaw());
+                engine.accounts().finishWithdrawal(header, finishWithdrawal.withdrawalId(), finishWithdrawal.outcomeRaw());
             }
             default -> {
                 transfer.wrap(message, HEADER_LENGTH, blockLength, version);
                 final Id128Decoder id = transfer.idempotencyId();
-                engine.transfer(
+                engine.accounts().transfer(
                     header, transfer.toAccountId(), transfer.assetId(), transfer.amount(), id.high(), id.low());
             }
         }
@@ -102,22 +103,23 @@ final class AccountCommandAdapter {
         switch (header.commandTemplateId) {
             case CreateAccountDecoder.TEMPLATE_ID -> {
                 final Id128Decoder id = createAccount.wrap(message, HEADER_LENGTH, blockLength, version).externalId();
-                engine.createAccount(header, id.high(), id.low(), since2(version, createAccount.masterAccountId()));
+                engine.accounts().createAccount(header, id.high(), id.low(), since2(version, createAccount.masterAccountId()));
             }
             case SetFeeAssetDecoder.TEMPLATE_ID ->
-                engine.setFeeAsset(header, setFeeAsset.wrap(message, HEADER_LENGTH, blockLength, version).inQuote());
+                engine.accounts().setFeeAsset(header, setFeeAsset.wrap(message, HEADER_LENGTH, blockLength, version).inQuote());
             case BlockAccountDecoder.TEMPLATE_ID -> {
                 blockAccount.wrap(message, HEADER_LENGTH, blockLength, version);
-                engine.blockAccount(header, blockAccount.targetAccountId(), blockAccount.blocked());
+                engine.accounts().blockAccount(header, blockAccount.targetAccountId(), blockAccount.blocked());
             }
             case BlockSessionDecoder.TEMPLATE_ID -> {
                 blockSession.wrap(message, HEADER_LENGTH, blockLength, version);
-                engine.blockSession(
+                engine.accounts().blockSession(
                     header, blockSession.targetAccountId(), blockSession.sessionId(), blockSession.blocked());
             }
             default -> {
                 setAccountSettings.wrap(message, HEADER_LENGTH, blockLength, version);
-                engine.setAccountSettings(header, setAccountSettings.targetAccountId(), setAccountSettings.tradeGroup(),
+                engine.accounts().setAccountSettings(header, setAccountSettings.targetAccountId(),
+                    setAccountSettings.tradeGroup(),
                     setAccountSettings.feeTier(), setAccountSettings.maxOpenOrders(), setAccountSettings.maxOpenNotional());
             }
         }
@@ -130,28 +132,28 @@ final class AccountCommandAdapter {
             case DefineAssetDecoder.TEMPLATE_ID -> {
                 defineAsset.wrap(message, HEADER_LENGTH, blockLength, version);
                 final Packed2Decoder symbol = defineAsset.symbol();
-                engine.defineAsset(header, symbol.word0(), symbol.word1(), defineAsset.decimals());
+                engine.markets().defineAsset(header, symbol.word0(), symbol.word1(), defineAsset.decimals());
             }
             case DefineInstrumentDecoder.TEMPLATE_ID ->
                 onDefineInstrument(header, defineInstrument.wrap(message, HEADER_LENGTH, blockLength, version), version);
             case SetInstrumentStateDecoder.TEMPLATE_ID -> {
                 setInstrumentState.wrap(message, HEADER_LENGTH, blockLength, version);
-                engine.setInstrumentState(header, setInstrumentState.instrumentId(), setInstrumentState.stateRaw());
+                engine.markets().setInstrumentState(header, setInstrumentState.instrumentId(), setInstrumentState.stateRaw());
             }
             case SetReferencePriceDecoder.TEMPLATE_ID -> {
                 setReferencePrice.wrap(message, HEADER_LENGTH, blockLength, version);
-                engine.setReferencePrice(header, setReferencePrice.instrumentId(), setReferencePrice.priceTicks());
+                engine.markets().setReferencePrice(header, setReferencePrice.instrumentId(), setReferencePrice.priceTicks());
             }
             case ChangeInstrumentDecoder.TEMPLATE_ID -> {
                 changeInstrument.wrap(message, HEADER_LENGTH, blockLength, version);
                 change.instrumentId = changeInstrument.instrumentId();
                 change.effectiveNs = changeInstrument.effectiveNs();
                 InstrumentRules.decode(changeInstrument.rules(), change);
-                engine.changeInstrument(header, change);
+                engine.markets().changeInstrument(header, change);
             }
             case SetFeeRatesDecoder.TEMPLATE_ID -> {
                 setFeeRates.wrap(message, HEADER_LENGTH, blockLength, version);
-                engine.setFeeRates(header, setFeeRates.instrumentId(), setFeeRates.feeTier(), setFeeRates.makerFeePpm(),
+                engine.markets().setFeeRates(header, setFeeRates.instrumentId(), setFeeRates.feeTier(), setFeeRates.makerFeePpm(),
                     setFeeRates.takerFeePpm());
             }
             default -> {
@@ -182,6 +184,6 @@ final class AccountCommandAdapter {
         definition.priceBandBasisPoints = since1(version, message.priceBandBasisPoints());
         definition.priceBandMode = since1(version, message.priceBandMode());
         definition.referenceWindowMs = since2(version, message.referenceWindowMs());
-        engine.defineInstrument(header, definition);
+        engine.markets().defineInstrument(header, definition);
     }
 }

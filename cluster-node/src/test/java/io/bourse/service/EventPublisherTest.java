@@ -108,9 +108,9 @@ class EventPublisherTest {
 
     private void setUp() {
         begin(0);
-        engine.defineAsset(header, 'A', 0, 4);
+        engine.markets().defineAsset(header, 'A', 0, 4);
         begin(0);
-        engine.defineAsset(header, 'B', 0, 2);
+        engine.markets().defineAsset(header, 'B', 0, 2);
         final InstrumentDefinition definition = new InstrumentDefinition();
         definition.symbol0 = 'C';
         definition.tickQuoteUnits = 20;
@@ -131,27 +131,27 @@ class EventPublisherTest {
         definition.referencePriceTicks = 150;
         definition.initialState = 1;
         begin(0);
-        engine.defineInstrument(header, definition);
+        engine.markets().defineInstrument(header, definition);
         begin(0);
-        engine.setInstrumentState(header, 1, 2);
+        engine.markets().setInstrumentState(header, 1, 2);
         for (int account = 1; account <= 2; account++) {
             begin(0);
-            engine.createAccount(header, 11, account, 0);
+            engine.accounts().createAccount(header, 11, account, 0);
             for (int asset = 1; asset <= 2; asset++) {
                 begin(account);
-                engine.deposit(header, asset, 10_000_000L + asset, 12, asset);
+                engine.accounts().deposit(header, asset, 10_000_000L + asset, 12, asset);
             }
         }
         begin(1);
-        engine.transfer(header, 2, 1, 17, 13, 1);
+        engine.accounts().transfer(header, 2, 1, 17, 13, 1);
         begin(1);
-        engine.requestWithdrawal(header, 1, 18, 14, 1, false);
+        engine.accounts().requestWithdrawal(header, 1, 18, 14, 1, false);
         begin(0);
-        engine.finishWithdrawal(header, 1, 1);
+        engine.accounts().finishWithdrawal(header, 1, 1);
         begin(1);
-        engine.requestWithdrawal(header, 1, 19, 14, 2, false);
+        engine.accounts().requestWithdrawal(header, 1, 19, 14, 2, false);
         begin(0);
-        engine.finishWithdrawal(header, 2, 2);
+        engine.accounts().finishWithdrawal(header, 2, 2);
     }
 
     /** Sides differ, makers and takers have different accounts, fees, quantities and ids. */
@@ -219,18 +219,18 @@ class EventPublisherTest {
 
     private void auctionAndChange() {
         begin(1);
-        engine.setFeeAsset(header, 1);
+        engine.accounts().setFeeAsset(header, 1);
         begin(0);
-        engine.createAccount(header, 11, 3, 1);
+        engine.accounts().createAccount(header, 11, 3, 1);
         begin(0);
-        engine.setInstrumentState(header, 1, 6);
+        engine.markets().setInstrumentState(header, 1, 6);
         order(1, 0, 1, 1, 164, 5, 0);
         engine.newOrder(header, request);
         header.timestampNs += 1_000_000_000;
         order(2, 1, 1, 1, 163, 3, 0);
         engine.newOrder(header, request);
         begin(0);
-        engine.setInstrumentState(header, 1, 2);
+        engine.markets().setInstrumentState(header, 1, 2);
         final InstrumentChange change = new InstrumentChange();
         for (final InstrumentRule rule : InstrumentRule.values()) {
             change.set(rule, RULES[rule.ordinal()]);
@@ -238,20 +238,20 @@ class EventPublisherTest {
         change.instrumentId = 1;
         change.effectiveNs = header.timestampNs + 100;
         begin(0);
-        engine.changeInstrument(header, change);
+        engine.markets().changeInstrument(header, change);
     }
 
     private void accounts() {
         begin(0);
-        engine.setAccountSettings(header, 1, 5, 6, 7, 80_000_000);
+        engine.accounts().setAccountSettings(header, 1, 5, 6, 7, 80_000_000);
         begin(0);
-        engine.setFeeRates(header, 1, 6, -15, 16);
+        engine.markets().setFeeRates(header, 1, 6, -15, 16);
         begin(1);
         engine.setDeadManTimer(header, 1_000);
         begin(0);
-        engine.blockSession(header, 1, 66, 1);
+        engine.accounts().blockSession(header, 1, 66, 1);
         begin(0);
-        engine.blockAccount(header, 2, 1);
+        engine.accounts().blockAccount(header, 2, 1);
         begin(0);
         header.timestampNs += 5_000;
         engine.onTimer(header);

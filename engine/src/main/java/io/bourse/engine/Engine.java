@@ -33,7 +33,6 @@ public final class Engine {
     private final TriggeredStops triggered;
     private final Matcher matcher;
     private final Activations activations;
-    private final InstrumentCommands instrumentCommands;
     private final DueWork dueWork;
     private final OrderCommands orderCommands;
     private final OrderListCommands orderListCommands;
@@ -44,15 +43,14 @@ public final class Engine {
     private final DeadManTimers deadManTimers = new DeadManTimers();
     private final DiskSpaceReports storage = new DiskSpaceReports();
     private final Transfers transfers;
-    private final Definitions definitions;
+    private final CommandCycle cycle;
+    private final AccountOperations accounts;
+    private final MarketOperations markets;
     private final EngineState state;
-    private final CommandResult result = new CommandResult();
+    private final CommandResult result;
     /** Header of timers: gateway 0. */
     private final CommandHeader timerHeader = new CommandHeader();
     private final StateHash stateHash = new StateHash();
-    private long timestampNs;
-    /** Account whose client session has sent the current request; null: none. */
-    private Account requester;
     /** Hash of the loaded records if they were of an older format; else 0. */
     private long olderFormatHash;
 
@@ -74,7 +72,8 @@ public final class Engine {
         matcher = new Matcher(
             listener, instruments, orders, lifecycle, expiries, triggered, trades, touched, live, capacity, quoteSets);
         activations = new Activations(listener, lifecycle, expiries, triggered, lists, capacity, matcher);
-        instrumentCommands = new InstrumentCommands(listener, instruments, ledger, orders, lifecycle, expiries,
+        final InstrumentCommands instrumentCommands = new InstrumentCommands(
+            listener, instruments, ledger, orders, lifecycle, expiries,
             new Auctions(listener, orders, lifecycle, expiries, touched, trades, quoteSets, triggered));
         blockedSessions = new BlockedSessions(limits.blockedSessions(), hashing);
         clientSessions = new ClientSessions(gateways, massCancels);
@@ -92,9 +91,22 @@ public final class Engine {
         quoteCommands = new QuoteCommands(listener, ledger, instruments, orders, validator, amendments, lifecycle,
             orderCommands, quoteSets);
         transfers = new Transfers(limits, listener, ledger, hashing);
-        definitions = new Definitions(listener, ledger, instruments);
+        cycle = new CommandCycle(listener, gateways, expiries, dueWork, triggered, activations, matcher);
+        result = cycle.result;
+        accounts = new AccountOperations(cycle, ledger, accountCommands, transfers);
+        markets = new MarketOperations(cycle, new Definitions(listener, ledger, instruments), instrumentCommands);
         state = new EngineState(ledger, instruments, orders, matcher, transfers, gateways,
             blockedSessions, clientSessions, storage);
+    }
+
+    /** The commands for accounts and money. */
+    public AccountOperations accounts() {
+        return accounts;
+    }
+
+    /** The commands for assets and instruments. */
+    public MarketOperations markets() {
+        return markets;
     }
 
     /**
@@ -114,9 +126,9 @@ public final class Engine {
             // Nothing is hashed yet: there is no command before a logon.
             hashing.salt(header.timestampNs);
         }
-        advanceTime(header.timestampNs);
+        cycle.advanceTime(header.timestampNs);
         if (gatewayEpoch != lastEpoch) {
-            clientSessions.onGatewayGone(gateways.indexOf(header.gatewayId), timestampNs);
+            clientSessions.onGatewayGone(gateways.indexOf(header.gatewayId), cycle.timestampNs);
         }
         listener.onGatewayLoggedOn(header.gatewayId, gatewayEpoch, lastInSequence(header.gatewayId));
         return true;
@@ -129,9 +141,9 @@ public final class Engine {
     public void gatewayClosed(final int gatewayId, final long closedNs) {
         final int index = gateways.indexOf(gatewayId);
         if (index >= 0 && clientSessions.isAnyConnectedTo(gatewayId)) {
-            advanceTime(closedNs);
+            cycle.advanceTime(closedNs);
             gateways.closed(index, true);
-            clientSessions.onGatewayGone(index, timestampNs);
+            clientSessions.onGatewayGone(index, cycle.timestampNs);
         }
     }
 
@@ -140,9 +152,9 @@ public final class Engine {
      * the last request executed (subject) and that of the newest report; UNKNOWN_ACCOUNT, MALFORMED (below 1), LIMIT_REACHED.
      */
     public void openSession(final CommandHeader header, final int sessionId) {
-        begin(header);
-        end(header, clientSessions.open(
-            ledger.account(header.accountId), sessionId, header.gatewayId, timestampNs, result));
+        cycle.begin(header);
+        cycle.end(header, clientSessions.open(
+            ledger.account(header.accountId), sessionId, header.gatewayId, cycle.timestampNs, result));
     }
 
     /**
@@ -156,13 +168,13 @@ public final class Engine {
         }
         final Account account = ledger.account(header.accountId);
         final RejectReason reason = clientSessions.admit(
-            account, header.clientSessionId, header.correlationId, Math.max(timestampNs, header.timestampNs));
+            account, header.clientSessionId, header.correlationId, Math.max(cycle.timestampNs, header.timestampNs));
         if (reason == null) {
-            requester = account;
+            cycle.requester = account;
             return true;
         }
-        begin(header);
-        end(header, reason);
+        cycle.begin(header);
+        cycle.end(header, reason);
         return false;
     }
 
@@ -179,8 +191,8 @@ public final class Engine {
 
     /** Handles a sequenced message that could not be decoded: it takes its place in the sequence and gets a MALFORMED result. */
     public void rejectMalformed(final CommandHeader header) {
-        begin(header);
-        end(header, RejectReason.MALFORMED);
+        cycle.begin(header);
+        cycle.end(header, RejectReason.MALFORMED);
     }
 
     /**
@@ -188,10 +200,10 @@ public final class Engine {
      * {@link OrderValidator}.
      */
     public void newOrder(final CommandHeader header, final OrderRequest request) {
-        begin(header);
+        cycle.begin(header);
         // Waiting stops are older than this order, so they come first. All other commands take effect before waiting stops.
         triggered.activate(activations);
-        end(header, orderCommands.enter(header.accountId, request, timestampNs, result));
+        cycle.end(header, orderCommands.enter(header.accountId, request, cycle.timestampNs, result));
     }
 
     /**
@@ -199,9 +211,9 @@ public final class Engine {
      * order of the list; if an order is rejected, the reason and its client order id. See docs/ENGINE.md section 14.
      */
     public void newOrderList(final CommandHeader header, final OrderListRequest request) {
-        begin(header);
+        cycle.begin(header);
         triggered.activate(activations);
-        end(header, orderListCommands.enter(header.accountId, request, timestampNs, result));
+        cycle.end(header, orderListCommands.enter(header.accountId, request, cycle.timestampNs, result));
     }
 
     /**
@@ -211,8 +223,8 @@ public final class Engine {
      */
     public void cancelOrder(
         final CommandHeader header, final long orderId, final ClientOrderId clientOrderId) {
-        begin(header);
-        end(header, orderCommands.cancel(header.accountId, orderId, clientOrderId, result));
+        cycle.begin(header);
+        cycle.end(header, orderCommands.cancel(header.accountId, orderId, clientOrderId, result));
     }
 
     /**
@@ -221,8 +233,8 @@ public final class Engine {
      * INVALID_SIDE, UNKNOWN_ACCOUNT.
      */
     public void cancelAll(final CommandHeader header, final int instrumentId, final int side, final long sessionId) {
-        begin(header);
-        end(header, accountCommands.cancelAll(header.accountId, instrumentId, side, sessionId, result));
+        cycle.begin(header);
+        cycle.end(header, accountCommands.cancelAll(header.accountId, instrumentId, side, sessionId, result));
     }
 
     /**
@@ -230,8 +242,8 @@ public final class Engine {
      * (none is open).
      */
     public void cancelOrderList(final CommandHeader header, final long listId) {
-        begin(header);
-        end(header, accountCommands.cancelOrderList(header.accountId, listId, result));
+        cycle.begin(header);
+        cycle.end(header, accountCommands.cancelOrderList(header.accountId, listId, result));
     }
 
     /**
@@ -241,8 +253,8 @@ public final class Engine {
      * UNKNOWN_INSTRUMENT, INVALID_QUANTITY, INVALID_PRICE, QUOTE_CROSSED. See docs/ENGINE.md section 17.
      */
     public void massQuote(final CommandHeader header, final MassQuoteRequest request) {
-        begin(header);
-        end(header, quoteCommands.quote(header.accountId, request, timestampNs, result));
+        cycle.begin(header);
+        cycle.end(header, quoteCommands.quote(header.accountId, request, cycle.timestampNs, result));
     }
 
     /**
@@ -256,8 +268,8 @@ public final class Engine {
      */
     public void resetProtection(
         final CommandHeader header, final int quoteSetId, final long windowNs, final long maxLots, final int maxFills) {
-        begin(header);
-        end(header, quoteCommands.resetProtection(header.accountId, quoteSetId, windowNs, maxLots, maxFills, result));
+        cycle.begin(header);
+        cycle.end(header, quoteCommands.resetProtection(header.accountId, quoteSetId, windowNs, maxLots, maxFills, result));
     }
 
     /**
@@ -269,8 +281,8 @@ public final class Engine {
         final CommandHeader header, final long orderId,
         final ClientOrderId clientOrderId,
         final long newPriceTicks, final long newQuantityLots) {
-        begin(header);
-        end(header, orderCommands.amend(header.accountId, orderId, clientOrderId, newPriceTicks, newQuantityLots, result));
+        cycle.begin(header);
+        cycle.end(header, orderCommands.amend(header.accountId, orderId, clientOrderId, newPriceTicks, newQuantityLots, result));
     }
 
     /**
@@ -278,66 +290,14 @@ public final class Engine {
      * another gateway. Outcomes: the count; MALFORMED (session 0), UNKNOWN_ACCOUNT.
      */
     public void endSession(final CommandHeader header, final long sessionId) {
-        begin(header);
-        end(header, accountCommands.endSession(header.accountId, sessionId, header.gatewayId, result));
+        cycle.begin(header);
+        cycle.end(header, accountCommands.endSession(header.accountId, sessionId, header.gatewayId, result));
     }
 
     /** (Re)starts the dead-man timer of the account; 0 stops it. Outcomes: UNKNOWN_ACCOUNT, INVALID_TIMEOUT. */
     public void setDeadManTimer(final CommandHeader header, final long timeoutNs) {
-        begin(header);
-        end(header, accountCommands.setDeadManTimer(header.accountId, timeoutNs, timestampNs, result));
-    }
-
-    /** Sets the {@link AccountBlock} code of an account and its family; for the operator. See docs/ENGINE.md section 11. */
-    public void blockAccount(final CommandHeader header, final long accountId, final int blocked) {
-        begin(header);
-        end(header, header.accountId != 0
-            ? RejectReason.NOT_AUTHORISED : accountCommands.blockAccount(accountId, blocked, result));
-    }
-
-    /** Blocks (1) or unblocks (0) a session; for the operator. Outcomes: see docs/ENGINE.md section 11. */
-    public void blockSession(final CommandHeader header, final long accountId, final long sessionId, final int blocked) {
-        begin(header);
-        end(header, header.accountId != 0
-            ? RejectReason.NOT_AUTHORISED : accountCommands.blockSession(accountId, sessionId, blocked, result));
-    }
-
-    /** Sets trade group, fee tier and risk limits of an account; for the operator. See docs/ENGINE.md section 12. */
-    public void setAccountSettings(
-        final CommandHeader header, final long accountId, final long tradeGroup, final int feeTier,
-        final int maxOpenOrders, final long maxOpenNotional) {
-        begin(header);
-        end(header, header.accountId != 0 ? RejectReason.NOT_AUTHORISED : accountCommands.setSettings(
-            accountId, tradeGroup, feeTier, maxOpenOrders, maxOpenNotional, result));
-    }
-
-    /** Lets the account pay fees in the quote asset (1) or the asset received (0). Rejects: UNKNOWN_ACCOUNT, INVALID_SETTING. */
-    public void setFeeAsset(final CommandHeader header, final int inQuote) {
-        begin(header);
-        end(header, accountCommands.setFeeAsset(header.accountId, inQuote, result));
-    }
-
-    /** Sets the rates of a fee tier of an instrument; for the operator. See docs/ENGINE.md section 12. */
-    public void setFeeRates(
-        final CommandHeader header, final int instrumentId, final int feeTier, final int makerFeePpm, final int takerFeePpm) {
-        begin(header);
-        end(header, header.accountId != 0 ? RejectReason.NOT_AUTHORISED : definitions.setFeeRates(
-            instrumentId, feeTier, makerFeePpm, takerFeePpm, result));
-    }
-
-    /**
-     * Moves money from the account to another one; for the operator (account 0), from the collected fees. Idempotent like
-     * deposits. See docs/ENGINE.md section 2.
-     */
-    public void transfer(
-        final CommandHeader header, final long toAccountId, final int assetId, final long amount,
-        final long idempotencyHigh, final long idempotencyLow) {
-        begin(header);
-        final Account payee = ledger.account(toAccountId);
-        end(header, header.accountId == 0
-            ? transfers.transferFees(payee, assetId, amount, idempotencyHigh, idempotencyLow, result)
-            : transfers.transfer(ledger.account(header.accountId), payee, assetId, amount, idempotencyHigh, idempotencyLow,
-                result));
+        cycle.begin(header);
+        cycle.end(header, accountCommands.setDeadManTimer(header.accountId, timeoutNs, cycle.timestampNs, result));
     }
 
     /**
@@ -358,8 +318,8 @@ public final class Engine {
     public void onTimer(final CommandHeader header) {
         timerHeader.timestampNs = header.timestampNs;
         timerHeader.logPosition = header.logPosition;
-        begin(header.timestampNs);
-        end(timerHeader, null);
+        cycle.begin(header.timestampNs);
+        cycle.end(timerHeader, null);
     }
 
     /** When the engine next needs {@link #onTimer}, ns, never before engine time; Long.MAX_VALUE: never. */
@@ -377,110 +337,9 @@ public final class Engine {
     public void replaceOrder(
         final CommandHeader header, final long originalOrderId,
         final ClientOrderId originalClientOrderId, final OrderRequest request, final int mode) {
-        begin(header);
-        end(header, orderCommands.replace(
-            header.accountId, originalOrderId, originalClientOrderId, request, mode, timestampNs, result));
-    }
-
-    /**
-     * Adds minor units to the account. A repeated id with the same content has no further effect and gets the same answer. The
-     * deposits, withdrawals and transfers of an account share one id space. Outcomes: subject account id and the balance;
-     * MALFORMED (id is 0), UNKNOWN_ACCOUNT, UNKNOWN_ASSET, INVALID_AMOUNT, IDEMPOTENCY_MISMATCH, ALREADY_EXECUTED,
-     * LIMIT_REACHED, OVERFLOW.
-     */
-    public void deposit(
-        final CommandHeader header, final int assetId, final long amount,
-        final long idempotencyHigh, final long idempotencyLow) {
-        begin(header);
-        end(header, transfers.deposit(
-            ledger.account(header.accountId), assetId, amount, idempotencyHigh, idempotencyLow, result));
-    }
-
-    /**
-     * Locks minor units of the account until the withdrawal is finished, or settles it in the same command (settleAtOnce).
-     * Idempotent like deposits. Outcomes: subject withdrawal id and the balance; MALFORMED (id is 0), UNKNOWN_ACCOUNT,
-     * UNKNOWN_ASSET, INVALID_AMOUNT, IDEMPOTENCY_MISMATCH, ALREADY_EXECUTED, LIMIT_REACHED, INSUFFICIENT_BALANCE.
-     */
-    public void requestWithdrawal(
-        final CommandHeader header, final int assetId, final long amount,
-        final long idempotencyHigh, final long idempotencyLow, final boolean settleAtOnce) {
-        begin(header);
-        end(header, transfers.request(ledger.account(header.accountId), assetId, amount,
-            idempotencyHigh, idempotencyLow, settleAtOnce, result));
-    }
-
-    /**
-     * Settles or rejects a pending withdrawal; for the operator. Outcomes: subject withdrawal id and the balance;
-     * NOT_AUTHORISED, INVALID_STATE (not a {@link WithdrawalOutcome} code), UNKNOWN_WITHDRAWAL (also when it is finished).
-     */
-    public void finishWithdrawal(final CommandHeader header, final long withdrawalId, final int outcome) {
-        begin(header);
-        end(header, header.accountId != 0
-            ? RejectReason.NOT_AUTHORISED : transfers.finish(withdrawalId, outcome, result));
-    }
-
-    /**
-     * Opens an account; for the operator. A repeated external id returns the same account. Outcomes: subject account id;
-     * NOT_AUTHORISED, MALFORMED (id is 0), IDEMPOTENCY_MISMATCH (another master), UNKNOWN_ACCOUNT and ACCOUNT_BLOCKED (the
-     * master), LIMIT_REACHED.
-     *
-     * @param masterAccountId the account of which it is a sub-account; 0: none
-     */
-    public void createAccount(
-        final CommandHeader header, final long externalIdHigh, final long externalIdLow, final long masterAccountId) {
-        begin(header);
-        end(header, header.accountId != 0
-            ? RejectReason.NOT_AUTHORISED : accountCommands.create(externalIdHigh, externalIdLow, masterAccountId, result));
-    }
-
-    /**
-     * Defines an asset; for the operator. Symbols consist of A-Z, 0-9 and underscore. Outcomes: subject asset id;
-     * NOT_AUTHORISED, INVALID_DEFINITION, DUPLICATE_SYMBOL (subject: the asset that has it), LIMIT_REACHED.
-     */
-    public void defineAsset(final CommandHeader header, final long symbol0, final long symbol1, final int decimals) {
-        begin(header);
-        end(header, header.accountId != 0
-            ? RejectReason.NOT_AUTHORISED : definitions.defineAsset(symbol0, symbol1, decimals, result));
-    }
-
-    /**
-     * Defines an instrument; for the operator. Tick x lot must be a whole number of quote minor units, maximum price x
-     * maximum quantity must fit into 63 bits, maxNotional is at least 1. Outcomes: subject instrument id; NOT_AUTHORISED,
-     * UNKNOWN_ASSET, INVALID_DEFINITION, INVALID_STATE, DUPLICATE_SYMBOL (subject: the one that has it), LIMIT_REACHED.
-     */
-    public void defineInstrument(final CommandHeader header, final InstrumentDefinition definition) {
-        begin(header);
-        end(header, header.accountId != 0
-            ? RejectReason.NOT_AUTHORISED : definitions.defineInstrument(definition, result));
-    }
-
-    /**
-     * Sets the state of an instrument; for the operator. There is no event if the state stays the same. Outcomes: subject
-     * instrument id; NOT_AUTHORISED, UNKNOWN_INSTRUMENT, INVALID_STATE.
-     */
-    public void setInstrumentState(final CommandHeader header, final int instrumentId, final int instrumentState) {
-        begin(header);
-        end(header, header.accountId != 0
-            ? RejectReason.NOT_AUTHORISED : instrumentCommands.setState(instrumentId, instrumentState, result));
-    }
-
-    /**
-     * Sets the reference price of an instrument; for the operator. Outcomes: subject instrument id; NOT_AUTHORISED,
-     * UNKNOWN_INSTRUMENT, INVALID_STATE (delisted), INVALID_PRICE, PRICE_ABOVE_MAXIMUM.
-     */
-    public void setReferencePrice(final CommandHeader header, final int instrumentId, final long priceTicks) {
-        begin(header);
-        end(header, header.accountId != 0
-            ? RejectReason.NOT_AUTHORISED : instrumentCommands.setReferencePrice(instrumentId, priceTicks, result));
-    }
-
-    /**
-     * Changes rules of an instrument, in place of any change announced before; for the operator. Outcomes: subject instrument
-     * id; NOT_AUTHORISED, UNKNOWN_INSTRUMENT, INVALID_STATE (delisted), INVALID_DEFINITION. See docs/ENGINE.md section 19.
-     */
-    public void changeInstrument(final CommandHeader header, final InstrumentChange change) {
-        begin(header);
-        end(header, header.accountId != 0 ? RejectReason.NOT_AUTHORISED : instrumentCommands.change(change, result));
+        cycle.begin(header);
+        cycle.end(header, orderCommands.replace(
+            header.accountId, originalOrderId, originalClientOrderId, request, mode, cycle.timestampNs, result));
     }
 
     /** An account, or null. Read only. */
@@ -562,12 +421,12 @@ public final class Engine {
 
     /** Engine time: the highest timestamp of any command so far, ns since the epoch. */
     public long timestampNs() {
-        return timestampNs;
+        return cycle.timestampNs;
     }
 
     /** Traverses the whole state, in the order of {@link RecordKind}. */
     public void accept(final StateVisitor visitor) {
-        state.accept(timestampNs, visitor);
+        state.accept(cycle.timestampNs, visitor);
     }
 
     /** Loads the state into a new engine. Throws IllegalStateException if the records are invalid. */
@@ -576,9 +435,9 @@ public final class Engine {
             ledger, instruments, new OrderLoader(ledger, instruments, orders, expiries, triggered, matcher),
             matcher, transfers, gateways, blockedSessions, clientSessions, deadManTimers, hashing, storage);
         final HashedRecords records = new HashedRecords(source);
-        timestampNs = loader.load(records);
+        cycle.timestampNs = loader.load(records);
         olderFormatHash = loader.formatVersion() == EngineState.FORMAT_VERSION ? 0 : records.hash();
-        expiries.nowNs = timestampNs;
+        expiries.nowNs = cycle.timestampNs;
     }
 
     /** 64-bit hash of the state. */
@@ -594,32 +453,5 @@ public final class Engine {
      */
     public long loadedStateHash() {
         return olderFormatHash == 0 ? stateHash() : olderFormatHash;
-    }
-
-    private void begin(final CommandHeader header) {
-        gateways.advance(header.gatewayId, header.inSequence);
-        begin(header.timestampNs);
-    }
-
-    private void begin(final long headerTimestampNs) {
-        advanceTime(headerTimestampNs);
-        result.reset();
-        dueWork.run();
-    }
-
-    private void end(final CommandHeader header, final RejectReason reason) {
-        triggered.activate(activations);
-        matcher.flush();
-        result.rejectReason = reason;
-        if (requester != null) {
-            result.reportNumber = ++requester.reportCount;
-            requester = null;
-        }
-        listener.onCommandResult(header, result);
-    }
-
-    private void advanceTime(final long headerTimestampNs) {
-        timestampNs = Math.max(timestampNs, headerTimestampNs);
-        expiries.nowNs = timestampNs;
     }
 }

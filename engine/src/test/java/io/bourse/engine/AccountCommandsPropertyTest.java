@@ -45,8 +45,8 @@ class AccountCommandsPropertyTest {
             try {
                 header.timestampNs += random.nextInt(40);
                 // These commands drain the due work, two timers each, so that only the command under test has an effect.
-                both(0, target -> target.setInstrumentState(header, 1, InstrumentState.TRADING.code()));
-                both(0, target -> target.setInstrumentState(header, 1, InstrumentState.TRADING.code()));
+                both(0, target -> target.markets().setInstrumentState(header, 1, InstrumentState.TRADING.code()));
+                both(0, target -> target.markets().setInstrumentState(header, 1, InstrumentState.TRADING.code()));
                 step();
                 if (random.nextInt(200) == 0) {
                     reload();
@@ -92,7 +92,7 @@ class AccountCommandsPropertyTest {
                 default -> definition.quoteAssetId = code();
             }
         }
-        check("define", 0, target -> target.defineInstrument(header, definition));
+        check("define", 0, target -> target.markets().defineInstrument(header, definition));
     }
 
     private void setUp() {
@@ -102,16 +102,16 @@ class AccountCommandsPropertyTest {
         copy.gatewayLogon(header, 1);
         for (int i = 1; i <= 2; i++) {
             final int symbol = 'A' + i;
-            both(0, target -> target.defineAsset(header, symbol, 0, 0));
+            both(0, target -> target.markets().defineAsset(header, symbol, 0, 0));
         }
         for (int account = 1; account <= 3; account++) {
             final int externalId = account;
-            both(0, target -> target.createAccount(header, externalId, 0, 0));
-            both(account, target -> target.deposit(header, 1, 1_000_000, 9, 1));
-            both(account, target -> target.deposit(header, 2, 1_000_000, 9, 2));
+            both(0, target -> target.accounts().createAccount(header, externalId, 0, 0));
+            both(account, target -> target.accounts().deposit(header, 1, 1_000_000, 9, 1));
+            both(account, target -> target.accounts().deposit(header, 2, 1_000_000, 9, 2));
         }
         final InstrumentDefinition definition = PlainMarket.definition('I', 1_000, 1_000);
-        both(0, target -> target.defineInstrument(header, definition));
+        both(0, target -> target.markets().defineInstrument(header, definition));
     }
 
     private void step() {
@@ -132,14 +132,14 @@ class AccountCommandsPropertyTest {
     private void block(final boolean hostile) {
         final long account = account(hostile);
         final int blocked = hostile ? code() : random.nextInt(4) == 0 ? 1 : 0;
-        check("block", operator(hostile), target -> target.blockAccount(header, account, blocked));
+        check("block", operator(hostile), target -> target.accounts().blockAccount(header, account, blocked));
     }
 
     private void blockSession(final boolean hostile) {
         final long account = account(hostile);
         final long session = session(hostile);
         final int blocked = hostile ? code() : random.nextInt(2);
-        check("block-session", operator(hostile), target -> target.blockSession(header, account, session, blocked));
+        check("block-session", operator(hostile), target -> target.accounts().blockSession(header, account, session, blocked));
     }
 
     private void settings(final boolean hostile) {
@@ -149,7 +149,7 @@ class AccountCommandsPropertyTest {
         final int orders = hostile ? (int) number() : random.nextInt(6);
         final long notional = hostile ? number() : random.nextInt(3) * 3_000L;
         check("settings", operator(hostile),
-            target -> target.setAccountSettings(header, account, group, tier, orders, notional));
+            target -> target.accounts().setAccountSettings(header, account, group, tier, orders, notional));
     }
 
     private void feeRates(final boolean hostile) {
@@ -157,7 +157,7 @@ class AccountCommandsPropertyTest {
         final int tier = hostile ? code() : random.nextInt(8);
         final int maker = RATES[hostile ? random.nextInt(RATES.length) : random.nextInt(5)];
         final int taker = hostile ? RATES[random.nextInt(RATES.length)] : random.nextInt(100_000);
-        check("fee-rates", operator(hostile), target -> target.setFeeRates(header, instrument, tier, maker, taker));
+        check("fee-rates", operator(hostile), target -> target.markets().setFeeRates(header, instrument, tier, maker, taker));
     }
 
     private void transfer(final boolean hostile) {
@@ -168,7 +168,7 @@ class AccountCommandsPropertyTest {
         final long high = hostile ? number() : 0;
         final long low = random.nextInt(hostile ? 3 : 20);
         check("transfer", account(hostile && random.nextInt(3) == 0),
-            target -> target.transfer(header, payee, asset, amount, high, low));
+            target -> target.accounts().transfer(header, payee, asset, amount, high, low));
     }
 
     private void timer(final boolean hostile) {

@@ -112,13 +112,13 @@ class CommandCostTest {
         header.gatewayId = GATEWAY_ID;
         header.inSequence = 0;
         engine.gatewayLogon(header, 1);
-        engine.defineAsset(next(0), 'A', 0, 0);
-        engine.defineAsset(next(0), 'B', 0, 0);
-        engine.defineInstrument(next(0), PlainMarket.definition('C', 10_000_000, PRICE_MAX));
+        engine.markets().defineAsset(next(0), 'A', 0, 0);
+        engine.markets().defineAsset(next(0), 'B', 0, 0);
+        engine.markets().defineInstrument(next(0), PlainMarket.definition('C', 10_000_000, PRICE_MAX));
         for (int account = TAKER; account <= OTHER; account++) {
-            engine.createAccount(next(0), 0, account, 0);
+            engine.accounts().createAccount(next(0), 0, account, 0);
             for (int asset = 1; asset <= 2; asset++) {
-                engine.deposit(next(account), asset, Long.MAX_VALUE / 10, 0, asset);
+                engine.accounts().deposit(next(account), asset, Long.MAX_VALUE / 10, 0, asset);
             }
         }
         for (int i = 0; i < orders; i++) {

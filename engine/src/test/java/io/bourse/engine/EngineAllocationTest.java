@@ -98,7 +98,7 @@ class EngineAllocationTest {
         header.gatewayId = GATEWAY_ID;
         engine.gatewayLogon(header, 1);
         for (int asset = 0; asset < 5; asset++) {
-            engine.defineAsset(next(0), 'A' + asset, 0, 0);
+            engine.markets().defineAsset(next(0), 'A' + asset, 0, 0);
         }
         final InstrumentDefinition definition = PlainMarket.definition('A', 1_000_000, 1_000_000_000);
         definition.quoteAssetId = 5;
@@ -113,16 +113,16 @@ class EngineAllocationTest {
         for (int instrument = 1; instrument <= INSTRUMENTS; instrument++) {
             definition.symbol0 = 'A' + instrument;
             definition.baseAssetId = instrument;
-            engine.defineInstrument(next(0), definition);
+            engine.markets().defineInstrument(next(0), definition);
         }
         for (int account = 1; account <= ACCOUNTS; account++) {
-            engine.createAccount(next(0), 0, account, 0);
+            engine.accounts().createAccount(next(0), 0, account, 0);
             for (int asset = 1; asset <= 5; asset++) {
-                engine.deposit(next(account), asset, Long.MAX_VALUE / 1_000, 0, asset);
+                engine.accounts().deposit(next(account), asset, Long.MAX_VALUE / 1_000, 0, asset);
             }
             // Transfer ids are never discarded, so grow their table before measuring.
             for (int id = 1; id <= USED_IDS; id++) {
-                engine.deposit(next(account), 5, 1, 1, id);
+                engine.accounts().deposit(next(account), 5, 1, 1, id);
             }
         }
     }
@@ -172,15 +172,15 @@ class EngineAllocationTest {
             engine.onTimer(header);
             listener.sum += engine.nextDeadlineNs();
         } else if (below(20) == 0) {
-            engine.setInstrumentState(next(0), request.instrumentId, InstrumentState.AUCTION.code());
+            engine.markets().setInstrumentState(next(0), request.instrumentId, InstrumentState.AUCTION.code());
             engine.newOrder(next(account), request);
-            engine.setInstrumentState(next(0), request.instrumentId, InstrumentState.CLOSED.code());
-            engine.setInstrumentState(next(0), request.instrumentId, InstrumentState.TRADING.code());
+            engine.markets().setInstrumentState(next(0), request.instrumentId, InstrumentState.CLOSED.code());
+            engine.markets().setInstrumentState(next(0), request.instrumentId, InstrumentState.TRADING.code());
         } else {
             request.pricing = below(4);
             engine.newOrder(next(account), request);
             request.pricing = Pricing.FIXED.code();
-            engine.setFeeAsset(next(account), below(2));
+            engine.accounts().setFeeAsset(next(account), below(2));
             engine.rejectMalformed(next(account));
         }
     }
@@ -265,9 +265,9 @@ class EngineAllocationTest {
         } else if (dice < 97) {
             accountCommand(account);
         } else if (dice < 98) {
-            engine.deposit(next(account), 5, 10, 7, ++lastId);
+            engine.accounts().deposit(next(account), 5, 10, 7, ++lastId);
         } else if (dice < 99) {
-            engine.requestWithdrawal(next(account), 5, 10, 8, ++lastId, true);
+            engine.accounts().requestWithdrawal(next(account), 5, 10, 8, ++lastId, true);
         } else if (below(20) == 0) {
             engine.cancelAll(next(account), 0, Engine.ANY_SIDE, 0);
         } else {
@@ -277,17 +277,18 @@ class EngineAllocationTest {
 
     private void accountCommand(final long account) {
         switch (below(8)) {
-            case 0 -> engine.setAccountSettings(next(0), account, below(3), below(8), below(3) * 1_000,
+            case 0 -> engine.accounts().setAccountSettings(next(0), account, below(3), below(8), below(3) * 1_000,
                 below(2) * Long.MAX_VALUE);
-            case 1 -> engine.transfer(next(account), 1 + below(ACCOUNTS), 5, 10, 9, ++lastId);
+            case 1 -> engine.accounts().transfer(next(account), 1 + below(ACCOUNTS), 5, 10, 9, ++lastId);
             case 2, 3, 4 -> engine.setDeadManTimer(next(account), below(1_000_000));
             case 5 -> engine.endSession(next(account), 1 + below(4));
             case 6 -> {
                 final int session = 1 + below(4);
-                engine.blockSession(next(0), account, session, 1);
-                engine.blockSession(next(0), account, session, 0);
+                engine.accounts().blockSession(next(0), account, session, 1);
+                engine.accounts().blockSession(next(0), account, session, 0);
             }
-            default -> engine.setFeeRates(next(0), 1 + below(INSTRUMENTS), below(8), below(2_000) - 1_000, below(2_000));
+            default -> engine.markets().setFeeRates(next(0), 1 + below(INSTRUMENTS), below(8), below(2_000) - 1_000,
+                below(2_000));
         }
     }
 

@@ -31,12 +31,12 @@ final class OrderFlowOnEngine {
         engine = new Engine(EngineLimits.defaults(), new Listener());
         header.gatewayId = GATEWAY_ID;
         engine.gatewayLogon(header, 1);
-        engine.defineAsset(next(0), 'A', 0, 0);
-        engine.defineAsset(next(0), 'B', 0, 0);
-        engine.defineInstrument(next(0), PlainMarket.definition('X', LARGEST, LARGEST));
+        engine.markets().defineAsset(next(0), 'A', 0, 0);
+        engine.markets().defineAsset(next(0), 'B', 0, 0);
+        engine.markets().defineInstrument(next(0), PlainMarket.definition('X', LARGEST, LARGEST));
         for (int account = 1; account <= 2; account++) {
-            engine.createAccount(next(0), 0, account, 0);
-            engine.deposit(next(account), 3 - account, MONEY, 0, 1);
+            engine.accounts().createAccount(next(0), 0, account, 0);
+            engine.accounts().deposit(next(account), 3 - account, MONEY, 0, 1);
         }
         request.orderType = OrderType.LIMIT.code();
         request.instrumentId = 1;

@@ -77,20 +77,21 @@ final class ScenarioDriver {
             return;
         }
         switch (words[0]) {
-            case "asset" -> engine.defineAsset(
+            case "asset" -> engine.markets().defineAsset(
                 header(option("as")), pack(words[1], 0), pack(words[1], 1), integer("decimals", 0));
             case "instrument" -> instrument();
             case "account" -> account();
             case "change" -> change();
-            case "reference" -> engine.setReferencePrice(header(option("as")), instrumentId(words[1]), Long.parseLong(words[2]));
-            case "fees-in-quote" -> engine.setFeeAsset(header(words[1]), Integer.parseInt(words[2]));
-            case "state" -> engine.setInstrumentState(
+            case "reference" -> engine.markets().setReferencePrice(header(option("as")), instrumentId(words[1]),
+                Long.parseLong(words[2]));
+            case "fees-in-quote" -> engine.accounts().setFeeAsset(header(words[1]), Integer.parseInt(words[2]));
+            case "state" -> engine.markets().setInstrumentState(
                 header(option("as")), instrumentId(words[1]), code(words[2], InstrumentState.values(), InstrumentState::code));
-            case "deposit" -> engine.deposit(
+            case "deposit" -> engine.accounts().deposit(
                 header(words[1]), assetId(words[2]), Long.parseLong(words[3]), 0, number("id", 0));
-            case "withdraw" -> engine.requestWithdrawal(header(words[1]), assetId(words[2]), Long.parseLong(words[3]),
+            case "withdraw" -> engine.accounts().requestWithdrawal(header(words[1]), assetId(words[2]), Long.parseLong(words[3]),
                 0, number("id", 0), flag("settle"));
-            case "finish" -> engine.finishWithdrawal(header(option("as")), Long.parseLong(words[1]),
+            case "finish" -> engine.accounts().finishWithdrawal(header(option("as")), Long.parseLong(words[1]),
                 code(words[2], WithdrawalOutcome.values(), WithdrawalOutcome::code));
             case "buy", "sell" -> engine.newOrder(header(words[1]), order(words[0], words[2], 3));
             case "oco", "oto", "otoco", "list" -> orderList();
@@ -113,14 +114,14 @@ final class ScenarioDriver {
 
     private void accountCommand() {
         switch (words[0]) {
-            case "transfer" -> engine.transfer(header(words[1]), accountId(words[2]), assetId(words[3]),
+            case "transfer" -> engine.accounts().transfer(header(words[1]), accountId(words[2]), assetId(words[3]),
                 Long.parseLong(words[4]), 0, number("id", 0));
-            case "block" -> engine.blockAccount(header(option("as")), accountId(words[1]), integer("blocked", 1));
-            case "block-session" -> engine.blockSession(
+            case "block" -> engine.accounts().blockAccount(header(option("as")), accountId(words[1]), integer("blocked", 1));
+            case "block-session" -> engine.accounts().blockSession(
                 header(option("as")), accountId(words[1]), Long.parseLong(words[2]), integer("blocked", 1));
-            case "settings" -> engine.setAccountSettings(header(option("as")), accountId(words[1]), number("group", 0),
+            case "settings" -> engine.accounts().setAccountSettings(header(option("as")), accountId(words[1]), number("group", 0),
                 integer("tier", 0), integer("max-orders", 0), number("max-notional", 0));
-            case "fee-rates" -> engine.setFeeRates(header(option("as")), instrumentId(words[1]),
+            case "fee-rates" -> engine.markets().setFeeRates(header(option("as")), instrumentId(words[1]),
                 Integer.parseInt(words[2]), integer("maker", 0), integer("taker", 0));
             case "open-session" -> engine.openSession(header(words[1]), Integer.parseInt(words[2]));
             case "end-session" -> engine.endSession(header(words[1]), Long.parseLong(words[2]));
@@ -197,7 +198,8 @@ final class ScenarioDriver {
     private void account() {
         final long externalId = number("external", listener.accountNames.size());
         listener.accountNames.put(engine.accountCount() + 1, words[1]);
-        engine.createAccount(header(option("as")), 0, externalId, option("master") == null ? 0 : accountId(option("master")));
+        engine.accounts().createAccount(header(option("as")), 0, externalId,
+            option("master") == null ? 0 : accountId(option("master")));
         accountIds.put(words[1], accountIds.getOrDefault(words[1], engine.accountCount()));
     }
 
@@ -208,7 +210,7 @@ final class ScenarioDriver {
         for (final InstrumentRule rule : InstrumentRule.values()) {
             change.set(rule, number(TextListener.RULE_NAMES.get(rule.ordinal()), InstrumentChange.KEEP));
         }
-        engine.changeInstrument(header(option("as")), change);
+        engine.markets().changeInstrument(header(option("as")), change);
     }
 
     private void instrument() {
@@ -233,7 +235,7 @@ final class ScenarioDriver {
         definition.referenceWindowMs = integer("window", 0);
         definition.initialState = code(option("state") == null ? "TRADING" : option("state"),
             InstrumentState.values(), InstrumentState::code);
-        engine.defineInstrument(header(option("as")), definition);
+        engine.markets().defineInstrument(header(option("as")), definition);
     }
 
     /** Each quote is a market and LOTS@TICKS of both sides with a slash between them. */

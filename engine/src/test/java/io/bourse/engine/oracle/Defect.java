@@ -132,7 +132,7 @@ record Defect(String name, String file, String original, String replacement) {
             "if (open[run] == 0) {", "if ((open[run] & 0xFF) == 0) {\n            open[run] = 0;"),
         new Defect("an order keeps the details of the one before it", "OpenOrders",
             "if (order.details != OrderDetails.NONE) {", "if (order.details == null) {"),
-        new Defect("a halt lets a waiting stop trade", "Engine",
+        new Defect("a halt lets a waiting stop trade", "CommandCycle",
             "dueWork.run();", "dueWork.run();\n        triggered.activate(activations);"),
         new Defect("an account forgets its oldest order when it makes room", "OrderIdList", "for (int i = 0; i < size; i++) {",
             "for (int i = 1; i < size; i++) {"),

@@ -84,21 +84,21 @@ final class EngineDriver {
             case OPEN_SESSION -> engine.openSession(header, (int) it[0]);
             case END_SESSION -> engine.endSession(header, it[0]);
             case DEAD_MAN_TIMER -> engine.setDeadManTimer(header, it[0]);
-            case BLOCK_ACCOUNT -> engine.blockAccount(header, it[0], (int) it[1]);
-            case BLOCK_SESSION -> engine.blockSession(header, it[0], it[1], (int) it[2]);
-            case ACCOUNT_SETTINGS -> engine.setAccountSettings(header, it[0], it[1], (int) it[2], (int) it[3], it[4]);
-            case FEE_RATES -> engine.setFeeRates(header, (int) it[0], (int) it[1], (int) it[2], (int) it[3]);
-            case TRANSFER -> engine.transfer(header, it[0], (int) it[1], it[2], it[3], it[4]);
-            case DEPOSIT -> engine.deposit(header, (int) it[0], it[1], it[2], it[3]);
-            case WITHDRAW -> engine.requestWithdrawal(header, (int) it[0], it[1], it[2], it[3], it[4] != 0);
-            case FINISH_WITHDRAWAL -> engine.finishWithdrawal(header, it[0], (int) it[1]);
-            case CREATE_ACCOUNT -> engine.createAccount(header, it[0], it[1], it[2]);
-            case FEE_ASSET -> engine.setFeeAsset(header, (int) it[0]);
-            case REFERENCE_PRICE -> engine.setReferencePrice(header, (int) it[0], it[1]);
-            case CHANGE_INSTRUMENT -> engine.changeInstrument(header, change(it));
-            case DEFINE_ASSET -> engine.defineAsset(header, it[0], it[1], (int) it[2]);
-            case DEFINE_INSTRUMENT -> engine.defineInstrument(header, definition(it));
-            case INSTRUMENT_STATE -> engine.setInstrumentState(header, (int) it[0], (int) it[1]);
+            case BLOCK_ACCOUNT -> engine.accounts().blockAccount(header, it[0], (int) it[1]);
+            case BLOCK_SESSION -> engine.accounts().blockSession(header, it[0], it[1], (int) it[2]);
+            case ACCOUNT_SETTINGS -> engine.accounts().setAccountSettings(header, it[0], it[1], (int) it[2], (int) it[3], it[4]);
+            case FEE_RATES -> engine.markets().setFeeRates(header, (int) it[0], (int) it[1], (int) it[2], (int) it[3]);
+            case TRANSFER -> engine.accounts().transfer(header, it[0], (int) it[1], it[2], it[3], it[4]);
+            case DEPOSIT -> engine.accounts().deposit(header, (int) it[0], it[1], it[2], it[3]);
+            case WITHDRAW -> engine.accounts().requestWithdrawal(header, (int) it[0], it[1], it[2], it[3], it[4] != 0);
+            case FINISH_WITHDRAWAL -> engine.accounts().finishWithdrawal(header, it[0], (int) it[1]);
+            case CREATE_ACCOUNT -> engine.accounts().createAccount(header, it[0], it[1], it[2]);
+            case FEE_ASSET -> engine.accounts().setFeeAsset(header, (int) it[0]);
+            case REFERENCE_PRICE -> engine.markets().setReferencePrice(header, (int) it[0], it[1]);
+            case CHANGE_INSTRUMENT -> engine.markets().changeInstrument(header, change(it));
+            case DEFINE_ASSET -> engine.markets().defineAsset(header, it[0], it[1], (int) it[2]);
+            case DEFINE_INSTRUMENT -> engine.markets().defineInstrument(header, definition(it));
+            case INSTRUMENT_STATE -> engine.markets().setInstrumentState(header, (int) it[0], (int) it[1]);
             default -> throw new IllegalArgumentException("not a sequenced command: " + command);
         }
     }

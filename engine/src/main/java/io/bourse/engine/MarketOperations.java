@@ -1,0 +1,75 @@
+package io.bourse.engine;
+
+/** The commands of an {@link Engine} with which the operator defines and controls assets and instruments. */
+public final class MarketOperations {
+    private final CommandCycle cycle;
+    private final Definitions definitions;
+    private final InstrumentCommands instrumentCommands;
+    private final CommandResult result;
+
+    MarketOperations(
+        final CommandCycle cycle, final Definitions definitions, final InstrumentCommands instrumentCommands) {
+        this.cycle = cycle;
+        this.definitions = definitions;
+        this.instrumentCommands = instrumentCommands;
+        result = cycle.result;
+    }
+
+    /**
+     * Defines an asset; for the operator. Symbols consist of A-Z, 0-9 and underscore. Outcomes: subject asset id;
+     * NOT_AUTHORISED, INVALID_DEFINITION, DUPLICATE_SYMBOL (subject: the asset that has it), LIMIT_REACHED.
+     */
+    public void defineAsset(final CommandHeader header, final long symbol0, final long symbol1, final int decimals) {
+        cycle.begin(header);
+        cycle.end(header, header.accountId != 0
+            ? RejectReason.NOT_AUTHORISED : definitions.defineAsset(symbol0, symbol1, decimals, result));
+    }
+
+    /**
+     * Defines an instrument; for the operator. Tick x lot must be a whole number of quote minor units, maximum price x
+     * maximum quantity must fit into 63 bits, maxNotional is at least 1. Outcomes: subject instrument id; NOT_AUTHORISED,
+     * UNKNOWN_ASSET, INVALID_DEFINITION, INVALID_STATE, DUPLICATE_SYMBOL (subject: the one that has it), LIMIT_REACHED.
+     */
+    public void defineInstrument(final CommandHeader header, final InstrumentDefinition definition) {
+        cycle.begin(header);
+        cycle.end(header, header.accountId != 0
+            ? RejectReason.NOT_AUTHORISED : definitions.defineInstrument(definition, result));
+    }
+
+    /**
+     * Sets the state of an instrument; for the operator. There is no event if the state stays the same. Outcomes: subject
+     * instrument id; NOT_AUTHORISED, UNKNOWN_INSTRUMENT, INVALID_STATE.
+     */
+    public void setInstrumentState(final CommandHeader header, final int instrumentId, final int instrumentState) {
+        cycle.begin(header);
+        cycle.end(header, header.accountId != 0
+            ? RejectReason.NOT_AUTHORISED : instrumentCommands.setState(instrumentId, instrumentState, result));
+    }
+
+    /**
+     * Sets the reference price of an instrument; for the operator. Outcomes: subject instrument id; NOT_AUTHORISED,
+     * UNKNOWN_INSTRUMENT, INVALID_STATE (delisted), INVALID_PRICE, PRICE_ABOVE_MAXIMUM.
+     */
+    public void setReferencePrice(final CommandHeader header, final int instrumentId, final long priceTicks) {
+        cycle.begin(header);
+        cycle.end(header, header.accountId != 0
+            ? RejectReason.NOT_AUTHORISED : instrumentCommands.setReferencePrice(instrumentId, priceTicks, result));
+    }
+
+    /**
+     * Changes rules of an instrument, in place of any change announced before; for the operator. Outcomes: subject instrument
+     * id; NOT_AUTHORISED, UNKNOWN_INSTRUMENT, INVALID_STATE (delisted), INVALID_DEFINITION. See docs/ENGINE.md section 19.
+     */
+    public void changeInstrument(final CommandHeader header, final InstrumentChange change) {
+        cycle.begin(header);
+        cycle.end(header, header.accountId != 0 ? RejectReason.NOT_AUTHORISED : instrumentCommands.change(change, result));
+    }
+
+    /** Sets the rates of a fee tier of an instrument; for the operator. See docs/ENGINE.md section 12. */
+    public void setFeeRates(
+        final CommandHeader header, final int instrumentId, final int feeTier, final int makerFeePpm, final int takerFeePpm) {
+        cycle.begin(header);
+        cycle.end(header, header.accountId != 0 ? RejectReason.NOT_AUTHORISED : definitions.setFeeRates(
+            instrumentId, feeTier, makerFeePpm, takerFeePpm, result));
+    }
+}
