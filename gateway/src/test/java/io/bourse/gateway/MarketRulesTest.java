@@ -128,6 +128,25 @@ class MarketRulesTest {
             List.of(fields("side=BUY pricing=PRIMARY_PEG price=99 quantity=1"), fields("side=SELL price=110 quantity=1")))));
     }
 
+    /** The first stop is stored before its conversion. The second is accepted and converted by one command. */
+    @Test
+    void shouldStoreAConvertedStopAsAStopLimitOrder() throws Exception {
+        ok(operate("rules", "price_range_bps=500 reference_window_ms=3600000"));
+        ok(operate("reference-price", "price=100"));
+        final String stop = "side=SELL type=STOP_LOSS stop_price=99 quantity=1 client_order_id=";
+        ok(order(user, stop + "a"));
+        ok(order(other, "side=BUY price=50 quantity=2"));
+        ok(order(other, "side=SELL price=94 quantity=1"));
+        ok(user.get("/api/v1/user/transfers"));
+        ok(user.post("/api/v1/order/list", Map.of("market", market, "list_type", "OTO", "orders",
+            List.of(fields("side=BUY price=94 quantity=1"), fields(stop + "b")))));
+        ok(operate("state", "state=DELISTED"));
+        for (final String id : List.of("a", "b")) {
+            assertFields("order_type=STOP_LOSS_LIMIT price=95 close_reason=DELISTED",
+                ok(user.get("/api/v1/order?client_order_id=" + id)).json());
+        }
+    }
+
     @Test
     void shouldReplaceWithRegardToFills() throws Exception {
         ok(order(user, "side=BUY price=99 quantity=5 client_order_id=a"));

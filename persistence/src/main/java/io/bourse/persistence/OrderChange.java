@@ -2,6 +2,7 @@ package io.bourse.persistence;
 
 import io.bourse.persistence.jooq.enums.CloseReason;
 import io.bourse.persistence.jooq.enums.OrderStatus;
+import io.bourse.schema.OrderType;
 
 /** Changes of one order in a batch. For an order from an earlier batch, amounts are increments. */
 final class OrderChange {
@@ -11,7 +12,7 @@ final class OrderChange {
     int instrumentId;
     String clientOrderId;
     String side;
-    String orderType;
+    OrderType orderType;
     String timeInForce;
     long quoteAmount;
     long entryPriceTicks;

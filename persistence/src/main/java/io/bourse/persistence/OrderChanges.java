@@ -1,5 +1,6 @@
 package io.bourse.persistence;
 
+import io.bourse.client.OrderTypes;
 import io.bourse.persistence.jooq.Routines;
 import io.bourse.persistence.jooq.enums.CloseReason;
 import io.bourse.persistence.jooq.enums.OrderStatus;
@@ -64,7 +65,7 @@ final class OrderChanges {
         change.entryQuantityLots = event.quantityLots();
         change.instrumentId = event.instrumentId();
         change.side = event.side().name();
-        change.orderType = event.orderType().name();
+        change.orderType = event.orderType();
         change.timeInForce = event.timeInForce().name();
         change.stopPriceTicks = 0L;
         change.triggeredNs = 0L;
@@ -202,7 +203,7 @@ final class OrderChanges {
             .putInt(change.instrumentId)
             .putAscii(change.clientOrderId)
             .putAscii(change.side)
-            .putAscii(change.orderType)
+            .putAscii(OrderTypes.withLimit(change.orderType, change.priceTicks).name())
             .putAscii(change.timeInForce)
             .putLong(change.priceTicks)
             .putLong(change.quantityLots)

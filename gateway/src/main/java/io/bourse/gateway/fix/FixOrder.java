@@ -1,6 +1,7 @@
 package io.bourse.gateway.fix;
 
 import io.bourse.client.Instrument;
+import io.bourse.client.OrderTypes;
 import io.bourse.client.cluster.ClusterRequests.OpenOrder;
 import io.bourse.persistence.History.OrderRow;
 import io.bourse.schema.OrderType;
@@ -118,7 +119,7 @@ final class FixOrder {
 
     /** OrdType. */
     char fixType() {
-        return switch (type) {
+        return switch (OrderTypes.withLimit(type, priceTicks)) {
             case MARKET -> OrdType.MARKET;
             case STOP_LOSS -> OrdType.STOP_STOP_LOSS;
             case STOP_LOSS_LIMIT -> OrdType.STOP_LIMIT;

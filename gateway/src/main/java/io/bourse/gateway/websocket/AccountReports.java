@@ -2,6 +2,7 @@ package io.bourse.gateway.websocket;
 
 import io.bourse.client.Asset;
 import io.bourse.client.Instrument;
+import io.bourse.client.OrderTypes;
 import io.bourse.client.cluster.ClusterRequests.OpenOrder;
 import io.bourse.client.cluster.NewOrder;
 import io.bourse.gateway.http.Catalogue;
@@ -331,7 +332,8 @@ final class AccountReports {
         final long quantityLots = order.quantityLots == 0 ? order.executedLots : order.quantityLots;
         return Json.object(
             "e", "executionReport", "E", timeMs, "s", instrument.symbol().replace("_", ""), "c", terms.clientOrderId(),
-            "S", order.side.name(), "o", terms.type().name(), "f", terms.timeInForce().name(),
+            "S", order.side.name(), "o", OrderTypes.withLimit(terms.type(), order.priceTicks).name(),
+            "f", terms.timeInForce().name(),
             "q", instrument.quantityText(quantityLots), "p", instrument.priceText(order.priceTicks),
             "P", instrument.priceText(terms.stopPriceTicks()), "F", instrument.quantityText(terms.displayLots()),
             "g", order.listId == 0 ? -1 : order.listId, "C", "CANCELED".equals(execution) ? terms.clientOrderId() : "",
