@@ -108,9 +108,11 @@ final class Database {
 
     List<StoredTrade> trades() {
         return list("select trade_id, instrument_id, price_ticks, quantity_lots, quote_amount, maker_order_id, taker_order_id," +
-            " maker_account_id, taker_account_id, maker_fee, taker_fee from trades order by instrument_id, trade_id",
+            " maker_account_id, taker_account_id, maker_fee, taker_fee, maker_fee_asset_id, taker_fee_asset_id" +
+            " from trades order by instrument_id, trade_id",
             row -> new StoredTrade(row.getLong(1), row.getInt(2), row.getLong(3), row.getLong(4), row.getLong(5),
-                row.getLong(6), row.getLong(7), row.getLong(8), row.getLong(9), row.getLong(10), row.getLong(11)));
+                row.getLong(6), row.getLong(7), row.getLong(8), row.getLong(9), row.getLong(10), row.getLong(11),
+                row.getInt(12), row.getInt(13)));
     }
 
     /**

@@ -209,11 +209,8 @@ final class ExchangeChecker {
         }
         long traded = 0;
         for (final StoredTrade trade : observed.trades()) {
-            final Market market = observed.markets().get(trade.instrumentId());
-            final boolean isTakerBuy = ordersById.containsKey(trade.takerOrderId()) &&
-                ordersById.get(trade.takerOrderId()).isBuy();
-            traded += (isTakerBuy ? market.baseAssetId() : market.quoteAssetId()) == assetId ? trade.takerFee() : 0;
-            traded += (isTakerBuy ? market.quoteAssetId() : market.baseAssetId()) == assetId ? trade.makerFee() : 0;
+            traded += trade.takerFeeAssetId() == assetId ? trade.takerFee() : 0;
+            traded += trade.makerFeeAssetId() == assetId ? trade.makerFee() : 0;
         }
         if (traded != totals.feesCollected()) {
             violation("fees of the trades of asset " + assetId + " sum to " + traded + ", the engine says " + totals);

@@ -34,7 +34,8 @@ record Observed(
     /** A trade in PostgreSQL. */
     record StoredTrade(
         long tradeId, int instrumentId, long priceTicks, long quantityLots, long quoteAmount, long makerOrderId,
-        long takerOrderId, long makerAccountId, long takerAccountId, long makerFee, long takerFee) {
+        long takerOrderId, long makerAccountId, long takerAccountId, long makerFee, long takerFee, int makerFeeAssetId,
+        int takerFeeAssetId) {
     }
 
     /** Money of an account in one asset: its balance or the sum of its ledger entries. */

@@ -47,8 +47,8 @@ final class ExchangeCheckerTest {
         orders.add(new StoredOrder(2, "b1", BUYER, SOL_USDC, true, "LIMIT", 100, 4, 4, 2000, "FILLED"));
         orders.add(new StoredOrder(3, "b2", BUYER, SOL_USDC, true, "LIMIT", 100, 3, 3, 1500, "FILLED"));
         orders.add(new StoredOrder(4, "b3", BUYER, SOL_USDC, true, "LIMIT", 90, 2, 0, 0, "CANCELLED"));
-        trades.add(new StoredTrade(1, SOL_USDC, 100, 4, 2000, 1, 2, SELLER, BUYER, 2, 1));
-        trades.add(new StoredTrade(2, SOL_USDC, 100, 3, 1500, 1, 3, SELLER, BUYER, 1, 1));
+        trades.add(new StoredTrade(1, SOL_USDC, 100, 4, 2000, 1, 2, SELLER, BUYER, 2, 1, USDC, SOL));
+        trades.add(new StoredTrade(2, SOL_USDC, 100, 3, 1500, 1, 3, SELLER, BUYER, 1, 1, USDC, SOL));
         balances.add(new Balance(SELLER, SOL, 900, 30));
         balances.add(new Balance(SELLER, USDC, 3497, 0));
         balances.add(new Balance(BUYER, SOL, 68, 0));
@@ -67,6 +67,14 @@ final class ExchangeCheckerTest {
         attempts.add(attempt(BUYER, "b4", true, 1, 2, Outcome.REJECTED, 0, 0));
         attempts.add(attempt(BUYER, "b5", true, 1, 2, Outcome.UNKNOWN, 0, 0));
         cancels.add(attempt(BUYER, "b3", true, 90, 2, Outcome.ACKNOWLEDGED, 4, 0));
+        assertEquals(List.of(), violations());
+    }
+
+    @Test
+    void shouldCountEachFeeInItsOwnAsset() {
+        trades.set(1, new StoredTrade(2, SOL_USDC, 100, 3, 1500, 1, 3, SELLER, BUYER, 1, 1, USDC, USDC));
+        assertFound("fees of the trades");
+        trades.set(1, new StoredTrade(2, SOL_USDC, 100, 3, 1500, 1, 3, SELLER, BUYER, 1, 1, SOL, USDC));
         assertEquals(List.of(), violations());
     }
 
@@ -96,7 +104,7 @@ final class ExchangeCheckerTest {
 
     @Test
     void shouldFindATradeAtTheWrongPrice() {
-        trades.set(0, new StoredTrade(1, SOL_USDC, 99, 4, 1980, 1, 2, SELLER, BUYER, 2, 1));
+        trades.set(0, new StoredTrade(1, SOL_USDC, 99, 4, 1980, 1, 2, SELLER, BUYER, 2, 1, USDC, SOL));
         assertFound("impossible trade");
     }
 
