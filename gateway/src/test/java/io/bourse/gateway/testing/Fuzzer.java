@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Runs Jazzer in a JVM of its own: for 3 s per target, or as long as {@code -Dfuzz.seconds} says. */
+/** Runs Jazzer in a JVM of its own, for 3 s per target. {@code -Dfuzz.seconds} or {@code -Dfuzz.seconds.TARGET} changes that. */
 public final class Fuzzer {
     private static final int SECONDS = Integer.getInteger("fuzz.seconds", 3);
     private static final int START_SECONDS_MAX = 180;
@@ -24,6 +24,7 @@ public final class Fuzzer {
      * @param target public, with {@code public static void fuzzerTestOneInput(byte[])}
      */
     public static void run(final Class<?> target, final List<byte[]> seeds) throws IOException, InterruptedException {
+        final int seconds = Integer.getInteger("fuzz.seconds." + target.getSimpleName(), SECONDS);
         final Path folder = Path.of("target", "fuzz", target.getSimpleName()).toAbsolutePath();
         final Path corpus = Files.createDirectories(folder.resolve("corpus"));
         for (int i = 0; i < seeds.size(); i++) {
@@ -38,10 +39,10 @@ public final class Fuzzer {
             "--custom_hook_includes=" + instrumented,
             // This hook fails on the queues of Netty and Agrona.
             "--disabled_hooks=com.code_intelligence.jazzer.sanitizers.UnsafeSanitizer",
-            "-max_total_time=" + SECONDS, "-max_len=2048", corpus.toString())
+            "-max_total_time=" + seconds, "-max_len=2048", corpus.toString())
             .directory(folder.toFile()).redirectErrorStream(true).redirectOutput(log.toFile()).start();
         try {
-            assertTrue(jazzer.waitFor(SECONDS + START_SECONDS_MAX, TimeUnit.SECONDS), "Jazzer hangs, see " + log);
+            assertTrue(jazzer.waitFor(seconds + START_SECONDS_MAX, TimeUnit.SECONDS), "Jazzer hangs, see " + log);
         } finally {
             jazzer.destroyForcibly();
         }
