@@ -10,7 +10,7 @@
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    package="io.bourse.trading"
-                   id="510" version="1" semanticVersion="1.1" byteOrder="littleEndian"
+                   id="510" version="2" semanticVersion="1.2" byteOrder="littleEndian"
                    description="Bourse order entry">
   <types>
     <composite name="messageHeader" description="Follows the frame length">
@@ -45,6 +45,11 @@
       <validValue name="PRIMARY_PEG">1</validValue>
       <validValue name="MARKET_PEG">2</validValue>
       <validValue name="SLIDE">3</validValue>
+    </enum>
+    <enum name="OrderListType" encodingType="uint8">
+      <validValue name="OCO">1</validValue>
+      <validValue name="OTO">2</validValue>
+      <validValue name="OTOCO">3</validValue>
     </enum>
     <enum name="TimeInForce" encodingType="uint8">
       <validValue name="GTC">1</validValue>
@@ -224,6 +229,68 @@
     <field name="quoteSetId" id="6" type="int32" description="Chosen by the client, at least 1"/>
   </sbe:message>
 
+  <sbe:message name="NewOrderList" id="17" sinceVersion="2" description="Orders that depend on each other: all are entered, or none">
+    <field name="request" id="1" type="int64"/>
+    <field name="sendTimeNs" id="2" type="int64"/>
+    <field name="clientListId" id="3" type="int64" description="0 for none. REST shows the same number as a string"/>
+    <field name="quoteAmount" id="4" type="int64" description="Of a first order that is a MARKET BUY by amount; else 0"/>
+    <field name="instrumentId" id="5" type="int32"/>
+    <field name="listType" id="6" type="OrderListType"/>
+    <field name="cancelOnDisconnect" id="7" type="uint8" description="For all orders of the list"/>
+    <group name="orders" id="8" dimensionType="groupSizeEncoding" description="2 or 3">
+      <field name="clientOrderId" id="1" type="int64"/>
+      <field name="price" id="2" type="int64"/>
+      <field name="quantity" id="3" type="int64"/>
+      <field name="stopPrice" id="4" type="int64"/>
+      <field name="displayQuantity" id="5" type="int64"/>
+      <field name="expireTimeNs" id="6" type="int64"/>
+      <field name="trailingDeltaBasisPoints" id="7" type="int32"/>
+      <field name="side" id="8" type="Side"/>
+      <field name="orderType" id="9" type="OrderType"/>
+      <field name="timeInForce" id="10" type="TimeInForce"/>
+      <field name="selfTradePrevention" id="11" type="SelfTradePrevention"/>
+    </group>
+  </sbe:message>
+
+  <sbe:message name="CancelOrderList" id="18" sinceVersion="2" description="All open orders of a list">
+    <field name="request" id="1" type="int64"/>
+    <field name="sendTimeNs" id="2" type="int64"/>
+    <field name="orderListId" id="3" type="int64" description="From OrderAccepted or OpenOrder"/>
+  </sbe:message>
+
+  <sbe:message name="NewOrderBatch" id="40" sinceVersion="2" description="Independent orders. An entry has the layout of NewOrder after sendTimeNs">
+    <field name="request" id="1" type="int64" description="Number of the first entry; the others have the following numbers"/>
+    <field name="sendTimeNs" id="2" type="int64"/>
+    <group name="orders" id="3" dimensionType="groupSizeEncoding" description="1 to 100">
+      <field name="clientOrderId" id="1" type="int64"/>
+      <field name="price" id="2" type="int64"/>
+      <field name="quantity" id="3" type="int64"/>
+      <field name="quoteAmount" id="4" type="int64"/>
+      <field name="stopPrice" id="5" type="int64"/>
+      <field name="displayQuantity" id="6" type="int64"/>
+      <field name="expireTimeNs" id="7" type="int64"/>
+      <field name="instrumentId" id="8" type="int32"/>
+      <field name="trailingDeltaBasisPoints" id="9" type="int32"/>
+      <field name="side" id="10" type="Side"/>
+      <field name="orderType" id="11" type="OrderType"/>
+      <field name="timeInForce" id="12" type="TimeInForce"/>
+      <field name="selfTradePrevention" id="13" type="SelfTradePrevention"/>
+      <field name="cancelOnDisconnect" id="14" type="uint8"/>
+      <field name="minimumQuantity" id="15" type="int64"/>
+      <field name="pegOffsetLevels" id="16" type="int32"/>
+      <field name="pricing" id="17" type="Pricing"/>
+    </group>
+  </sbe:message>
+
+  <sbe:message name="CancelOrderBatch" id="41" sinceVersion="2" description="Independent cancels. An entry has the layout of CancelOrder after sendTimeNs">
+    <field name="request" id="1" type="int64" description="Number of the first entry; the others have the following numbers"/>
+    <field name="sendTimeNs" id="2" type="int64"/>
+    <group name="cancels" id="3" dimensionType="groupSizeEncoding" description="1 to 100">
+      <field name="orderId" id="1" type="int64" description="0 to use clientOrderId"/>
+      <field name="clientOrderId" id="2" type="int64"/>
+    </group>
+  </sbe:message>
+
   <!-- ======== queries ======== -->
 
   <sbe:message name="OpenOrdersRequest" id="20" description="Answered with an OpenOrder for each open order of the account, and a QueryDone">
@@ -274,6 +341,8 @@
     <field name="selfTradePrevention" id="16" type="SelfTradePrevention"/>
     <field name="cancelOnDisconnect" id="17" type="uint8"/>
     <field name="quoteSetId" id="18" type="int32" description="Quote set of a quote; 0 for other orders"/>
+    <field name="orderListId" id="19" type="int64" sinceVersion="2" description="0: the order belongs to no list"/>
+    <field name="isPending" id="20" type="uint8" sinceVersion="2" description="1: it waits for the working order of its list; an OrderAmended reports its entry"/>
   </sbe:message>
   <sbe:message name="Fill" id="111" description="One for each order of the account that has traded">
     <field name="report" id="1" type="int64"/>
@@ -388,6 +457,8 @@
     <field name="orderType" id="13" type="OrderType"/>
     <field name="timeInForce" id="14" type="TimeInForce"/>
     <field name="cancelOnDisconnect" id="15" type="uint8"/>
+    <field name="orderListId" id="16" type="int64" sinceVersion="2" description="0: the order belongs to no list"/>
+    <field name="isPending" id="17" type="uint8" sinceVersion="2" description="1: it waits for the working order of its list; an OrderAmended reports its entry"/>
   </sbe:message>
   <sbe:message name="Balance" id="122">
     <field name="queryId" id="1" type="int64"/>
@@ -423,6 +494,24 @@
     <field name="timeNs" id="1" type="int64"/>
     <field name="instrumentId" id="2" type="int32"/>
     <field name="state" id="3" type="InstrumentState"/>
+  </sbe:message>
+
+  <sbe:message name="InstrumentRules" id="126" sinceVersion="2" description="The current rules of an instrument, or announced ones">
+    <field name="effectiveNs" id="1" type="int64" description="0: the current rules; else the time at which these take effect"/>
+    <field name="priceStep" id="2" type="int64" description="Prices are multiples of this many ticks"/>
+    <field name="quantityStep" id="3" type="int64" description="Quantities are multiples of this many lots"/>
+    <field name="minQuantity" id="4" type="int64"/>
+    <field name="maxQuantity" id="5" type="int64"/>
+    <field name="minNotional" id="6" type="int64" description="Quote minor units"/>
+    <field name="maxNotional" id="7" type="int64"/>
+    <field name="makerFeePpm" id="8" type="int64" description="Of fee tier 0; negative: a rebate"/>
+    <field name="takerFeePpm" id="9" type="int64"/>
+    <field name="priceRangeBasisPoints" id="10" type="int64" description="Bounds market orders and stops; 0: none"/>
+    <field name="priceBandBasisPoints" id="11" type="int64" description="Bounds limit prices; 0: none"/>
+    <field name="priceBandMode" id="12" type="int64" description="0: an order outside the band is rejected; 1: its unfilled part expires"/>
+    <field name="referenceWindowMs" id="13" type="int64" description="Time over which the reference price is averaged"/>
+    <field name="interruptionMs" id="14" type="int64" description="Length of a volatility auction; 0: none"/>
+    <field name="instrumentId" id="15" type="int32"/>
   </sbe:message>
   <sbe:message name="QueryDone" id="125">
     <field name="queryId" id="1" type="int64"/>

@@ -93,8 +93,8 @@ class BinaryAbuseTest {
         second Logon               | true  | 7a00 7200 0100 fe01 0100          | 114  | NOT_LOGGED_ON
         length 0                   | false | 0000                              | 0    | MALFORMED_FRAME
         length below the header    | false | 0700                              | 7    | MALFORMED_FRAME
-        longest frame              | true  | fe03 0800 0400 fe01 0100          | 1014 | LOGGED_OUT
-        one byte longer            | true  | ff03 0800 0400 fe01 0100          | 1015 | MALFORMED_FRAME
+        longest frame              | true  | fe27 0800 0400 fe01 0100          | 10230 | LOGGED_OUT
+        one byte longer            | true  | ff27 0800 0400 fe01 0100          | 0    | MALFORMED_FRAME
         length 65535               | false | ffff                              | 4    | MALFORMED_FRAME
         HTTP                       | false | 474554202f2048545450              | 0    | MALFORMED_FRAME
         another schema             | true  | 1000 0800 0400 fd01 0100          | 8    | MALFORMED_FRAME
@@ -112,14 +112,21 @@ class BinaryAbuseTest {
         group of 16                | true  | 6002 1400 0f00 fe01 0100 Q 24001000 | 576 | MALFORMED_FRAME
         group of 65535, short body | true  | 4400 1400 0f00 fe01 0100 Q 2400ffff | 36 | MALFORMED_FRAME
         group entry too short      | true  | 4300 1400 0f00 fe01 0100 Q 23000100 | 35 | MALFORMED_FRAME
+        batch of 0                 | true  | 1c00 1000 2800 fe01 0200 B 52000000 | 0    | MALFORMED_FRAME
+        batch of 100               | true  | 2420 1000 2800 fe01 0200 B 52006400 | 8200 | LOGGED_OUT
+        batch of 101               | true  | 6c06 1000 2900 fe01 0200 B 10006500 | 1616 | MALFORMED_FRAME
+        batch beyond the frame     | true  | 2c00 1000 2900 fe01 0200 B 10000200 | 16   | MALFORMED_FRAME
+        batch in version 1         | true  | 2c00 1000 2900 fe01 0100 B 10000100 | 16   | MALFORMED_FRAME
+        list without its group     | true  | 2e00 2600 1100 fe01 0200            | 38   | MALFORMED_FRAME
         """)
     void shouldAnswerFrames(final String name, final boolean isLoggedOn, final String hex, final int zeros, final String code)
         throws Exception {
         final Counter counter = METRICS.counter("bourse.binary.disconnects", "reason", code);
         final double before = counter.count();
         try (BinaryClient client = isLoggedOn ? loggedOn() : new BinaryClient(first.binaryPort())) {
-            // Q is the block of a mass quote.
-            client.sendBytes(bytes(hex.replace("Q", "00".repeat(20)) + "00".repeat(zeros) + LOGOUT));
+            // Q is the block of a mass quote, B that of a batch.
+            client.sendBytes(
+                bytes(hex.replace("Q", "00".repeat(20)).replace("B", "00".repeat(16)) + "00".repeat(zeros) + LOGOUT));
             assertFields("code=" + code, client.await("Logout"));
             assertTrue(client.read().isEmpty(), "closed");
         }

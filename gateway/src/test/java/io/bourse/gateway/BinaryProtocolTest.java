@@ -253,6 +253,27 @@ class BinaryProtocolTest {
     }
 
     @Test
+    void shouldCountTheGracePeriodFromTheLatestDisconnect() throws Exception {
+        final RestClient user = exchange.trader("BIN", "QUO");
+        try (BinaryClient watching = new BinaryClient(first.binaryPort()).logOn(user, 2, 0, SELDOM)) {
+            watching.await("LogonAck");
+            long leftMs = 0;
+            for (final int graceMs : new int[] {1_000, 2_000}) {
+                try (BinaryClient client = new BinaryClient(first.binaryPort())) {
+                    client.logOn(user, 1, 0, logon -> logon.disconnectGraceMs(graceMs)).await("LogonAck");
+                    client.send(new NewOrderEncoder(),
+                        limit(graceMs, Side.BUY, 1, 100).andThen(order -> order.cancelOnDisconnect((short) 1)));
+                    client.await("RequestDone");
+                    leftMs = System.currentTimeMillis();
+                }
+            }
+            watching.await(each -> "OrderClosed".equals(each.name()) && each.number("clientOrderId") == 3_000, "the cancel");
+            final long waitedMs = System.currentTimeMillis() - leftMs;
+            assertTrue(waitedMs >= 2_000, "cancelled after " + waitedMs + " ms");
+        }
+    }
+
+    @Test
     void shouldAnswerQueriesAndTellOfMarketsThatChange() throws Exception {
         final RestClient user = exchange.trader("BIN", "QUO");
         try (BinaryClient client = new BinaryClient(first.binaryPort()).logOn(user, 1, 0)) {

@@ -64,12 +64,13 @@ class TradingProtocolDocumentTest {
 
             checkFields(name, section, message, decoder);
             for (final Element group : elements(message, "group")) {
-                // The example has one entry.
+                // The table shows the first entry.
                 final Object entry = codec.getMethod(group.getAttribute("name")).invoke(decoder);
                 entry.getClass().getMethod("next").invoke(entry);
                 checkFields(name, section, group, entry);
                 final int entryLength = (int) entry.getClass().getMethod("sbeBlockLength").invoke(null);
-                length += (int) entry.getClass().getMethod("sbeHeaderSize").invoke(null) + entryLength;
+                final int count = (int) entry.getClass().getMethod("count").invoke(entry);
+                length += (int) entry.getClass().getMethod("sbeHeaderSize").invoke(null) + count * entryLength;
                 assertTrue(section.contains(" entries of " + entryLength + " bytes"), name + " has entries of " + entryLength);
             }
             assertEquals(length, frame.capacity(), name);
@@ -93,6 +94,19 @@ class TradingProtocolDocumentTest {
                 assertEquals(matcher.group(1), value(decoder, fieldName), name + "." + fieldName);
             }
         }
+    }
+
+    /** Gateway and client copy an entry of a batch into a single request without decoding it. */
+    @Test
+    void shouldGiveBatchesTheFieldsOfTheirSingleRequests() {
+        assertEquals(fields("NewOrder"), fields("NewOrderBatch"));
+        assertEquals(fields("CancelOrder"), fields("CancelOrderBatch"));
+    }
+
+    private List<String> fields(final String name) {
+        return elements(schema, "sbe:message").stream().filter(message -> name.equals(message.getAttribute("name")))
+            .flatMap(message -> elements(message, "field").stream())
+            .map(field -> field.getAttribute("name") + " " + field.getAttribute("type")).toList();
     }
 
     @Test

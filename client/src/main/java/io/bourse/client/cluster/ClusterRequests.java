@@ -8,7 +8,6 @@ import io.bourse.schema.CommandHeaderEncoder;
 import io.bourse.schema.CreateAccountEncoder;
 import io.bourse.schema.DepositEncoder;
 import io.bourse.schema.EndSessionEncoder;
-import io.bourse.schema.ListedOrderEncoder;
 import io.bourse.schema.MessageHeaderEncoder;
 import io.bourse.schema.NewOrderEncoder;
 import io.bourse.schema.NewOrderListEncoder;
@@ -55,8 +54,6 @@ public final class ClusterRequests {
     public static final int NUMBERED_OFFSET = RequestQueue.DEADLINE_LENGTH;
 
     private static final int HEADER = MessageHeaderEncoder.ENCODED_LENGTH;
-    private static final int LISTED_ORDERS = 3;
-
     private final OperatorRequests operator = new OperatorRequests(this);
     private final RequestQueue queue;
     private final int gatewayId;
@@ -93,33 +90,12 @@ public final class ClusterRequests {
     public CompletableFuture<Outcome> newOrderList(
         final long accountId, final int instrumentId, final OrderListType type, final String clientListId,
         final List<ListedOrder> orders) {
-        final Text listId = Text.clientOrderId(clientListId);
-        final List<Text> ids = orders.stream().map(listed -> Text.clientOrderId(listed.order().clientOrderId())).toList();
         return command(NewOrderListEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
             final NewOrderListEncoder message =
                 new NewOrderListEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
             header(message.header(), correlationId, accountId);
-            listId.encode(message.clientListId());
-            message.quoteAmount(orders.getFirst().order().quoteAmount()).sessionId(0).instrumentId(instrumentId)
-                .listType(type).cancelOnDisconnect((short) 0);
-            for (int i = 0; i < LISTED_ORDERS; i++) {
-                final ListedOrderEncoder order = i == 0 ? message.first() : i == 1 ? message.second() : message.third();
-                buffer.setMemory(order.offset(), ListedOrderEncoder.ENCODED_LENGTH, (byte) 0);
-                if (i < orders.size()) {
-                    encode(orders.get(i), ids.get(i), order);
-                }
-            }
+            new NewOrderList(instrumentId, type, clientListId, orders).encode(message);
         });
-    }
-
-    private static void encode(final ListedOrder listed, final Text id, final ListedOrderEncoder message) {
-        final NewOrder order = listed.order();
-        message.clientOrderId0(id.word0()).clientOrderId1(id.word1()).clientOrderId2(id.word2()).clientOrderId3(id.word3())
-            .priceTicks(order.priceTicks()).quantityLots(order.quantityLots()).stopPriceTicks(order.stopPriceTicks())
-            .displayLots(order.displayLots()).expireTimeNs(order.expireTimeNs())
-            .trailingDeltaBasisPoints(order.trailingDeltaBasisPoints()).side(listed.side().value())
-            .orderType(order.type().value()).timeInForce(order.timeInForce().value())
-            .selfTradePrevention(order.selfTradePrevention().value());
     }
 
     /** Cancels the open orders of a list. */

@@ -28,10 +28,7 @@ public final class QuoteRequests {
                 new MassQuoteEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
             requests.header(message.header(), correlationId, accountId);
             final QuotesEncoder group = message.sessionId(0).quoteSetId(quoteSetId).quotesCount(quotes.size());
-            for (final Quote quote : quotes) {
-                group.next().bidPriceTicks(quote.bidPriceTicks).bidQuantityLots(quote.bidLots)
-                    .askPriceTicks(quote.askPriceTicks).askQuantityLots(quote.askLots).instrumentId(quote.instrumentId);
-            }
+            quotes.forEach(quote -> quote.encode(group.next()));
         });
     }
 
@@ -48,5 +45,10 @@ public final class QuoteRequests {
 
     /** A two-sided quote. A quantity of 0 withdraws the side. */
     public record Quote(int instrumentId, long bidPriceTicks, long bidLots, long askPriceTicks, long askLots) {
+        /** Writes it as an entry of a mass quote. */
+        public void encode(final QuotesEncoder entry) {
+            entry.bidPriceTicks(bidPriceTicks).bidQuantityLots(bidLots).askPriceTicks(askPriceTicks).askQuantityLots(askLots)
+                .instrumentId(instrumentId);
+        }
     }
 }

@@ -3,6 +3,7 @@ package io.bourse.client.trading;
 import io.bourse.trading.BalanceDecoder;
 import io.bourse.trading.FillDecoder;
 import io.bourse.trading.InstrumentDecoder;
+import io.bourse.trading.InstrumentRulesDecoder;
 import io.bourse.trading.InstrumentStatusDecoder;
 import io.bourse.trading.MatchPreventedDecoder;
 import io.bourse.trading.MessageHeaderDecoder;
@@ -32,6 +33,7 @@ final class ReportAdapter {
     private final BalanceDecoder balance = new BalanceDecoder();
     private final InstrumentDecoder instrument = new InstrumentDecoder();
     private final InstrumentStatusDecoder status = new InstrumentStatusDecoder();
+    private final InstrumentRulesDecoder rules = new InstrumentRulesDecoder();
 
     /** Whether a message is one of the numbered reports. */
     static boolean isReport(final int templateId) {
@@ -62,6 +64,8 @@ final class ReportAdapter {
             case InstrumentDecoder.TEMPLATE_ID -> listener.onInstrument(instrument.wrapAndApplyHeader(buffer, offset, header));
             case InstrumentStatusDecoder.TEMPLATE_ID ->
                 listener.onInstrumentStatus(status.wrapAndApplyHeader(buffer, offset, header));
+            case InstrumentRulesDecoder.TEMPLATE_ID ->
+                listener.onInstrumentRules(rules.wrapAndApplyHeader(buffer, offset, header));
             default -> {
                 // A heartbeat, or a message of a later version.
             }

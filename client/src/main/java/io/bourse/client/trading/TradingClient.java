@@ -2,11 +2,16 @@ package io.bourse.client.trading;
 
 import io.bourse.trading.AmendOrderEncoder;
 import io.bourse.trading.BookDepth;
+import io.bourse.trading.CancelOrderBatchEncoder;
 import io.bourse.trading.CancelOrderEncoder;
+import io.bourse.trading.CancelOrderListEncoder;
+import io.bourse.trading.GroupSizeEncodingDecoder;
 import io.bourse.trading.MassCancelEncoder;
 import io.bourse.trading.MassQuoteEncoder;
 import io.bourse.trading.MessageHeaderEncoder;
+import io.bourse.trading.NewOrderBatchEncoder;
 import io.bourse.trading.NewOrderEncoder;
+import io.bourse.trading.NewOrderListEncoder;
 import io.bourse.trading.OrderType;
 import io.bourse.trading.ReplaceOrderEncoder;
 import io.bourse.trading.ResetProtectionEncoder;
@@ -43,7 +48,7 @@ import java.nio.ByteOrder;
  */
 public final class TradingClient implements AutoCloseable {
     /**
-     * Returned by {@link #send} when {@value #UNANSWERED_MAX} requests are unanswered; fewer if there are mass quotes among them.
+     * Returned by {@link #send} when {@value #UNANSWERED_MAX} requests are unanswered; fewer with mass quotes or lists.
      * Call {@link #poll}, then try again.
      */
     public static final long BACK_PRESSURED = -1;
@@ -53,15 +58,17 @@ public final class TradingClient implements AutoCloseable {
     public static final int UNANSWERED_MAX = 1_024;
     /** Maximum number of quotes in a mass quote. */
     public static final int QUOTES_MAX = 15;
+    /** Maximum number of orders or cancels in a batch. */
+    public static final int BATCH_MAX = 100;
 
     private static final int HEADER = FrameChannel.LENGTH_FIELD;
     private static final int BLOCK = HEADER + MessageHeaderEncoder.ENCODED_LENGTH;
-    private static final int TEMPLATE_ID = HEADER + MessageHeaderEncoder.templateIdEncodingOffset();
+    private static final int LISTED_ORDERS_MAX = 3;
     /** Every request begins with its number and the send time. */
     private static final int REQUEST_NUMBER = BLOCK + NewOrderEncoder.requestEncodingOffset();
     private static final int SEND_TIME = BLOCK + NewOrderEncoder.sendTimeNsEncodingOffset();
-    private static final int REQUEST_LENGTH_MAX = BLOCK + MassQuoteEncoder.BLOCK_LENGTH +
-        MassQuoteEncoder.QuotesEncoder.sbeHeaderSize() + QUOTES_MAX * MassQuoteEncoder.QuotesEncoder.sbeBlockLength();
+    private static final int REQUEST_LENGTH_MAX = BLOCK + NewOrderBatchEncoder.BLOCK_LENGTH +
+        GroupSizeEncodingDecoder.ENCODED_LENGTH + BATCH_MAX * NewOrderBatchEncoder.OrdersEncoder.sbeBlockLength();
     /** Room for the maximum number of unanswered orders, in bytes. */
     private static final int UNANSWERED_LENGTH_MAX = UNANSWERED_MAX * (BLOCK + NewOrderEncoder.BLOCK_LENGTH);
     /** Room for all unanswered requests and some other messages, in bytes. */
@@ -79,9 +86,16 @@ public final class TradingClient implements AutoCloseable {
     private final MassCancelEncoder massCancel = new MassCancelEncoder();
     private final MassQuoteEncoder massQuote = new MassQuoteEncoder();
     private final ResetProtectionEncoder resetProtection = new ResetProtectionEncoder();
+    private final NewOrderListEncoder newOrderList = new NewOrderListEncoder();
+    private final CancelOrderListEncoder cancelOrderList = new CancelOrderListEncoder();
+    private final NewOrderBatchEncoder newOrderBatch = new NewOrderBatchEncoder();
+    private final CancelOrderBatchEncoder cancelOrderBatch = new CancelOrderBatchEncoder();
+    private final GroupSizeEncodingDecoder group = new GroupSizeEncodingDecoder();
     private final TradingSession session;
     private final GatewayConnection connection;
     private int requestLength;
+    /** Of the group of the prepared request; 0 if it has none. */
+    private int entryCountMax;
 
     /** Creates a client. {@link #poll} connects it. */
     public TradingClient(final TradingClientConfiguration configuration) {
@@ -148,7 +162,7 @@ public final class TradingClient implements AutoCloseable {
      * <p>The quote set must have been set up with {@link #resetProtection}. A quantity of 0 withdraws a side.
      */
     public MassQuoteEncoder massQuote() {
-        prepare(MassQuoteEncoder.BLOCK_LENGTH);
+        prepare(MassQuoteEncoder.BLOCK_LENGTH, QUOTES_MAX, MassQuoteEncoder.QuotesEncoder.sbeBlockLength());
         return massQuote.wrapAndApplyHeader(requestFrame, HEADER, headerEncoder);
     }
 
@@ -163,22 +177,59 @@ public final class TradingClient implements AutoCloseable {
     }
 
     /**
+     * Prepares orders that depend on each other: two for OCO and OTO, three for OTOCO. All are entered, or none. Set at least
+     * side, type, time in force and quantity of each, then call {@link #send}. A profit target with a stop:
+     *
+     * <pre>{@code
+     * var orders = client.newOrderList().instrumentId(1).listType(OrderListType.OCO).ordersCount(2);
+     * orders.next().side(SELL).orderType(LIMIT_MAKER).timeInForce(GTC).quantity(10).price(16000);
+     * orders.next().side(SELL).orderType(STOP_LOSS).timeInForce(GTC).quantity(10).stopPrice(14000);
+     * }</pre>
+     */
+    public NewOrderListEncoder newOrderList() {
+        prepare(NewOrderListEncoder.BLOCK_LENGTH, LISTED_ORDERS_MAX, NewOrderListEncoder.OrdersEncoder.sbeBlockLength());
+        return newOrderList.wrapAndApplyHeader(requestFrame, HEADER, headerEncoder);
+    }
+
+    /** Prepares the cancellation of a list. Set the {@code orderListId} of its orders, then call {@link #send}. */
+    public CancelOrderListEncoder cancelOrderList() {
+        prepare(CancelOrderListEncoder.BLOCK_LENGTH);
+        return cancelOrderList.wrapAndApplyHeader(requestFrame, HEADER, headerEncoder);
+    }
+
+    /**
+     * Prepares 1 to {@value #BATCH_MAX} independent orders in one message. Set their count, then at least instrument, side,
+     * type, time in force and quantity of each. Each order is a request with its own outcome: {@link #send} returns the number of
+     * the first, and the others have the following numbers.
+     */
+    public NewOrderBatchEncoder newOrderBatch() {
+        prepare(NewOrderBatchEncoder.BLOCK_LENGTH, BATCH_MAX, NewOrderBatchEncoder.OrdersEncoder.sbeBlockLength());
+        return newOrderBatch.wrapAndApplyHeader(requestFrame, HEADER, headerEncoder);
+    }
+
+    /** Prepares 1 to {@value #BATCH_MAX} cancels in one message. They are numbered as in {@link #newOrderBatch}. */
+    public CancelOrderBatchEncoder cancelOrderBatch() {
+        prepare(CancelOrderBatchEncoder.BLOCK_LENGTH, BATCH_MAX, CancelOrderBatchEncoder.CancelsEncoder.sbeBlockLength());
+        return cancelOrderBatch.wrapAndApplyHeader(requestFrame, HEADER, headerEncoder);
+    }
+
+    /**
      * Sends the prepared request. The next {@link #poll} writes it to the socket. Its outcome is reported by
      * {@link TradingListener#onRequestDone} or {@link TradingListener#onRequestNotExecuted}.
      *
      * @return the request number, above 0; else {@link #BACK_PRESSURED} or {@link #NOT_LOGGED_ON}, and the request remains
      *         prepared
-     * @throws IllegalStateException if no request is prepared, or a mass quote without quotes
+     * @throws IllegalStateException if no request is prepared, or its group has no entries or too many
      */
     public long send() {
         if (requestLength == 0) {
             throw new IllegalStateException("prepare a request first, for example with newOrder()");
         }
-        if (requestFrame.getShort(TEMPLATE_ID, ByteOrder.LITTLE_ENDIAN) == MassQuoteEncoder.TEMPLATE_ID) {
-            if (massQuote.encodedLength() <= MassQuoteEncoder.BLOCK_LENGTH + MassQuoteEncoder.QuotesEncoder.sbeHeaderSize()) {
-                throw new IllegalStateException("a mass quote has 1 to " + QUOTES_MAX + " quotes: set quotesCount");
+        if (entryCountMax > 0) {
+            if (group.numInGroup() < 1 || group.numInGroup() > entryCountMax) {
+                throw new IllegalStateException("set the count of the request's entries to a number from 1 to " + entryCountMax);
             }
-            setLength(massQuote.encodedLength());
+            setLength(group.offset() - BLOCK + group.encodedLength() + group.numInGroup() * group.blockLength());
         }
         if (!isLoggedOn()) {
             return NOT_LOGGED_ON;
@@ -264,7 +315,13 @@ public final class TradingClient implements AutoCloseable {
     }
 
     private void prepare(final int blockLength) {
-        requestFrame.setMemory(0, REQUEST_LENGTH_MAX, (byte) 0);
+        prepare(blockLength, 0, 0);
+    }
+
+    private void prepare(final int blockLength, final int countMax, final int entryLength) {
+        entryCountMax = countMax;
+        group.wrap(requestFrame, BLOCK + blockLength);
+        requestFrame.setMemory(0, group.offset() + group.encodedLength() + countMax * entryLength, (byte) 0);
         setLength(blockLength);
     }
 

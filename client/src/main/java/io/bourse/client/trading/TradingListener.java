@@ -9,6 +9,7 @@ import io.bourse.trading.BookLevelDecoder;
 import io.bourse.trading.BookOrderDecoder;
 import io.bourse.trading.FillDecoder;
 import io.bourse.trading.InstrumentDecoder;
+import io.bourse.trading.InstrumentRulesDecoder;
 import io.bourse.trading.InstrumentStatusDecoder;
 import io.bourse.trading.LogonAckDecoder;
 import io.bourse.trading.MatchPreventedDecoder;
@@ -115,6 +116,14 @@ public interface TradingListener {
 
     /** The state of an instrument has changed. Sent to its subscribers, and after {@link Query#INSTRUMENTS}. */
     default void onInstrumentStatus(final InstrumentStatusDecoder status) {
+    }
+
+    /**
+     * The current rules of an instrument ({@code effectiveNs} 0), then the announced ones, if any. Sent after each
+     * {@link #onInstrument}, and after each change to those who receive {@link #onInstrumentStatus}. Changes while the client is
+     * disconnected are not repeated: query the instruments after each logon.
+     */
+    default void onInstrumentRules(final InstrumentRulesDecoder rules) {
     }
 
     /** What the auction of a subscribed instrument would trade if it ended now. Sent at most every 100 ms. */

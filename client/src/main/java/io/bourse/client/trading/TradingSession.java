@@ -16,6 +16,7 @@ final class TradingSession {
     private final ReportAdapter reports = new ReportAdapter();
     private final RequestDoneDecoder requestDone = new RequestDoneDecoder();
     private final QueryDoneDecoder queryDone = new QueryDoneDecoder();
+    private final BatchReader batch = new BatchReader();
     private final int sessionId;
     private final FrameChannel channel;
     private final UnansweredRequests unanswered;
@@ -45,12 +46,21 @@ final class TradingSession {
         return nextRequest;
     }
 
-    /** Sends the request with the number {@link #nextRequest}. Returns false if there is no room for it. */
+    /** Sends the request or batch with the number {@link #nextRequest}. Returns false if there is no room for it. */
     boolean send(final DirectBuffer frame, final int length) {
-        if (!unanswered.hasRoom(length) || !channel.send(frame, 0, length)) {
+        final int batchCount = batch.wrap(frame);
+        final boolean hasRoom =
+            batchCount == 0 ? unanswered.hasRoom(1, length) : unanswered.hasRoom(batchCount, batch.frameLength());
+        if (!hasRoom || !channel.send(frame, 0, length)) {
             return false;
         }
-        unanswered.add(nextRequest++, frame, length);
+        if (batchCount == 0) {
+            unanswered.add(nextRequest++, frame, length);
+        }
+        // Kept singly, so that a resend leaves out the entries that were executed or refused.
+        for (int i = 0; i < batchCount; i++) {
+            unanswered.add(nextRequest++, batch.frame(i), batch.frameLength());
+        }
         return true;
     }
 

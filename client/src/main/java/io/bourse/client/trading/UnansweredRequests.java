@@ -35,9 +35,9 @@ final class UnansweredRequests {
         lengths = new int[capacity];
     }
 
-    /** Whether a request of this length can be added. */
-    boolean hasRoom(final int length) {
-        return count < capacity && end - begin() + length <= bytes.length / 2;
+    /** Whether so many requests of this length can be added. */
+    boolean hasRoom(final int requestCount, final int length) {
+        return count + requestCount <= capacity && end - begin() + requestCount * length <= bytes.length / 2;
     }
 
     int count() {

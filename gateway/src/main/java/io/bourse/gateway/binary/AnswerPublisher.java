@@ -2,11 +2,13 @@ package io.bourse.gateway.binary;
 
 import io.bourse.client.Asset;
 import io.bourse.client.Instrument;
+import io.bourse.client.InstrumentRule;
 import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.trading.BalanceEncoder;
 import io.bourse.trading.BookBeginEncoder;
 import io.bourse.trading.HeartbeatEncoder;
 import io.bourse.trading.InstrumentEncoder;
+import io.bourse.trading.InstrumentRulesEncoder;
 import io.bourse.trading.InstrumentState;
 import io.bourse.trading.InstrumentStatusEncoder;
 import io.bourse.trading.LogonAckEncoder;
@@ -22,6 +24,7 @@ import io.bourse.trading.TimeInForce;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 
+import java.util.Map;
 import java.util.concurrent.Executor;
 
 /**
@@ -43,6 +46,7 @@ final class AnswerPublisher implements Executor {
     private final BalanceEncoder balance = new BalanceEncoder();
     private final InstrumentEncoder instrument = new InstrumentEncoder();
     private final InstrumentStatusEncoder instrumentStatus = new InstrumentStatusEncoder();
+    private final InstrumentRulesEncoder instrumentRules = new InstrumentRulesEncoder();
     private final QueryDoneEncoder queryDone = new QueryDoneEncoder();
     private final BookBeginEncoder bookBegin = new BookBeginEncoder();
     private final ChannelHandlerContext context;
@@ -170,7 +174,9 @@ final class AnswerPublisher implements Executor {
             .side(Side.get(order.side().value()))
             .orderType(OrderType.get(order.terms().type().value()))
             .timeInForce(TimeInForce.get(order.terms().timeInForce().value()))
-            .cancelOnDisconnect((short) (order.terms().cancelOnDisconnect() ? 1 : 0));
+            .cancelOnDisconnect((short) (order.terms().cancelOnDisconnect() ? 1 : 0))
+            .orderListId(order.orderListId())
+            .isPending((short) (order.isPending() ? 1 : 0));
         write(frame.length());
     }
 
@@ -208,6 +214,35 @@ final class AnswerPublisher implements Executor {
             .priceStep(of.priceStepTicks())
             .quantityStep(of.quantityStepLots())
             .symbol(of.symbol());
+        write(frame.length());
+        rules(of);
+    }
+
+    /** Writes the current rules, and the announced ones if there are any. */
+    void rules(final Instrument of) {
+        rules(of.instrumentId(), 0, of.rules());
+        if (of.announcement() != null) {
+            rules(of.instrumentId(), of.announcement().effectiveNs(), of.announcement().rules());
+        }
+    }
+
+    private void rules(final int instrumentId, final long effectiveNs, final Map<InstrumentRule, Long> rules) {
+        instrumentRules.wrapAndApplyHeader(frame.begin(InstrumentRulesEncoder.BLOCK_LENGTH), Frame.BODY, frame.header())
+            .effectiveNs(effectiveNs)
+            .priceStep(rules.get(InstrumentRule.PRICE_STEP_TICKS))
+            .quantityStep(rules.get(InstrumentRule.QUANTITY_STEP_LOTS))
+            .minQuantity(rules.get(InstrumentRule.MIN_QUANTITY_LOTS))
+            .maxQuantity(rules.get(InstrumentRule.MAX_QUANTITY_LOTS))
+            .minNotional(rules.get(InstrumentRule.MIN_NOTIONAL))
+            .maxNotional(rules.get(InstrumentRule.MAX_NOTIONAL))
+            .makerFeePpm(rules.get(InstrumentRule.MAKER_FEE_PPM))
+            .takerFeePpm(rules.get(InstrumentRule.TAKER_FEE_PPM))
+            .priceRangeBasisPoints(rules.get(InstrumentRule.PRICE_RANGE_BASIS_POINTS))
+            .priceBandBasisPoints(rules.get(InstrumentRule.PRICE_BAND_BASIS_POINTS))
+            .priceBandMode(rules.get(InstrumentRule.PRICE_BAND_MODE))
+            .referenceWindowMs(rules.get(InstrumentRule.REFERENCE_WINDOW_MS))
+            .interruptionMs(rules.get(InstrumentRule.INTERRUPTION_MS))
+            .instrumentId(instrumentId);
         write(frame.length());
     }
 

@@ -1,5 +1,6 @@
 package io.bourse.gateway.binary;
 
+import io.bourse.client.Instrument;
 import io.bourse.gateway.http.ConnectionLimiter;
 import io.bourse.gateway.http.identity.Principal;
 import io.bourse.schema.ResultCode;
@@ -199,6 +200,10 @@ final class BinarySession extends SimpleChannelInboundHandler<ByteBuf> implement
             reject(SessionCode.BAD_TIMESTAMP.value(), 0);
             return;
         }
+        if (server.clients().isCutOff()) {
+            reject(SessionCode.NO_LEADER.value(), 0);
+            return;
+        }
         final byte[] signed = new byte[LogonDecoder.signatureEncodingOffset()];
         final byte[] signature = new byte[Math.min(logon.encodedLength(), LogonDecoder.BLOCK_LENGTH) - signed.length];
         logon.buffer().getBytes(logon.offset(), signed);
@@ -282,6 +287,11 @@ final class BinarySession extends SimpleChannelInboundHandler<ByteBuf> implement
         context.executor().execute(() -> logout(SessionCode.GATEWAY_STOPS));
     }
 
+    @Override
+    public void onCutOff() {
+        context.executor().execute(() -> logout(SessionCode.NO_LEADER));
+    }
+
     private void watch() {
         final long nowNs = System.nanoTime();
         final long heartbeatNs = TimeUnit.MILLISECONDS.toNanos(heartbeatMs);
@@ -307,10 +317,24 @@ final class BinarySession extends SimpleChannelInboundHandler<ByteBuf> implement
     @Override
     public void onInstrumentStatus(final long timeNs, final int instrumentId, final InstrumentState instrumentState) {
         answers.execute(() -> {
-            if (state == State.ACTIVE && (queries.wantsInstruments() || subscriptions.contains(instrumentId))) {
+            if (follows(instrumentId)) {
                 answers.instrumentStatus(timeNs, instrumentId, instrumentState);
             }
         });
+    }
+
+    @Override
+    public void onRulesChanged(final int instrumentId) {
+        answers.execute(() -> {
+            final Instrument instrument = server.catalogue().instrument(instrumentId);
+            if (instrument != null && follows(instrumentId)) {
+                answers.rules(instrument);
+            }
+        });
+    }
+
+    private boolean follows(final int instrumentId) {
+        return state == State.ACTIVE && (queries.wantsInstruments() || subscriptions.contains(instrumentId));
     }
 
     @Override

@@ -49,4 +49,12 @@ public interface ClientConnection {
     /** The state of an instrument has changed. */
     default void onInstrumentStatus(final long timeNs, final int instrumentId, final InstrumentState state) {
     }
+
+    /** Rules of an instrument were changed or announced. The catalogue has them. */
+    default void onRulesChanged(final int instrumentId) {
+    }
+
+    /** The gateway has lost the cluster. The client has to try another gateway. */
+    default void onCutOff() {
+    }
 }

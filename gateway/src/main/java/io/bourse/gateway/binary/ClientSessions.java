@@ -3,6 +3,7 @@ package io.bourse.gateway.binary;
 import io.bourse.client.cluster.ClusterAgent;
 import io.bourse.client.cluster.ClusterAgentConfiguration;
 import io.bourse.client.cluster.ClusterRequests;
+import io.bourse.gateway.binary.SessionRegistry.Disconnect;
 import io.bourse.gateway.http.ConnectionLimiter;
 import io.bourse.gateway.http.HttpError;
 import io.bourse.gateway.http.HttpErrors;
@@ -36,6 +37,11 @@ public final class ClientSessions implements AutoCloseable {
     private static final long RETRY_MS = 500;
     private static final long LINGER_MS = 1_000;
     private static final long KEY_CHECK_MS = 5_000;
+    private static final long CLUSTER_CHECK_MS = 250;
+    /** Time without the cluster after which clients are sent away: longer than an election, shorter than the session timeout. */
+    private static final long CUT_OFF_MS = 8_000;
+    /** How long these clients have to return once the cluster is back, as after the failure of a gateway. */
+    private static final long RETURN_NS = TimeUnit.SECONDS.toNanos(10);
     /** Socket send buffer in bytes. It limits the memory for a slow reader, and lets the gateway notice it. */
     private static final int SEND_BUFFER = 256 * 1024;
 
@@ -45,9 +51,13 @@ public final class ClientSessions implements AutoCloseable {
     private final MarketFeed markets;
     private final ClusterRequests requests;
     private final EventLoopGroup loops;
+    private final Future<?> clusterChecks;
+    private volatile long withoutClusterMs;
+    /** When the gateway was last found to be cut off. */
+    private volatile long cutOffNs;
 
     /**
-     * Creates the sessions. Must be called before the cluster agent starts.
+     * Creates the sessions. Must be called before the cluster agent starts, and after the catalogue has become its listener.
      *
      * @param reportMemory bytes for the newest reports, a power of two
      */
@@ -59,11 +69,25 @@ public final class ClientSessions implements AutoCloseable {
         reports = new ReportLog(reportMemory);
         recordings = new Recordings(configuration);
         markets = new MarketFeed(configuration.aeron()::signal);
+        final SessionEvents events = new SessionEvents(reports, recordings, registry, markets, requests.gatewayId());
         // Events in the stream take about as much room as their reports here.
-        cluster.clientSessionListener(
-            new SessionEvents(reports, recordings, registry, markets, requests.gatewayId()), reportMemory);
+        cluster.clientSessionListener(events, reportMemory);
+        cluster.addEventListener(events::onCatalogueEvent);
+        clusterChecks = loops.scheduleWithFixedDelay(this::checkCluster, 0, CLUSTER_CHECK_MS, TimeUnit.MILLISECONDS);
     }
 
+    /** Whether the gateway has been without the cluster for so long that clients should use another one. */
+    public boolean isCutOff() {
+        return withoutClusterMs >= CUT_OFF_MS && !requests.isConnected();
+    }
+
+    private void checkCluster() {
+        withoutClusterMs = requests.isConnected() ? 0 : withoutClusterMs + CLUSTER_CHECK_MS;
+        if (isCutOff()) {
+            cutOffNs = System.nanoTime();
+            registry.all().forEach(ClientConnection::onCutOff);
+        }
+    }
     /** Whether a key may be used for a client session. */
     public static boolean mayTrade(final Principal principal) {
         try {
@@ -149,7 +173,10 @@ public final class ClientSessions implements AutoCloseable {
      * {@code graceMs}.
      */
     public void leave(final ClientConnection connection, final long graceMs) {
-        registry.release(connection, () -> endLater(connection.accountId(), connection.sessionId(), graceMs));
+        final Disconnect disconnect = registry.release(connection);
+        if (disconnect != null) {
+            endLater(disconnect, isCutOff(), graceMs);
+        }
     }
 
     /** Describes the connected sessions with the lowest account ids, for operators. */
@@ -163,6 +190,7 @@ public final class ClientSessions implements AutoCloseable {
     /** Ends all connections. Clients continue at other gateways. */
     @Override
     public void close() {
+        clusterChecks.cancel(false);
         registry.all().forEach(ClientConnection::onReportsLost);
         recordings.close();
     }
@@ -186,17 +214,23 @@ public final class ClientSessions implements AutoCloseable {
         return requests.sendNumbered(buffer, length);
     }
 
-    private void endLater(final long accountId, final int sessionId, final long delayMs) {
+    private void endLater(final Disconnect disconnect, final boolean wasSentAway, final long delayMs) {
         if (!loops.isShuttingDown()) {
-            loops.schedule(() -> registry.unlessConnected(accountId, sessionId, () -> end(accountId, sessionId)),
-                delayMs, TimeUnit.MILLISECONDS);
+            loops.schedule(
+                () -> registry.unlessVoid(disconnect, () -> end(disconnect, wasSentAway)), delayMs, TimeUnit.MILLISECONDS);
         }
     }
 
-    private void end(final long accountId, final int sessionId) {
-        requests.endSession(accountId, sessionId).whenComplete((outcome, failure) -> {
-            if (failure != null) {
-                endLater(accountId, sessionId, RETRY_MS);
+    private void end(final Disconnect disconnect, final boolean wasSentAway) {
+        if (wasSentAway && System.nanoTime() - cutOffNs < RETURN_NS) {
+            endLater(disconnect, true, RETRY_MS);
+            return;
+        }
+        requests.endSession(disconnect.accountId(), disconnect.sessionId()).whenComplete((outcome, failure) -> {
+            if (failure == null) {
+                registry.forget(disconnect);
+            } else {
+                endLater(disconnect, wasSentAway, RETRY_MS);
             }
         });
     }

@@ -4,11 +4,16 @@ import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.schema.AmendOrderEncoder;
 import io.bourse.schema.CancelAllEncoder;
 import io.bourse.schema.CancelOrderEncoder;
+import io.bourse.schema.CancelOrderListEncoder;
 import io.bourse.schema.CommandHeaderEncoder;
+import io.bourse.schema.ListedOrderEncoder;
 import io.bourse.schema.MassQuoteEncoder;
 import io.bourse.schema.MessageHeaderEncoder;
 import io.bourse.schema.NewOrderEncoder;
+import io.bourse.schema.NewOrderListEncoder;
+import io.bourse.schema.OrderListType;
 import io.bourse.schema.OrderType;
+import io.bourse.schema.Packed4Encoder;
 import io.bourse.schema.Pricing;
 import io.bourse.schema.ReplaceOrderEncoder;
 import io.bourse.schema.ResetProtectionEncoder;
@@ -17,9 +22,11 @@ import io.bourse.schema.Side;
 import io.bourse.schema.TimeInForce;
 import io.bourse.trading.AmendOrderDecoder;
 import io.bourse.trading.CancelOrderDecoder;
+import io.bourse.trading.CancelOrderListDecoder;
 import io.bourse.trading.MassCancelDecoder;
 import io.bourse.trading.MassQuoteDecoder;
 import io.bourse.trading.NewOrderDecoder;
+import io.bourse.trading.NewOrderListDecoder;
 import io.bourse.trading.ReplaceOrderDecoder;
 import io.bourse.trading.ResetProtectionDecoder;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -39,6 +46,9 @@ final class CommandPublisher {
     private final CancelOrderEncoder cancelOrder = new CancelOrderEncoder();
     private final AmendOrderEncoder amendOrder = new AmendOrderEncoder();
     private final ReplaceOrderEncoder replaceOrder = new ReplaceOrderEncoder();
+    private final NewOrderListEncoder newList = new NewOrderListEncoder();
+    private final CancelOrderListEncoder cancelList = new CancelOrderListEncoder();
+    private final Packed4Encoder listedId = new Packed4Encoder();
     private final CancelAllEncoder cancelAll = new CancelAllEncoder();
     private final MassQuoteEncoder massQuote = new MassQuoteEncoder();
     private final ResetProtectionEncoder resetProtection = new ResetProtectionEncoder();
@@ -111,6 +121,48 @@ final class CommandPublisher {
             .pricing(isVersion0 ? Pricing.FIXED : Pricing.get(request.pricingRaw()))
             .mode(isVersion0 ? 0 : request.mode());
         return send(ReplaceOrderEncoder.BLOCK_LENGTH);
+    }
+
+    boolean newOrderList(final BinarySession session, final NewOrderListDecoder request) {
+        // Orders that the list does not have must not carry the bytes of an earlier command.
+        buffer.setMemory(BEGIN, LENGTH_MAX, (byte) 0);
+        header(newList.wrapAndApplyHeader(buffer, BEGIN, messageHeader).header(), session, request.request());
+        OrderNumber.encode(request.clientListId(), newList.clientListId());
+        final OrderListType type = OrderListType.get(request.listTypeRaw());
+        final NewOrderListDecoder.OrdersDecoder from = request.orders();
+        // The command has no count. The engine rejects a list without a type.
+        final boolean fitsType = from.count() == (type == OrderListType.OTOCO ? 3 : 2);
+        newList
+            .quoteAmount(request.quoteAmount())
+            .sessionId(session.sessionId())
+            .instrumentId(request.instrumentId())
+            .listType(fitsType ? type : OrderListType.NULL_VAL)
+            .cancelOnDisconnect(request.cancelOnDisconnect());
+        for (int i = 0; fitsType && from.hasNext(); i++) {
+            listedOrder(from.next(), i == 0 ? newList.first() : i == 1 ? newList.second() : newList.third());
+        }
+        return send(NewOrderListEncoder.BLOCK_LENGTH);
+    }
+
+    private void listedOrder(final NewOrderListDecoder.OrdersDecoder from, final ListedOrderEncoder to) {
+        OrderNumber.encode(
+            from.clientOrderId(), listedId.wrap(buffer, to.offset() + ListedOrderEncoder.clientOrderId0EncodingOffset()));
+        to.priceTicks(from.price())
+            .quantityLots(from.quantity())
+            .stopPriceTicks(from.stopPrice())
+            .displayLots(from.displayQuantity())
+            .expireTimeNs(from.expireTimeNs())
+            .trailingDeltaBasisPoints(from.trailingDeltaBasisPoints())
+            .side(from.sideRaw())
+            .orderType(from.orderTypeRaw())
+            .timeInForce(from.timeInForceRaw())
+            .selfTradePrevention(from.selfTradePreventionRaw());
+    }
+
+    boolean cancelOrderList(final BinarySession session, final CancelOrderListDecoder request) {
+        header(cancelList.wrapAndApplyHeader(buffer, BEGIN, messageHeader).header(), session, request.request());
+        cancelList.orderListId(request.orderListId());
+        return send(CancelOrderListEncoder.BLOCK_LENGTH);
     }
 
     boolean massCancel(final BinarySession session, final MassCancelDecoder request) {

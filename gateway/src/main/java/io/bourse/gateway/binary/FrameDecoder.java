@@ -1,8 +1,12 @@
 package io.bourse.gateway.binary;
 
+import io.bourse.client.trading.BatchReader;
+import io.bourse.client.trading.TradingClient;
 import io.bourse.trading.AmendOrderDecoder;
 import io.bourse.trading.BalancesRequestDecoder;
+import io.bourse.trading.CancelOrderBatchDecoder;
 import io.bourse.trading.CancelOrderDecoder;
+import io.bourse.trading.CancelOrderListDecoder;
 import io.bourse.trading.HeartbeatDecoder;
 import io.bourse.trading.InstrumentsRequestDecoder;
 import io.bourse.trading.LogonDecoder;
@@ -10,7 +14,9 @@ import io.bourse.trading.LogoutDecoder;
 import io.bourse.trading.MassCancelDecoder;
 import io.bourse.trading.MassQuoteDecoder;
 import io.bourse.trading.MessageHeaderDecoder;
+import io.bourse.trading.NewOrderBatchDecoder;
 import io.bourse.trading.NewOrderDecoder;
+import io.bourse.trading.NewOrderListDecoder;
 import io.bourse.trading.OpenOrdersRequestDecoder;
 import io.bourse.trading.ReplaceOrderDecoder;
 import io.bourse.trading.ResetProtectionDecoder;
@@ -22,15 +28,22 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.function.Consumer;
 
-/** Splits the bytes of one connection into messages. A message is passed on only if all its fields lie within its frame. */
+/**
+ * Splits the bytes of one connection into messages, and batches into their requests. A message is passed on only if all its
+ * fields lie within its frame.
+ */
 final class FrameDecoder {
     private static final int BLOCK = MessageHeaderDecoder.ENCODED_LENGTH;
-    /** Maximum number of quotes in a mass quote, as in the engine. */
-    private static final int QUOTES_MAX = 15;
+    /** Longest frame of a client in bytes, its length included. It has room for a full batch. */
+    private static final int LENGTH_MAX = 10 * 1024;
 
-    private final byte[] bytes = new byte[Frame.MAX_LENGTH];
+    /** Grows with the first long frame, so that other connections stay small. */
+    private byte[] bytes = new byte[Frame.MAX_LENGTH];
+    private final UnsafeBuffer frame = new UnsafeBuffer(bytes);
+    private final BatchReader batch = new BatchReader();
     private final UnsafeBuffer message = new UnsafeBuffer(bytes);
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final Consumer<DirectBuffer> listener;
@@ -45,8 +58,12 @@ final class FrameDecoder {
     boolean decode(final ByteBuffer input) {
         while (fill(input, Frame.BODY)) {
             final int length = bytes[0] & 0xFF | (bytes[1] & 0xFF) << Byte.SIZE;
-            if (length < BLOCK || length > Frame.MAX_LENGTH - Frame.BODY) {
+            if (length < BLOCK || length > LENGTH_MAX - Frame.BODY) {
                 return false;
+            }
+            if (Frame.BODY + length > bytes.length) {
+                bytes = Arrays.copyOf(bytes, LENGTH_MAX);
+                frame.wrap(bytes);
             }
             if (!fill(input, Frame.BODY + length)) {
                 break;
@@ -56,9 +73,20 @@ final class FrameDecoder {
                 return false;
             }
             receivedLength = 0;
-            listener.accept(message);
+            deliver();
         }
         return true;
+    }
+
+    private void deliver() {
+        final int batchCount = batch.wrap(frame);
+        if (batchCount == 0) {
+            listener.accept(message);
+        }
+        for (int i = 0; i < batchCount; i++) {
+            message.wrap(batch.frame(i), Frame.BODY, batch.frameLength() - Frame.BODY);
+            listener.accept(message);
+        }
     }
 
     private boolean fill(final ByteBuffer input, final int length) {
@@ -75,9 +103,19 @@ final class FrameDecoder {
         final int templateId = header.wrap(message, 0).templateId();
         final int blockLength = header.blockLength();
         return header.schemaId() == MessageHeaderDecoder.SCHEMA_ID && blockLength <= length - BLOCK &&
-            blockLength >= blockLength(templateId, header.version()) &&
-            (templateId != MassQuoteDecoder.TEMPLATE_ID || RepeatingGroup.isComplete(
-                message, BLOCK + blockLength, length, MassQuoteDecoder.QuotesDecoder.sbeBlockLength(), QUOTES_MAX));
+            blockLength >= blockLength(templateId, header.version()) && isGroupComplete(templateId, BLOCK + blockLength, length);
+    }
+
+    private boolean isGroupComplete(final int templateId, final int offset, final int end) {
+        final int entryLength = switch (templateId) {
+            case MassQuoteDecoder.TEMPLATE_ID -> MassQuoteDecoder.QuotesDecoder.sbeBlockLength();
+            case NewOrderListDecoder.TEMPLATE_ID -> NewOrderListDecoder.OrdersDecoder.sbeBlockLength();
+            case NewOrderBatchDecoder.TEMPLATE_ID -> NewOrderBatchDecoder.OrdersDecoder.sbeBlockLength();
+            case CancelOrderBatchDecoder.TEMPLATE_ID -> CancelOrderBatchDecoder.CancelsDecoder.sbeBlockLength();
+            default -> 0;
+        };
+        return entryLength == 0 || RepeatingGroup.isComplete(message, offset, end, entryLength,
+            templateId == MassQuoteDecoder.TEMPLATE_ID ? TradingClient.QUOTES_MAX : TradingClient.BATCH_MAX);
     }
 
     /** Minimum length of a block that a client may send; longer than any frame for templates that clients may not send. */
@@ -95,6 +133,10 @@ final class FrameDecoder {
             case MassCancelDecoder.TEMPLATE_ID -> MassCancelDecoder.BLOCK_LENGTH;
             case MassQuoteDecoder.TEMPLATE_ID -> MassQuoteDecoder.BLOCK_LENGTH;
             case ResetProtectionDecoder.TEMPLATE_ID -> ResetProtectionDecoder.BLOCK_LENGTH;
+            case NewOrderListDecoder.TEMPLATE_ID -> version < 2 ? Integer.MAX_VALUE : NewOrderListDecoder.BLOCK_LENGTH;
+            case CancelOrderListDecoder.TEMPLATE_ID -> version < 2 ? Integer.MAX_VALUE : CancelOrderListDecoder.BLOCK_LENGTH;
+            case NewOrderBatchDecoder.TEMPLATE_ID -> version < 2 ? Integer.MAX_VALUE : NewOrderBatchDecoder.BLOCK_LENGTH;
+            case CancelOrderBatchDecoder.TEMPLATE_ID -> version < 2 ? Integer.MAX_VALUE : CancelOrderBatchDecoder.BLOCK_LENGTH;
             case OpenOrdersRequestDecoder.TEMPLATE_ID -> OpenOrdersRequestDecoder.BLOCK_LENGTH;
             case BalancesRequestDecoder.TEMPLATE_ID -> BalancesRequestDecoder.BLOCK_LENGTH;
             case InstrumentsRequestDecoder.TEMPLATE_ID -> InstrumentsRequestDecoder.BLOCK_LENGTH;

@@ -119,7 +119,9 @@ final class ReportAdapter {
             .timeInForce(TimeInForce.get(event.timeInForceRaw()))
             .selfTradePrevention(SelfTradePrevention.get(event.selfTradePreventionRaw()))
             .cancelOnDisconnect(event.cancelOnDisconnect())
-            .quoteSetId(event.quoteSetId());
+            .quoteSetId(event.quoteSetId())
+            .orderListId(event.orderListId())
+            .isPending(event.isPending());
         append(event.accountId(), event.reportNumber(), event.clientOrderId());
     }
 

@@ -4,6 +4,7 @@ import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.trading.AmendOrderDecoder;
 import io.bourse.trading.BalancesRequestDecoder;
 import io.bourse.trading.CancelOrderDecoder;
+import io.bourse.trading.CancelOrderListDecoder;
 import io.bourse.trading.HeartbeatDecoder;
 import io.bourse.trading.InstrumentsRequestDecoder;
 import io.bourse.trading.LogonDecoder;
@@ -12,6 +13,7 @@ import io.bourse.trading.MassCancelDecoder;
 import io.bourse.trading.MassQuoteDecoder;
 import io.bourse.trading.MessageHeaderDecoder;
 import io.bourse.trading.NewOrderDecoder;
+import io.bourse.trading.NewOrderListDecoder;
 import io.bourse.trading.OpenOrdersRequestDecoder;
 import io.bourse.trading.ReplaceOrderDecoder;
 import io.bourse.trading.ResetProtectionDecoder;
@@ -31,6 +33,8 @@ final class RequestAdapter {
     private final CancelOrderDecoder cancelOrder = new CancelOrderDecoder();
     private final AmendOrderDecoder amendOrder = new AmendOrderDecoder();
     private final ReplaceOrderDecoder replaceOrder = new ReplaceOrderDecoder();
+    private final NewOrderListDecoder newList = new NewOrderListDecoder();
+    private final CancelOrderListDecoder cancelList = new CancelOrderListDecoder();
     private final MassCancelDecoder massCancel = new MassCancelDecoder();
     private final MassQuoteDecoder massQuote = new MassQuoteDecoder();
     private final ResetProtectionDecoder resetProtection = new ResetProtectionDecoder();
@@ -85,6 +89,18 @@ final class RequestAdapter {
                 replaceOrder.wrap(message, BLOCK, blockLength, version);
                 if (gate.mayRequest(replaceOrder.request(), replaceOrder.sendTimeNs(), false)) {
                     gate.onRequested(replaceOrder.request(), commands.replaceOrder(session, replaceOrder));
+                }
+            }
+            case NewOrderListDecoder.TEMPLATE_ID -> {
+                newList.wrap(message, BLOCK, blockLength, version);
+                if (gate.mayRequest(newList.request(), newList.sendTimeNs(), false, newList.orders().count())) {
+                    gate.onRequested(newList.request(), commands.newOrderList(session, newList.sbeRewind()));
+                }
+            }
+            case CancelOrderListDecoder.TEMPLATE_ID -> {
+                cancelList.wrap(message, BLOCK, blockLength, version);
+                if (gate.mayRequest(cancelList.request(), cancelList.sendTimeNs(), true)) {
+                    gate.onRequested(cancelList.request(), commands.cancelOrderList(session, cancelList));
                 }
             }
             case MassCancelDecoder.TEMPLATE_ID -> {

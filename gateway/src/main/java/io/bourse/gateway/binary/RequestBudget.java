@@ -22,7 +22,7 @@ public final class RequestBudget {
     }
 
     /** The same for a request that counts as several. A full budget has room for any request. */
-    long take(final long nowNs, final int weight) {
+    public long take(final long nowNs, final int weight) {
         final long nextNs = Math.max(fullNs - nowNs, 0) + Math.min(weight * costNs, SECOND_NS);
         if (nextNs > SECOND_NS) {
             return nextNs - SECOND_NS;

@@ -2,6 +2,8 @@ package io.bourse.gateway.binary;
 
 import io.bourse.client.cluster.ClientSessionListener;
 import io.bourse.schema.CommandResultDecoder;
+import io.bourse.schema.FeeRatesChangedDecoder;
+import io.bourse.schema.InstrumentChangedDecoder;
 import io.bourse.schema.InstrumentStateChangedDecoder;
 import io.bourse.schema.MessageHeaderDecoder;
 import io.bourse.schema.OpenSessionDecoder;
@@ -19,6 +21,8 @@ final class SessionEvents implements ClientSessionListener, ReportAdapter.Listen
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final CommandResultDecoder result = new CommandResultDecoder();
     private final InstrumentStateChangedDecoder stateChanged = new InstrumentStateChangedDecoder();
+    private final InstrumentChangedDecoder rulesChanged = new InstrumentChangedDecoder();
+    private final FeeRatesChangedDecoder feesChanged = new FeeRatesChangedDecoder();
     private final ReportAdapter reports = new ReportAdapter(this);
     private final ReportLog log;
     private final Recordings recordings;
@@ -54,6 +58,19 @@ final class SessionEvents implements ClientSessionListener, ReportAdapter.Listen
             result.wrapAndApplyHeader(buffer, offset, header).commandTemplateId() == OpenSessionDecoder.TEMPLATE_ID) {
             // Never taken from egress: everything that happened before must be in the log.
             onSessionOpened(result);
+        }
+    }
+
+    /** An event of the stream, after the catalogue has applied it. */
+    void onCatalogueEvent(final DirectBuffer buffer, final int offset, final int length) {
+        final int instrumentId = switch (EventFrame.templateId(buffer, offset)) {
+            case InstrumentChangedDecoder.TEMPLATE_ID -> rulesChanged.wrapAndApplyHeader(buffer, offset, header).instrumentId();
+            case FeeRatesChangedDecoder.TEMPLATE_ID ->
+                feesChanged.wrapAndApplyHeader(buffer, offset, header).feeTier() == 0 ? feesChanged.instrumentId() : 0;
+            default -> 0;
+        };
+        if (instrumentId != 0) {
+            sessions.all().forEach(session -> session.onRulesChanged(instrumentId));
         }
     }
 

@@ -1,21 +1,29 @@
 package io.bourse.gateway.fix;
 
 import io.bourse.gateway.http.HttpError;
+import quickfix.Group;
 import quickfix.Message;
 import quickfix.field.AvgPx;
 import quickfix.field.BusinessRejectReason;
 import quickfix.field.BusinessRejectRefID;
 import quickfix.field.ClOrdID;
 import quickfix.field.CumQty;
+import quickfix.field.CxlQty;
 import quickfix.field.CxlRejReason;
 import quickfix.field.CxlRejResponseTo;
 import quickfix.field.ExecID;
 import quickfix.field.ExecType;
 import quickfix.field.LeavesQty;
+import quickfix.field.ListID;
+import quickfix.field.ListOrderStatus;
+import quickfix.field.ListStatusText;
+import quickfix.field.ListStatusType;
 import quickfix.field.MassCancelRejectReason;
 import quickfix.field.MassCancelRequestType;
 import quickfix.field.MassCancelResponse;
 import quickfix.field.MsgType;
+import quickfix.field.NoOrders;
+import quickfix.field.NoRpts;
 import quickfix.field.OrdRejReason;
 import quickfix.field.OrdStatus;
 import quickfix.field.OrdType;
@@ -23,14 +31,20 @@ import quickfix.field.OrderID;
 import quickfix.field.OrderQty;
 import quickfix.field.OrigClOrdID;
 import quickfix.field.Price;
+import quickfix.field.QuoteID;
+import quickfix.field.QuoteStatus;
 import quickfix.field.RefMsgType;
 import quickfix.field.RefSeqNum;
+import quickfix.field.RptSeq;
 import quickfix.field.Side;
 import quickfix.field.StopPx;
 import quickfix.field.Symbol;
 import quickfix.field.Text;
 import quickfix.field.TimeInForce;
+import quickfix.field.TotNoOrders;
 import quickfix.field.TotalAffectedOrders;
+
+import java.util.List;
 
 /** Creates the messages that clients receive about their orders and requests. */
 final class Answers {
@@ -90,10 +104,14 @@ final class Answers {
     /** The reject of a request. */
     static Message refusal(final Message request, final String execId, final HttpError reason) {
         final String type = type(request);
+        if (request.getGroupCount(NoOrders.FIELD) > 0) {
+            return listReject(request, reason);
+        }
         final Message answer = switch (type) {
             case MsgType.ORDER_CANCEL_REQUEST, MsgType.ORDER_CANCEL_REPLACE_REQUEST -> cancelReject(request, type, reason);
             case MsgType.ORDER_MASS_CANCEL_REQUEST -> massCancelReject(request, reason);
-            default -> rejected(request, execId, reason);
+            case MsgType.MASS_QUOTE -> quoteAnswer(request, QuoteStatus.REJECTED);
+            default -> request.isSetField(ListID.FIELD) ? businessReject(request, reason) : rejected(request, execId, reason);
         };
         copy(request, answer, ClOrdID.FIELD);
         answer.setString(Text.FIELD, text(reason));
@@ -121,6 +139,81 @@ final class Answers {
         copy(request, answer, MassCancelRequestType.FIELD);
         answer.setString(MassCancelResponse.FIELD, request.getOptionalString(MassCancelRequestType.FIELD).orElseThrow());
         answer.setInt(TotalAffectedOrders.FIELD, count);
+        return answer;
+    }
+
+    /** A ListStatus. {@code isAck}: it answers the NewOrderList. */
+    static Message status(final FixList list, final boolean isAck) {
+        final Message answer = listStatus(list.listId(), list.orders().size(),
+            isAck ? ListStatusType.ACK : list.hasEnded() ? ListStatusType.ALL_DONE : ListStatusType.RESPONSE,
+            list.hasEnded() ? ListOrderStatus.ALL_DONE : ListOrderStatus.EXECUTING);
+        for (final FixOrder order : list.orders()) {
+            final Group entry = listEntry(order.clientOrderId.isEmpty() ? NO_ORDER : order.clientOrderId, order.status());
+            entry.setString(CumQty.FIELD, order.instrument.quantityText(order.executedLots));
+            entry.setString(
+                order.hasEnded() ? CxlQty.FIELD : LeavesQty.FIELD, order.instrument.quantityText(order.remainingLots()));
+            entry.setString(AvgPx.FIELD, order.averagePrice());
+            answer.addGroup(entry);
+        }
+        return answer;
+    }
+
+    /** A MassQuoteAcknowledgement. */
+    static Message quoteAnswer(final Message request, final int status) {
+        final Message answer = of(MsgType.MASS_QUOTE_ACKNOWLEDGEMENT);
+        copy(request, answer, QuoteID.FIELD);
+        answer.setInt(QuoteStatus.FIELD, status);
+        return answer;
+    }
+
+    /** An ExecutionReport about a rejected side of a quote. */
+    static Message quoteRejected(final String symbol, final boolean isBuy, final String execId, final HttpError reason) {
+        final Message order = of(MsgType.ORDER_SINGLE);
+        order.setString(Symbol.FIELD, symbol);
+        order.setChar(Side.FIELD, isBuy ? Side.BUY : Side.SELL);
+        return refusal(order, execId, reason);
+    }
+
+    private static Message listReject(final Message request, final HttpError reason) {
+        final List<Group> orders = request.getGroups(NoOrders.FIELD);
+        final Message answer = listStatus(
+            request.getOptionalString(ListID.FIELD).orElseThrow(), orders.size(), ListStatusType.ACK, ListOrderStatus.REJECT);
+        answer.setString(ListStatusText.FIELD, text(reason));
+        orders.forEach(order ->
+            answer.addGroup(listEntry(order.getOptionalString(ClOrdID.FIELD).orElse(NO_ORDER), OrdStatus.REJECTED)));
+        return answer;
+    }
+
+    private static Message listStatus(final String listId, final int orderCount, final int type, final int status) {
+        final Message answer = of(MsgType.LIST_STATUS);
+        answer.setString(ListID.FIELD, listId);
+        answer.setInt(ListStatusType.FIELD, type);
+        answer.setInt(ListOrderStatus.FIELD, status);
+        answer.setInt(NoRpts.FIELD, 1);
+        answer.setInt(RptSeq.FIELD, 1);
+        answer.setInt(TotNoOrders.FIELD, orderCount);
+        return answer;
+    }
+
+    /** An order of a ListStatus whose quantities are 0. */
+    private static Group listEntry(final String clientOrderId, final char status) {
+        final int[] tags = {ClOrdID.FIELD, CumQty.FIELD, OrdStatus.FIELD, LeavesQty.FIELD, CxlQty.FIELD, AvgPx.FIELD};
+        final Group entry = new Group(NoOrders.FIELD, ClOrdID.FIELD, tags);
+        for (final int tag : tags) {
+            entry.setInt(tag, 0);
+        }
+        entry.setString(ClOrdID.FIELD, clientOrderId);
+        entry.setChar(OrdStatus.FIELD, status);
+        return entry;
+    }
+
+    /** The reject of a request that names a list but no orders. A ListStatus must have orders. */
+    private static Message businessReject(final Message request, final HttpError reason) {
+        final Message answer = of(MsgType.BUSINESS_MESSAGE_REJECT);
+        answer.setString(RefMsgType.FIELD, type(request));
+        answer.setString(BusinessRejectRefID.FIELD, request.getOptionalString(ListID.FIELD).orElseThrow());
+        answer.setInt(BusinessRejectReason.FIELD,
+            "UNKNOWN_ORDER".equals(reason.code()) ? BusinessRejectReason.UNKNOWN_ID : BusinessRejectReason.OTHER);
         return answer;
     }
 

@@ -40,6 +40,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class FixConnection extends SimpleChannelInboundHandler<String> implements ClientConnection {
     private static final int LOGON_TIMEOUT_MS = 5_000;
+    private static final String CUT_OFF = "NO_LEADER: this gateway has lost the cluster; log on at another one";
 
     /** Messages that have not been processed yet; at most those of one read. */
     private final Deque<String> received = new ArrayDeque<>();
@@ -149,6 +150,10 @@ final class FixConnection extends SimpleChannelInboundHandler<String> implements
             refuse("A secret must not be sent in the clear: connect with TLS");
             return;
         }
+        if (server.clients().isCutOff()) {
+            refuse(CUT_OFF);
+            return;
+        }
         final Catalogue catalogue = server.services().catalogue();
         server.services().authenticator().secret(logon.username(), logon.password(), ConnectionLimiter.address(context))
             .thenCombine(catalogue.isRead() ? CompletableFuture.completedFuture(null) : catalogue.refreshSoon(),
@@ -180,7 +185,7 @@ final class FixConnection extends SimpleChannelInboundHandler<String> implements
     @Override
     public void onOpened(final int code, final long executedRequest, final long newestReport) {
         context.executor().execute(() -> {
-            lastRequest = executedRequest;
+            lastRequest = RequestNumber.upgraded(executedRequest);
             reportAtOpen = newestReport;
             if (code != ResultCode.OK.value()) {
                 refuse(HttpErrors.of(ResultCode.get(code)).getMessage());
@@ -270,6 +275,14 @@ final class FixConnection extends SimpleChannelInboundHandler<String> implements
     @Override
     public void onReportsLost() {
         context.executor().execute(() -> end("Log on again, here or at another gateway"));
+    }
+
+    @Override
+    public void onCutOff() {
+        context.executor().execute(() -> {
+            refuse(CUT_OFF);
+            end(CUT_OFF);
+        });
     }
 
     @Override

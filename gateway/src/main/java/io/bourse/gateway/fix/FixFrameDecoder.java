@@ -11,7 +11,7 @@ import java.util.List;
 /** Splits the stream into messages by their BodyLength. Checksums are verified later. */
 final class FixFrameDecoder extends ByteToMessageDecoder {
     /** Maximum length of the fields between BodyLength and CheckSum. */
-    static final int BODY_LENGTH_MAX = 8 * 1024;
+    static final int BODY_LENGTH_MAX = 16 * 1024;
 
     private static final byte SEPARATOR = 1;
     private static final byte[] BEGIN = "8=FIX.4.4\u00019=".getBytes(StandardCharsets.US_ASCII);

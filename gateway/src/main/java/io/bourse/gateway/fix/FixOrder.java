@@ -28,7 +28,9 @@ final class FixOrder {
     long quantityLots;
     long executedLots;
     /** OrdStatus of an order that has ended; 0 while it is open. */
-    private char endStatus;
+    char endStatus;
+    /** Its list, if that was entered on this connection; else null. */
+    FixList list;
     private long executedQuote;
     private final OrderType type;
     private final TimeInForce timeInForce;
@@ -62,7 +64,7 @@ final class FixOrder {
         return order;
     }
 
-    /** Creates an order from its row in PostgreSQL, after it has ended. */
+    /** Creates an order from its row in PostgreSQL. */
     static FixOrder of(final OrderRow row, final Instrument instrument) {
         final FixOrder order = new FixOrder(row.orderId(), instrument, row.clientOrderId(), Side.valueOf(row.side()),
             OrderType.valueOf(row.orderType()), TimeInForce.valueOf(row.timeInForce()), row.priceTicks(),
@@ -70,6 +72,7 @@ final class FixOrder {
         order.executedLots = row.executedLots();
         order.executedQuote = row.executedQuote();
         order.endStatus = switch (row.status()) {
+            case "NEW", "PARTIALLY_FILLED" -> 0;
             case "FILLED" -> OrdStatus.FILLED;
             case "CANCELLED" -> OrdStatus.CANCELED;
             default -> OrdStatus.EXPIRED;
@@ -110,6 +113,10 @@ final class FixOrder {
     /** The quantity that is still open, or was open at the end of the order. */
     long remainingLots() {
         return quantityLots == 0 ? 0 : quantityLots - executedLots;
+    }
+
+    boolean hasEnded() {
+        return endStatus != 0;
     }
 
     /** OrdStatus. */

@@ -40,6 +40,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 
 /**
  * The session of a connection that is logged on. QuickFIX/J handles the session layer and stores nothing. Missed messages are
@@ -62,6 +63,8 @@ final class FixSession extends ApplicationAdapter implements Responder {
         PersistMessages=N
         EnableNextExpectedMsgSeqNum=Y
         RejectMessageOnUnhandledException=Y
+        ValidateUnorderedGroupFields=N
+        ValidateUserDefinedFields=N
         """;
     private static final int TICK_MS = 1_000;
     /** Ticks between two updates of the confirmed reports at the exchange. */
@@ -85,6 +88,8 @@ final class FixSession extends ApplicationAdapter implements Responder {
     private Future<?> ticks;
     private int tickCount;
     private int earlyMessageCount;
+    /** Orders or quotes of the last message. The next message waits until the budget has room for them. */
+    private int weight = 1;
     private boolean isHandling;
     private boolean isThrottled;
     private boolean isEnding;
@@ -118,7 +123,7 @@ final class FixSession extends ApplicationAdapter implements Responder {
         this.context = context;
         this.received = received;
         this.logon = logon;
-        final int expected = RequestNumber.msgSeqNum(lastRequest) + 1;
+        final int expected = RequestNumber.nextMsgSeqNum(lastRequest);
         // A client that has lost its store restarts with 1. That Logon may have been lost, so a number below the expected one
         // is a restart, too.
         isAnew = logon.msgSeqNum() == 1 || logon.msgSeqNum() < expected;
@@ -266,6 +271,7 @@ final class FixSession extends ApplicationAdapter implements Responder {
         isHandling = true;
         while (!received.isEmpty() && mayReceive()) {
             isHeard = session.isLoggedOn();
+            weight = 1;
             receive(received.remove());
             mark();
         }
@@ -280,7 +286,7 @@ final class FixSession extends ApplicationAdapter implements Responder {
         if (isClosed || isThrottled || !isEnding && !requests.hasRoom()) {
             return false;
         }
-        final long waitNs = budget.take(System.nanoTime());
+        final long waitNs = budget.take(System.nanoTime(), weight);
         if (waitNs > 0) {
             isThrottled = true;
             context.executor().schedule(() -> {
@@ -346,9 +352,11 @@ final class FixSession extends ApplicationAdapter implements Responder {
     @Override
     public void fromApp(final Message message, final SessionID sessionId) throws UnsupportedMessageType {
         final String type = Answers.type(message);
-        if (!RequestNumber.isNumbered(type) && !MsgType.ORDER_STATUS_REQUEST.equals(type)) {
+        if (!RequestNumber.isNumbered(type) && !Requests.isQuery(message)) {
             throw new UnsupportedMessageType();
         }
+        RequestFields.rejectUnknownFields(message);
+        weight = RequestFields.weight(message);
         requests.onMessage(message);
     }
 
@@ -426,6 +434,17 @@ final class FixSession extends ApplicationAdapter implements Responder {
         } else {
             context.executor().schedule(() -> onLoaded(true), TICK_MS, TimeUnit.MILLISECONDS);
         }
+    }
+
+    /** Sends the result of a lookup, if it has one. Later reports wait, so that a client cannot pile up lookups. */
+    <T> void sendWhenFound(final CompletableFuture<T> lookup, final Function<T, Message> answer, final long report) {
+        isLoading = true;
+        whenComplete(lookup, (found, failure) -> {
+            if (found != null) {
+                send(answer.apply(found), report);
+            }
+            onLoaded(true);
+        });
     }
 
     /** Sends a message that is not a report. */

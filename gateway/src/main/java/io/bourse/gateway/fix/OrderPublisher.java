@@ -2,20 +2,28 @@ package io.bourse.gateway.fix;
 
 import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.client.cluster.NewOrder;
+import io.bourse.client.cluster.NewOrderList;
+import io.bourse.client.cluster.QuoteRequests.Quote;
 import io.bourse.client.cluster.Text;
 import io.bourse.schema.AmendOrderEncoder;
 import io.bourse.schema.CancelAllEncoder;
 import io.bourse.schema.CancelOrderEncoder;
+import io.bourse.schema.CancelOrderListEncoder;
 import io.bourse.schema.CommandHeaderEncoder;
+import io.bourse.schema.MassQuoteEncoder;
 import io.bourse.schema.MessageHeaderEncoder;
 import io.bourse.schema.NewOrderEncoder;
+import io.bourse.schema.NewOrderListEncoder;
+import io.bourse.schema.ResetProtectionEncoder;
 import io.bourse.schema.Side;
 import org.agrona.concurrent.UnsafeBuffer;
+
+import java.util.List;
 
 /** Encodes the requests of one session as commands of the cluster. Methods return false when the gateway has no room. */
 final class OrderPublisher {
     private static final int BEGIN = ClusterRequests.NUMBERED_OFFSET;
-    private static final int LENGTH_MAX = 256;
+    private static final int LENGTH_MAX = 640;
 
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[BEGIN + LENGTH_MAX]);
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
@@ -23,6 +31,10 @@ final class OrderPublisher {
     private final AmendOrderEncoder amendOrder = new AmendOrderEncoder();
     private final CancelOrderEncoder cancelOrder = new CancelOrderEncoder();
     private final CancelAllEncoder cancelAll = new CancelAllEncoder();
+    private final NewOrderListEncoder newOrderList = new NewOrderListEncoder();
+    private final CancelOrderListEncoder cancelOrderList = new CancelOrderListEncoder();
+    private final MassQuoteEncoder massQuote = new MassQuoteEncoder();
+    private final ResetProtectionEncoder resetProtection = new ResetProtectionEncoder();
     private final ClusterRequests requests;
     private final long accountId;
     private final int sessionId;
@@ -61,6 +73,32 @@ final class OrderPublisher {
         header(cancelAll.wrapAndApplyHeader(buffer, BEGIN, messageHeader).header(), number);
         cancelAll.instrumentId(instrumentId).sessionId(0).side(side == null ? Side.NULL_VAL : side);
         return send(CancelAllEncoder.BLOCK_LENGTH);
+    }
+
+    boolean newOrderList(final long number, final NewOrderList list) {
+        header(newOrderList.wrapAndApplyHeader(buffer, BEGIN, messageHeader).header(), number);
+        list.encode(newOrderList);
+        newOrderList.sessionId(sessionId);
+        return send(NewOrderListEncoder.BLOCK_LENGTH);
+    }
+
+    boolean cancelOrderList(final long number, final long orderListId) {
+        header(cancelOrderList.wrapAndApplyHeader(buffer, BEGIN, messageHeader).header(), number);
+        cancelOrderList.orderListId(orderListId);
+        return send(CancelOrderListEncoder.BLOCK_LENGTH);
+    }
+
+    boolean massQuote(final long number, final int quoteSetId, final List<Quote> quotes) {
+        header(massQuote.wrapAndApplyHeader(buffer, BEGIN, messageHeader).header(), number);
+        final var group = massQuote.sessionId(sessionId).quoteSetId(quoteSetId).quotesCount(quotes.size());
+        quotes.forEach(quote -> quote.encode(group.next()));
+        return send(massQuote.encodedLength());
+    }
+
+    boolean resetProtection(final long number, final int quoteSetId, final RequestFields.Protection limits) {
+        header(resetProtection.wrapAndApplyHeader(buffer, BEGIN, messageHeader).header(), number);
+        resetProtection.windowNs(limits.windowNs()).maxLots(limits.maxLots()).maxFills(limits.maxFills()).quoteSetId(quoteSetId);
+        return send(ResetProtectionEncoder.BLOCK_LENGTH);
     }
 
     /** Consumes a request number without any other effect. */

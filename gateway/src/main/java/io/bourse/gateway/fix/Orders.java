@@ -85,6 +85,17 @@ final class Orders {
         }, executor);
     }
 
+    /** Finds the newest list with a ListID; null if there is none. Only PostgreSQL has these ids. */
+    CompletableFuture<FixList> findList(final String listId) {
+        // The answer to any query says which events PostgreSQL must have.
+        return services.cluster().balances(accountId).thenCompose(now -> services.workers().submit(() -> {
+            ReadYourWrites.await(services.history(), now.eventSequence());
+            return services.history().orders().list(accountId, 0, listId).orElse(null);
+        })).thenCompose(list -> list == null ? CompletableFuture.completedFuture(null)
+            : InstrumentLookup.byId(services.catalogue(), list.instrumentId()).thenApply(instrument -> new FixList(
+                list.orderListId(), listId, list.orders().stream().map(row -> FixOrder.of(row, instrument)).toList())));
+    }
+
     private CompletableFuture<FixOrder> past(final Optional<OrderRow> found) {
         return found.map(row -> InstrumentLookup.byId(services.catalogue(), row.instrumentId())
             .thenApply(instrument -> FixOrder.of(row, instrument))).orElse(CompletableFuture.completedFuture(null));

@@ -1,6 +1,7 @@
 package io.bourse.gateway.fix;
 
 import io.bourse.client.Instrument;
+import io.bourse.client.cluster.NewOrderList;
 import io.bourse.gateway.binary.ReportReader;
 import io.bourse.gateway.http.Catalogue;
 import io.bourse.gateway.http.HttpError;
@@ -34,14 +35,21 @@ import quickfix.field.ExecType;
 import quickfix.field.LastLiquidityInd;
 import quickfix.field.LastPx;
 import quickfix.field.LastQty;
+import quickfix.field.ListExecInst;
+import quickfix.field.ListID;
+import quickfix.field.NoOrders;
 import quickfix.field.OrdStatus;
 import quickfix.field.OrigClOrdID;
+import quickfix.field.QuoteStatus;
 import quickfix.field.SecondaryExecID;
 import quickfix.field.Text;
 import quickfix.field.TransactTime;
 
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** Converts the reports of an account from the binary protocol to FIX messages. */
@@ -58,6 +66,7 @@ final class Reports {
     private final OrderTriggeredDecoder triggered = new OrderTriggeredDecoder();
     private final OrderClosedDecoder closed = new OrderClosedDecoder();
     private final RequestDoneDecoder done = new RequestDoneDecoder();
+    private final QuoteRejectedDecoder rejected = new QuoteRejectedDecoder();
     private final Packed4Decoder text = new Packed4Decoder();
     private final UnsafeBuffer buffer;
     private final FixSession session;
@@ -65,8 +74,8 @@ final class Reports {
     private final Orders orders;
     private final Catalogue catalogue;
     private final int sessionId;
-    /** Order entered by the request whose reports are being processed; 0 for none. */
-    private long enteredOrder;
+    /** The newest orders since the last answer, newest first. A request has entered them if its answer names the first. */
+    private final Deque<FixOrder> entered = new ArrayDeque<>();
 
     /** {@code frame} is the buffer that the reports are read into. */
     Reports(
@@ -108,7 +117,13 @@ final class Reports {
                 return null;
             }
             case QuoteRejectedDecoder.TEMPLATE_ID -> {
-                // FIX has no quotes.
+                rejected.wrapAndApplyHeader(buffer, BEGIN, header);
+                final Instrument instrument = catalogue.instrument(rejected.instrumentId());
+                if (instrument == null) {
+                    return InstrumentLookup.byId(catalogue, rejected.instrumentId());
+                }
+                send(Answers.quoteRejected(instrument.symbol(), rejected.sideRaw() == Side.BUY.value(), id(rejected.report()),
+                    HttpErrors.of(ResultCode.get(rejected.code()))), rejected.report(), rejected.timeNs());
                 return null;
             }
             default -> {
@@ -142,6 +157,9 @@ final class Reports {
             case OrderTriggeredDecoder.TEMPLATE_ID -> onTriggered(order);
             default -> onClosed(order);
         }
+        if (order.list != null && order.list.hasEnded()) {
+            session.send(Answers.status(order.list, false));
+        }
     }
 
     private void onAccepted(final Instrument instrument, final String clientOrderId) {
@@ -149,7 +167,10 @@ final class Reports {
             OrderType.get(accepted.orderTypeRaw()), TimeInForce.get(accepted.timeInForceRaw()), accepted.price(),
             accepted.stopPrice(), accepted.quantity(), accepted.report());
         orders.add(order);
-        enteredOrder = order.orderId;
+        if (entered.size() == NewOrderList.ORDERS_MAX) {
+            entered.removeLast();
+        }
+        entered.addFirst(order);
         send(Answers.report(order, id(accepted.report()), ExecType.NEW, OrdStatus.NEW, accepted.quantity()),
             accepted.report(), accepted.timeNs());
     }
@@ -169,6 +190,7 @@ final class Reports {
         report.setChar(CommType.FIELD, CommType.ABSOLUTE);
         report.setString(CommCurrency.FIELD, feeAsset.symbol());
         if (isFilled) {
+            order.endStatus = OrdStatus.FILLED;
             orders.forget(order);
         }
         send(report, fill.report(), fill.timeNs());
@@ -219,20 +241,20 @@ final class Reports {
             report.setString(OrigClOrdID.FIELD, order.clientOrderId);
         }
         report.setString(Text.FIELD, reason.name());
+        order.endStatus = isCancelled ? OrdStatus.CANCELED : OrdStatus.EXPIRED;
         orders.forget(order);
         send(report, closed.report(), closed.timeNs());
     }
 
     /** Answers a request. Requests with a lower number that are still unanswered were never executed and are rejected. */
     private void onDone(final String clientOrderId) {
-        final long number = done.request();
+        final long number = RequestNumber.upgraded(done.request());
         final long report = done.report();
         final ResultCode code = ResultCode.get(done.code());
         boolean isKnown = RequestNumber.type(number) == RequestNumber.MARK;
         for (Requests.Request request = requests.answered(number); request != null; request = requests.answered(number)) {
             if (request.number() != number) {
-                session.send(Answers.refusal(
-                    request.message(), report + "-" + RequestNumber.msgSeqNum(request.number()), NOT_SENT), report);
+                session.send(Answers.refusal(request.message(), report + "-" + request.number(), NOT_SENT), report);
                 continue;
             }
             isKnown = true;
@@ -246,25 +268,34 @@ final class Reports {
         if (!isKnown && code != ResultCode.OK) {
             session.send(Answers.refusal(number, clientOrderId, HttpErrors.of(code)), report);
         }
-        enteredOrder = 0;
+        entered.clear();
         requests.sendWaiting();
     }
 
-    /**
-     * Sends the result of a mass cancel, and that of a new order that existed already. Other requests are answered by the
-     * reports of their order.
-     */
+    /** Sends the answer to a request, unless the reports of its orders are the answer. */
     private void onExecuted(final Requests.Request request, final long report) {
         final char type = RequestNumber.type(request.number());
+        final Message message = request.message();
+        final boolean isEntered = !entered.isEmpty() && entered.getFirst().orderId == done.orderId();
         if (type == 'q') {
-            session.send(Answers.massCancelled(request.message(), done.count()), report);
-        } else if (type == 'D' && done.orderId() != enteredOrder) {
-            session.whenComplete(orders.find(done.orderId(), ""), (order, failure) -> {
-                if (order != null) {
-                    session.send(Answers.status(order, id(report)), report);
-                }
-            });
+            session.send(Answers.massCancelled(message, done.count()), report);
+        } else if (type == 'i') {
+            session.send(Answers.quoteAnswer(message, QuoteStatus.ACCEPTED), report);
+        } else if (message.isSetField(ListExecInst.FIELD) && isEntered) {
+            final List<FixOrder> listed = entered.stream().limit(message.getGroupCount(NoOrders.FIELD)).toList();
+            final FixList list = new FixList(listed.getLast().orderId, listId(message), listed);
+            listed.forEach(order -> order.list = list);
+            session.send(Answers.status(list, true), report);
+        } else if (message.isSetField(ListID.FIELD)) {
+            // A list that was cancelled, or that existed already.
+            session.sendWhenFound(orders.findList(listId(message)), list -> Answers.status(list, type == 'E'), report);
+        } else if ((type == 'D' || type == 'E') && !isEntered) {
+            session.sendWhenFound(orders.find(done.orderId(), ""), order -> Answers.status(order, id(report)), report);
         }
+    }
+
+    private static String listId(final Message request) {
+        return request.getOptionalString(ListID.FIELD).orElseThrow();
     }
 
     private void send(final Message message, final long report, final long timeNs) {

@@ -10,37 +10,55 @@ final class RequestNumber {
     static final char MARK = '-';
 
     /** MsgType of the requests, by kind. */
-    private static final String KINDS = "DFGq" + MARK;
+    private static final String KINDS = "DFGqEKi" + MARK;
+    /** Kinds of the first layout, which had no parts. The exchange may still hold such numbers. */
+    private static final String FIRST_KINDS = "DFGq----";
+    /** Marks the present layout, and puts its numbers above those of the first. */
+    private static final long LAYOUT = 1L << 62;
+    /** A message may stand for several requests, its parts. The last one has the highest value in these bits. */
+    private static final int PART_BITS = 7;
+    private static final int LAST_PART = (1 << PART_BITS) - 1;
     private static final int KIND_BITS = 3;
     private static final int SEQUENCE_BITS = 31;
     /** How often a session can restart its sequence numbers. */
-    private static final int NUMBERING_MAX = (1 << 63 - KIND_BITS - SEQUENCE_BITS) - 1;
+    private static final int NUMBERING_MAX = (1 << 62 - PART_BITS - KIND_BITS - SEQUENCE_BITS) - 1;
 
     private RequestNumber() {
     }
 
     /**
-     * Creates a request number.
+     * Creates the number of the last or only part of a message. Other parts have the numbers before it.
      *
      * @param numbering how often the client has restarted its sequence numbers
      * @param msgSeqNum of the message
      * @param type      MsgType, or {@link #MARK}
      */
     static long of(final int numbering, final int msgSeqNum, final char type) {
-        return ((long) numbering << SEQUENCE_BITS | msgSeqNum) << KIND_BITS | KINDS.indexOf(type);
+        return LAYOUT | (((long) numbering << SEQUENCE_BITS | msgSeqNum) << KIND_BITS | KINDS.indexOf(type)) << PART_BITS |
+            LAST_PART;
     }
 
+    /** A number from the exchange in the present layout. */
+    static long upgraded(final long number) {
+        return number >= LAYOUT ? number : of((int) Math.min(number >>> KIND_BITS + SEQUENCE_BITS, NUMBERING_MAX),
+            (int) (number >>> KIND_BITS) & Integer.MAX_VALUE, FIRST_KINDS.charAt((int) number & (1 << KIND_BITS) - 1));
+    }
+
+    /** MsgSeqNum with which the client continues. It has to repeat a message of which parts are left. */
+    static int nextMsgSeqNum(final long number) {
+        return msgSeqNum(number) + ((number & LAST_PART) == LAST_PART ? 1 : 0);
+    }
     /** MsgType, or {@link #MARK}. */
     static char type(final long number) {
-        return KINDS.charAt((int) number & (1 << KIND_BITS) - 1);
+        return KINDS.charAt((int) (number >>> PART_BITS) & (1 << KIND_BITS) - 1);
     }
 
     static int msgSeqNum(final long number) {
-        return (int) (number >>> KIND_BITS) & Integer.MAX_VALUE;
+        return (int) (number >>> PART_BITS + KIND_BITS) & Integer.MAX_VALUE;
     }
 
     static int numbering(final long number) {
-        return (int) (number >>> KIND_BITS + SEQUENCE_BITS);
+        return (int) (number >>> PART_BITS + KIND_BITS + SEQUENCE_BITS) & NUMBERING_MAX;
     }
 
     /** Whether the session of a number can restart its sequence numbers once more. */

@@ -1,39 +1,30 @@
 package io.bourse.gateway.fix;
 
-import io.bourse.client.Instrument;
-import io.bourse.gateway.http.Field;
+import io.bourse.client.cluster.NewOrderList;
+import io.bourse.client.cluster.QuoteRequests.Quote;
 import io.bourse.gateway.http.HttpError;
 import io.bourse.gateway.http.HttpErrors;
-import io.bourse.gateway.http.Parameters;
 import io.bourse.gateway.http.v1.OrderForm;
 import io.bourse.gateway.http.v1.Services;
 import io.bourse.schema.ResultCode;
 import io.bourse.schema.Side;
 import quickfix.FieldNotFound;
+import quickfix.Group;
 import quickfix.Message;
 import quickfix.field.ClOrdID;
-import quickfix.field.ExecInst;
-import quickfix.field.ExpireTime;
+import quickfix.field.ListExecInst;
 import quickfix.field.MassCancelRequestType;
-import quickfix.field.MaxFloor;
-import quickfix.field.MinQty;
 import quickfix.field.MsgType;
-import quickfix.field.OrdType;
 import quickfix.field.OrderID;
 import quickfix.field.OrderQty;
 import quickfix.field.OrigClOrdID;
-import quickfix.field.PegOffsetType;
-import quickfix.field.PegOffsetValue;
 import quickfix.field.Price;
-import quickfix.field.StopPx;
-import quickfix.field.Symbol;
-import quickfix.field.TimeInForce;
 
-import java.time.ZoneOffset;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Sends the requests of a connection to the cluster, in order, and keeps them until they are answered. A request that is
@@ -42,10 +33,6 @@ import java.util.Map;
 final class Requests {
     /** Maximum number of unanswered requests; at the limit no more are read. */
     private static final int UNANSWERED_MAX = 1_000;
-    private static final Map<Integer, Field> TERMS = Map.of(
-        Price.FIELD, Field.decimal("price"), OrderQty.FIELD, Field.decimal("quantity"),
-        StopPx.FIELD, Field.decimal("stop_price"), MaxFloor.FIELD, Field.decimal("display_quantity"),
-        MinQty.FIELD, Field.decimal("minimum_quantity"), PegOffsetValue.FIELD, Field.integer("peg_offset"));
 
     /**
      * An unanswered request.
@@ -66,10 +53,12 @@ final class Requests {
     private final FixSession session;
     private final OrderPublisher publisher;
     private final Orders orders;
-    private final Services services;
+    private final RequestFields fields;
     private boolean isSearching;
     private long answeredNumber;
     private int lastMsgSeqNum;
+    /** Parts of the current message after the one that is being sent. */
+    private int laterPartCount;
 
     /**
      * Creates the queue of a connection.
@@ -85,7 +74,12 @@ final class Requests {
         this.session = session;
         this.publisher = publisher;
         this.orders = orders;
-        this.services = services;
+        fields = new RequestFields(services.catalogue());
+    }
+
+    /** Whether a message changes nothing, and therefore has no request number. */
+    static boolean isQuery(final Message message) {
+        return Set.of(MsgType.ORDER_STATUS_REQUEST, MsgType.LIST_STATUS_REQUEST).contains(Answers.type(message));
     }
 
     /** Whether another message may be read. */
@@ -151,7 +145,7 @@ final class Requests {
     }
 
     private void refuse(final Message message, final HttpError refusal) {
-        if (MsgType.ORDER_STATUS_REQUEST.equals(Answers.type(message))) {
+        if (isQuery(message)) {
             session.send(Answers.refusal(message, FixSession.NO_REPORT, refusal));
         } else {
             onSent(publisher.skip(remember(message, 0, refusal)));
@@ -159,7 +153,7 @@ final class Requests {
     }
 
     private long remember(final Message message, final long orderId, final HttpError refusal) {
-        final long number = session.number(message);
+        final long number = session.number(message) - laterPartCount;
         unanswered.add(new Request(number, message, orderId, refusal));
         lastMsgSeqNum = RequestNumber.msgSeqNum(number);
         return number;
@@ -175,24 +169,62 @@ final class Requests {
     private void send(final Message message) throws FieldNotFound {
         if (MsgType.ORDER_STATUS_REQUEST.equals(Answers.type(message))) {
             show(message);
+        } else if (isQuery(message)) {
+            search(message, orders.findList(RequestFields.listId(message)), list -> session.send(Answers.status(list, false)));
         } else if (session.number(message) > answeredNumber) {
             // Otherwise it has already been executed through another gateway.
             switch (Answers.type(message)) {
                 case MsgType.ORDER_SINGLE -> enter(message);
                 case MsgType.ORDER_CANCEL_REQUEST -> cancel(message);
                 case MsgType.ORDER_CANCEL_REPLACE_REQUEST -> replace(message);
+                case MsgType.ORDER_LIST -> enterList(message);
+                case MsgType.LIST_CANCEL_REQUEST -> search(message, orders.findList(RequestFields.listId(message)),
+                    list -> onSent(publisher.cancelOrderList(remember(message, 0, null), list.orderListId())));
+                case MsgType.MASS_QUOTE -> quote(message);
                 default -> cancelAll(message);
             }
         }
     }
 
     private void enter(final Message message) throws FieldNotFound {
-        final Instrument instrument = instrument(message);
-        final OrderForm form =
-            OrderForm.of(terms(message), instrument, side(message), message.getString(ClOrdID.FIELD));
+        final OrderForm form = fields.order(message);
         orders.onEnter(form.order().clientOrderId());
-        final long number = remember(message, 0, null);
-        onSent(publisher.newOrder(number, instrument.instrumentId(), form.side(), form.order()));
+        onSent(publisher.newOrder(remember(message, 0, null), form.instrument().instrumentId(), form.side(), form.order()));
+    }
+
+    private void enterList(final Message message) throws FieldNotFound {
+        if (message.isSetField(ListExecInst.FIELD)) {
+            final NewOrderList list = fields.list(message);
+            list.orders().forEach(listed -> orders.onEnter(listed.order().clientOrderId()));
+            onSent(publisher.newOrderList(remember(message, 0, null), list));
+        } else {
+            enterEach(message, RequestFields.orders(message));
+        }
+    }
+
+    /** Sends independent orders as one request each. Those that were executed through another connection are left out. */
+    private void enterEach(final Message message, final List<Group> entries) {
+        laterPartCount = entries.size();
+        for (final Group entry : entries) {
+            laterPartCount--;
+            if (!session.isEnding() && session.number(message) - laterPartCount > answeredNumber) {
+                final Message order = new Message();
+                order.getHeader().setFields(message.getHeader());
+                order.setFields(entry);
+                attempt(order, () -> enter(order));
+            }
+        }
+    }
+
+    private void quote(final Message message) throws FieldNotFound {
+        final int quoteSetId = RequestFields.quoteSetId(message);
+        final RequestFields.Protection protection = RequestFields.protection(message);
+        if (protection != null) {
+            onSent(publisher.resetProtection(remember(message, 0, null), quoteSetId, protection));
+        } else {
+            final List<Quote> quotes = fields.quotes(message);
+            onSent(publisher.massQuote(remember(message, 0, null), quoteSetId, quotes));
+        }
     }
 
     private void cancel(final Message message) throws FieldNotFound {
@@ -210,7 +242,8 @@ final class Requests {
         final long orderId = orderId(message, clientOrderId);
         OrderForm.checkClientOrderId(message.getString(ClOrdID.FIELD));
         search(message, orderId, clientOrderId, order -> {
-            if (instrument(message).instrumentId() != order.instrument.instrumentId() || side(message) != order.side) {
+            if (fields.instrument(message).instrumentId() != order.instrument.instrumentId() ||
+                RequestFields.side(message) != order.side) {
                 throw HttpError.badRequest("INVALID_REPLACE", "A replacement must have the Symbol and Side of the original " +
                     "order.");
             }
@@ -229,8 +262,8 @@ final class Requests {
             throw HttpError.badRequest("INVALID_SETTING", "MassCancelRequestType (530) must be 1 or 7.");
         }
         final int instrumentId =
-            type == MassCancelRequestType.CANCEL_ALL_ORDERS ? 0 : instrument(message).instrumentId();
-        final Side side = message.isSetField(quickfix.field.Side.FIELD) ? side(message) : null;
+            type == MassCancelRequestType.CANCEL_ALL_ORDERS ? 0 : fields.instrument(message).instrumentId();
+        final Side side = message.isSetField(quickfix.field.Side.FIELD) ? RequestFields.side(message) : null;
         onSent(publisher.massCancel(remember(message, 0, null), instrumentId, side));
     }
 
@@ -240,24 +273,28 @@ final class Requests {
             order -> session.send(Answers.status(order, FixSession.NO_REPORT)));
     }
 
-    /** An action for an order that was found. */
+    /** An action for an order or a list that was found. */
     @FunctionalInterface
-    private interface Search {
-        void onFound(FixOrder order) throws FieldNotFound;
+    private interface Search<T> {
+        void onFound(T found) throws FieldNotFound;
     }
 
-    private void search(final Message message, final long orderId, final String clientOrderId, final Search search) {
+    private void search(final Message message, final long orderId, final String clientOrderId, final Search<FixOrder> search) {
         if (orderId == 0) {
             OrderForm.checkClientOrderId(clientOrderId);
         }
+        search(message, orders.find(orderId, clientOrderId), search);
+    }
+
+    private <T> void search(final Message message, final CompletableFuture<T> lookup, final Search<T> search) {
         isSearching = true;
-        session.whenComplete(orders.find(orderId, clientOrderId), (order, failure) -> {
+        session.whenComplete(lookup, (found, failure) -> {
             isSearching = false;
             attempt(message, () -> {
-                if (failure != null || order == null) {
+                if (failure != null || found == null) {
                     throw failure != null ? HttpErrors.of(failure) : HttpErrors.of(ResultCode.UNKNOWN_ORDER);
                 }
-                search.onFound(order);
+                search.onFound(found);
             });
             sendWaiting();
             session.readOn();
@@ -268,68 +305,5 @@ final class Requests {
     private long orderId(final Message message, final String clientOrderId) {
         final String orderId = message.getOptionalString(OrderID.FIELD).orElse("");
         return orderId.matches("[1-9][0-9]{0,17}") ? Long.parseLong(orderId) : orders.replaced(clientOrderId);
-    }
-
-    private Instrument instrument(final Message message) throws FieldNotFound {
-        return services.catalogue().find(message.getString(Symbol.FIELD)).orElseThrow(
-            () -> services.catalogue().unknown("UNKNOWN_SYMBOL", "There is no such market."));
-    }
-
-    private static Side side(final Message message) throws FieldNotFound {
-        return switch (message.getChar(quickfix.field.Side.FIELD)) {
-            case quickfix.field.Side.BUY -> Side.BUY;
-            case quickfix.field.Side.SELL -> Side.SELL;
-            default -> throw HttpError.badRequest("INVALID_SIDE", "Side (54) must be 1 or 2.");
-        };
-    }
-
-    /** Converts the terms of an order to the fields of REST, which are validated there. */
-    private static Parameters terms(final Message message) throws FieldNotFound {
-        final Map<Field, String> terms = new HashMap<>();
-        TERMS.forEach((tag, field) -> message.getOptionalString(tag).ifPresent(text -> terms.put(field, text)));
-        final char type = message.getChar(OrdType.FIELD);
-        final boolean isPostOnly = message.getOptionalString(ExecInst.FIELD).orElse("")
-            .indexOf(ExecInst.PARTICIPATE_DONT_INITIATE) >= 0;
-        terms.put(Field.text("type"), switch (type) {
-            case OrdType.MARKET -> "MARKET";
-            case OrdType.LIMIT, OrdType.PEGGED -> isPostOnly ? "LIMIT_MAKER" : "LIMIT";
-            case OrdType.STOP_STOP_LOSS -> "STOP_LOSS";
-            case OrdType.STOP_LIMIT -> "STOP_LOSS_LIMIT";
-            default -> throw HttpError.badRequest("INVALID_ORDER_TYPE", "OrdType (40) must be 1, 2, 3, 4 or P.");
-        });
-        if (type == OrdType.PEGGED) {
-            terms.put(Field.text("pricing"), peg(message));
-        }
-        // In FIX an order without TimeInForce is a day order. A market order never rests.
-        final char timeInForce =
-            message.isSetField(TimeInForce.FIELD) ? message.getChar(TimeInForce.FIELD) : TimeInForce.DAY;
-        if (type != OrdType.MARKET || timeInForce != TimeInForce.DAY) {
-            terms.put(Field.text("time_in_force"), switch (timeInForce) {
-                case TimeInForce.DAY -> "DAY";
-                case TimeInForce.GOOD_TILL_CANCEL -> "GTC";
-                case TimeInForce.IMMEDIATE_OR_CANCEL -> "IOC";
-                case TimeInForce.FILL_OR_KILL -> "FOK";
-                case TimeInForce.GOOD_TILL_DATE -> "GTD";
-                default -> throw HttpError.badRequest(
-                    "INVALID_TIME_IN_FORCE", "TimeInForce (59) must be 0, 1, 3, 4 or 6.");
-            });
-        }
-        if (message.isSetField(ExpireTime.FIELD)) {
-            terms.put(Field.integer("expire_time"), Long.toString(
-                message.getUtcTimeStamp(ExpireTime.FIELD).toInstant(ZoneOffset.UTC).toEpochMilli()));
-        }
-        return Parameters.of(terms);
-    }
-
-    private static String peg(final Message message) throws FieldNotFound {
-        final String instructions = message.getString(ExecInst.FIELD);
-        final boolean isPrimary = instructions.indexOf(ExecInst.PRIMARY_PEG) >= 0;
-        if (isPrimary == instructions.indexOf(ExecInst.MARKET_PEG) >= 0) {
-            throw HttpError.badRequest("INVALID_PRICING", "ExecInst (18) of a pegged order must have either R or P.");
-        }
-        if (message.isSetField(PegOffsetValue.FIELD) && message.getInt(PegOffsetType.FIELD) != PegOffsetType.PRICE_TIER_LEVEL) {
-            throw HttpError.badRequest("INVALID_PRICING", "PegOffsetType (836) must be 3.");
-        }
-        return isPrimary ? "PRIMARY_PEG" : "MARKET_PEG";
     }
 }

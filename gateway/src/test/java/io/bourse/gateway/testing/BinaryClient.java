@@ -208,6 +208,7 @@ public final class BinaryClient implements AutoCloseable {
             case 123 -> "Instrument";
             case 124 -> "InstrumentStatus";
             case 125 -> "QueryDone";
+            case 126 -> "InstrumentRules";
             case 130 -> "BookBegin";
             case 131 -> "BookLevel";
             case 132 -> "BookChange";

@@ -3,7 +3,9 @@ package io.bourse.gateway.testing;
 import io.bourse.client.rest.RestClient;
 import quickfix.ApplicationAdapter;
 import quickfix.DefaultMessageFactory;
+import quickfix.FieldMap;
 import quickfix.FileStoreFactory;
+import quickfix.Group;
 import quickfix.Message;
 import quickfix.Session;
 import quickfix.SessionID;
@@ -117,6 +119,22 @@ public final class FixClient extends ApplicationAdapter implements AutoCloseable
         return message.getOptionalString(tag).orElse("");
     }
 
+    /** Text of the last Logout. */
+    public String logoutText() {
+        return logout;
+    }
+
+    /** Logs out until {@link #comeBack}. Returns the MsgSeqNum of the next message, which is only stored. */
+    public int stayAway() throws Exception {
+        Session.lookupSession(session).logout();
+        TestExchange.await(() -> !Session.lookupSession(session).isLoggedOn());
+        return Session.lookupSession(session).getExpectedSenderNum();
+    }
+
+    public void comeBack() {
+        Session.lookupSession(session).logon();
+    }
+
     public void awaitLogon() throws Exception {
         TestExchange.await(() -> Session.lookupSession(session).isLoggedOn());
     }
@@ -125,11 +143,20 @@ public final class FixClient extends ApplicationAdapter implements AutoCloseable
     public void send(final String type, final String fields) {
         final Message message = new Message();
         message.getHeader().setString(MsgType.FIELD, type);
-        for (final String field : fields.split(" ")) {
+        FieldMap target = message;
+        for (final String field : fields.split(" (?=[0-9]+=)")) {
             final int equal = field.indexOf('=');
-            message.setString(Integer.parseInt(field.substring(0, equal)), field.substring(equal + 1));
+            final int tag = Integer.parseInt(field.substring(0, equal));
+            // The first field of an order of a list, of a quote set or of a quote begins an entry of a group.
+            final int countTag = tag == 11 && "E".equals(type) ? 73 : tag == 302 ? 296 : tag == 299 ? 295 : 0;
+            if (countTag != 0) {
+                final Group entry = new Group(countTag, tag);
+                (tag == 299 ? message.getGroups(296).getLast() : message).addGroupRef(entry);
+                target = entry;
+            }
+            target.setString(tag, field.substring(equal + 1));
         }
-        if ("DFGq".contains(type)) {
+        if ("DFGqK".contains(type)) {
             message.setUtcTimeStamp(TransactTime.FIELD, LocalDateTime.now(ZoneOffset.UTC), true);
         }
         Session.lookupSession(session).send(message);

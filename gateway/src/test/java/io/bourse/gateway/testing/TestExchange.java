@@ -47,8 +47,10 @@ public final class TestExchange implements AutoCloseable {
     private final List<String> gatewayOptions = new ArrayList<>();
     private final Path folder;
     private final ClusterKey clusterKey;
+    private final String[] memberArguments;
     private final Gateway gateway;
     private final RestClient operator;
+    private ClusterNode member;
 
     private TestExchange(final Path folder, final String... memberOptions) throws Exception {
         this.folder = folder;
@@ -66,9 +68,11 @@ public final class TestExchange implements AutoCloseable {
             List.of("--cluster-hosts", "localhost", "--cluster-port-base", portBase);
 
         clusterKey = ClusterKey.readOrCreate(folder.resolve("cluster-key"));
-        open(ClusterNode.launch(ClusterNode.parse(with(List.of(with(cluster, memberOptions)), "--member-id", "0",
+        memberArguments = with(List.of(with(cluster, memberOptions)), "--member-id", "0",
             "--cluster-key-file", folder.resolve("cluster-key").toString(), "--durability", "process",
-            "--data-dir", folder.resolve("member").toString(), "--aeron-dir", folder.resolve("aeron").toString()))));
+            "--data-dir", folder.resolve("member").toString(), "--aeron-dir", folder.resolve("aeron").toString());
+        startMember();
+        opened.push(this::stopMember);
         final List<String> onDriver = new ArrayList<>(cluster);
         open(Persistence.launch(PersistenceOptions.parse(with(onDriver, "--postgres-url", postgresUrl,
             "--principal-key-file", keyFile("persist-1")))));
@@ -105,6 +109,15 @@ public final class TestExchange implements AutoCloseable {
         final TestExchange exchange = new TestExchange(Files.createTempDirectory("bourse-gateway-test"), memberOptions);
         awaitHealth(exchange.gateway);
         return exchange;
+    }
+
+    public void startMember() throws Exception {
+        member = ClusterNode.launch(ClusterNode.parse(memberArguments));
+    }
+
+    public void stopMember() {
+        CloseHelper.close(member);
+        member = null;
     }
 
     public int port() {

@@ -1,0 +1,44 @@
+package io.bourse.client.cluster;
+
+import io.bourse.client.cluster.ClusterRequests.ListedOrder;
+import io.bourse.schema.ListedOrderEncoder;
+import io.bourse.schema.NewOrderListEncoder;
+import io.bourse.schema.OrderListType;
+
+import java.util.List;
+
+/**
+ * Orders of one instrument that depend on each other.
+ *
+ * @param clientListId up to 36 ASCII characters; empty for none
+ * @param orders       as many as the type requires, see docs/ENGINE.md
+ */
+public record NewOrderList(int instrumentId, OrderListType type, String clientListId, List<ListedOrder> orders) {
+    /** Maximum number of orders of a list. */
+    public static final int ORDERS_MAX = 3;
+
+    /** Encodes the command except for its header, without a session. */
+    public void encode(final NewOrderListEncoder message) {
+        Text.clientOrderId(clientListId).encode(message.clientListId());
+        message.quoteAmount(orders.getFirst().order().quoteAmount()).sessionId(0).instrumentId(instrumentId)
+            .listType(type).cancelOnDisconnect((short) 0);
+        for (int i = 0; i < ORDERS_MAX; i++) {
+            final ListedOrderEncoder order = i == 0 ? message.first() : i == 1 ? message.second() : message.third();
+            message.buffer().setMemory(order.offset(), ListedOrderEncoder.ENCODED_LENGTH, (byte) 0);
+            if (i < orders.size()) {
+                encode(orders.get(i), order);
+            }
+        }
+    }
+
+    private static void encode(final ListedOrder listed, final ListedOrderEncoder message) {
+        final NewOrder order = listed.order();
+        final Text id = Text.clientOrderId(order.clientOrderId());
+        message.clientOrderId0(id.word0()).clientOrderId1(id.word1()).clientOrderId2(id.word2()).clientOrderId3(id.word3())
+            .priceTicks(order.priceTicks()).quantityLots(order.quantityLots()).stopPriceTicks(order.stopPriceTicks())
+            .displayLots(order.displayLots()).expireTimeNs(order.expireTimeNs())
+            .trailingDeltaBasisPoints(order.trailingDeltaBasisPoints()).side(listed.side().value())
+            .orderType(order.type().value()).timeInForce(order.timeInForce().value())
+            .selfTradePrevention(order.selfTradePrevention().value());
+    }
+}

@@ -1,0 +1,61 @@
+package io.bourse.client.trading;
+
+import io.bourse.trading.CancelOrderBatchEncoder;
+import io.bourse.trading.CancelOrderEncoder;
+import io.bourse.trading.GroupSizeEncodingDecoder;
+import io.bourse.trading.MessageHeaderDecoder;
+import io.bourse.trading.MessageHeaderEncoder;
+import io.bourse.trading.NewOrderBatchEncoder;
+import io.bourse.trading.NewOrderEncoder;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.nio.ByteOrder;
+
+/**
+ * Reads a batch as the single requests that it stands for. The gateway executes these, and the client keeps them for a resend.
+ * Used by one thread; allocates nothing.
+ */
+public final class BatchReader {
+    private static final int HEADER = FrameChannel.LENGTH_FIELD;
+    private static final int BLOCK = HEADER + MessageHeaderEncoder.ENCODED_LENGTH;
+    /** Request number and send time, with which every request begins. */
+    private static final int PREFIX_LENGTH = 2 * Long.BYTES;
+
+    private final UnsafeBuffer frame = new UnsafeBuffer(new byte[BLOCK + NewOrderEncoder.BLOCK_LENGTH]);
+    private final MessageHeaderDecoder batchHeader = new MessageHeaderDecoder();
+    private final MessageHeaderEncoder header = new MessageHeaderEncoder();
+    private final GroupSizeEncodingDecoder group = new GroupSizeEncodingDecoder();
+    private long firstRequest;
+    private int blockLength;
+
+    /** Begins to read a well-formed frame. Returns the number of its requests; 0 if it is not a batch. */
+    public int wrap(final DirectBuffer batch) {
+        final int templateId = batchHeader.wrap(batch, HEADER).templateId();
+        final boolean hasOrders = templateId == NewOrderBatchEncoder.TEMPLATE_ID;
+        if (!hasOrders && templateId != CancelOrderBatchEncoder.TEMPLATE_ID) {
+            return 0;
+        }
+        blockLength = hasOrders ? NewOrderEncoder.BLOCK_LENGTH : CancelOrderEncoder.BLOCK_LENGTH;
+        firstRequest = batch.getLong(BLOCK, ByteOrder.LITTLE_ENDIAN);
+        frame.putShort(0, (short) (frameLength() - HEADER), ByteOrder.LITTLE_ENDIAN);
+        header.wrap(frame, HEADER).blockLength(blockLength)
+            .templateId(hasOrders ? NewOrderEncoder.TEMPLATE_ID : CancelOrderEncoder.TEMPLATE_ID)
+            .schemaId(MessageHeaderEncoder.SCHEMA_ID).version(MessageHeaderEncoder.SCHEMA_VERSION);
+        frame.putBytes(BLOCK, batch, BLOCK, PREFIX_LENGTH);
+        return group.wrap(batch, BLOCK + batchHeader.blockLength()).numInGroup();
+    }
+
+    /** The frame of the request with an index from 0. It is valid until the next call. */
+    public DirectBuffer frame(final int index) {
+        frame.putLong(BLOCK, firstRequest + index, ByteOrder.LITTLE_ENDIAN);
+        frame.putBytes(BLOCK + PREFIX_LENGTH, group.buffer(),
+            group.offset() + group.encodedLength() + index * group.blockLength(), blockLength - PREFIX_LENGTH);
+        return frame;
+    }
+
+    /** Length of each such frame in bytes, including its length field. */
+    public int frameLength() {
+        return BLOCK + blockLength;
+    }
+}

@@ -1,0 +1,10 @@
+package io.bourse.gateway.fix;
+
+import java.util.List;
+
+/** Orders that depend on each other, in the order of their request. {@code listId} is the ListID of the client. */
+record FixList(long orderListId, String listId, List<FixOrder> orders) {
+    boolean hasEnded() {
+        return orders.stream().allMatch(FixOrder::hasEnded);
+    }
+}

@@ -1,0 +1,289 @@
+package io.bourse.gateway.fix;
+
+import io.bourse.client.Instrument;
+import io.bourse.client.cluster.ClusterRequests;
+import io.bourse.client.cluster.NewOrderList;
+import io.bourse.client.cluster.QuoteRequests;
+import io.bourse.client.cluster.QuoteRequests.Quote;
+import io.bourse.client.trading.TradingClient;
+import io.bourse.gateway.http.Catalogue;
+import io.bourse.gateway.http.Field;
+import io.bourse.gateway.http.HttpError;
+import io.bourse.gateway.http.Parameters;
+import io.bourse.gateway.http.v1.OrderForm;
+import io.bourse.schema.OrderListType;
+import io.bourse.schema.Side;
+import quickfix.FieldException;
+import quickfix.FieldMap;
+import quickfix.FieldNotFound;
+import quickfix.Group;
+import quickfix.Message;
+import quickfix.field.BidPx;
+import quickfix.field.BidSize;
+import quickfix.field.ClOrdID;
+import quickfix.field.ExecInst;
+import quickfix.field.ExpireTime;
+import quickfix.field.ListExecInst;
+import quickfix.field.ListID;
+import quickfix.field.MaxFloor;
+import quickfix.field.MinQty;
+import quickfix.field.MsgType;
+import quickfix.field.NoOrders;
+import quickfix.field.NoQuoteEntries;
+import quickfix.field.NoQuoteSets;
+import quickfix.field.OfferPx;
+import quickfix.field.OfferSize;
+import quickfix.field.OrdType;
+import quickfix.field.OrderQty;
+import quickfix.field.PegOffsetType;
+import quickfix.field.PegOffsetValue;
+import quickfix.field.Price;
+import quickfix.field.QuoteSetID;
+import quickfix.field.SessionRejectReason;
+import quickfix.field.StopPx;
+import quickfix.field.Symbol;
+import quickfix.field.TimeInForce;
+import quickfix.field.TotNoOrders;
+
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/** Reads the fields of requests in the units of the exchange. Methods throw an {@link HttpError} for an invalid value. */
+final class RequestFields {
+    /** The limits of a quote set; 0: no limit. */
+    record Protection(long windowNs, long maxLots, int maxFills) {
+    }
+
+    private static final int FIRST_USER_DEFINED = 5_000;
+    /** User-defined fields of a MassQuote, because FIX 4.4 has none for the protection of market makers. */
+    private static final int WINDOW_MS = 20_001;
+    private static final int MAX_LOTS = 20_002;
+    private static final int MAX_FILLS = 20_003;
+    private static final Set<Integer> PROTECTION = Set.of(WINDOW_MS, MAX_LOTS, MAX_FILLS);
+    private static final char STAY_ON_BID_SIDE = '9';
+    private static final char STAY_ON_OFFER_SIDE = '0';
+    private static final Map<Integer, Field> TERMS = Map.of(
+        Price.FIELD, Field.decimal("price"), OrderQty.FIELD, Field.decimal("quantity"),
+        StopPx.FIELD, Field.decimal("stop_price"), MaxFloor.FIELD, Field.decimal("display_quantity"),
+        MinQty.FIELD, Field.decimal("minimum_quantity"));
+
+    private final Catalogue catalogue;
+
+    RequestFields(final Catalogue catalogue) {
+        this.catalogue = catalogue;
+    }
+
+    /** Causes a Reject for a user-defined field that would be ignored. QuickFIX/J can only accept all of them or none. */
+    static void rejectUnknownFields(final Message message) {
+        rejectUnknownFields(message, MsgType.MASS_QUOTE.equals(Answers.type(message)) ? PROTECTION : Set.of());
+    }
+
+    private static void rejectUnknownFields(final FieldMap fields, final Set<Integer> known) {
+        fields.iterator().forEachRemaining(field -> {
+            if (field.getTag() >= FIRST_USER_DEFINED && !known.contains(field.getTag())) {
+                throw new FieldException(SessionRejectReason.INVALID_TAG_NUMBER, field.getTag());
+            }
+        });
+        fields.groupKeyIterator().forEachRemaining(
+            tag -> fields.getGroups(tag).forEach(group -> rejectUnknownFields(group, Set.of())));
+    }
+
+    /** How many requests a message counts as: one for each order or quote. */
+    static int weight(final Message message) {
+        return Math.max(1, message.getGroupCount(NoOrders.FIELD) +
+            message.getGroups(NoQuoteSets.FIELD).stream().mapToInt(set -> set.getGroupCount(NoQuoteEntries.FIELD)).sum());
+    }
+
+    OrderForm order(final FieldMap order) throws FieldNotFound {
+        final Instrument instrument = instrument(order);
+        return OrderForm.of(terms(order), instrument, side(order), order.getString(ClOrdID.FIELD));
+    }
+
+    /** The orders of a NewOrderList. */
+    static List<Group> orders(final Message list) throws FieldNotFound {
+        final List<Group> orders = list.getGroups(NoOrders.FIELD);
+        if (orders.isEmpty() || orders.size() > TradingClient.BATCH_MAX || orders.size() != list.getInt(TotNoOrders.FIELD)) {
+            throw invalidList("NoOrders (73) must be 1 to " + TradingClient.BATCH_MAX + " and equal to TotNoOrders (68).");
+        }
+        return orders;
+    }
+
+    /** A NewOrderList whose orders depend on each other. */
+    NewOrderList list(final Message list) throws FieldNotFound {
+        final String name = list.getString(ListExecInst.FIELD);
+        if (!name.matches("OCO|OTO|OTOCO")) {
+            throw invalidList("ListExecInst (69) must be OCO, OTO or OTOCO.");
+        }
+        final OrderListType type = OrderListType.valueOf(name);
+        final List<Group> orders = orders(list);
+        if (orders.size() != (type == OrderListType.OTOCO ? 3 : 2)) {
+            throw invalidList("NoOrders (73) must be 2 for OCO and OTO, and 3 for OTOCO.");
+        }
+        final int instrumentId = instrument(orders.getFirst()).instrumentId();
+        final List<ClusterRequests.ListedOrder> listed = new ArrayList<>();
+        for (final Group order : orders) {
+            if (instrument(order).instrumentId() != instrumentId) {
+                throw invalidList("All orders must have the same Symbol (55).");
+            }
+            listed.add(order(order).listed());
+        }
+        return new NewOrderList(instrumentId, type, listId(list), listed);
+    }
+
+    static String listId(final Message message) throws FieldNotFound {
+        OrderForm.checkClientOrderId(message.getString(ListID.FIELD));
+        return message.getString(ListID.FIELD);
+    }
+
+    private static HttpError invalidList(final String text) {
+        return HttpError.badRequest("INVALID_ORDER_LIST", text);
+    }
+
+    static int quoteSetId(final Message massQuote) {
+        return (int) number(quoteSet(massQuote), QuoteSetID.FIELD, Integer.MAX_VALUE);
+    }
+
+    /** The limits that a MassQuote sets; null if it has quotes instead. */
+    static Protection protection(final Message massQuote) {
+        if (PROTECTION.stream().noneMatch(massQuote::isSetField)) {
+            return null;
+        }
+        if (quoteSet(massQuote).getGroups(NoQuoteEntries.FIELD).stream().anyMatch(entry -> entry.isSetField(Symbol.FIELD))) {
+            throw HttpError.badRequest("UNEXPECTED_FIELD", "A MassQuote that sets the protection must have no Symbol (55).");
+        }
+        return new Protection(TimeUnit.MILLISECONDS.toNanos(number(massQuote, WINDOW_MS, Integer.MAX_VALUE)),
+            number(massQuote, MAX_LOTS, Long.MAX_VALUE), (int) number(massQuote, MAX_FILLS, Integer.MAX_VALUE));
+    }
+
+    List<Quote> quotes(final Message massQuote) throws FieldNotFound {
+        final List<Group> entries = quoteSet(massQuote).getGroups(NoQuoteEntries.FIELD);
+        if (entries.isEmpty() || entries.size() > QuoteRequests.QUOTES_MAX) {
+            throw HttpError.badRequest("OUT_OF_RANGE", "NoQuoteEntries (295) must be 1 to " + QuoteRequests.QUOTES_MAX + ".");
+        }
+        final List<Quote> quotes = new ArrayList<>();
+        for (final Group entry : entries) {
+            final Instrument instrument = instrument(entry);
+            final long bidLots = lots(entry, BidPx.FIELD, BidSize.FIELD, instrument);
+            final long askLots = lots(entry, OfferPx.FIELD, OfferSize.FIELD, instrument);
+            quotes.add(new Quote(instrument.instrumentId(),
+                bidLots == 0 ? 0 : instrument.parsePrice(entry.getString(BidPx.FIELD)), bidLots,
+                askLots == 0 ? 0 : instrument.parsePrice(entry.getString(OfferPx.FIELD)), askLots));
+        }
+        return quotes;
+    }
+
+    /** The quantity of a side; 0 if it has neither of its fields. */
+    private static long lots(final Group entry, final int priceTag, final int quantityTag, final Instrument instrument)
+        throws FieldNotFound {
+        return entry.isSetField(priceTag) || entry.isSetField(quantityTag)
+            ? instrument.parseQuantity(entry.getString(quantityTag)) : 0;
+    }
+
+    private static Group quoteSet(final Message massQuote) {
+        if (massQuote.getGroupCount(NoQuoteSets.FIELD) != 1) {
+            throw HttpError.badRequest("OUT_OF_RANGE", "NoQuoteSets (296) must be 1.");
+        }
+        return massQuote.getGroups(NoQuoteSets.FIELD).getFirst();
+    }
+
+    /** A whole number; 0 if the field is missing. */
+    private static long number(final FieldMap fields, final int tag, final long max) {
+        final String text = fields.getOptionalString(tag).orElse("0");
+        if (!text.matches("[0-9]{1,18}") || Long.parseLong(text) > max) {
+            throw HttpError.badRequest("OUT_OF_RANGE", "The field " + tag + " is not a whole number, or is too large.");
+        }
+        return Long.parseLong(text);
+    }
+
+    Instrument instrument(final FieldMap message) throws FieldNotFound {
+        return catalogue.find(message.getString(Symbol.FIELD)).orElseThrow(
+            () -> catalogue.unknown("UNKNOWN_SYMBOL", "There is no such market."));
+    }
+
+    static Side side(final FieldMap message) throws FieldNotFound {
+        return switch (message.getChar(quickfix.field.Side.FIELD)) {
+            case quickfix.field.Side.BUY -> Side.BUY;
+            case quickfix.field.Side.SELL -> Side.SELL;
+            default -> throw HttpError.badRequest("INVALID_SIDE", "Side (54) must be 1 or 2.");
+        };
+    }
+
+    /** Converts the terms of an order to the fields of REST, which are validated there. */
+    private static Parameters terms(final FieldMap message) throws FieldNotFound {
+        final Map<Field, String> terms = new HashMap<>();
+        TERMS.forEach((tag, field) -> message.getOptionalString(tag).ifPresent(text -> terms.put(field, text)));
+        final char type = message.getChar(OrdType.FIELD);
+        final boolean isTrailing = has(message, ExecInst.TRAILING_STOP_PEG);
+        terms.put(Field.text("type"), type(message, isTrailing));
+        if (isTrailing) {
+            if (message.getInt(PegOffsetType.FIELD) != PegOffsetType.BASIS_POINTS) {
+                throw HttpError.badRequest("INVALID_TRAILING_DELTA", "PegOffsetType (836) of a trailing order must be 1.");
+            }
+            terms.put(Field.integer("trailing_delta"), message.getString(PegOffsetValue.FIELD));
+        } else {
+            message.getOptionalString(PegOffsetValue.FIELD).ifPresent(text -> terms.put(Field.integer("peg_offset"), text));
+        }
+        if (has(message, STAY_ON_BID_SIDE) || has(message, STAY_ON_OFFER_SIDE)) {
+            if (type != OrdType.LIMIT || has(message, side(message) == Side.BUY ? STAY_ON_OFFER_SIDE : STAY_ON_BID_SIDE)) {
+                throw HttpError.badRequest("INVALID_PRICING", "ExecInst (18) 9 is for a limit buy, and 0 for a limit sell.");
+            }
+            terms.put(Field.text("pricing"), "SLIDE");
+        } else if (type == OrdType.PEGGED && !isTrailing) {
+            terms.put(Field.text("pricing"), peg(message));
+        }
+        // In FIX an order without TimeInForce is a day order. A market order never rests.
+        final char timeInForce =
+            message.isSetField(TimeInForce.FIELD) ? message.getChar(TimeInForce.FIELD) : TimeInForce.DAY;
+        if (type != OrdType.MARKET || timeInForce != TimeInForce.DAY) {
+            terms.put(Field.text("time_in_force"), switch (timeInForce) {
+                case TimeInForce.DAY -> "DAY";
+                case TimeInForce.GOOD_TILL_CANCEL -> "GTC";
+                case TimeInForce.IMMEDIATE_OR_CANCEL -> "IOC";
+                case TimeInForce.FILL_OR_KILL -> "FOK";
+                case TimeInForce.GOOD_TILL_DATE -> "GTD";
+                default -> throw HttpError.badRequest(
+                    "INVALID_TIME_IN_FORCE", "TimeInForce (59) must be 0, 1, 3, 4 or 6.");
+            });
+        }
+        if (message.isSetField(ExpireTime.FIELD)) {
+            terms.put(Field.integer("expire_time"), Long.toString(
+                message.getUtcTimeStamp(ExpireTime.FIELD).toInstant(ZoneOffset.UTC).toEpochMilli()));
+        }
+        return Parameters.of(terms);
+    }
+
+    private static String peg(final FieldMap message) throws FieldNotFound {
+        final String instructions = message.getString(ExecInst.FIELD);
+        final boolean isPrimary = instructions.indexOf(ExecInst.PRIMARY_PEG) >= 0;
+        if (isPrimary == instructions.indexOf(ExecInst.MARKET_PEG) >= 0) {
+            throw HttpError.badRequest("INVALID_PRICING", "ExecInst (18) of a pegged order must have either R or P.");
+        }
+        if (message.isSetField(PegOffsetValue.FIELD) && message.getInt(PegOffsetType.FIELD) != PegOffsetType.PRICE_TIER_LEVEL) {
+            throw HttpError.badRequest("INVALID_PRICING", "PegOffsetType (836) must be 3.");
+        }
+        return isPrimary ? "PRIMARY_PEG" : "MARKET_PEG";
+    }
+
+    private static String type(final FieldMap order, final boolean isTrailing) throws FieldNotFound {
+        final String limit = has(order, ExecInst.PARTICIPATE_DONT_INITIATE) ? "LIMIT_MAKER" : "LIMIT";
+        final String suffix = order.isSetField(Price.FIELD) ? "_LIMIT" : "";
+        return switch (order.getChar(OrdType.FIELD)) {
+            case OrdType.MARKET -> "MARKET";
+            case OrdType.LIMIT -> limit;
+            case OrdType.PEGGED -> isTrailing ? "STOP_LOSS" + suffix : limit;
+            case OrdType.STOP_STOP_LOSS -> "STOP_LOSS";
+            case OrdType.STOP_LIMIT -> "STOP_LOSS_LIMIT";
+            case OrdType.MARKET_IF_TOUCHED -> "TAKE_PROFIT" + suffix;
+            default -> throw HttpError.badRequest("INVALID_ORDER_TYPE", "OrdType (40) must be 1, 2, 3, 4, J or P.");
+        };
+    }
+
+    private static boolean has(final FieldMap order, final char instruction) {
+        return order.getOptionalString(ExecInst.FIELD).orElse("").indexOf(instruction) >= 0;
+    }
+}
