@@ -67,7 +67,7 @@ services:
     healthcheck: {test: [CMD, pg_isready, --host=127.0.0.1, --username=bourse], interval: 5s, start_period: 60s}
     volumes: ['configuration:/etc/bourse:ro', 'postgres:/var/lib/postgresql']
   redis:
-    image: redis:6.2
+    image: redis:8.8
     restart: unless-stopped
     command: [redis-server, --save, '']
   prometheus:

@@ -1,5 +1,7 @@
 package io.bourse.deploy;
 
+import io.bourse.persistence.Postgres;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +28,9 @@ final class PostgresServer implements AutoCloseable {
     /** Ending of the name of the role of gateways. Persistence grants its privileges. */
     static final String GATEWAY_SUFFIX = "_gateway";
 
+    private static final String SUPERUSER = "postgres";
+    /** Marks a folder with its own superuser. In older folders it is {@link #USER}, which PostgreSQL refuses to demote. */
+    private static final String SEPARATE_SUPERUSER = "separate-superuser";
     private static final long START_TIMEOUT_MS = 30_000;
     private static final long INITDB_TIMEOUT_S = 60;
     private static final long FAST_STOP_TIMEOUT_MS = 10_000;
@@ -77,12 +82,12 @@ final class PostgresServer implements AutoCloseable {
      * @param folder   data folder of the server; created if it does not exist
      * @param logFile  log file of the server
      * @param port     TCP port
-     * @param passwordFile file with the password of {@link #USER}
+     * @param secrets  passwords of the roles
      */
     static PostgresServer start(
-        final Path programs, final Path folder, final Path logFile, final int port, final Path passwordFile) {
+        final Path programs, final Path folder, final Path logFile, final int port, final Secrets secrets) {
         endOrphan(folder);
-        initialise(programs, folder, logFile, passwordFile);
+        initialise(programs, folder, logFile, secrets.superuserPasswordFile());
         final List<String> command = new ArrayList<>(Processes.ownSession());
         command.addAll(asOrdinaryUser());
         command.addAll(List.of(
@@ -93,28 +98,18 @@ final class PostgresServer implements AutoCloseable {
         });
         final Process process = launch(command, logFile);
         final PostgresServer server = new PostgresServer(process.toHandle(), port);
-        final String password = Secrets.read(passwordFile);
-        final boolean ready = Processes.await(() -> !process.isAlive() || isReady(port, password), START_TIMEOUT_MS);
+        final boolean isSeparate = Files.exists(folder.resolve(SEPARATE_SUPERUSER));
+        final Postgres superuser = new Postgres("jdbc:postgresql://127.0.0.1:" + port + "/postgres",
+            isSeparate ? SUPERUSER : USER,
+            Secrets.read(isSeparate ? secrets.superuserPasswordFile() : secrets.postgresPasswordFile()));
+        final boolean ready = Processes.await(() -> !process.isAlive() || isReady(superuser), START_TIMEOUT_MS);
         if (!ready || !process.isAlive()) {
             server.close();
             throw new StartupException("PostgreSQL did not start; last output: " + LogTail.of(logFile, 5)
                 + " (full log: " + logFile + ")");
         }
-        createDatabase(port, password);
+        createRolesAndDatabase(superuser, secrets);
         return server;
-    }
-
-    /** Creates the role of gateways if it is missing, and sets its password. */
-    void createGatewayRole(final Secrets secrets) {
-        final String role = USER + GATEWAY_SUFFIX;
-        try (Connection connection = connect(port, Secrets.read(secrets.postgresPasswordFile()), USER);
-            Statement statement = connection.createStatement()) {
-            final boolean exists = statement.executeQuery("select 1 from pg_roles where rolname = '" + role + "'").next();
-            statement.execute((exists ? "alter" : "create") + " user " + role + " password "
-                + statement.enquoteLiteral(Secrets.read(secrets.gatewayPasswordFile())));
-        } catch (final SQLException e) {
-            throw new StartupException("cannot create the role " + role + ": " + e.getMessage(), e);
-        }
     }
 
     int port() {
@@ -184,7 +179,7 @@ final class PostgresServer implements AutoCloseable {
         // An interrupted initdb leaves an incomplete cluster without data.
         DataFolder.deleteTree(folder);
         final List<String> command = new ArrayList<>(asOrdinaryUser());
-        command.addAll(List.of(programs.resolve("bin/initdb").toString(), "-D", folder.toString(), "--username=" + USER,
+        command.addAll(List.of(programs.resolve("bin/initdb").toString(), "-D", folder.toString(), "--username=" + SUPERUSER,
             "--pwfile=" + passwordFile, "--auth=scram-sha-256", "--encoding=UTF8", "--locale=C", "--set=shared_buffers=48MB",
             "--set=max_connections=40"));
         final Process process = launch(command, logFile);
@@ -194,6 +189,7 @@ final class PostgresServer implements AutoCloseable {
                 throw new StartupException("initdb of PostgreSQL failed; last output: " + LogTail.of(logFile, 5)
                     + " (full log: " + logFile + ")");
             }
+            Files.createFile(folder.resolve(SEPARATE_SUPERUSER));
             Files.writeString(folder.resolve("initialised"), "initdb has finished\n");
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -246,30 +242,39 @@ final class PostgresServer implements AutoCloseable {
         }
     }
 
-    private static boolean isReady(final int port, final String password) {
-        try (Connection connection = connect(port, password, "postgres")) {
+    private static boolean isReady(final Postgres superuser) {
+        try (Connection connection = connect(superuser)) {
             return connection.isValid(1);
         } catch (final SQLException e) {
             return false;
         }
     }
 
-    private static void createDatabase(final int port, final String password) {
-        try (Connection connection = connect(port, password, "postgres"); Statement statement = connection.createStatement()) {
+    private static void createRolesAndDatabase(final Postgres superuser, final Secrets secrets) {
+        try (Connection connection = connect(superuser); Statement statement = connection.createStatement()) {
+            createRole(statement, USER, secrets.postgresPasswordFile());
+            createRole(statement, USER + GATEWAY_SUFFIX, secrets.gatewayPasswordFile());
             if (!statement.executeQuery("select 1 from pg_database where datname = '" + USER + "'").next()) {
-                statement.execute("create database " + USER);
+                statement.execute("create database " + USER + " owner " + USER);
             }
         } catch (final SQLException e) {
             throw new StartupException("cannot create the database " + USER + ": " + e.getMessage(), e);
         }
     }
 
-    private static Connection connect(final int port, final String password, final String database) throws SQLException {
+    /** Creates a role if it is missing, and sets its password. */
+    private static void createRole(final Statement statement, final String role, final Path passwordFile) throws SQLException {
+        final boolean exists = statement.executeQuery("select 1 from pg_roles where rolname = '" + role + "'").next();
+        statement.execute((exists ? "alter" : "create") + " user " + role + " password "
+            + statement.enquoteLiteral(Secrets.read(passwordFile)));
+    }
+
+    private static Connection connect(final Postgres login) throws SQLException {
         final Properties properties = new Properties();
-        properties.setProperty("user", USER);
-        properties.setProperty("password", password);
+        properties.setProperty("user", login.user());
+        properties.setProperty("password", login.password());
         properties.setProperty("connectTimeout", "2");
         properties.setProperty("socketTimeout", "10");
-        return DriverManager.getConnection("jdbc:postgresql://127.0.0.1:" + port + "/" + database, properties);
+        return DriverManager.getConnection(login.url(), properties);
     }
 }

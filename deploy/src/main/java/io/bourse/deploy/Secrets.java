@@ -32,6 +32,11 @@ record Secrets(Path folder) {
         return file("postgres-password");
     }
 
+    /** File with the password of the superuser of the embedded PostgreSQL. Only the launcher uses it. */
+    Path superuserPasswordFile() {
+        return file("postgres-superuser-password");
+    }
+
     /** File with the password of the PostgreSQL role of gateways. */
     Path gatewayPasswordFile() {
         return file("postgres-gateway-password");

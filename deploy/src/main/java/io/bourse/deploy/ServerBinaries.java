@@ -11,8 +11,13 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The programs of PostgreSQL and Redis, unpacked from their jars once per user. They are unpacked to a temporary folder and
@@ -20,7 +25,10 @@ import java.util.UUID;
  */
 public final class ServerBinaries {
     private static final String POSTGRES_FOLDER = "postgresql-18.6";
-    private static final String REDIS_FOLDER = "redis-6.2.6";
+    private static final String REDIS_FOLDER = "redis-7.0.15";
+    private static final Pattern REDIS_VERSION = Pattern.compile(" v=(\\d{1,3})\\.");
+    private static final int REDIS_MAJOR_MIN = 7;
+    private static final long VERSION_TIMEOUT_S = 5;
     private static final String MACHINE = System.getProperty("os.name") + "/" + System.getProperty("os.arch");
 
     private final Path cache;
@@ -48,12 +56,41 @@ public final class ServerBinaries {
         });
     }
 
-    /** Path of {@code redis-server}: the program that {@code BOURSE_REDIS_SERVER} names, or else the embedded one. */
+    /**
+     * Path of the Redis server: the program that {@code BOURSE_REDIS_SERVER} names, or else Valkey or Redis 7 or later on the
+     * {@code PATH}, or else the embedded one. An installed server is preferred because it receives security updates.
+     */
     public Path redisServer() {
-        final String chosen = System.getenv("BOURSE_REDIS_SERVER");
+        return redisServer(System.getenv());
+    }
+
+    Path redisServer(final Map<String, String> environment) {
+        final String chosen = environment.get("BOURSE_REDIS_SERVER");
         if (chosen != null && !chosen.isBlank()) {
             return Path.of(chosen).toAbsolutePath();
         }
+        return Stream.of(environment.getOrDefault("PATH", "").split(":"))
+            .flatMap(folder -> Stream.of(Path.of(folder, "valkey-server"), Path.of(folder, "redis-server")))
+            .filter(program -> program.isAbsolute() && Files.isExecutable(program) && majorVersion(program) >= REDIS_MAJOR_MIN)
+            .findFirst().orElseGet(this::embeddedRedis);
+    }
+
+    /** Returns 0 if the program does not run or reports no version. */
+    private static int majorVersion(final Path program) {
+        try {
+            final Process process = new ProcessBuilder(program.toString(), "--version").redirectErrorStream(true).start();
+            if (process.onExit().completeOnTimeout(process, VERSION_TIMEOUT_S, TimeUnit.SECONDS).join().isAlive()) {
+                process.destroyForcibly();
+                return 0;
+            }
+            final Matcher version = REDIS_VERSION.matcher(process.inputReader().readAllAsString());
+            return version.find() ? Integer.parseInt(version.group(1)) : 0;
+        } catch (final IOException e) {
+            return 0;
+        }
+    }
+
+    private Path embeddedRedis() {
         return unpacked(REDIS_FOLDER, folder -> {
             final Path program = folder.resolve("redis-server");
             try (InputStream content = resource(platform().redisProgram())) {
@@ -117,10 +154,10 @@ public final class ServerBinaries {
 
     private static Platform platform() {
         return switch (MACHINE) {
-            case "Linux/amd64" -> new Platform("/postgres-linux-x86_64.txz", "/redis-server-6.2.6-v5-linux-amd64");
-            case "Linux/aarch64" -> new Platform("/postgres-linux-arm_64.txz", "/redis-server-6.2.7-linux-arm64");
-            case "Mac OS X/x86_64" -> new Platform("/postgres-darwin-x86_64.txz", "/redis-server-6.2.6-v5-darwin-amd64");
-            case "Mac OS X/aarch64" -> new Platform("/postgres-darwin-arm_64.txz", "/redis-server-6.2.6-v5-darwin-arm64");
+            case "Linux/amd64" -> new Platform("/postgres-linux-x86_64.txz", "/redis-server-7.0.15-linux-amd64");
+            case "Linux/aarch64" -> new Platform("/postgres-linux-arm_64.txz", "/redis-server-7.0.15-linux-arm64");
+            case "Mac OS X/x86_64" -> new Platform("/postgres-darwin-x86_64.txz", "/redis-server-7.0.15-darwin-amd64");
+            case "Mac OS X/aarch64" -> new Platform("/postgres-darwin-arm_64.txz", "/redis-server-7.0.15-darwin-arm64");
             default -> throw new StartupException("there is no embedded PostgreSQL and Redis for " + MACHINE
                 + "; they exist for Linux and macOS on x86-64 and ARM");
         };

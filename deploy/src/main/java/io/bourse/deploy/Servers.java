@@ -36,7 +36,6 @@ final class Servers implements AutoCloseable {
     PostgresServer startPostgres() {
         PostgresServer.endOrphan(folder.postgres());
         postgres = startPostgres(Ports.freeTcpPort(former.postgresPort()));
-        postgres.createGatewayRole(secrets);
         return postgres;
     }
 
@@ -48,8 +47,7 @@ final class Servers implements AutoCloseable {
     }
 
     private PostgresServer startPostgres(final int port) {
-        return PostgresServer.start(binaries.postgres(), folder.postgres(), folder.log().resolve("postgres.log"), port,
-            secrets.postgresPasswordFile());
+        return PostgresServer.start(binaries.postgres(), folder.postgres(), folder.log().resolve("postgres.log"), port, secrets);
     }
 
     private RedisServer startRedis(final int port) {

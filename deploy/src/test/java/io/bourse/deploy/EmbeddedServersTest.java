@@ -4,6 +4,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -11,12 +12,15 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
+import java.util.Map;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 class EmbeddedServersTest {
     @TempDir
@@ -49,6 +53,10 @@ class EmbeddedServersTest {
         try (PostgresServer server = startPostgres()) {
             assertEquals("on", query(server, "show fsync"));
             assertEquals("on", query(server, "show synchronous_commit"));
+            assertEquals("f",
+                query(server, "select rolsuper or rolcreaterole or rolcreatedb from pg_roles where rolname = user"));
+            assertThrows(SQLException.class,
+                () -> DriverManager.getConnection(url(server), "postgres", Secrets.read(secrets.postgresPasswordFile())).close());
             assertTrue(query(server, "show server_version").startsWith("18."));
             assertThrows(
                 SQLException.class, () -> DriverManager.getConnection(url(server), PostgresServer.USER, "guess").close());
@@ -102,9 +110,25 @@ class EmbeddedServersTest {
         assertTrue(pidFile.process().isEmpty());
     }
 
+    @Test
+    void shouldPreferAnInstalledServerUnlessItIsOld() throws IOException {
+        final Path old = Files.writeString(temporary.resolve("redis-server"), "#!/bin/sh\necho Redis server v=6.0.16\n");
+        assertTrue(old.toFile().setExecutable(true));
+        assertEquals(binaries.redisServer(Map.of()), binaries.redisServer(Map.of("PATH", temporary.toString())));
+
+        final String servers = System.getenv("BOURSE_TEST_REDIS");
+        assumeTrue(servers != null, "SKIPPED installed Redis servers: BOURSE_TEST_REDIS is not set, see .ci/run");
+        for (final String name : List.of("valkey-server-9.1/bin/valkey-server", "redis-server-8.8/bin/redis-server")) {
+            final Path program = Path.of(servers, name);
+            assertEquals(program, binaries.redisServer(Map.of("PATH", temporary + ":" + program.getParent())));
+            RedisServer.start(program, folder.redis(), folder.log().resolve("redis.log"), folder.pidFile("redis"),
+                Ports.freeTcpPort(0), secrets.redisPasswordFile()).close();
+        }
+    }
+
     private PostgresServer startPostgres() {
         return PostgresServer.start(binaries.postgres(), folder.postgres(), folder.log().resolve("postgres.log"),
-            Ports.freeTcpPort(0), secrets.postgresPasswordFile());
+            Ports.freeTcpPort(0), secrets);
     }
 
     private RedisServer startRedis(final PidFile pidFile) {

@@ -8,6 +8,8 @@ import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -84,7 +86,10 @@ class HistorySystemTest {
         final String url = run.path("postgresUrl").asText() + "_copy";
         final Database second = new Database(url, password);
         final String rows = "select concat_ws(' ', instrument_id, trade_id, price_ticks, quantity_lots, timestamp_ns) from ";
-        exchange.database().change("create database bourse_copy");
+        try (Connection superuser = DriverManager.getConnection(run.path("postgresUrl").asText(), "postgres",
+            Files.readString(password.resolveSibling("postgres-superuser-password")).strip())) {
+            superuser.createStatement().execute("create database bourse_copy owner bourse");
+        }
         for (int start = 0; start < 2; start++) {
             final int before = exchange.database().trades().size();
             Await.until("another trade", PATIENCE, () -> exchange.database().trades().size() > before);
