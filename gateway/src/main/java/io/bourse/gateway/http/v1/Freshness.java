@@ -18,11 +18,15 @@ public final class Freshness implements ClusterEventListener {
     private final long[] timesNs = new long[SAMPLES];
     private int count;
     private long lastSampleNs;
+    private long firstSequence;
     private long eventSequence;
 
     @Override
     public synchronized void onEvent(final DirectBuffer buffer, final int offset, final int length) {
         eventSequence = EventFrame.eventSequence(buffer, offset);
+        if (count == 0) {
+            firstSequence = eventSequence;
+        }
         final long nowNs = System.nanoTime();
         if (count == 0 || nowNs - lastSampleNs >= SAMPLE_NS) {
             sequences[count % SAMPLES] = eventSequence;
@@ -34,6 +38,10 @@ public final class Freshness implements ClusterEventListener {
 
     /** Whether a projection is up to date that has applied the events up to this one. */
     synchronized boolean isFresh(final long appliedEventSequence) {
+        // Events from before the start of this gateway may be of any age, for example after a restore.
+        if (appliedEventSequence < firstSequence - 1) {
+            return false;
+        }
         if (appliedEventSequence >= eventSequence) {
             return true;
         }
