@@ -1,5 +1,6 @@
 package io.bourse.benchmarks;
 
+import io.bourse.persistence.DatabaseExport;
 import io.bourse.persistence.GeneratedHistory;
 import io.bourse.persistence.History;
 import io.bourse.persistence.HistoryQueries;
@@ -54,6 +55,10 @@ final class HistoryCommand implements Callable<Integer> {
         "a temporary folder")
     private Path data;
 
+    @Option(names = "--backup", description = "Measures a full and an incremental backup of the database and its restore, " +
+        "instead of the queries. Needs twice the disk space.")
+    private boolean isBackup;
+
     @Spec
     private CommandSpec spec;
 
@@ -72,8 +77,13 @@ final class HistoryCommand implements Callable<Integer> {
             final GeneratedHistory past = accounts > 0 ? GeneratedHistory.of(trades, accounts) : GeneratedHistory.of(trades);
             final String url = server.getJdbcUrl(USER, "postgres");
             fill(past, url);
+            step("PostgreSQL runs and its tables are ready");
             sizes(url);
-            measure(past, url);
+            if (isBackup) {
+                backUpAndRestore(Postgres.of(url, USER, null), Postgres.of(server.getJdbcUrl(USER, "restored"), USER, null));
+            } else {
+                measure(past, url);
+            }
         } finally {
             if (data == null) {
                 IoUtil.delete(folder.toFile(), true);
@@ -90,7 +100,7 @@ final class HistoryCommand implements Callable<Integer> {
             .setOverrideWorkingDirectory(new File(
                 System.getProperty("java.io.tmpdir"), "bourse-embedded-postgres-" + System.getProperty("user.name")))
             .setServerConfig("dynamic_shared_memory_type", "mmap")
-            .setServerConfig("shared_buffers", "48MB")
+            .setServerConfig("shared_buffers", "128MB")
             .setServerConfig("max_wal_size", "2GB")
             .setServerConfig("fsync", "on")
             .setServerConfig("synchronous_commit", "on")
@@ -162,6 +172,30 @@ final class HistoryCommand implements Callable<Integer> {
         StoredState.read(Postgres.of(url, USER, null));
         out.printf(Locale.ROOT, "%nall tables read and compared, as reconcile does: %.1f s%n", (System.nanoTime() - begin) / 1e9);
         out.flush();
+    }
+
+    private void backUpAndRestore(final Postgres source, final Postgres target) throws IOException, SQLException {
+        final Path folder = Files.createTempDirectory("bourse-history-backup-");
+        final Path full = folder.resolve("postgres.zip");
+        final Path users = folder.resolve("users.zip");
+        try (Connection connection = DriverManager.getConnection(source.url(), USER, "");
+            Statement statement = connection.createStatement()) {
+            statement.execute("drop database if exists restored");
+            statement.execute("create database restored");
+            beginNs = System.nanoTime();
+            DatabaseExport.write(source, full);
+            step("full backup, " + Files.size(full) / MEBIBYTE + " MiB");
+            beginNs = System.nanoTime();
+            DatabaseExport.writeUsers(source, users);
+            step("incremental backup");
+            beginNs = System.nanoTime();
+            DatabaseExport.verify(full);
+            DatabaseExport.restore(target, full, users);
+            step("restore");
+            statement.execute("drop database restored");
+        } finally {
+            IoUtil.delete(folder.toFile(), true);
+        }
     }
 
     /** Returns the percentile of each round, in ms, sorted. */

@@ -21,6 +21,7 @@ import io.bourse.node.exit.NodeException;
 import io.bourse.node.recording.ArchivePurge;
 import io.bourse.node.recording.EventReplication;
 import io.bourse.node.recording.KeptSnapshots;
+import io.bourse.node.recording.RecordingCut;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.slf4j.Logger;
@@ -35,6 +36,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 /**
@@ -51,12 +53,15 @@ public final class BackupNode implements AutoCloseable {
     private static final long REMOVAL_INTERVAL_MS = TimeUnit.SECONDS.toMillis(10);
     private static final long COOL_DOWN_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long RESPONSE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
+    /** A single run gives up after this many errors, so that a schedule notices the failure. */
+    private static final int ERRORS_MAX = 30;
     private static final int SEGMENT_LENGTH = 16 * 1024 * 1024;
 
     private final BackupOptions options;
     private final DataFolder folder;
     private final CredentialsSupplier credentials;
     private final CountDownLatch ended = new CountDownLatch(1);
+    private final AtomicInteger errorCount = new AtomicInteger();
     private final Thread thread = new Thread(this::run, "backup");
     private EmbeddedDriver driver;
     private Archive archive;
@@ -158,6 +163,7 @@ public final class BackupNode implements AutoCloseable {
                 }
                 DataFolder.sync(target);
             }
+            RecordingCut.eventsAtEndOfLog(memberDir);
             DataFolder.sync(memberDir);
             backup.markClean();
         } catch (final IOException failure) {
@@ -271,6 +277,9 @@ public final class BackupNode implements AutoCloseable {
         LOGGER.warn("backup: {}", error.toString());
         if (error instanceof Error) {
             failure = error;
+        } else if (options.isOnce() && errorCount.incrementAndGet() == ERRORS_MAX) {
+            failure = new NodeException("the members cannot be copied; if they have removed the log since the previous backup " +
+                "(--log-history), choose a new folder: " + error.getMessage(), error);
         }
     }
 

@@ -1,15 +1,20 @@
 package io.bourse.node;
 
 import io.bourse.node.exit.NodeException;
+import io.bourse.node.recording.KeptSnapshots;
+import io.bourse.node.recording.RecordingCut;
 import org.agrona.IoUtil;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.stream.Stream;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -97,6 +102,55 @@ class BackupTest {
     }
 
     @Test
+    void shouldGoBackToATimeBetweenElectionsAndSnapshots() throws IOException {
+        try (TestCluster cluster = new TestCluster(folder, 3).with(SMALL).startAll();
+            TestGateway gateway = cluster.gateway(1)) {
+            purgedCluster(cluster, gateway);
+            backUpOnce(cluster);
+            changeLeader(cluster, gateway);
+            final long hash = gateway.stateHash();
+            final Instant until = Instant.now();
+            changeLeader(cluster, gateway);
+            final long keptFrom = keptFrom(cluster);
+            for (int i = 0; i < 2_000; i++) {
+                gateway.offer(new UnsafeBuffer(new byte[GARBAGE_LENGTH]), GARBAGE_LENGTH);
+            }
+            TestCluster.await("a later snapshot", () -> keptFrom(cluster) > keptFrom);
+            backUpOnce(cluster);
+            cluster.stopAll();
+
+            assertThrows(NodeException.class, () -> RecordingCut.atTime(backup(), until.minusSeconds(3_600)));
+            RecordingCut.atTime(backup(), until);
+            for (int member = 0; member < 3; member++) {
+                IoUtil.delete(cluster.dataDir(member).toFile(), false);
+                BackupNode.restore(backup(), cluster.dataDir(member));
+            }
+            cluster.startAll();
+
+            gateway.session();
+            assertEquals(hash, gateway.stateHash());
+            try (TestGateway other = cluster.gateway(2)) {
+                other.connectAndLogon();
+                changeLeader(cluster, other);
+            }
+            cluster.stopAll();
+            cluster.assertAudited();
+        }
+    }
+
+    private static long keptFrom(final TestCluster cluster) {
+        return assertDoesNotThrow(() -> KeptSnapshots.read(cluster.dataDir(0).resolve("cluster"))).keptFrom();
+    }
+
+    private static void changeLeader(final TestCluster cluster, final TestGateway gateway) {
+        final int leader = cluster.awaitLeader();
+        cluster.stop(leader);
+        gateway.depositSurely(1, 1);
+        cluster.start(leader);
+        TestCluster.await("the member to take part", () -> cluster.node(leader).isActive());
+    }
+
+    @Test
     void shouldRefuseAFolderInUseAForeignKeyAndWrongOptions() throws IOException {
         try (TestCluster cluster = new TestCluster(folder, 1).startAll()) {
             try (BackupNode backup = launch(cluster)) {
@@ -120,7 +174,7 @@ class BackupTest {
         gateway.createAccount(1);
         int deposits = 0;
         while (deposits < 60 && !isPurged(cluster)) {
-            final org.agrona.concurrent.UnsafeBuffer garbage = new org.agrona.concurrent.UnsafeBuffer(new byte[GARBAGE_LENGTH]);
+            final UnsafeBuffer garbage = new UnsafeBuffer(new byte[GARBAGE_LENGTH]);
             for (int i = 0; i < 2_000; i++) {
                 gateway.offer(garbage, GARBAGE_LENGTH);
             }

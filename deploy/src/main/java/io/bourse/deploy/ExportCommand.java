@@ -96,7 +96,7 @@ final class ExportCommand implements Callable<Integer> {
 
     private String write(final Postgres postgres, final Export.Selection selection) throws IOException, SQLException {
         if (kind == Kind.DATABASE) {
-            return String.format(Locale.ROOT, "all tables at event %,d", DatabaseExport.write(postgres, file));
+            return String.format(Locale.ROOT, "all tables at event %,d", DatabaseExport.write(postgres, file).eventSequence());
         }
         if (file != null && file.toString().endsWith(".parquet")) {
             return String.format(Locale.ROOT, "%,d rows", Export.writeParquet(postgres, selection, file));

@@ -16,6 +16,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.zip.CRC32;
 import java.util.zip.CheckedInputStream;
 import java.util.zip.Deflater;
@@ -39,12 +40,23 @@ public final class DatabaseExport {
     private DatabaseExport() {
     }
 
-    /**
-     * Writes a new file that only its owner may read. Persistence may keep writing.
-     *
-     * @return sequence of the newest event that the export contains
-     */
-    public static long write(final Postgres postgres, final Path file) throws IOException, SQLException {
+    /** Writes all tables to a new file that only its owner may read. Persistence may keep writing. */
+    public static ExportHeader write(final Postgres postgres, final Path file) throws IOException, SQLException {
+        return write(postgres, file, table -> true);
+    }
+
+    /** Like {@link #write}, but only the tables that gateways write: users, keys, addresses and the audit log. */
+    public static ExportHeader writeUsers(final Postgres postgres, final Path file) throws IOException, SQLException {
+        return write(postgres, file, DatabaseExport::isOfUsers);
+    }
+
+    /** Whether a table is written by gateways and therefore does not follow from events. */
+    static boolean isOfUsers(final String table) {
+        return !Rebuild.TABLES.contains(table) && !List.of(Rebuild.CHECKPOINT, "imported_klines").contains(table);
+    }
+
+    private static ExportHeader write(final Postgres postgres, final Path file, final Predicate<String> isWanted)
+        throws IOException, SQLException {
         try (Connection connection = postgres.openForLongWork("bourse-export");
             Statement statement = connection.createStatement();
             FileChannel channel = FileChannel.open(file, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
@@ -52,8 +64,11 @@ public final class DatabaseExport {
             ZipOutputStream zip = new ZipOutputStream(new BufferedOutputStream(Channels.newOutputStream(channel)))) {
             Postgres.beginSnapshot(connection);
             zip.setLevel(Deflater.BEST_SPEED);
+            final ExportHeader header = ExportHeader.of(statement);
+            zip.putNextEntry(new ZipEntry(ExportHeader.ENTRY));
+            zip.write(header.encode());
             final OutputStream rows = new BufferedOutputStream(zip, BUFFER_LENGTH);
-            for (final String table : tables(statement)) {
+            for (final String table : tables(statement).stream().filter(isWanted).toList()) {
                 zip.putNextEntry(new ZipEntry(table + ".csv"));
                 copies(statement).copyOut("copy (table " + table + ") to stdout" + FORMAT, rows);
                 rows.flush();
@@ -63,18 +78,19 @@ public final class DatabaseExport {
             zip.finish();
             zip.flush();
             channel.force(true);
-            return number(statement, "select event_sequence from " + Rebuild.CHECKPOINT);
+            return header;
         }
     }
 
     /**
      * Fills a database that holds no exchange, in one transaction. Persistence continues from there.
      *
+     * @param users export from which to take the tables of {@link #writeUsers}: the same file or a later one
      * @return sequence of the newest event that the database contains now
      * @throws IllegalStateException if the database is in use, or the export is of an unknown version
      * @throws IOException           if the file is damaged or is not an export
      */
-    public static long restore(final Postgres postgres, final Path file) throws IOException, SQLException {
+    public static long restore(final Postgres postgres, final Path file, final Path users) throws IOException, SQLException {
         try (ZipFile zip = new ZipFile(file.toFile());
             Connection connection = postgres.openForLongWork("bourse-restore");
             Statement statement = connection.createStatement()) {
@@ -84,7 +100,12 @@ public final class DatabaseExport {
             }
             Migrations.migrate(postgres, version(zip));
             connection.setAutoCommit(false);
-            load(statement, file, tables(statement));
+            final List<String> indexes = LargeIndexes.drop(statement);
+            load(statement, file, tables(statement).stream().filter(table -> !isOfUsers(table)).toList());
+            load(statement, users, tables(statement).stream().filter(DatabaseExport::isOfUsers).toList());
+            for (final String index : indexes) {
+                statement.execute(index);
+            }
             for (final String restart : texts(statement, "select format('select setval(%L, max(%I)) from %I'," +
                 " pg_get_serial_sequence(table_name, column_name), column_name, table_name) from information_schema.columns" +
                 " where table_schema = 'public' and is_identity = 'YES'")) {
@@ -106,11 +127,9 @@ public final class DatabaseExport {
         try (ZipFile zip = new ZipFile(file.toFile())) {
             version(zip);
             for (final ZipEntry entry : zip.stream().toList()) {
-                try (CheckedInputStream content = new CheckedInputStream(zip.getInputStream(entry), new CRC32())) {
+                try (CheckedInputStream content = open(zip, entry)) {
                     content.transferTo(OutputStream.nullOutputStream());
-                    if (content.getChecksum().getValue() != entry.getCrc()) {
-                        throw new IOException(entry + " in " + file + " is damaged");
-                    }
+                    requireIntact(content, entry, file);
                 }
             }
         }
@@ -118,7 +137,6 @@ public final class DatabaseExport {
 
     /** Replaces the rows of tables of the current schema. */
     static void load(final Statement statement, final Path file, final List<String> tables) throws IOException, SQLException {
-        verify(file);
         try (ZipFile zip = new ZipFile(file.toFile())) {
             final String version = texts(statement, VERSION).getFirst();
             if (!version.equals(version(zip))) {
@@ -136,7 +154,16 @@ public final class DatabaseExport {
                 if (entry == null) {
                     throw new IOException(file + " lacks the table " + table);
                 }
-                copies(statement).copyIn("copy " + table + " from stdin" + FORMAT, zip.getInputStream(entry), BUFFER_LENGTH);
+                try (CheckedInputStream content = open(zip, entry)) {
+                    try {
+                        copies(statement).copyIn("copy " + table + " from stdin" + FORMAT, content, BUFFER_LENGTH);
+                    } catch (final SQLException refused) {
+                        // If the file is damaged, that is the more useful message.
+                        verify(file);
+                        throw refused;
+                    }
+                    requireIntact(content, entry, file);
+                }
                 statement.execute("select update_partitions()");
             }
         }
@@ -150,6 +177,16 @@ public final class DatabaseExport {
                     and not relispartition and relname <> 'flyway_schema_history'
                 union select conrelid, depth + 1 from ordered join pg_constraint on confrelid = id and conrelid <> id)
             select id::regclass::text from ordered group by id order by max(depth), id::regclass::text <> 'months', 1""");
+    }
+
+    private static CheckedInputStream open(final ZipFile zip, final ZipEntry entry) throws IOException {
+        return new CheckedInputStream(zip.getInputStream(entry), new CRC32());
+    }
+
+    private static void requireIntact(final CheckedInputStream read, final ZipEntry entry, final Path file) throws IOException {
+        if (read.getChecksum().getValue() != entry.getCrc()) {
+            throw new IOException(entry + " in " + file + " is damaged");
+        }
     }
 
     private static String version(final ZipFile zip) throws IOException {

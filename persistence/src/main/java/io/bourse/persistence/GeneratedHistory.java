@@ -3,7 +3,6 @@ package io.bourse.persistence;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
@@ -28,7 +27,6 @@ public record GeneratedHistory(long trades, long accounts, int instruments, long
     private static final long TRADES_PER_ACCOUNT = 1_000;
     private static final long ACCOUNTS_MIN = 100;
     private static final long STEP_TRADES = 500_000;
-    private static final List<String> LARGE_TABLES = List.of("orders", "trades", "ledger_entries");
 
     /** Returns a history with this number of trades, starting on 2025-01-01. */
     public static GeneratedHistory of(final long trades) {
@@ -63,11 +61,9 @@ public record GeneratedHistory(long trades, long accounts, int instruments, long
                 throw new IllegalStateException("the database has orders already; generated history requires an empty database");
             }
             statement.execute("set synchronous_commit = off");
-            statement.execute("set maintenance_work_mem = '256MB'");
             statement.execute("set work_mem = '128MB'");
             definitions(statement);
-            // Indexes are created after the rows are inserted, which is much faster.
-            final List<String> indexes = removeIndexes(statement);
+            final List<String> indexes = LargeIndexes.drop(statement);
             for (long from = 1; from <= trades; from += STEP_TRADES) {
                 final long to = Math.min(trades, from + STEP_TRADES - 1);
                 rows(statement, from, to);
@@ -137,23 +133,5 @@ public record GeneratedHistory(long trades, long accounts, int instruments, long
         statement.execute("select make_bars('1s', '1m')");
         statement.execute("select make_longer_bars()");
         progress.accept("bars of every longer interval");
-    }
-
-    /** Drops the indexes and returns the statements that recreate them. */
-    private static List<String> removeIndexes(final Statement statement) throws SQLException {
-        final List<String> made = new ArrayList<>();
-        for (final String table : LARGE_TABLES) {
-            final String key = texts(statement, "select conname from pg_constraint where contype = 'p' and conrelid = '" + table +
-                "'::regclass").getFirst();
-            made.add("alter table " + table + " ADD primary key " + texts(statement, "select substring(indexdef from '\\(.*')" +
-                " from pg_indexes where indexname = '" + key + "'").getFirst());
-            statement.execute("alter table " + table + " drop constraint " + key);
-            for (final String index : texts(statement, "select indexname from pg_indexes where tablename = '" + table + "'")) {
-                made.addAll(texts(
-                    statement, "select replace(indexdef, ' ONLY', '') from pg_indexes where indexname = '" + index + "'"));
-                statement.execute("drop index " + index);
-            }
-        }
-        return made;
     }
 }

@@ -13,8 +13,6 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 
-import static java.util.function.Predicate.not;
-
 /** Migrates the tables of a database to the version of this program. */
 final class Migrations {
     private static final Logger LOGGER = LoggerFactory.getLogger(Migrations.class);
@@ -78,7 +76,7 @@ final class Migrations {
             statement.execute("grant select on " + String.join(", ", history) + " to " + grantee);
         }
         for (final String grantee : gateway) {
-            for (final String table : DatabaseExport.tables(statement).stream().filter(not(history::contains)).toList()) {
+            for (final String table : DatabaseExport.tables(statement).stream().filter(DatabaseExport::isOfUsers).toList()) {
                 final String privileges = table.startsWith("audit_") ? "select, insert" : "select, insert, update, delete";
                 statement.execute("grant " + privileges + " on " + table + " to " + grantee);
             }

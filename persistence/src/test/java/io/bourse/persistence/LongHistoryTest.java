@@ -24,6 +24,7 @@ import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -31,6 +32,8 @@ import java.util.stream.Collectors;
 import static io.bourse.persistence.TestPostgres.count;
 import static io.bourse.persistence.TestPostgres.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -101,7 +104,7 @@ class LongHistoryTest {
     @Test
     void shouldRebuildFromAnExportAndTheEventsAfterIt() throws Exception {
         final Path export = folder.resolve("export.zip");
-        final long exported = DatabaseExport.write(database, export);
+        final long exported = DatabaseExport.write(database, export).eventSequence();
         assertEquals(List.of(), rebuild(export, exported));
         PastBars.importCsv(database, "SOL_USDC", new BufferedReader(new StringReader(
             BarLines.HEADER + "\nSOL_USDC,1m,2030-01-02T00:00:00Z,1,1,1,1,1,1,1")));
@@ -131,15 +134,40 @@ class LongHistoryTest {
         Arrays.fill(damaged, damaged.length / 2, damaged.length / 2 + 200, (byte) 1);
         final Postgres restored = TestPostgres.shared().newEmptyDatabase();
 
-        assertThrows(IOException.class, () -> DatabaseExport.restore(restored, Files.write(folder.resolve("bad"), damaged)));
-        assertEquals(log.eventSequence(), DatabaseExport.restore(restored, export));
-        assertThrows(IllegalStateException.class, () -> DatabaseExport.restore(restored, export));
+        assertThrows(IOException.class, () ->
+            DatabaseExport.restore(restored, Files.write(folder.resolve("bad"), damaged), export));
+        assertEquals(log.eventSequence(), DatabaseExport.restore(restored, export, export));
+        assertThrows(IllegalStateException.class, () -> DatabaseExport.restore(restored, export, export));
 
         assertEquals(digest(database), digest(restored));
+        final String indexes = "select array_agg(indexdef order by indexdef)::text from pg_indexes where schemaname = 'public'" +
+            " and tablename !~ '_2030_'";
+        assertEquals(text(database, indexes), text(restored, indexes));
         TestPostgres.execute(restored, entry);
         market.run(500);
         AgentSteps.apply(restored, log);
         assertTrue(StoredState.read(restored).consistency().holds());
+    }
+
+    @Test
+    void shouldRestoreFromAFullExportLaterUsersAndEvents() throws Exception {
+        final ExportHeader full = DatabaseExport.write(database, folder.resolve("full"));
+        TestPostgres.execute(database, "insert into audit_log (address, action, request) values ('', 'later', '{}')");
+        market.run(500);
+        AgentSteps.apply(database, log);
+        final ExportHeader later = DatabaseExport.writeUsers(database, folder.resolve("users"));
+        assertEquals(Optional.of(later), ExportHeader.of(folder.resolve("users")));
+        assertTrue(later.follows(full, Long.MAX_VALUE));
+        assertFalse(later.follows(full, 500));
+
+        final Postgres restored = TestPostgres.shared().newEmptyDatabase();
+        DatabaseExport.restore(restored, folder.resolve("full"), folder.resolve("users"));
+        AgentSteps.apply(restored, log);
+
+        assertEquals(digest(database), digest(restored));
+        assertNotEquals(full.origin(), DatabaseExport.writeUsers(restored, folder.resolve("restored")).origin());
+        archive();
+        assertFalse(DatabaseExport.writeUsers(database, folder.resolve("archived")).follows(full, Long.MAX_VALUE));
     }
 
     @Test

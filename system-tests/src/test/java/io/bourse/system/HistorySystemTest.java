@@ -11,11 +11,13 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Backup, restore, exports and change data of an exchange whose demo trades all the time. */
@@ -24,22 +26,35 @@ class HistorySystemTest {
     private static final String BALANCES = "/api/v1/user/balances";
 
     @Test
-    void shouldComeBackFromOneBackupAfterItsFolderIsLost() throws Exception {
+    void shouldComeBackToAPointInTimeAfterItsFolderIsLost() throws Exception {
         try (ExchangeProcess exchange = ExchangeProcess.allInOne("history", "--members", "1")) {
             exchange.up();
             final String data = exchange.data().toString();
             final String backup = data + "-backup";
+            final String store = data + "-store";
+            final String[] backUp = {"cluster", "backup", "--to", backup, "--store", store, "--keep-days", "7"};
+            exchange.command(backUp).ok();
             final RestClient user = RestClient.anonymous(exchange.url()).newUser();
+            assertTrue(exchange.command(backUp).ok().output().contains("incremental"));
             user.post("/api/v1/user/deposit", Map.of("asset", "ETH", "quantity", "3", "idempotency_key", "eth")).ok();
+            final String until = Instant.now().toString();
             final JsonNode balances = user.get(BALANCES).ok().json();
-            exchange.bourse("cluster", "backup", "--data", data, "--to", backup, "--once").ok();
-            assertEquals(1, exchange.bourse("cluster", "restore", "--data", data, "--from", backup).exitCode(), "it runs");
+            final long eventSequence = exchange.database().appliedEventSequence();
+            user.post("/api/v1/user/deposit", Map.of("asset", "ETH", "quantity", "900", "idempotency_key", "mistake")).ok();
+            exchange.command("load", "fill", "--accounts", "10").ok();
+            exchange.command("snapshot").ok();
+            exchange.command(backUp).ok();
+            assertEquals(1, exchange.command("cluster", "restore", "--from", backup).exitCode(), "it runs");
             exchange.down();
             Files.move(exchange.data(), Path.of(data + "-lost"));
 
-            exchange.bourse("cluster", "restore", "--data", data, "--from", backup).ok();
+            assertTrue(exchange.command("cluster", "restore", "--from", backup, "--until", until).output().contains("is newer"));
+            assertFalse(Files.exists(exchange.data()));
+            exchange.command("cluster", "restore", "--from", store, "--until", until).ok();
             exchange.up();
 
+            assertTrue(exchange.database().appliedEventSequence() >= eventSequence, "ready before history has caught up");
+            assertTrue(exchange.command(backUp).output().contains("from before a restore: choose a new folder"));
             assertEquals(balances, user.get(BALANCES).ok().json());
             RestClient.anonymous(exchange.url()).newUser().get(BALANCES).ok();
             assertEquals(List.of("bourse_gateway"), exchange.database().texts(

@@ -135,7 +135,7 @@ public final class ArchiveRepair {
     }
 
     /** Truncates a segment file and extends it with a hole, as if it had never been written past the offset. */
-    private static void cut(final Path file, final long offset, final long length) throws IOException {
+    static void cut(final Path file, final long offset, final long length) throws IOException {
         try (RandomAccessFile segment = new RandomAccessFile(file.toFile(), "rw")) {
             segment.setLength(offset);
             segment.setLength(length);

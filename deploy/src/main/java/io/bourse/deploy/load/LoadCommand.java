@@ -11,13 +11,13 @@ import picocli.CommandLine.Spec;
     description = "Send order flow through the running exchange: generated at a rate (run), or recorded and then checked "
         + "(replay, verify).",
     synopsisSubcommandLabel = "COMMAND",
-    subcommands = {RunCommand.class, ReplayCommand.class, VerifyCommand.class})
+    subcommands = {RunCommand.class, ReplayCommand.class, VerifyCommand.class, FillCommand.class})
 public final class LoadCommand implements Runnable {
     @Spec
     private CommandLine.Model.CommandSpec spec;
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "run, replay or verify?");
+        throw new ParameterException(spec.commandLine(), "run, replay, verify or fill?");
     }
 }
