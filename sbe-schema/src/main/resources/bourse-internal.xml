@@ -464,6 +464,11 @@
     <field name="rules" id="3" type="instrumentRules" description="The null value keeps a rule"/>
     <field name="instrumentId" id="4" type="int32"/>
   </sbe:message>
+  <sbe:message name="UseNonce" id="29" sinceVersion="2" description="Accepts a request of the account once, at any gateway">
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="nonce" id="2" type="int64" description="Hash that identifies the request"/>
+    <field name="timestampMs" id="3" type="int64" description="Time that the client gave the request"/>
+  </sbe:message>
 
   <!-- ======== queries: through the log, so that they see everything acknowledged before; change nothing ======== -->
 

@@ -106,7 +106,7 @@ final class EngineContestant implements Contestant, EngineListener {
     private static EngineLimits limits() {
         return new EngineLimits(
             10, 10, 10, OPEN_ORDERS, OPEN_ORDERS, OPEN_ORDERS, 4, 10, 10, 1_000, 1_000, 10, 10, 1_000, 1_000, 100,
-            20, 100, 1_000, 1);
+            20, 100, 1_000, 1, 100, 10);
     }
 
     private static InstrumentDefinition definition() {

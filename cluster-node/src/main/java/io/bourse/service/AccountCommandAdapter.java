@@ -22,6 +22,7 @@ import io.bourse.schema.SetFeeRatesDecoder;
 import io.bourse.schema.SetInstrumentStateDecoder;
 import io.bourse.schema.SetReferencePriceDecoder;
 import io.bourse.schema.TransferDecoder;
+import io.bourse.schema.UseNonceDecoder;
 import org.agrona.DirectBuffer;
 
 import static io.bourse.service.SchemaVersions.since1;
@@ -47,6 +48,7 @@ final class AccountCommandAdapter {
     private final DefineInstrumentDecoder defineInstrument = new DefineInstrumentDecoder();
     private final SetInstrumentStateDecoder setInstrumentState = new SetInstrumentStateDecoder();
     private final SetFeeAssetDecoder setFeeAsset = new SetFeeAssetDecoder();
+    private final UseNonceDecoder useNonce = new UseNonceDecoder();
     private final SetReferencePriceDecoder setReferencePrice = new SetReferencePriceDecoder();
     private final ChangeInstrumentDecoder changeInstrument = new ChangeInstrumentDecoder();
     private final InstrumentChange change = new InstrumentChange();
@@ -63,7 +65,7 @@ final class AccountCommandAdapter {
             case DepositDecoder.TEMPLATE_ID, RequestWithdrawalDecoder.TEMPLATE_ID, FinishWithdrawalDecoder.TEMPLATE_ID,
                 TransferDecoder.TEMPLATE_ID -> executeMoney(header, message, blockLength, version);
             case CreateAccountDecoder.TEMPLATE_ID, BlockAccountDecoder.TEMPLATE_ID, BlockSessionDecoder.TEMPLATE_ID,
-                SetAccountSettingsDecoder.TEMPLATE_ID, SetFeeAssetDecoder.TEMPLATE_ID ->
+                SetAccountSettingsDecoder.TEMPLATE_ID, SetFeeAssetDecoder.TEMPLATE_ID, UseNonceDecoder.TEMPLATE_ID ->
                 executeAccount(header, message, blockLength, version);
             default -> executeDefinition(header, message, blockLength, version);
         };
@@ -107,6 +109,10 @@ final class AccountCommandAdapter {
             }
             case SetFeeAssetDecoder.TEMPLATE_ID ->
                 engine.accounts().setFeeAsset(header, setFeeAsset.wrap(message, HEADER_LENGTH, blockLength, version).inQuote());
+            case UseNonceDecoder.TEMPLATE_ID -> {
+                useNonce.wrap(message, HEADER_LENGTH, blockLength, version);
+                engine.useNonce(header, useNonce.nonce(), useNonce.timestampMs());
+            }
             case BlockAccountDecoder.TEMPLATE_ID -> {
                 blockAccount.wrap(message, HEADER_LENGTH, blockLength, version);
                 engine.accounts().blockAccount(header, blockAccount.targetAccountId(), blockAccount.blocked());

@@ -10,7 +10,7 @@ import org.agrona.SemanticVersion;
  */
 public final class ApplicationVersion {
     /** Version of this program. */
-    public static final int CURRENT = SemanticVersion.compose(0, 7, 0);
+    public static final int CURRENT = SemanticVersion.compose(0, 8, 0);
 
     private ApplicationVersion() {
     }

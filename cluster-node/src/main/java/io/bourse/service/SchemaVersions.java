@@ -34,6 +34,7 @@ import io.bourse.schema.SetFeeRatesDecoder;
 import io.bourse.schema.SetInstrumentStateDecoder;
 import io.bourse.schema.SetReferencePriceDecoder;
 import io.bourse.schema.TransferDecoder;
+import io.bourse.schema.UseNonceDecoder;
 
 /**
  * Provides the fields that messages of older schema versions lack. A log must remain readable forever, so a missing field
@@ -66,6 +67,7 @@ final class SchemaVersions {
             case AmendOrderDecoder.TEMPLATE_ID -> AmendOrderDecoder.BLOCK_LENGTH;
             case EndSessionDecoder.TEMPLATE_ID -> EndSessionDecoder.BLOCK_LENGTH;
             case SetDeadManTimerDecoder.TEMPLATE_ID -> SetDeadManTimerDecoder.BLOCK_LENGTH;
+            case UseNonceDecoder.TEMPLATE_ID -> UseNonceDecoder.BLOCK_LENGTH;
             default -> rareBlockLength(templateId);
         };
     }

@@ -34,7 +34,7 @@ class GatewayRepliesTest {
     private static final EngineLimits LIMITS = new EngineLimits(ALL.accounts(), ALL.assets(), ALL.instruments(), ALL.openOrders(),
         ALL.openOrdersPerAccount(), ALL.levels(), 2, ALL.rememberedTransfers(), ALL.rememberedTransfersPerAccount(),
         ALL.transferIds(), ALL.transferIdsPerAccount(), ALL.pendingWithdrawals(), ALL.blockedSessions(), ALL.trailingOrders(),
-        ALL.expiriesPerCommand(), ALL.triggersPerCommand(), 20, 100, 1_000, 1);
+        ALL.expiriesPerCommand(), ALL.triggersPerCommand(), 20, 100, 1_000, 1, 100, 10);
 
     private final ServiceBench bench = new ServiceBench(LIMITS);
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();

@@ -44,7 +44,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  */
 @Timeout(120)
 class GoldenSnapshotTest {
-    private static final Path FILE = Path.of("src/test/resources/snapshots/golden-7.bin");
+    private static final Path FILE = Path.of("src/test/resources/snapshots/golden-8.bin");
     /** A snapshot without a checksum, in an older record format. */
     private static final Path OLDER_FILE = Path.of("src/test/resources/snapshots/golden-2.bin");
     /** Current messages with an older record format. The older formats can no longer be written. */
@@ -52,6 +52,7 @@ class GoldenSnapshotTest {
     private static final Path BEFORE_LISTS_FILE = Path.of("src/test/resources/snapshots/golden-4.bin");
     private static final Path BEFORE_QUOTES_FILE = Path.of("src/test/resources/snapshots/golden-5.bin");
     private static final Path BEFORE_AUCTIONS_FILE = Path.of("src/test/resources/snapshots/golden-6.bin");
+    private static final Path BEFORE_NONCES_FILE = Path.of("src/test/resources/snapshots/golden-7.bin");
     private static final Path DOCUMENT = Path.of("../docs/SNAPSHOT.md");
     private static final long EPOCH = 77;
     private static final long EVENT_SEQUENCE = 7;
@@ -132,6 +133,16 @@ class GoldenSnapshotTest {
         final Engine again = GoldenState.emptyEngine();
         load(write(engine), again);
         assertEquals(engine.stateHash(), again.stateHash());
+    }
+
+    @Test
+    void shouldLoadFormat7WithoutNonces() throws IOException {
+        final Engine engine = GoldenState.emptyEngine();
+        load(read(BEFORE_NONCES_FILE), engine);
+
+        final StateDump dump = new StateDump();
+        engine.accept(dump);
+        assertTrue(dump.text().contains("instrumentChangeCount=1 nonceCount=0 operatorNonceFloorMs=0"), dump.text());
     }
 
     @Test

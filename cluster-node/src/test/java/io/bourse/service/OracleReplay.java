@@ -43,6 +43,7 @@ import io.bourse.schema.SetInstrumentStateDecoder;
 import io.bourse.schema.SetReferencePriceDecoder;
 import io.bourse.schema.StorageReportDecoder;
 import io.bourse.schema.TransferDecoder;
+import io.bourse.schema.UseNonceDecoder;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -209,6 +210,10 @@ public final class OracleReplay {
                 new EndSessionDecoder().wrapAndApplyHeader(message, 0, messageHeader).sessionId()});
             case SetDeadManTimerDecoder.TEMPLATE_ID -> new Command(CommandKind.DEAD_MAN_TIMER, timestampNs, accountId,
                 new long[] {new SetDeadManTimerDecoder().wrapAndApplyHeader(message, 0, messageHeader).timeoutNs()});
+            case UseNonceDecoder.TEMPLATE_ID -> {
+                final var it = new UseNonceDecoder().wrapAndApplyHeader(message, 0, messageHeader);
+                yield new Command(CommandKind.USE_NONCE, timestampNs, accountId, new long[] {it.nonce(), it.timestampMs()});
+            }
             case SetFeeAssetDecoder.TEMPLATE_ID -> new Command(CommandKind.FEE_ASSET, timestampNs, accountId,
                 new long[] {new SetFeeAssetDecoder().wrapAndApplyHeader(message, 0, messageHeader).inQuote()});
             case SetReferencePriceDecoder.TEMPLATE_ID -> {

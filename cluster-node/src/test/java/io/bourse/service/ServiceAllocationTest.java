@@ -45,7 +45,7 @@ class ServiceAllocationTest {
     private final ResetProtectionEncoder resetProtection = new ResetProtectionEncoder();
     private final ServiceBench bench = new ServiceBench(new EngineLimits(
         1_000, 10, 10, 100_000, 2_000, 100_000, 4, 1_000, 100, 1_000_000, 1_000_000, 100, 100, 1_000, 100, 100,
-        20, 100, 1_000, 1));
+        20, 100, 1_000, 1, 100, 10));
     private final OrderType[] types = {
         OrderType.LIMIT, OrderType.LIMIT, OrderType.LIMIT, OrderType.LIMIT, OrderType.LIMIT_MAKER, OrderType.STOP_LOSS,
         OrderType.STOP_LOSS_LIMIT, OrderType.TAKE_PROFIT, OrderType.TAKE_PROFIT_LIMIT, OrderType.MARKET};

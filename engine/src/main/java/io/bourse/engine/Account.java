@@ -13,6 +13,8 @@ public final class Account extends Keyed {
     final long externalIdHigh;
     final long externalIdLow;
     final OrderIdList orderIds = new OrderIdList();
+    /** Of the whole family; only that of the master is used. */
+    final Nonces.Window nonces;
     /** Its master, or itself. A master and its sub-accounts are a family, which has one block and one set of limits. */
     Account master = this;
     /** Next sub-account of the family, by id. */
@@ -51,6 +53,7 @@ public final class Account extends Keyed {
         this.accountId = accountId;
         this.externalIdHigh = externalIdHigh;
         this.externalIdLow = externalIdLow;
+        this.nonces = new Nonces.Window(accountId);
     }
 
     /** Id of the account: 1, 2, 3 ... */

@@ -43,6 +43,7 @@ public final class Engine {
     private final DeadManTimers deadManTimers = new DeadManTimers();
     private final DiskSpaceReports storage = new DiskSpaceReports();
     private final Transfers transfers;
+    private final Nonces nonces;
     private final CommandCycle cycle;
     private final AccountOperations accounts;
     private final MarketOperations markets;
@@ -91,12 +92,13 @@ public final class Engine {
         quoteCommands = new QuoteCommands(listener, ledger, instruments, orders, validator, amendments, lifecycle,
             orderCommands, quoteSets);
         transfers = new Transfers(limits, listener, ledger, hashing);
+        nonces = new Nonces(limits, ledger, hashing);
         cycle = new CommandCycle(listener, gateways, expiries, dueWork, triggered, activations, matcher);
         result = cycle.result;
         accounts = new AccountOperations(cycle, ledger, accountCommands, transfers);
         markets = new MarketOperations(cycle, new Definitions(listener, ledger, instruments), instrumentCommands);
         state = new EngineState(ledger, instruments, orders, matcher, transfers, gateways,
-            blockedSessions, clientSessions, storage);
+            blockedSessions, clientSessions, storage, nonces);
     }
 
     /** The commands for accounts and money. */
@@ -301,6 +303,15 @@ public final class Engine {
     }
 
     /**
+     * Accepts a request of the account (0: of an operator) once, before a gateway executes it. Rejects: UNKNOWN_ACCOUNT,
+     * MALFORMED (timestamp below 1), ALREADY_EXECUTED. See docs/ENGINE.md section 10.
+     */
+    public void useNonce(final CommandHeader header, final long nonce, final long timestampMs) {
+        cycle.begin(header);
+        cycle.end(header, nonces.use(header.accountId, nonce, timestampMs));
+    }
+
+    /**
      * Records whether the disk of a member is nearly full. While the members with enough free space are not a majority, new
      * orders and replacements are rejected with STORAGE_LOW; all other commands still work. There is no event. Returns false if
      * the member id or count is invalid.
@@ -433,7 +444,7 @@ public final class Engine {
     public void load(final StateSource source) {
         final EngineLoader loader = new EngineLoader(
             ledger, instruments, new OrderLoader(ledger, instruments, orders, expiries, triggered, matcher),
-            matcher, transfers, gateways, blockedSessions, clientSessions, deadManTimers, hashing, storage);
+            matcher, transfers, gateways, blockedSessions, clientSessions, deadManTimers, hashing, storage, nonces);
         final HashedRecords records = new HashedRecords(source);
         cycle.timestampNs = loader.load(records);
         olderFormatHash = loader.formatVersion() == EngineState.FORMAT_VERSION ? 0 : records.hash();

@@ -25,12 +25,16 @@ package io.bourse.engine;
  * @param pendingWithdrawalsPerAccount pending withdrawals of one account
  * @param trailingOrdersPerAccount trailing stops of one account in one instrument
  * @param supplyShares         a deposit may raise the holding of an account to the maximum supply of an asset divided by this
+ * @param nonces               remembered nonces of requests; beyond that the oldest is dropped
+ * @param noncesPerAccount     the same for one account
  */
 public record EngineLimits(
     int accounts, int assets, int instruments, int openOrders, int openOrdersPerAccount, int levels, int gateways,
     int rememberedTransfers, int rememberedTransfersPerAccount, int transferIds, int transferIdsPerAccount,
     int pendingWithdrawals, int blockedSessions, int trailingOrders, int expiriesPerCommand, int triggersPerCommand,
-    int subAccounts, int pendingWithdrawalsPerAccount, int trailingOrdersPerAccount, int supplyShares) {
+    int subAccounts, int pendingWithdrawalsPerAccount, int trailingOrdersPerAccount, int supplyShares,
+    int nonces,
+    int noncesPerAccount) {
 
     /** Checks that every limit is at least 1. */
     public EngineLimits {
@@ -54,12 +58,14 @@ public record EngineLimits(
         requirePositive("pendingWithdrawalsPerAccount", pendingWithdrawalsPerAccount);
         requirePositive("trailingOrdersPerAccount", trailingOrdersPerAccount);
         requirePositive("supplyShares", supplyShares);
+        requirePositive("nonces", nonces);
+        requirePositive("noncesPerAccount", noncesPerAccount);
     }
 
     /** Default limits of an exchange. */
     public static EngineLimits defaults() {
         return new EngineLimits(1_000_000, 256, 1_024, 2_000_000, 100_000, 1_000_000, 64, 262_144, 1_000,
-            16_777_216, 1_048_576, 100_000, 10_000, 1_000, 1_000, 100, 20, 1_000, 50, 64);
+            16_777_216, 1_048_576, 100_000, 10_000, 1_000, 1_000, 100, 20, 1_000, 50, 64, 524_288, 16_384);
     }
 
     private static void requirePositive(final String name, final int value) {

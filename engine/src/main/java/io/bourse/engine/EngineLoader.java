@@ -20,7 +20,8 @@ final class EngineLoader extends RecordReader {
     private final DeadManTimers deadManTimers;
     private final Hashing hashing;
     private final DiskSpaceReports storage;
-    private final long[] seen = new long[RecordKind.INSTRUMENT_CHANGE.code() + 1];
+    private final Nonces nonces;
+    private final long[] seen = new long[RecordKind.NONCE.code() + 1];
     private final long[] expected = new long[seen.length];
     /** By asset: sum of the balances loaded so far. */
     private long[] held = new long[1];
@@ -32,7 +33,8 @@ final class EngineLoader extends RecordReader {
         final Ledger ledger, final InstrumentTable instruments, final OrderLoader orders, final Matcher matcher,
         final Transfers transfers, final Gateways gateways, final BlockedSessions blockedSessions,
         final ClientSessions clientSessions, final DeadManTimers deadManTimers, final Hashing hashing,
-        final DiskSpaceReports storage) {
+        final DiskSpaceReports storage,
+        final Nonces nonces) {
         this.ledger = ledger;
         this.instruments = instruments;
         this.orders = orders;
@@ -44,6 +46,7 @@ final class EngineLoader extends RecordReader {
         this.deadManTimers = deadManTimers;
         this.hashing = hashing;
         this.storage = storage;
+        this.nonces = nonces;
     }
 
     /** Loads all records and returns the engine time. */
@@ -103,6 +106,7 @@ final class EngineLoader extends RecordReader {
             case CLIENT_SESSION -> clientSession();
             case QUOTE_SET -> quoteSet();
             case INSTRUMENT_CHANGE -> instrumentChange();
+            case NONCE -> require(nonces.restore(next(), next(), next()), "a nonce is not possible, or there twice");
             default -> throw new IllegalStateException("snapshot: record kind=" + kind + " is not known");
         }
     }
@@ -143,6 +147,10 @@ final class EngineLoader extends RecordReader {
         }
         if (formatVersion >= EngineState.AUCTIONS_SINCE) {
             expected[RecordKind.INSTRUMENT_CHANGE.code()] = next();
+        }
+        if (formatVersion >= EngineState.NONCES_SINCE) {
+            expected[RecordKind.NONCE.code()] = next();
+            nonces.operators.floorMs = next();
         }
     }
 
@@ -267,6 +275,7 @@ final class EngineLoader extends RecordReader {
             }
             account.paysFeesInQuote = next() != 0;
         }
+        account.nonces.floorMs = formatVersion >= EngineState.NONCES_SINCE ? next() : 0;
     }
 
     private void balance() {

@@ -2,7 +2,7 @@ package io.bourse.engine;
 
 /** Writes the state, record by record in the order of {@link RecordKind}. {@link EngineLoader} reads the same records. */
 final class EngineState {
-    static final long FORMAT_VERSION = 7;
+    static final long FORMAT_VERSION = 8;
     /** The oldest format that is still read. */
     static final long OLDEST_FORMAT_VERSION = 2;
     /** First format with disk space reports. */
@@ -13,6 +13,8 @@ final class EngineState {
     static final long QUOTES_SINCE = 6;
     /** First format with auctions, reference prices, changes of instruments, sub-accounts and fees in the quote asset. */
     static final long AUCTIONS_SINCE = 7;
+    /** First format with nonces. */
+    static final long NONCES_SINCE = 8;
     /** Last format with answers to orders and with ended orders. */
     static final long ANSWERS_UNTIL = 3;
 
@@ -28,12 +30,14 @@ final class EngineState {
     private final BlockedSessions blockedSessions;
     private final ClientSessions clientSessions;
     private final DiskSpaceReports storage;
+    private final Nonces nonces;
 
     EngineState(
         final Ledger ledger, final InstrumentTable instruments,
         final OpenOrders orders, final Matcher matcher, final Transfers transfers,
         final Gateways gateways, final BlockedSessions blockedSessions,
-        final ClientSessions clientSessions, final DiskSpaceReports storage) {
+        final ClientSessions clientSessions, final DiskSpaceReports storage,
+        final Nonces nonces) {
         this.ledger = ledger;
         this.instruments = instruments;
         this.orders = orders;
@@ -43,6 +47,7 @@ final class EngineState {
         this.blockedSessions = blockedSessions;
         this.clientSessions = clientSessions;
         this.storage = storage;
+        this.nonces = nonces;
     }
 
     void accept(final long timestampNs, final StateVisitor visitor) {
@@ -65,6 +70,8 @@ final class EngineState {
         visitor.field("clientSessionCount", clientSessions.count());
         visitor.field("quoteSetCount", matcher.quoteSets.count());
         visitor.field("instrumentChangeCount", instrumentChangeCount());
+        visitor.field("nonceCount", nonces.count());
+        visitor.field("operatorNonceFloorMs", nonces.operators.floorMs);
         gateways(visitor);
         assets(visitor);
         for (int i = 1; i <= instruments.count(); i++) {
@@ -81,6 +88,16 @@ final class EngineState {
         clientSessions(visitor);
         quoteSets(visitor);
         instrumentChanges(visitor);
+        nonces(visitor);
+    }
+
+    private void nonces(final StateVisitor visitor) {
+        for (Nonces.Nonce nonce = nonces.oldest(); nonce != null; nonce = nonce.link.next()) {
+            visitor.record(RecordKind.NONCE);
+            visitor.field("accountId", nonce.window.accountId);
+            visitor.field("nonce", nonce.value);
+            visitor.field("timestampMs", nonce.timestampMs);
+        }
     }
 
     private void gateways(final StateVisitor visitor) {
@@ -188,6 +205,7 @@ final class EngineState {
             visitor.field("reportCount", account.reportCount);
             visitor.field("masterAccountId", account.masterAccountId());
             visitor.field("paysFeesInQuote", account.paysFeesInQuote ? 1 : 0);
+            visitor.field("nonceFloorMs", account.nonces.floorMs);
         }
         for (int i = 1; i <= ledger.accountCount(); i++) {
             final Account account = ledger.account(i);

@@ -33,12 +33,14 @@ public enum RecordKind {
     /** A quote set, by account and in the order in which they were created. */
     QUOTE_SET(14),
     /** An announced change of an instrument, by instrument id. */
-    INSTRUMENT_CHANGE(15);
+    INSTRUMENT_CHANGE(15),
+    /** A used nonce, oldest first. */
+    NONCE(16);
 
     /** An ended order; only up to format 3. */
     static final int REMEMBERED_ORDER = 10;
 
-    private static final RecordKind[] BY_CODE = new RecordKind[16];
+    private static final RecordKind[] BY_CODE = new RecordKind[17];
 
     static {
         for (final RecordKind value : values()) {

@@ -73,7 +73,7 @@ class AccountCommandsPropertyTest {
     }
 
     private static EngineLimits limits() {
-        return new EngineLimits(3, 3, 3, 1_000, 20, 100, 2, 10, 10, 1_000, 1_000, 3, 2, 3, 2, 3, 20, 100, 1_000, 1);
+        return new EngineLimits(3, 3, 3, 1_000, 20, 100, 2, 10, 10, 1_000, 1_000, 3, 2, 3, 2, 3, 20, 100, 1_000, 1, 100, 10);
     }
 
     /** Sets one or two fields of a valid definition to an extreme value. */

@@ -108,7 +108,8 @@ class CommandCostTest {
     private void setUp(final int orders, final long distanceTicks) {
         final EngineLimits all = EngineLimits.defaults();
         engine = new Engine(new EngineLimits(10, 2, 1, 2 * MANY, 2 * MANY, 2 * MANY, 1, 10, 10, 1_000, 1_000, 10, 10,
-            all.trailingOrders(), all.expiriesPerCommand(), all.triggersPerCommand(), 20, 100, 1_000, 1), new SilentListener());
+            all.trailingOrders(), all.expiriesPerCommand(), all.triggersPerCommand(), 20, 100, 1_000, 1, 100, 10),
+            new SilentListener());
         header.gatewayId = GATEWAY_ID;
         header.inSequence = 0;
         engine.gatewayLogon(header, 1);

@@ -25,7 +25,7 @@ class EngineAllocationTest {
     private final MassQuoteRequest quotes = new MassQuoteRequest();
     private final SilentListener listener = new SilentListener();
     private final EngineLimits limits = new EngineLimits(1_000, 10, 10, 100_000, 2_000, 100_000, 4, 1_000, 100,
-        1_000_000, 1_000_000, 100, 100, 100, 100, 100, 20, 100, 1_000, 1);
+        1_000_000, 1_000_000, 100, 100, 100, 100, 100, 20, 100, 1_000, 1, 100, 10);
     private final Engine engine = new Engine(limits, listener);
     private long random = 42;
     private long lastId;
@@ -180,6 +180,7 @@ class EngineAllocationTest {
             request.pricing = below(4);
             engine.newOrder(next(account), request);
             request.pricing = Pricing.FIXED.code();
+            engine.useNonce(next(account), below(1_000), header.timestampNs);
             engine.accounts().setFeeAsset(next(account), below(2));
             engine.rejectMalformed(next(account));
         }

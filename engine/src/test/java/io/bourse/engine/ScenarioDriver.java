@@ -82,6 +82,7 @@ final class ScenarioDriver {
             case "instrument" -> instrument();
             case "account" -> account();
             case "change" -> change();
+            case "nonce" -> engine.useNonce(header(words[1]), Long.parseLong(words[2]), Long.parseLong(words[3]));
             case "reference" -> engine.markets().setReferencePrice(header(option("as")), instrumentId(words[1]),
                 Long.parseLong(words[2]));
             case "fees-in-quote" -> engine.accounts().setFeeAsset(header(words[1]), Integer.parseInt(words[2]));
@@ -166,7 +167,8 @@ final class ScenarioDriver {
             integer("blocked-sessions", all.blockedSessions()), integer("trailing", all.trailingOrders()),
             integer("expiries", all.expiriesPerCommand()), integer("triggers", all.triggersPerCommand()),
             integer("sub-accounts", all.subAccounts()), integer("withdrawals-per-account", all.pendingWithdrawalsPerAccount()),
-            integer("trailing-per-account", all.trailingOrdersPerAccount()), integer("supply-shares", all.supplyShares())));
+            integer("trailing-per-account", all.trailingOrdersPerAccount()), integer("supply-shares", all.supplyShares()),
+            integer("nonces", all.nonces()), integer("nonces-per-account", all.noncesPerAccount())));
     }
 
     private void logon() {

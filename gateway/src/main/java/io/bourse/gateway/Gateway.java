@@ -173,7 +173,7 @@ public final class Gateway implements AutoCloseable {
         final Freshness freshness = new Freshness();
         GatewayMetrics.register(cluster.requests(), freshness, reader, history);
 
-        final Authenticator authenticator = new Authenticator(users, workers, options.identity(), clockMs);
+        final Authenticator authenticator = new Authenticator(users, cluster.requests(), workers, options.identity(), clockMs);
         final Origins origins = new Origins(options.corsOrigins(), isDemo);
         final Services services = new Services(cluster.requests(), reader, history, users, catalogue, workers,
             authenticator, new Audit(users.auditLog()), new LoginDelays(clockMs),

@@ -232,7 +232,7 @@ class GatewayTest {
     @Test
     void shouldRefuseBadOrdersBeforeTheEngine() throws Exception {
         final String market = market();
-        final RestClient user = anybody.newUser();
+        final RestClient user = exchange.session();
         final String before = exchange.operator().get("/api/v1/admin/state").text("state_hash");
         refused(400, "UNKNOWN_SYMBOL", order(user, "NO_SUCH", "BUY", "1", "1"));
         refused(400, "UNKNOWN_SYMBOL", order(user, "SOL", "BUY", "1", "1"));

@@ -327,7 +327,7 @@ class OrderRulesTest {
     @Test
     void shouldRefuseFieldsThatDoNotGoTogether() throws Exception {
         final String market = market();
-        final RestClient user = anybody.newUser();
+        final RestClient user = exchange.session();
         final String before = exchange.operator().get("/api/v1/admin/state").text("state_hash");
         final Object[][] wrong = {
             {"INVALID_ORDER_TYPE", "type", "LIMITED", "price", "1", "quantity", "1"},

@@ -24,6 +24,7 @@ import io.bourse.schema.SetDeadManTimerEncoder;
 import io.bourse.schema.SetFeeAssetEncoder;
 import io.bourse.schema.Side;
 import io.bourse.schema.TransferEncoder;
+import io.bourse.schema.UseNonceEncoder;
 import org.agrona.MutableDirectBuffer;
 
 import java.util.List;
@@ -259,6 +260,15 @@ public final class ClusterRequests {
                 new SetFeeAssetEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
             header(message.header(), correlationId, accountId);
             message.inQuote((short) (isInQuote ? 1 : 0));
+        });
+    }
+
+    /** Marks a request of an account (0: of an operator) as received. The outcome of a repetition is ALREADY_EXECUTED. */
+    public CompletableFuture<Outcome> useNonce(final long accountId, final long nonce, final long timestampMs) {
+        return command(UseNonceEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
+            final UseNonceEncoder message = new UseNonceEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
+            header(message.header(), correlationId, accountId);
+            message.nonce(nonce).timestampMs(timestampMs);
         });
     }
 

@@ -38,6 +38,7 @@ public enum CommandKind {
     FINISH_WITHDRAWAL("withdrawal", "#outcome"),
     CREATE_ACCOUNT("high", "low", "master"),
     FEE_ASSET("#inQuote"),
+    USE_NONCE("nonce", "timestamp"),
     DEFINE_ASSET("symbol0", "symbol1", "#decimals"),
     DEFINE_INSTRUMENT("symbol0", "symbol1", "tick", "lot", "min", "max", "maxPrice", "minNotional", "maxNotional",
         "#base", "#quote", "#maker", "#taker", "#range", "#band", "#bandMode", "reference", "#state", "#window"),

@@ -84,6 +84,7 @@ final class EngineDriver {
             case OPEN_SESSION -> engine.openSession(header, (int) it[0]);
             case END_SESSION -> engine.endSession(header, it[0]);
             case DEAD_MAN_TIMER -> engine.setDeadManTimer(header, it[0]);
+            case USE_NONCE -> engine.useNonce(header, it[0], it[1]);
             case BLOCK_ACCOUNT -> engine.accounts().blockAccount(header, it[0], (int) it[1]);
             case BLOCK_SESSION -> engine.accounts().blockSession(header, it[0], it[1], (int) it[2]);
             case ACCOUNT_SETTINGS -> engine.accounts().setAccountSettings(header, it[0], it[1], (int) it[2], (int) it[3], it[4]);

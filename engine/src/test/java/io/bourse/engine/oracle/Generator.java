@@ -189,6 +189,10 @@ final class Generator {
             case CANCEL_ALL -> set(it, swarm.pick(0, instrument), swarm.pick(255, 0, 1), swarm.pick(0, 1, 2));
             // Occasionally exceed the session limit of an account.
             case OPEN_SESSION -> set(it, 1 + swarm.random.nextInt(swarm.pick(3, 3, 40)));
+            case USE_NONCE -> {
+                set(it, swarm.random.nextInt(6), 40_000L * swarm.random.nextInt(8) + swarm.pick(0, 1));
+                return swarm.oneIn(5) ? 0 : account;
+            }
             case FEE_ASSET -> set(it, swarm.pick(0, 1, 1));
             case GATEWAY_CLOSED -> set(it, 1 + swarm.random.nextInt(3));
             case END_SESSION -> set(it, 1 + swarm.random.nextInt(3));

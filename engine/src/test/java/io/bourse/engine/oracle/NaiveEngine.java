@@ -22,6 +22,7 @@ final class NaiveEngine {
     private final NaiveDefinitions definitions;
     private final NaiveSessions sessions;
     private final NaiveMarkets markets;
+    private final NaiveNonces nonces;
 
     NaiveEngine(final EngineLimits limits) {
         state = new NaiveState(limits);
@@ -37,6 +38,7 @@ final class NaiveEngine {
         accounts = new NaiveAccountCommands(state, lifecycle, sessions);
         transfers = new NaiveTransfers(state, ledger);
         definitions = new NaiveDefinitions(state);
+        nonces = new NaiveNonces(state);
         markets = new NaiveMarkets(state, lifecycle, new NaiveAuctions(state, lifecycle, matching, stops));
     }
 
@@ -207,6 +209,7 @@ final class NaiveEngine {
             case DEFINE_ASSET -> definitions.asset(command, result);
             case DEFINE_INSTRUMENT -> definitions.instrument(command, result);
             case INSTRUMENT_STATE, REFERENCE_PRICE, CHANGE_INSTRUMENT -> markets.execute(command, result);
+            case USE_NONCE -> nonces.use(command);
             case FEE_ASSET -> accounts.feeAsset(command, result);
             case TIMER -> null;
             default -> RejectReason.MALFORMED;

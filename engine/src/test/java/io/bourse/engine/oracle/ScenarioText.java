@@ -77,6 +77,7 @@ final class ScenarioText {
             case FINISH_WITHDRAWAL -> "finish " + it[0] + " " + it[1] + operator;
             case CREATE_ACCOUNT -> "account a" + accounts + " external=" + (it[0] == 0 ? it[1] : it[0]) + " master=" + it[2] +
                 operator;
+            case USE_NONCE -> "nonce " + account + " " + it[0] + " " + it[1];
             case FEE_ASSET -> "fees-in-quote " + account + " " + it[0];
             case REFERENCE_PRICE -> "reference " + it[0] + " " + it[1] + operator;
             case CHANGE_INSTRUMENT -> "change " + it[0] + operator +

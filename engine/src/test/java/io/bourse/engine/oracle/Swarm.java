@@ -85,7 +85,7 @@ final class Swarm {
                 case CANCEL, AMEND, REPLACE -> 80;
                 case TIMER, MASS_QUOTE -> 40;
                 case NEW_ORDER_LIST -> 60;
-                case TRANSFER, WITHDRAW, RESET_PROTECTION -> 12;
+                case TRANSFER, WITHDRAW, RESET_PROTECTION, USE_NONCE -> 12;
                 case DEPOSIT -> 25;
                 case CANCEL_ALL, FINISH_WITHDRAWAL, END_SESSION, DEAD_MAN_TIMER, INSTRUMENT_STATE,
                     OPEN_SESSION, CANCEL_ORDER_LIST -> 8;
@@ -106,7 +106,8 @@ final class Swarm {
         return new EngineLimits(pick(6, 12), 5, pick(3, 4), pick(1_000, 1_000, 12), pick(1_000, 1_000, 6),
             pick(1_000, 1_000, 10), 3, pick(1_000, 5), pick(1_000, 2, 1), pick(1_000_000, 1_000_000, 40),
             pick(1_000_000, 1_000_000, 12), pick(100, 2), pick(100, 2), pick(100, 2), pick(1_000, 2, 1, 1), pick(100, 2, 1),
-            pick(20, 2), pick(100, 1), pick(100, 100, 1), pick(1, 64));
+            pick(20, 2), pick(100, 1), pick(100, 100, 1), pick(1, 64),
+            pick(100, 4), pick(100, 2, 1));
     }
 
     int pick(final int... values) {

@@ -208,7 +208,7 @@ final class BinarySession extends SimpleChannelInboundHandler<ByteBuf> implement
         final byte[] signature = new byte[Math.min(logon.encodedLength(), LogonDecoder.BLOCK_LENGTH) - signed.length];
         logon.buffer().getBytes(logon.offset(), signed);
         logon.buffer().getBytes(logon.offset() + signed.length, signature);
-        server.authenticator().logon(logon.apiKey(), signed, signature, ConnectionLimiter.address(context))
+        server.authenticator().logon(logon.apiKey(), signed, signature, logon.timestampNs(), ConnectionLimiter.address(context))
             .whenCompleteAsync(this::onAuthenticated, context.executor());
     }
 

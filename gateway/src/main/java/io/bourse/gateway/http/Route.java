@@ -22,6 +22,8 @@ public record Route(
 
     /** Lets the caller act as one of its sub-accounts. All READ and TRADE routes have this field. */
     public static final Field SUB_ACCOUNT = Field.text("sub_account");
+    /** Makes retries of a request for new orders safe, even after the orders have ended. */
+    public static final Field FIRST_SENT = Field.integer("first_sent");
 
     /** Who may call a route. */
     public enum Access {

@@ -107,6 +107,9 @@ public final class Router {
             return route.handler().handle(call);
         }
         limits.orders().add(principal.user().masterAccountId(), parameters.orderCount());
+        if (parameters.text(Route.FIRST_SENT.name()) != null) {
+            authenticator.admitOnce(principal, request, parameters.number(Route.FIRST_SENT.name(), 0));
+        }
         return limits.orders().tell(route.handler().handle(call), principal.user().masterAccountId());
     }
 

@@ -95,11 +95,8 @@ final class StreamCommands extends SessionCommands {
     }
 
     private void subscribe(final List<String> names, final Object id) {
-        if (names.contains(PrivateStreams.STREAM)) {
-            if (principal == null) {
-                throw HttpError.notAuthenticated();
-            }
-            principal.check(Route.Access.READ);
+        if (names.contains(PrivateStreams.STREAM) && principal == null) {
+            throw HttpError.notAuthenticated();
         }
         if (!names.stream().allMatch(this::mayBe)) {
             throw HttpError.badRequest("UNKNOWN_STREAM", KNOWN);
@@ -211,6 +208,11 @@ final class StreamCommands extends SessionCommands {
                 new RequestSignature(text(fields.get("timestamp")), AUTH_METHOD, AUTH_TARGET, new byte[0]), client.address()));
         }
         await(found, (newPrincipal, failure) -> answering(id, failure, () -> {
+            // Operators have no reports: their account id is that of the exchange's fees.
+            if (newPrincipal.isOperator() || newPrincipal.user().blocked()) {
+                throw HttpError.notAuthenticated();
+            }
+            newPrincipal.check(Route.Access.READ);
             principal = newPrincipal;
             principalRenewal = renewal;
             if (session().subscriptions().contains(PrivateStreams.STREAM)) {

@@ -40,7 +40,7 @@ public final class HttpFuzzTest {
     private static final Origins ORIGINS = new Origins(Set.of(), false);
     private static final Workers WORKERS = new Workers();
     private static final Catalogue CATALOGUE = new Catalogue(null, WORKERS);
-    private static final Authenticator AUTHENTICATOR = new Authenticator(null, WORKERS, Identity.SIGNED, () -> 0);
+    private static final Authenticator AUTHENTICATOR = new Authenticator(null, null, WORKERS, Identity.SIGNED, () -> 0);
     private static final Services SERVICES = new Services(
         null, null, null, null, CATALOGUE, WORKERS, AUTHENTICATOR, null, null, null, null, false, false, null, false);
     private static final CompatibleApi API = new CompatibleApi(SERVICES);

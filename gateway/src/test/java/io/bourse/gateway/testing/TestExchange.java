@@ -152,6 +152,14 @@ public final class TestExchange implements AutoCloseable {
             "tick_size", "0.01", "step_size", "0.001")));
     }
 
+    /** A new user with a session. Unlike a signed request, its request adds no nonce to the state of the engine. */
+    public RestClient session() {
+        final RestClient anybody = client(port());
+        final Map<String, String> logIn = Map.of("username", UUID.randomUUID().toString(), "password", "correct horse");
+        ok(anybody.post("/api/v1/users", logIn));
+        return anybody.withToken(ok(anybody.post("/api/v1/session", logIn)).text("token"));
+    }
+
     /** A new user with money of each asset. */
     public RestClient trader(final String... assets) throws Exception {
         final RestClient user = client(port()).newUser();

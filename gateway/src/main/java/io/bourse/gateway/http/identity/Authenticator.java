@@ -1,9 +1,11 @@
 package io.bourse.gateway.http.identity;
 
+import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.gateway.http.HttpError;
 import io.bourse.gateway.http.RawRequest;
 import io.bourse.gateway.http.Work;
 import io.bourse.gateway.http.Workers;
+import io.bourse.gateway.http.identity.Replays.Policy;
 import io.bourse.persistence.UserSessions;
 import io.bourse.persistence.Users;
 import io.netty.handler.codec.http.HttpHeaders;
@@ -17,16 +19,17 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/** Authenticates requests. A method that returns a principal may block on PostgreSQL; event loops use {@link #submit}. */
+/** Authenticates requests. A method that returns a principal may block; event loops use {@link #submit}. */
 public final class Authenticator {
     /** Maximum difference between a timestamp and the gateway's clock. */
     public static final long TIMESTAMP_REACH_MS = 5_000;
 
-    /** Maximum time for which a signed form of the compatible API is accepted. */
-    private static final long FORM_REACH_MS = 61_000;
+    /** Maximum age of the first attempt of a request that is retried. */
+    private static final long RETRY_REACH_MS = 60_000;
     private static final int HMAC_LENGTH = 32;
     private static final String BEARER = "Bearer ";
     private static final int HEADER_LENGTH_MAX = 128;
@@ -39,8 +42,7 @@ public final class Authenticator {
     private final Workers workers;
     private final Identity identity;
     private final LongSupplier clockMs;
-    private final ReplayCache used = new ReplayCache(2 * TIMESTAMP_REACH_MS + 1_000);
-    private final ReplayCache usedForms = new ReplayCache(FORM_REACH_MS + 1_000);
+    private final Replays replays;
     private final UnknownKeys unknownKeys;
     private final ListenKeys listenKeys;
     private final UserCache<Users.ApiKey> keys;
@@ -48,7 +50,13 @@ public final class Authenticator {
     private final UserCache<Users.User> people;
 
     /** Creates an authenticator with a clock in ms since the epoch. */
-    public Authenticator(final Users users, final Workers workers, final Identity identity, final LongSupplier clockMs) {
+    public Authenticator(
+        final Users users,
+        final ClusterRequests cluster,
+        final Workers workers,
+        final Identity identity,
+        final LongSupplier clockMs) {
+        this.replays = new Replays(cluster);
         this.users = users;
         this.workers = workers;
         this.identity = identity;
@@ -106,10 +114,23 @@ public final class Authenticator {
             throw HttpError.notAuthenticated();
         }
         final Principal principal = checked(found.get(), address);
-        if (!signed.isSafe()) {
-            used.use(apiKey, KeySignatures.canonical(found.get(), signature), clockMs.getAsLong());
-        }
+        replays.admit(signed.isSafe() ? Policy.REPEATABLE : Policy.ONCE, principal, Long.parseLong(signed.timestamp()),
+            KeySignatures.bytes(found.get(), signature));
         return principal;
+    }
+
+    /**
+     * Accepts one of all requests with the same bytes, however each of them is signed.
+     *
+     * @param firstSentMs time of the first attempt, which is a part of those bytes
+     * @throws HttpError 409 for all others, 400 if the time is out of range
+     */
+    public void admitOnce(final Principal caller, final RawRequest request, final long firstSentMs) {
+        final long ageMs = clockMs.getAsLong() - firstSentMs;
+        if (ageMs > RETRY_REACH_MS || ageMs < -TIMESTAMP_REACH_MS) {
+            throw HttpError.badRequest("OUT_OF_RANGE", "The field first_sent must be within the last " + RETRY_REACH_MS + " ms.");
+        }
+        replays.admit(Policy.ONCE, caller, firstSentMs, request.target().getBytes(StandardCharsets.UTF_8), request.body());
     }
 
     /** Runs an authentication on a virtual thread, within the budget of the client's address. */
@@ -182,19 +203,22 @@ public final class Authenticator {
      *
      * @param signature hex in any case, or Base64 of Ed25519
      * @param payload   signed bytes
-     * @param isSafe    whether the request changes nothing and may be repeated
+     * @param timestampMs in the signed bytes
      * @param address   of the client
      */
     public Principal signedForm(
-        final String apiKey, final String signature, final byte[] payload, final boolean isSafe, final String address) {
+        final String apiKey,
+        final String signature,
+        final byte[] payload,
+        final long timestampMs,
+        final Policy policy,
+        final String address) {
         final Users.ApiKey key = find(apiKey, address).orElseThrow(HttpError::notAuthenticated);
         if (!KeySignatures.isSignedBy(key, signature, payload)) {
             throw HttpError.badRequest("BAD_SIGNATURE", "The signature does not match the request.");
         }
         final Principal principal = checked(key, address);
-        if (!isSafe) {
-            usedForms.use(apiKey, KeySignatures.canonical(key, signature), clockMs.getAsLong());
-        }
+        replays.admit(policy, principal, timestampMs, KeySignatures.bytes(key, signature));
         return principal;
     }
 
@@ -205,7 +229,7 @@ public final class Authenticator {
      * @param address   of the client
      */
     public CompletableFuture<Principal> logon(
-        final String apiKey, final byte[] signed, final byte[] signature, final String address) {
+        final String apiKey, final byte[] signed, final byte[] signature, final long timestampNs, final String address) {
         return submit(address, () -> {
             final Optional<Users.ApiKey> found = find(apiKey, address);
             final Users.ApiKey key = found.orElse(NOBODY);
@@ -215,7 +239,7 @@ public final class Authenticator {
                 throw HttpError.notAuthenticated();
             }
             final Principal principal = checked(key, address);
-            used.use(apiKey, text, clockMs.getAsLong());
+            replays.admit(Policy.ONCE, principal, TimeUnit.NANOSECONDS.toMillis(timestampNs), KeySignatures.bytes(key, text));
             return principal;
         });
     }

@@ -11,6 +11,7 @@ import java.security.PublicKey;
 import java.security.Signature;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.Base64;
+import java.util.HexFormat;
 import java.util.Locale;
 
 /** Signatures of API keys: HMAC-SHA256 in hex, or Ed25519 in Base64, over the same bytes. */
@@ -52,10 +53,9 @@ public final class KeySignatures {
         }
     }
 
-    /** The canonical text of a valid signature, since several texts may stand for the same one. */
-    static String canonical(final ApiKey key, final String signature) {
-        return key.algorithm() == Algorithm.HMAC ? signature.toLowerCase(Locale.ROOT) :
-            Base64.getEncoder().encodeToString(Base64.getDecoder().decode(signature));
+    /** The bytes of a valid signature, since several texts may stand for the same one. */
+    static byte[] bytes(final ApiKey key, final String signature) {
+        return key.algorithm() == Algorithm.HMAC ? HexFormat.of().parseHex(signature) : Base64.getDecoder().decode(signature);
     }
 
     private static PublicKey publicKey(final byte[] encoded) throws GeneralSecurityException {

@@ -32,7 +32,7 @@ final class OrderBatchResource {
 
     List<Route> routes() {
         return List.of(
-            Route.post("/api/v1/orders", TRADE, this::create, Field.text("market"), OrderForm.LIST)
+            Route.post("/api/v1/orders", TRADE, this::create, Field.text("market"), OrderForm.LIST, Route.FIRST_SENT)
                 .failing("Failed to Create Orders").answering(each(OrderResource.ENTERED)),
             Route.post("/api/v1/orders/cancel", TRADE, this::cancel,
                 Field.objects("orders", Field.id("order_id"), Field.text("client_order_id"))).failing("Failed to Cancel Orders")

@@ -36,7 +36,7 @@ final class OrderListResource {
     List<Route> routes() {
         return List.of(
             Route.post(PATH, TRADE, this::create, Field.text("market"), Field.text("list_type"), Field.text("client_list_id"),
-                OrderForm.LIST)
+                OrderForm.LIST, Route.FIRST_SENT)
                 .failing("Failed to Create Order List").answering(ENTERED),
             Route.delete(PATH, TRADE, this::cancel, Field.id("order_list_id")).optionalBody()
                 .failing("Failed to Cancel Order List").answering(AnswerSchema.of("status", "order_list_id", "count")));

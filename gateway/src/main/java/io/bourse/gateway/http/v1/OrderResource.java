@@ -50,14 +50,16 @@ final class OrderResource {
         final Field clientOrderId = Field.text("client_order_id");
         final Field market = Field.text("market");
         return List.of(
-            Route.post(PATH, TRADE, this::create, with(OrderForm.TERMS, market, Field.text("side"), clientOrderId))
+            Route.post(PATH, TRADE, this::create,
+                with(OrderForm.TERMS, market, Field.text("side"), clientOrderId, Route.FIRST_SENT))
                 .failing("Failed to Create Order").answering(ENTERED),
             Route.get(PATH, READ, this::show, orderId, clientOrderId, market).optionalBody()
                 .answering(OrderTexts.ORDER),
             Route.put(PATH, TRADE, this::amend, orderId, clientOrderId, market, Field.decimal("price"),
                 Field.decimal("quantity")).failing("Failed to Amend Order").answering(STATE.and("price", "quantity")),
             Route.post(PATH + "/replace", TRADE, this::replace, with(OrderForm.TERMS, orderId, clientOrderId, market,
-                Field.text("mode"), Field.flag("keep_total"), Field.flag("only_unfilled"), Field.text("new_client_order_id")))
+                Field.text("mode"), Field.flag("keep_total"), Field.flag("only_unfilled"), Field.text("new_client_order_id"),
+                Route.FIRST_SENT))
                 .failing("Failed to Replace Order")
                 .answering(ENTERED.and("replaced_order_id")),
             Route.delete(PATH, TRADE, this::cancel, orderId, clientOrderId, market).optionalBody()

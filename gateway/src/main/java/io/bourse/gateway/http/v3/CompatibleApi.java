@@ -10,6 +10,7 @@ import io.bourse.gateway.http.RequestMetrics;
 import io.bourse.gateway.http.RequestWeights;
 import io.bourse.gateway.http.Work;
 import io.bourse.gateway.http.identity.Principal;
+import io.bourse.gateway.http.identity.Replays.Policy;
 import io.bourse.gateway.http.v1.Services;
 import io.bourse.persistence.Users.Scope;
 import org.slf4j.Logger;
@@ -116,7 +117,9 @@ public final class CompatibleApi {
 
     /** Authenticates a message by its signature, or by the login of its connection, and checks the scope. */
     public CompletableFuture<Login> logIn(final SocketRequest request, final Scope scope) {
-        return services.authenticator().submit(request.address(), () -> logIn(request, scope, true));
+        // A captured log-on would let another connection trade.
+        final boolean isSafe = !"session.logon".equals(request.method());
+        return services.authenticator().submit(request.address(), () -> logIn(request, scope, isSafe));
     }
 
     private Login logIn(final SocketRequest request, final Scope scope, final boolean isSafe) {
@@ -127,8 +130,8 @@ public final class CompatibleApi {
             return new Login(login.apiKey(), SignedForms.checked(principal, scope), login.sinceMs());
         }
         final String apiKey = request.form().required("apiKey");
-        final Principal principal =
-            signedForms.authenticate(apiKey, request.form(), request.form().sorted(), isSafe, request.address(), scope);
+        final Principal principal = signedForms.authenticate(apiKey, request.form(), request.form().sorted(),
+            isSafe ? Policy.QUERIES_ONLY : Policy.ONCE, request.address(), scope);
         return new Login(apiKey, principal, System.currentTimeMillis());
     }
 
@@ -149,8 +152,8 @@ public final class CompatibleApi {
         }
         final String apiKey = request.header("X-MBX-APIKEY");
         final Principal principal = endpoint.isSigned ?
-            signedForms.authenticate(apiKey, form, SignedForms.payload(request), "GET".equals(request.method()),
-                request.remoteAddress(), endpoint.scope) :
+            signedForms.authenticate(apiKey, form, SignedForms.payload(request),
+                "GET".equals(request.method()) ? Policy.REPEATABLE : Policy.ONCE, request.remoteAddress(), endpoint.scope) :
             SignedForms.checked(
                 services.authenticator().key(SignedForms.checked(apiKey), request.remoteAddress()), endpoint.scope);
         return endpoint.handler.handle(new Call(form, apiKey, principal, request.remoteAddress()));

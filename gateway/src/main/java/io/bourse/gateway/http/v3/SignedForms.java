@@ -4,6 +4,7 @@ import io.bourse.gateway.http.HttpError;
 import io.bourse.gateway.http.RawRequest;
 import io.bourse.gateway.http.identity.Authenticator;
 import io.bourse.gateway.http.identity.Principal;
+import io.bourse.gateway.http.identity.Replays.Policy;
 import io.bourse.persistence.Users.Scope;
 
 import java.nio.charset.StandardCharsets;
@@ -29,15 +30,15 @@ final class SignedForms {
      * Authenticates a form.
      *
      * @param payload signed bytes
-     * @param isSafe  whether the request changes nothing
      * @param address of the client
      */
     Principal authenticate(
-        final String apiKey, final Form form, final byte[] payload, final boolean isSafe, final String address,
+        final String apiKey, final Form form, final byte[] payload, final Policy policy, final String address,
         final Scope scope) {
         checked(apiKey);
         checkTimestamp(form);
-        final Principal principal = authenticator.signedForm(apiKey, form.required("signature"), payload, isSafe, address);
+        final Principal principal =
+            authenticator.signedForm(apiKey, form.required("signature"), payload, form.number("timestamp", 0), policy, address);
         return checked(principal, scope);
     }
 

@@ -93,27 +93,6 @@ class IdentityTest {
     }
 
     @Test
-    void shouldAcceptEachSignatureOnceForAsLongAsItCouldBeAccepted() {
-        final ReplayCache cache = new ReplayCache(10_000);
-        cache.use("key", "a", 100_000);
-        refused("ALREADY_RECEIVED", () -> cache.use("key", "a", 100_001));
-        refused("ALREADY_RECEIVED", () -> cache.use("key", "a", 111_000));
-        cache.use("key", "b", 111_000);
-        refused("ALREADY_RECEIVED", () -> cache.use("key", "b", 121_500));
-        cache.use("key", "a", 200_000);
-    }
-
-    @Test
-    void shouldNotLetOneKeyUseUpWhatAllShare() {
-        final ReplayCache cache = new ReplayCache(10_000);
-        for (int i = 0; i < ReplayCache.SIGNATURES_PER_KEY_MAX; i++) {
-            cache.use("greedy", Integer.toString(i), 100_000);
-        }
-        refused("TOO_MANY_REQUESTS", () -> cache.use("greedy", "one more", 100_000));
-        cache.use("other", "first", 100_000);
-    }
-
-    @Test
     void shouldDelayGuessesMoreAndMoreButNobodyElse() {
         final AtomicLong clockMs = new AtomicLong(1_000_000);
         final LoginDelays delays = new LoginDelays(clockMs::get);

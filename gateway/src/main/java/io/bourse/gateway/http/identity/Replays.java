@@ -1,0 +1,71 @@
+package io.bourse.gateway.http.identity;
+
+import io.bourse.client.cluster.ClusterRequests;
+import io.bourse.client.cluster.Outcome;
+import io.bourse.gateway.http.HttpError;
+import io.bourse.gateway.http.HttpErrors;
+import io.bourse.persistence.Users.Scope;
+import io.bourse.schema.ResultCode;
+
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+
+/** Asks the engine whether a request is new, so that the answer is the same at every gateway and after every restart. */
+public final class Replays {
+    private static final Set<Scope> READ_ONLY = Set.of(Scope.READ);
+    private static final int NONCE_DIGITS = 16;
+
+    /** How often a signature is accepted. */
+    public enum Policy {
+        /** A query: any number of times. */
+        REPEATABLE,
+        /** A query whose signature would also be valid for a log-on: any number of times, but no longer as {@link #ONCE}. */
+        QUERIES_ONLY,
+        /** A change or a log-on. */
+        ONCE
+    }
+
+    private final ClusterRequests cluster;
+
+    Replays(final ClusterRequests cluster) {
+        this.cluster = cluster;
+    }
+
+    /**
+     * Marks a request as received. Blocks for {@link Policy#ONCE}.
+     *
+     * @param content identifies the request, and depends on its timestamp
+     * @throws HttpError 409 if it was received before, 503 if the engine does not answer
+     */
+    void admit(final Policy policy, final Principal caller, final long timestampMs, final byte[]... content) {
+        // A key that only reads must not use up the nonces of its account.
+        if (policy == Policy.REPEATABLE || READ_ONLY.equals(caller.scopes())) {
+            return;
+        }
+        final String hash = RequestSignature.hmacHex(caller.userId().getBytes(StandardCharsets.US_ASCII), content);
+        final CompletableFuture<Outcome> command =
+            cluster.useNonce(caller.accountId(), HexFormat.fromHexDigitsToLong(hash, 0, NONCE_DIGITS), timestampMs);
+        if (policy == Policy.ONCE) {
+            final ResultCode code = await(command);
+            if (code == ResultCode.ALREADY_EXECUTED) {
+                throw HttpError.conflict("ALREADY_RECEIVED", "This request was already received, or is older than the requests " +
+                    "that are remembered for the account. It is not executed now; query its outcome.");
+            }
+            HttpErrors.requireOk(code);
+        }
+    }
+
+    private static ResultCode await(final CompletableFuture<Outcome> command) {
+        try {
+            return command.join().code();
+        } catch (final CompletionException failure) {
+            final HttpError error = HttpErrors.of(failure);
+            // Only the outcome of the nonce is unknown. The request itself was not sent.
+            throw "OUTCOME_UNKNOWN".equals(error.code()) ?
+                HttpError.unavailable("NO_LEADER", "The cluster does not answer now; nothing was done.") : failure;
+        }
+    }
+}
