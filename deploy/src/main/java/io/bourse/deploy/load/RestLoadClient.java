@@ -3,6 +3,7 @@ package io.bourse.deploy.load;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.bourse.client.Instrument;
+import io.bourse.client.rest.RestClient;
 import org.agrona.CloseHelper;
 
 import java.io.IOException;
@@ -15,12 +16,11 @@ import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
-import java.util.Arrays;
 import java.util.Deque;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Sends load through REST, with one connection per pending request. Requests name the user and are not signed, which only an
+ * Sends load through REST, with one connection per pending request. Unsigned requests name the user, which only an
  * exchange on the loopback address accepts. The sending thread serves all sockets: the threads of an HTTP client library
  * compete with the exchange for the processors, which made the measured latency on two cores half as high again.
  */
@@ -35,7 +35,8 @@ final class RestLoadClient implements LoadClient {
     private final Selector selector;
     private final URI url;
     private final Instrument instrument;
-    private final String[] userIds;
+    private final LoadUser[] users;
+    private final boolean isSigned;
     private final int connectionsMax;
     private Listener listener;
     private int answerCount;
@@ -51,12 +52,17 @@ final class RestLoadClient implements LoadClient {
         }
     }
 
-    RestLoadClient(final String httpUrl, final Instrument instrument, final LoadUser[] users, final int connectionsMax)
-        throws IOException {
+    RestLoadClient(
+        final String httpUrl,
+        final Instrument instrument,
+        final LoadUser[] users,
+        final int connectionsMax,
+        final boolean isSigned) throws IOException {
         selector = Selector.open();
         url = URI.create(httpUrl);
         this.instrument = instrument;
-        this.userIds = Arrays.stream(users).map(LoadUser::userId).toArray(String[]::new);
+        this.users = users;
+        this.isSigned = isSigned;
         this.connectionsMax = connectionsMax;
     }
 
@@ -69,7 +75,7 @@ final class RestLoadClient implements LoadClient {
             final Connection connection = idle.isEmpty() ? connect() : idle.pop();
             connection.requestId = requestId;
             connection.isNewOrder = request.orderId == 0;
-            final ByteBuffer message = ByteBuffer.wrap(message(request).getBytes(StandardCharsets.US_ASCII));
+            final ByteBuffer message = ByteBuffer.wrap(message(request, requestId).getBytes(StandardCharsets.US_ASCII));
             while (message.hasRemaining()) {
                 connection.channel.write(message);
             }
@@ -110,11 +116,20 @@ final class RestLoadClient implements LoadClient {
         return connection;
     }
 
-    private String message(final LoadRequest request) {
-        final String body = "{\"user_id\":\"" + userIds[request.account] + "\"," +
+    private String message(final LoadRequest request, final long requestId) {
+        final LoadUser user = users[request.account];
+        final String method = request.orderId == 0 ? "POST" : "DELETE";
+        // The user_id of a signed request is ignored. Here it gives equal orders of one millisecond different signatures.
+        final String body = "{\"user_id\":\"" + (isSigned ? Long.toString(requestId) : user.userId()) + "\"," +
             (request.orderId == 0 ? terms(request) : "\"order_id\":\"" + request.orderId + "\"}");
-        return (request.orderId == 0 ? "POST" : "DELETE") + " /api/v1/order HTTP/1.1\r\nHost: " + url.getAuthority() +
+        return method + " /api/v1/order HTTP/1.1\r\nHost: " + url.getAuthority() + (isSigned ? sign(user, method, body) : "") +
             "\r\nContent-Type: application/json\r\nContent-Length: " + body.length() + END_OF_HEADERS + body;
+    }
+
+    private static String sign(final LoadUser user, final String method, final String body) {
+        final long nowMs = System.currentTimeMillis();
+        return "\r\nX-API-KEY: " + user.apiKey() + "\r\nX-TIMESTAMP: " + nowMs + "\r\nX-SIGNATURE: " +
+            RestClient.sign(user.apiSecret(), nowMs + "\n" + method + "\n/api/v1/order\n" + body);
     }
 
     private String terms(final LoadRequest request) {

@@ -47,6 +47,9 @@ final class RunCommand implements Callable<Integer> {
             + "account; cluster: messages straight to the leader. Default: ${DEFAULT-VALUE}")
     private ClientKind door;
 
+    @Option(names = "--signed", description = "Sign the requests of --door rest, instead of naming demo users.")
+    private boolean isSigned;
+
     @Option(names = "--rate", paramLabel = "N", defaultValue = "1000",
         description = "Requests per second, 1 to " + RATE_MAX + ". Default: ${DEFAULT-VALUE}")
     private int rate;
@@ -121,7 +124,7 @@ final class RunCommand implements Callable<Integer> {
             traded.middleTicks(), traded.unitLots(), System.nanoTime());
         if (door == ClientKind.REST) {
             try (RestLoadClient rest = new RestLoadClient(
-                exchange.httpUrl(), instrument, traded.newUsers(accounts), CONNECTIONS)) {
+                exchange.httpUrl(), instrument, traded.newUsers(accounts), CONNECTIONS, isSigned)) {
                 return run(new LoadGenerator(rest, orders));
             }
         }
