@@ -4,16 +4,20 @@ import io.bourse.client.rest.RestClient;
 import io.bourse.deploy.demo.DemoCredentials;
 import io.bourse.deploy.demo.DemoSetup;
 import io.bourse.deploy.demo.LiquidityBot;
+import io.bourse.deploy.demo.PlayWallet;
 import io.bourse.deploy.demo.SimulatedBars;
+import org.agrona.CloseHelper;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/** The demonstration data of an instance: operator, markets and funded users, and optionally the liquidity bot. */
+/** The demonstration data of an instance: operator, markets and funded users, and optionally the bot and the wallet. */
 final class Demo implements AutoCloseable {
+    private final PlayWallet wallet;
     private final LiquidityBot bot;
 
-    private Demo(final LiquidityBot bot) {
+    private Demo(final PlayWallet wallet, final LiquidityBot bot) {
+        this.wallet = wallet;
         this.bot = bot;
     }
 
@@ -32,7 +36,9 @@ final class Demo implements AutoCloseable {
                 progress.step("markets, operator and demo users made; their keys: " + settings.folder().credentials());
             }
             OperatorAccount.ensureLogIn(settings, servers);
-            return new Demo(settings.demoBot()
+            final PlayWallet wallet = !settings.hasPlayWallet() ? null : new PlayWallet(settings.playWalletUrl(),
+                Secrets.read(new Secrets(settings.folder().secrets()).webhookSecretFile()), setup.client(DemoSetup.CUSTODIAN));
+            return new Demo(wallet, settings.demoBot()
                 ? new LiquidityBot(setup).start() : null);
         } catch (final IOException | UncheckedIOException e) {
             throw new StartupException("the demonstration could not be set up: " + e.getMessage(), e);
@@ -44,8 +50,6 @@ final class Demo implements AutoCloseable {
 
     @Override
     public void close() {
-        if (bot != null) {
-            bot.close();
-        }
+        CloseHelper.closeAll(bot, wallet);
     }
 }

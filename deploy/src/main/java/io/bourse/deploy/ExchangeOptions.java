@@ -37,7 +37,7 @@ final class ExchangeOptions {
     private boolean reset;
 
     @Option(names = "--no-demo",
-        description = "Do not run the liquidity bot; markets, operator and demo users are still created.")
+        description = "Do not run the liquidity bot and the play wallet; markets, operator and users are still created.")
     private boolean noDemo;
 
     @Option(names = "--identity", paramLabel = "demo|signed", defaultValue = "demo",

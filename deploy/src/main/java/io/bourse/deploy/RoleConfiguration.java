@@ -77,6 +77,7 @@ record RoleConfiguration(String name, List<String> jvmOptions, String mainClass,
                 settings.identity().name().toLowerCase(Locale.ROOT))
             .set("withdrawals are settled at once, without an operator", "--auto-settle", settings.identity() == Identity.DEMO)
             .set("file with the key that encrypts API secrets", "--master-key-file", secrets(settings).masterKeyFile())
+            .playWallet(settings)
             .cluster(settings).aeron(aeronDir).redis(settings, servers)
             .postgres(servers, PostgresServer.USER + PostgresServer.GATEWAY_SUFFIX, secrets(settings).gatewayPasswordFile())
             .build();
@@ -175,6 +176,12 @@ record RoleConfiguration(String name, List<String> jvmOptions, String mainClass,
         private Builder principal(final Settings all, final Principal kind, final int number) {
             return set("file with the key that authenticates this process", "--principal-key-file",
                 secrets(all).principalKeyFile(kind.named(number)));
+        }
+
+        private Builder playWallet(final Settings all) {
+            return !all.hasPlayWallet() ? this : set("the play wallet", "--custody-webhook", all.playWalletUrl())
+                .set("file with the secret of its signatures", "--custody-webhook-secret-file", secrets(all).webhookSecretFile())
+                .set("play money may go to a new address at once", "--address-delay", 0);
         }
 
         private Builder aeron(final String aeronDir) {

@@ -42,6 +42,11 @@ record Secrets(Path folder) {
         return file("postgres-gateway-password");
     }
 
+    /** File with the secret that signs requests to the play wallet. */
+    Path webhookSecretFile() {
+        return file("webhook-secret");
+    }
+
     /** File with the password of Redis. */
     Path redisPasswordFile() {
         return file("redis-password");

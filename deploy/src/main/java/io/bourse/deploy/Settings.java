@@ -4,6 +4,7 @@ import io.bourse.config.ClusterEndpoints;
 import io.bourse.gateway.http.identity.Identity;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -90,6 +91,16 @@ record Settings(
     /** Port of the operator's page of a gateway, numbered from 1. */
     int operatorPort(final int gateway) {
         return binaryPort(gateway) + Ports.OPERATOR_PORT_OFFSET;
+    }
+
+    /** The play wallet settles withdrawals without paying, so it never runs where money may be real. */
+    boolean hasPlayWallet() {
+        return demoBot && identity == Identity.DEMO;
+    }
+
+    /** Its port lies between those of the operator's pages and those of the binary protocol. */
+    URI playWalletUrl() {
+        return URI.create("http://" + HOST + ":" + (binaryPort - 1) + "/");
     }
 
     String operatorUrl() {
