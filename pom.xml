@@ -56,6 +56,8 @@
     <jackson.version>2.22.4</jackson.version>
     <parquet-floor.version>2.3</parquet-floor.version>
     <password4j.version>1.8.4</password4j.version>
+    <java-otp.version>0.4.0</java-otp.version>
+    <commons-codec.version>1.21.0</commons-codec.version>
     <webauthn4j.version>0.32.0.RELEASE</webauthn4j.version>
     <jackson-annotations.version>2.22</jackson-annotations.version>
     <axe-core.version>4.11.3</axe-core.version>
@@ -143,6 +145,8 @@
         <exclusions><exclusion><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId></exclusion></exclusions>
       </dependency>
       <dependency><groupId>com.password4j</groupId><artifactId>password4j</artifactId><version>${password4j.version}</version></dependency>
+      <dependency><groupId>com.eatthepath</groupId><artifactId>java-otp</artifactId><version>${java-otp.version}</version></dependency>
+      <dependency><groupId>commons-codec</groupId><artifactId>commons-codec</artifactId><version>${commons-codec.version}</version></dependency>
       <dependency><groupId>com.webauthn4j</groupId><artifactId>webauthn4j-core</artifactId><version>${webauthn4j.version}</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>
       <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId><version>${hdrhistogram.version}</version></dependency>

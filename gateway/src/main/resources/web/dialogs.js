@@ -82,7 +82,7 @@ function problemOf(error) {
   if (error instanceof DOMException) {
     return error.name === 'InvalidStateError' ? t.passkeyKnown : t.passkeyNotUsed;
   }
-  const isPassword = error.code === 'NOT_AUTHENTICATED' && ['logIn', 'register', 'security'].includes(state.dialog?.name);
+  const isPassword = error.code === 'NOT_AUTHENTICATED' && ['logIn', 'register', 'security', 'recovery'].includes(state.dialog?.name);
   return isPassword ? t.wrongPassword : error.isOpen ? t.requestOpen : errorText(error);
 }
 
@@ -115,6 +115,7 @@ function logInForm({ name, needsCode, next }) {
       ${t.logInWithPasskey}</button></form>` : nothing}
     <button type="button" class="link" @click=${() => turn({ name: isNew ? 'logIn' : 'register' })}>
       ${isNew ? t.logIn : t.register}</button>
+    ${isNew ? nothing : html`<button type="button" class="link" @click=${() => turn({ name: 'recover' })}>${t.recover}</button>`}
     ${isDemo ? html`<form @submit=${whenSent(startDemo)}><button type="submit">${t.newDemoUser}</button></form>` : nothing}`;
 }
 

@@ -18,9 +18,11 @@ export const SETTINGS = {
   account: { body: accountForm },
   keys: { load: api.keys, body: keysForm },
   security: { load: readSecurity, body: securityForm },
+  recovery: { body: recoveryForm },
+  recover: { body: recoverForm },
   deposit: { body: isDemo ? fundsForm : depositHelp },
   // Outside demo mode, a withdrawal requires a saved address.
-  withdraw: isDemo ? { body: fundsForm } : { load: api.addresses, body: withdrawalForm },
+  withdraw: isDemo ? { body: fundsForm } : { load: externalAddresses, body: withdrawalForm },
 };
 
 const show = (name, more) => ({ name, ...more });
@@ -95,13 +97,39 @@ function securityForm({ data: { factor, passkeys, sessions, qrcode } }) {
     <form @submit=${whenSent(changePassword)}>
       <input hidden autocomplete="username" .value=${state.user.name}>
       <label class="field">${t.password}<input name="password" type="password" autocomplete="current-password" required></label>
-      <label class="field">${t.newPassword}<input name="newPassword" type="password" autocomplete="new-password" required
-        minlength=${PASSWORD_LENGTH_MIN} placeholder=${t.passwordHint}></label>
+      ${newPasswordField()}
       <button type="submit">${t.changePassword}</button></form>
+    ${opener('recovery', t.recovery)}
     <h3>${t.sessions}</h3>
     <ul class="entries">${sessions.map((session) => entry(`${clientName(session.client)}, ${session.address}`,
       t.lastUsed(moment(session.used)), t.end, () => api.endSession(session.session_id), 'security'))}</ul>
     <form @submit=${whenSent(endSessions)}><button type="submit">${t.endSessions}</button></form>`;
+}
+
+function recoveryForm({ codes }) {
+  if (codes) {
+    return html`<p class="warning">${t.codesOnce}</p><ul class="entries">${codes.map((code) => html`<li><code>${code}</code></li>`)}</ul>`;
+  }
+  const showCodes = (answer) => show('recovery', { codes: answer.recovery_codes });
+  return html`<form @submit=${whenSent(({ password }) => api.recoveryCodes(password), showCodes)}><p>${t.recoveryHint}</p>
+    <label class="field">${t.password}<input name="password" type="password" autocomplete="current-password" required></label>
+    <button type="submit" class="main">${t.createCodes}</button></form>`;
+}
+
+function recoverForm() {
+  const reset = async ({ username, code, newPassword }) => {
+    await api.resetPassword({ username: username.trim(), recovery_code: code.trim(), new_password: newPassword });
+    notify(t.passwordChanged);
+  };
+  return html`<form @submit=${whenSent(reset, () => show('logIn'))}><p>${t.recoverHint}</p>
+    <label class="field">${t.username}<input name="username" autocomplete="username" required></label>
+    <label class="field">${t.recoveryCode}<input name="code" autocomplete="off" required></label>${newPasswordField()}
+    <button type="submit" class="main">${t.changePassword}</button></form>`;
+}
+
+function newPasswordField() {
+  return html`<label class="field">${t.newPassword}<input name="newPassword" type="password" autocomplete="new-password" required
+    minlength=${PASSWORD_LENGTH_MIN} placeholder=${t.passwordHint}></label>`;
 }
 
 /** Renders a QR code, and a link for users who have the page open on their phone. */
@@ -133,6 +161,10 @@ function fundsForm({ name, key }) {
   return html`<form @submit=${whenSent(move)}>${assetField()}
     <label class="field">${t.amount}<input name="amount" inputmode="decimal" autocomplete="off" required></label>
     <button type="submit" class="main">${t[name]}</button></form>`;
+}
+
+async function externalAddresses() {
+  return (await api.addresses()).filter(({ address }) => !address.startsWith('user:'));
 }
 
 function withdrawalForm({ key, data: addresses }) {

@@ -108,7 +108,9 @@ const tests = {
     await api['GET /api/v1/user/passkeys/options']({}, person);
     assert.equal((await api['GET /api/v1/user/passkeys']({}, person)).length, 0);
     await api['DELETE /api/v1/user/second-factor']({}, person);
-    await api['POST /api/v1/user/transfer']({ to_user_id: id, asset: 'SOL', quantity: '1', idempotency_key: login.username });
+    const { user_id: desk } = await api['POST /api/v1/sub-accounts']({ name: 'desk' });
+    await api['POST /api/v1/user/transfer']({ to_user_id: desk, asset: 'SOL', quantity: '1', idempotency_key: login.username });
+    await api['POST /api/v1/admin/users/{id}/deposit']({ id, asset: 'SOL', quantity: '1', reference: login.username + '-SOL' }, operator);
 
     await api['POST /api/v1/sub-accounts']({ name: 'desk' }, person);
     assert.equal((await api['GET /api/v1/sub-accounts']({}, person))[0].name, 'desk');
@@ -122,6 +124,8 @@ const tests = {
     const [{ session_id }] = await api['GET /api/v1/sessions']({}, person);
     await api['DELETE /api/v1/sessions/{id}']({ id: session_id }, withToken(await open()));
     await api['DELETE /api/v1/sessions']({}, withToken(await open()));
+    const codes = await api['POST /api/v1/user/recovery-codes']({ password: login.password }, withToken(await open()));
+    await api['POST /api/v1/password-reset']({ username: login.username, recovery_code: codes.recovery_codes[0], new_password: login.password });
     await api['POST /api/v1/user/password']({ password: login.password, new_password: 'battery staple' }, withToken(await open()));
 
     await api['POST /api/v1/admin/users/{id}/deposit']({ id, asset: 'SOL', quantity: '1', reference: login.username }, operator);

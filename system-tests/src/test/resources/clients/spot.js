@@ -104,6 +104,8 @@ function sharedTests(api, names) {
       assert(account.balances.some((balance) => balance.asset === 'SOL' && balance.free > 0));
       const rates = await data(api.accountCommission({ symbol: SYMBOL }));
       assert.equal(Number(rates.standardCommission.taker), 0.0005);
+      const filters = await data(api.myFilters({ symbol: SYMBOL }));
+      assert.equal(filters.exchangeFilters[0].maxNumOrders, 100000);
       const limits = await data(api[names.orderLimits]());
       assert(Number(limits.find((each) => each.interval === 'DAY').count) > 0);
       assert.deepEqual(await data(api.myPreventedMatches({ symbol: SYMBOL, preventedMatchId: 1 })), []);
@@ -194,6 +196,6 @@ await run(tests, [client.restAPI, rawSocket, rawStreams].flatMap((api) => method
   [/^(orderOco|orderListPlace)$/, 'the older form of orderListOco'],
   [/Opo(co)?$/, 'not offered'],
   [/^sor/, 'there are no other venues'],
-  [/[bB]lockTrade|executionRules|referencePrice|klineOffset|myFilters|orderAmendments/, 'not offered'],
+  [/[bB]lockTrade|executionRules|referencePrice|klineOffset|orderAmendments/, 'not offered'],
   [/^(on|off|disconnect|isConnected|pingServer|subscribe|userData)$|^send/, 'used by the methods that are called'],
 ]);

@@ -62,6 +62,7 @@ export const texts = {
     PRICE_ABOVE_MAXIMUM: '价格高于该市场的最大值。', TOO_MANY_OPEN_ORDERS: '当前委托数量已达上限。',
     UNKNOWN_ORDER: '没有这个未完成的订单。', NO_LEADER: '交易所暂时没有主节点，请求未发送。', BUSY: '网关繁忙，请求未发送。',
     STORAGE_LOW: '交易所存储空间不足，暂不接受新订单，可以撤单。', USERNAME_TAKEN: '用户名已被使用。',
+    WRONG_RECOVERY_CODE: '用户名或恢复码错误，或恢复码已使用。',
     BAD_USERNAME: '用户名为 3 至 64 个字母、数字或 _ . @ - 字符。', BAD_PASSWORD: '密码至少 8 个字符。',
   },
 
@@ -96,6 +97,9 @@ export const texts = {
   passwordHint: '至少 8 个字符', demoUser: (id) => `模拟 ${id}`, newDemoUser: '新建有模拟资金的用户',
   wrongPassword: '用户名或密码错误。', sessionOver: '会话已结束，请重新登录。',
   code: '验证码',
+  recovery: '恢复码', recoveryCode: '恢复码', createCodes: '生成新的恢复码', recover: '忘记密码？',
+  recoveryHint: '每个恢复码可重置一次密码。生成新的恢复码或修改密码后，旧的恢复码失效。',
+  codesOnce: '恢复码只显示这一次，请妥善保管。', recoverHint: '如果没有恢复码，请联系运营方。',
   security: '安全', newPassword: '新密码', changePassword: '修改密码', passwordChanged: '密码已修改，请用新密码登录。',
   factorSecret: '身份验证器应用的密钥', addFactor: '登录时要求验证码', removeFactor: '登录时不再要求验证码', endSessions: '结束所有会话',
   toAddress: '提现地址', newAddress: '新地址', save: '保存', addressUsable: (time) => `${time} 起可用。`,

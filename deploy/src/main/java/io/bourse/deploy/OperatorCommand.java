@@ -30,7 +30,7 @@ final class OperatorCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "a command is missing: add, list or remove");
+        throw new ParameterException(spec.commandLine(), "a command is missing: add, list, remove or rotate-master-key");
     }
 
     @Command(name = "add", mixinStandardHelpOptions = true,
@@ -81,6 +81,24 @@ final class OperatorCommand implements Runnable {
             "list.") final String nameOrKey) {
         withUsers(target, users -> end(users, nameOrKey));
         System.out.println(nameOrKey + " has no access any more");
+        return 0;
+    }
+
+    @Command(name = "rotate-master-key", mixinStandardHelpOptions = true,
+        description = "Replaces the key that encrypts API secrets and second factors, in two steps. The secrets stay valid.")
+    int rotateMasterKey(@Mixin final TargetOption target,
+        @Option(names = "--finish", description = "The second step, after all gateways were restarted.") final boolean isFinish) {
+        withUsers(target, users -> {
+            try {
+                System.out.println(isFinish ?
+                    "all secrets use the new key; copy the key file to the other gateways again, and move " +
+                        users.masterKeyRotation().finish() + " to the older backups, which need it" :
+                    users.masterKeyRotation().begin() + " has a new key; copy it to the other gateways, restart all " +
+                        "gateways, then run this command with --finish");
+            } catch (final IOException | IllegalStateException e) {
+                throw new StartupException("the master key was not replaced: " + e.getMessage(), e);
+            }
+        });
         return 0;
     }
 

@@ -519,6 +519,7 @@ class AccountsTest {
         final Answer created = ok(anybody.post("/api/v1/users", Map.of("username", holder.name + "3", "password", PASSWORD)));
         final RestClient payer = anybody.withToken(
             ok(anybody.post("/api/v1/session", Map.of("username", holder.name + "3", "password", PASSWORD))).text("token"));
+        ok(payer.post("/api/v1/user/addresses", Map.of("asset", asset, "address", "user:" + holder.userId)));
         final long share = (1L << 56) - 1;
         for (long left = Long.MAX_VALUE / 2; left > 0; left -= share) {
             final String quantity = Long.toString(Math.min(left, share));

@@ -5,6 +5,7 @@ import io.bourse.client.rest.RestClient;
 import io.bourse.client.rest.RestClient.Answer;
 import io.bourse.gateway.testing.TestExchange;
 import io.bourse.gateway.testing.WebSocketClient;
+import io.bourse.persistence.SecondFactors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -13,10 +14,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import static io.bourse.gateway.testing.TestExchange.ok;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Captured requests and stolen credentials, at an exchange with several gateways. */
 class AttackTest {
@@ -130,6 +133,112 @@ class AttackTest {
             assertEquals("SCOPE_MISSING", authenticate(socket, here.signedBy(made.text("api_key"), made.text("api_secret"))));
             assertEquals("NOT_AUTHENTICATED", authenticate(socket, exchange.operator()));
         }
+    }
+
+    @Test
+    void shouldEndAListenKeyAtEveryGateway() throws Exception {
+        final RestClient key = person().key;
+        final String target = "userDataStream?listenKey=" + compatible(here, key, "POST", "userDataStream").text("listenKey");
+        ok(compatible(there, key, "PUT", target));
+
+        ok(compatible(here, key, "DELETE", target));
+
+        TestExchange.await(() -> compatible(there, key, "PUT", target).json().path("code").asInt() == -1125);
+    }
+
+    @Test
+    void shouldApplyTheRulesOfWithdrawalsToTransfers() {
+        final Person payer = person();
+        final String thief = person().userId;
+        final String friend = person().userId;
+        ok(exchange.operator().post("/api/v1/admin/assets/QQQ/withdrawal-limit", Map.of("per_day", 10, "approval_above", 6)));
+
+        refused(404, "UNKNOWN_ADDRESS", pay(payer, "transfer?to_user_id=" + thief, 1));
+        save(payer, here, "user:" + thief);
+        refused(409, "ADDRESS_TOO_NEW", pay(payer, "transfer?to_user_id=" + thief, 1));
+        refused(404, "UNKNOWN_ADDRESS", pay(payer, "withdraw?address_id=" + save(payer, there, "user:" + friend), 1));
+        refused(409, "APPROVAL_NEEDED", pay(payer, "transfer?to_user_id=" + friend, 7));
+
+        final String desk = ok(payer.key.post("/api/v1/sub-accounts", Map.of("name", "desk"))).text("user_id");
+        ok(pay(payer, "transfer?to_user_id=" + desk, 100));
+        refused(422, "INSUFFICIENT_BALANCE", pay(payer, "transfer?to_user_id=" + friend, 6));
+        refused(404, "UNKNOWN_ADDRESS", pay(payer, "transfer?sub_account=desk&to_user_id=" + thief, 1));
+        ok(pay(payer, "transfer?sub_account=desk&to_user_id=" + payer.userId, 100));
+
+        ok(pay(payer, "transfer?to_user_id=" + friend, 6));
+        ok(pay(payer, "withdraw?address_id=" + save(payer, there, "bc1q"), 4));
+        refused(422, "DAILY_LIMIT", pay(payer, "transfer?to_user_id=" + friend, 1));
+    }
+
+    @Test
+    void shouldResetAPasswordOnceForEachCodeAndKeepTheOtherProtections() {
+        final Person person = person();
+        final String address = save(person, there, "bc1q");
+        refused(401, "NOT_AUTHENTICATED", person.session(here).post("/api/v1/user/recovery-codes", Map.of("password", "guess")));
+        final String replaced = recoveryCode(person);
+        final String code = recoveryCode(person);
+        addSecondFactor(person);
+
+        refused(401, "WRONG_RECOVERY_CODE", reset(person.name, replaced));
+        refused(401, "WRONG_RECOVERY_CODE", reset(person().name, code));
+        refused(401, "WRONG_RECOVERY_CODE", reset("nobody", code));
+        ok(reset(person.name, code));
+
+        refused(401, "WRONG_RECOVERY_CODE", reset(person.name, code));
+        refused(401, "NOT_AUTHENTICATED", person.session(here).get("/api/v1/orders"));
+        refused(401, "NOT_AUTHENTICATED", logIn(person.name, PASSWORD));
+        refused(401, "CODE_NEEDED", logIn(person.name, "battery staple"));
+        refused(409, "ADDRESS_TOO_NEW", pay(person, "withdraw?address_id=" + address, 1));
+        final String audit = ok(exchange.operator().get("/api/v1/admin/audit?subject=" + person.name)).body();
+        assertTrue(audit.contains("password-reset") && !audit.contains(code), audit);
+    }
+
+    @Test
+    void shouldEndRecoveryCodesAndDelayWithdrawalsWhenThePasswordChanges() {
+        final Person person = person();
+        final String address = save(person, there, "bc1q");
+        final String code = recoveryCode(person);
+
+        ok(person.session(here).post("/api/v1/user/password", Map.of("password", PASSWORD, "new_password", "another horse")));
+
+        refused(401, "WRONG_RECOVERY_CODE", reset(person.name, code));
+        refused(409, "ADDRESS_TOO_NEW", pay(person, "withdraw?address_id=" + address, 1));
+    }
+
+    @Test
+    void shouldDelayGuessesOfACodeFromManyAddresses() {
+        final Person person = person();
+        addSecondFactor(person);
+        final String guess = "{\"username\":\"" + person.name + "\",\"password\":\"" + PASSWORD + "\",\"code\":\"1\"}";
+
+        assertTrue(IntStream.range(1, 12).anyMatch(i ->
+            here.sendWith("POST", "/api/v1/session", guess, Map.of("X-Forwarded-For", "192.0.2." + i)).status() == 429));
+    }
+
+    private static void addSecondFactor(final Person person) {
+        final String secret = ok(person.session(here).get("/api/v1/user/second-factor")).text("secret");
+        ok(person.session(here).post("/api/v1/user/second-factor",
+            Map.of("secret", secret, "code", SecondFactors.code(secret, System.currentTimeMillis()))));
+    }
+
+    private static String recoveryCode(final Person person) {
+        return ok(person.session(here).post("/api/v1/user/recovery-codes", Map.of("password", PASSWORD)))
+            .json().at("/recovery_codes/0").asText();
+    }
+
+    private static Answer reset(final String name, final String code) {
+        return here.post("/api/v1/password-reset",
+            Map.of("username", name, "recovery_code", code, "new_password", "battery staple"));
+    }
+
+    private static String save(final Person person, final RestClient gateway, final String address) {
+        return ok(person.session(gateway).post("/api/v1/user/addresses", Map.of("asset", "QQQ", "address", address)))
+            .text("address_id");
+    }
+
+    private static Answer pay(final Person person, final String target, final int quantity) {
+        return person.key.post("/api/v1/user/" + target,
+            Map.of("asset", "QQQ", "quantity", quantity, "idempotency_key", UUID.randomUUID().toString()));
     }
 
     private static Person person() {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.bourse.client.rest.RestClient;
 import io.bourse.client.rest.RestClient.Answer;
+import io.bourse.engine.EngineLimits;
 import io.bourse.gateway.testing.TestExchange;
 import io.bourse.gateway.testing.WebSocketClient;
 import org.junit.jupiter.api.AfterAll;
@@ -56,6 +57,40 @@ class CompatibleApiTest {
     private static Answer signed(final String method, final String path, final String parameters) throws Exception {
         final String query = timed(parameters);
         return send(method, path + "?" + query + "&signature=" + RestClient.sign(user.apiSecret(), query), "");
+    }
+
+    @Test
+    void shouldShowTheFeesAndFiltersThatApplyToTheAccount() throws Exception {
+        final RestClient operator = exchange.operator();
+        final String market = "/api/v1/admin/markets/CCC_QQQ/";
+        final int ordersMax = EngineLimits.defaults().openOrdersPerAccount();
+        assertEquals(List.of("" + ordersMax, "" + ordersMax),
+            user.get("/api/v3/exchangeInfo?symbol=CCCQQQ").json().findValuesAsText("maxNumOrders"));
+        try {
+            setAccount(3, 7);
+            operator.post(market + "fees", Map.of("fee_tier", 0, "maker_fee_ppm", 0, "taker_fee_ppm", 900)).ok();
+            operator.post(market + "rules", Map.of("taker_fee_ppm", 800)).ok();
+            assertEquals("0.000000", field("GET", "/api/v3/account/commission", "/standardCommission/taker"), "as defined");
+
+            operator.post(market + "fees", Map.of("fee_tier", 3, "maker_fee_ppm", -50, "taker_fee_ppm", 300)).ok();
+            assertEquals("-0.000050", field("GET", "/api/v3/account/commission", "/standardCommission/maker"));
+            assertEquals("0.000300", field("GET", "/sapi/v1/asset/tradeFee", "/0/takerCommission"));
+            assertEquals("0.000300", field("GET", "/api/v3/account", "/commissionRates/taker"));
+            assertEquals("0.000300", field("POST", "/api/v3/order/test", "/standardCommissionForOrder/taker"));
+            assertEquals("7", field("GET", "/api/v3/myFilters", "/exchangeFilters/0/maxNumOrders"));
+        } finally {
+            setAccount(0, 0);
+            operator.post(market + "rules", Map.of("taker_fee_ppm", 0)).ok();
+        }
+    }
+
+    private static void setAccount(final int feeTier, final int ordersMax) {
+        exchange.operator().post("/api/v1/admin/users/" + user.userId() + "/settings",
+            Map.of("trade_group", 0, "fee_tier", feeTier, "max_open_orders", ordersMax, "max_open_notional", 0)).ok();
+    }
+
+    private static String field(final String method, final String path, final String pointer) throws Exception {
+        return signed(method, path, LIMIT + "1&computeCommissionRates=true").ok().json().at(pointer).asText();
     }
 
     @Test

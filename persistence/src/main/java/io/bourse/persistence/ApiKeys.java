@@ -102,8 +102,15 @@ public final class ApiKeys {
                 final SecretBox.Sealed sealed =
                     new SecretBox.Sealed(row.get(API_KEYS.SECRET_NONCE), row.get(API_KEYS.SECRET_CIPHERTEXT));
                 return new ApiKey(apiKey, Algorithm.valueOf(row.get(API_KEYS.ALGORITHM)),
-                    secrets.open(sealed, owner(apiKey, user.userId())), terms(row.into(API_KEYS)), user);
+                    secrets.open(sealed, owner(apiKey, user.userId())), terms(row.into(API_KEYS)), user,
+                    row.get(API_KEYS.LISTEN_EPOCH));
             });
+    }
+
+    /** Ends the listen keys of an API key. */
+    public void endListenKeys(final String apiKey) {
+        dsl.update(API_KEYS).set(API_KEYS.LISTEN_EPOCH, API_KEYS.LISTEN_EPOCH.plus(1))
+            .where(API_KEYS.API_KEY.eq(apiKey)).execute();
     }
 
     /** Revokes a key immediately and permanently; false if it is not an active key of this user. */
@@ -166,7 +173,7 @@ public final class ApiKeys {
             List.of(row.getAddresses()));
     }
 
-    private static String owner(final String apiKey, final UUID userId) {
+    static String owner(final String apiKey, final UUID userId) {
         return apiKey + '/' + userId;
     }
 }

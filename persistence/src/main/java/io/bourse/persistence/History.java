@@ -19,6 +19,7 @@ import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -319,6 +320,11 @@ public final class History implements AutoCloseable {
         return pages.getFirst().union(pages.getLast()).orderBy(TRANSFERS.EVENT_SEQUENCE.desc()).limit(bounded(limit))
             .fetch(row -> new TransferEntry(
                 row.getEventSequence(), row.getKind().getLiteral(), row.getStatus().getLiteral(), transferRow(row, null, null)));
+    }
+
+    /** The fee rates of an account's tier, by instrument id; empty if the account is not stored yet. */
+    public Map<Integer, FeeRates> feeRates(final long accountId) {
+        return FeeRates.byInstrument(dsl, accountId);
     }
 
     /** Settings of an account; empty if the account is not stored yet. */

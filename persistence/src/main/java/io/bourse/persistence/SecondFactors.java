@@ -1,14 +1,14 @@
 package io.bourse.persistence;
 
+import com.eatthepath.otp.TimeBasedOneTimePasswordGenerator;
+import org.apache.commons.codec.binary.Base32;
 import org.jooq.DSLContext;
 
-import java.math.BigInteger;
-import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
+import java.time.Instant;
 import java.util.Locale;
 import java.util.UUID;
-import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 import static io.bourse.persistence.jooq.Tables.SECOND_FACTORS;
@@ -19,11 +19,11 @@ import static io.bourse.persistence.jooq.Tables.SECOND_FACTORS;
  * too; each code is accepted once.
  */
 public final class SecondFactors {
-    private static final String BASE32 = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
+    private static final Base32 BASE32 = new Base32();
+    private static final TimeBasedOneTimePasswordGenerator TOTP = new TimeBasedOneTimePasswordGenerator();
     private static final int SECRET_BYTES = 20;
     private static final int SECRET_LENGTH = SECRET_BYTES * 8 / 5;
-    private static final long STEP_MS = 30_000;
-    private static final int CODES = 1_000_000;
+    private static final long STEP_MS = TOTP.getTimeStep().toMillis();
 
     private final SecureRandom random = new SecureRandom();
     private final DSLContext dsl;
@@ -38,12 +38,7 @@ public final class SecondFactors {
     public String newSecret() {
         final byte[] secret = new byte[SECRET_BYTES];
         random.nextBytes(secret);
-        final StringBuilder text = new StringBuilder(new BigInteger(1, secret).toString(BASE32.length()));
-        text.insert(0, "0".repeat(SECRET_LENGTH - text.length()));
-        for (int i = 0; i < text.length(); i++) {
-            text.setCharAt(i, BASE32.charAt(Character.digit(text.charAt(i), BASE32.length())));
-        }
-        return text.toString();
+        return BASE32.encodeToString(secret);
     }
 
     /** Whether the user must enter codes. */
@@ -103,11 +98,8 @@ public final class SecondFactors {
 
     private static String code(final byte[] secret, final long step) {
         try {
-            final Mac mac = Mac.getInstance("HmacSHA1");
-            mac.init(new SecretKeySpec(secret, "HmacSHA1"));
-            final byte[] hash = mac.doFinal(ByteBuffer.allocate(Long.BYTES).putLong(step).array());
-            final int truncated = ByteBuffer.wrap(hash).getInt(hash[hash.length - 1] & 0xF) & Integer.MAX_VALUE;
-            return String.format(Locale.ROOT, "%06d", truncated % CODES);
+            return TOTP.generateOneTimePasswordString(
+                new SecretKeySpec(secret, TOTP.getAlgorithm()), Instant.ofEpochMilli(step * STEP_MS), Locale.ROOT);
         } catch (final GeneralSecurityException missing) {
             throw new IllegalStateException("this JDK has no HmacSHA1", missing);
         }
@@ -115,19 +107,10 @@ public final class SecondFactors {
 
     /** Decodes a secret; null if it is malformed. */
     private static byte[] bytes(final String base32) {
-        if (base32.length() != SECRET_LENGTH || !base32.matches("[A-Z2-7]*")) {
-            return null;
-        }
-        final StringBuilder digits = new StringBuilder();
-        base32.chars().forEach(c -> digits.append(Character.forDigit(BASE32.indexOf(c), BASE32.length())));
-        final byte[] number = new BigInteger(digits.toString(), BASE32.length()).toByteArray();
-        final byte[] secret = new byte[SECRET_BYTES];
-        final int length = Math.min(number.length, SECRET_BYTES);
-        System.arraycopy(number, number.length - length, secret, SECRET_BYTES - length, length);
-        return secret;
+        return base32.length() == SECRET_LENGTH && base32.matches("[A-Z2-7]*") ? BASE32.decode(base32) : null;
     }
 
-    private static String owner(final UUID userId) {
+    static String owner(final UUID userId) {
         return "second factor/" + userId;
     }
 }

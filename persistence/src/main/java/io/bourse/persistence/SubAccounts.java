@@ -2,6 +2,7 @@ package io.bourse.persistence;
 
 import io.bourse.persistence.jooq.enums.UserRole;
 import org.jooq.DSLContext;
+import org.jooq.impl.DSL;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -38,6 +39,12 @@ public final class SubAccounts {
             .set(USERS.DEMO, false)
             .onConflictDoNothing()
             .execute();
+    }
+
+    /** Whether two existing users are a master and its sub-account, have the same master, or are the same. */
+    public boolean isFamily(final UUID userId, final UUID otherUserId) {
+        return dsl.fetchCount(dsl.selectDistinct(DSL.coalesce(USERS.MASTER_USER_ID, USERS.USER_ID)).from(USERS)
+            .where(USERS.USER_ID.in(userId, otherUserId))) == 1;
     }
 
     /** The names of a user's sub-accounts, sorted. */

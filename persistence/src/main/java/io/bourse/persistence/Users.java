@@ -134,8 +134,9 @@ public final class Users implements AutoCloseable {
      * An active API key with the data needed to verify its signatures.
      *
      * @param secret the characters of the secret as bytes, or an Ed25519 public key in X.509 format
+     * @param listenEpoch listen keys that were created with another value are invalid
      */
-    public record ApiKey(String apiKey, Algorithm algorithm, byte[] secret, KeyTerms terms, User user) {
+    public record ApiKey(String apiKey, Algorithm algorithm, byte[] secret, KeyTerms terms, User user, int listenEpoch) {
         @Override
         public String toString() {
             return "ApiKey[apiKey=" + apiKey + ", user=" + user + "]";
@@ -216,6 +217,16 @@ public final class Users implements AutoCloseable {
     /** Second factors of users. */
     public SecondFactors secondFactors() {
         return secondFactors;
+    }
+
+    /** Recovery codes of users. */
+    public RecoveryCodes recoveryCodes() {
+        return new RecoveryCodes(dsl);
+    }
+
+    /** Replacement of the master key. */
+    public MasterKeyRotation masterKeyRotation() {
+        return new MasterKeyRotation(dsl, secrets);
     }
 
     /** Sub-accounts of users. */
@@ -316,8 +327,15 @@ public final class Users implements AutoCloseable {
         return passwords.hash(password);
     }
 
-    /** Changes the password and ends all sessions of the user. */
+    /** Changes the password and ends all sessions. Removes the recovery codes: a thief of the old password may know them. */
     public void changePassword(final UUID userId, final String passwordHash) {
+        dsl.transaction(transaction -> {
+            setPassword(transaction.dsl(), userId, passwordHash);
+            RecoveryCodes.removeAll(transaction.dsl(), userId);
+        });
+    }
+
+    static void setPassword(final DSLContext dsl, final UUID userId, final String passwordHash) {
         dsl.update(USERS).set(USERS.PASSWORD_HASH, passwordHash).set(USERS.SESSION_EPOCH, USERS.SESSION_EPOCH.plus(1))
             .where(USERS.USER_ID.eq(userId)).execute();
     }

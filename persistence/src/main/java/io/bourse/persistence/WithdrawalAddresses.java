@@ -2,6 +2,7 @@ package io.bourse.persistence;
 
 import io.bourse.persistence.jooq.tables.records.WithdrawalAddressesRecord;
 import io.bourse.persistence.jooq.tables.records.WithdrawalTargetsRecord;
+import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.impl.DSL;
@@ -77,6 +78,13 @@ public final class WithdrawalAddresses {
         });
     }
 
+    /** Makes all addresses of a user unusable for at least this time. */
+    public void suspend(final UUID userId, final Duration delay) {
+        final OffsetDateTime usable = OffsetDateTime.now(ZoneOffset.UTC).plus(delay);
+        dsl.update(WITHDRAWAL_ADDRESSES).set(WITHDRAWAL_ADDRESSES.USABLE, usable)
+            .where(WITHDRAWAL_ADDRESSES.USER_ID.eq(userId)).and(WITHDRAWAL_ADDRESSES.USABLE.lt(usable)).execute();
+    }
+
     /** Removes an address; false if the user has no such address. */
     public boolean remove(final UUID userId, final long addressId) {
         return dsl.update(WITHDRAWAL_ADDRESSES).set(WITHDRAWAL_ADDRESSES.REMOVED, DSL.currentOffsetDateTime())
@@ -113,18 +121,22 @@ public final class WithdrawalAddresses {
             .onConflict(WITHDRAWAL_LIMITS.ASSET).doUpdate().set(changes).execute();
     }
 
-    /** Checks a withdrawal and records its address. Repeating a call with the same idempotency id has no effect. */
+    /** Checks a withdrawal and records its address. An idempotency id counts once towards the limit. */
     public Verdict reserve(
         final UUID idempotencyId, final UUID userId, final long addressId, final String asset, final long amount) {
         return dsl.transactionResult(transaction -> {
             // Locks the user, so that concurrent withdrawals cannot exceed the daily limit.
             lock(transaction.dsl(), userId);
             final WithdrawalTargetsRecord known = transaction.dsl().selectFrom(WITHDRAWAL_TARGETS)
-                .where(WITHDRAWAL_TARGETS.IDEMPOTENCY_ID.eq(idempotencyId)).fetchOne();
+                .where(WITHDRAWAL_TARGETS.IDEMPOTENCY_ID.eq(idempotencyId)).forUpdate().fetchOne();
             if (known != null) {
                 // Another amount has not been checked against the limits.
-                return known.getAmount() != amount || !known.getAsset().equals(asset) || known.getAddressId() != addressId ?
-                    Verdict.IDEMPOTENCY_MISMATCH : known.getNeedsApproval() ? Verdict.APPROVAL_NEEDED : Verdict.OK;
+                if (known.getAmount() != amount || !known.getAsset().equals(asset) || known.getAddressId() != addressId) {
+                    return Verdict.IDEMPOTENCY_MISMATCH;
+                }
+                known.setRequests(known.getRequests() + 1);
+                known.update();
+                return known.getNeedsApproval() ? Verdict.APPROVAL_NEEDED : Verdict.OK;
             }
             final WithdrawalAddressesRecord target = transaction.dsl().selectFrom(WITHDRAWAL_ADDRESSES)
                 .where(WITHDRAWAL_ADDRESSES.ADDRESS_ID.eq(addressId)).and(WITHDRAWAL_ADDRESSES.USER_ID.eq(userId))
@@ -157,9 +169,17 @@ public final class WithdrawalAddresses {
         });
     }
 
-    /** Removes the record of a withdrawal that the engine rejected, so that it does not count towards the limit. */
+    /**
+     * Undoes one {@link #reserve} after a reject. The amount counts towards the limit while another request with the same id
+     * may be executed.
+     */
     public void release(final UUID idempotencyId) {
-        dsl.deleteFrom(WITHDRAWAL_TARGETS).where(WITHDRAWAL_TARGETS.IDEMPOTENCY_ID.eq(idempotencyId)).execute();
+        final Condition target = WITHDRAWAL_TARGETS.IDEMPOTENCY_ID.eq(idempotencyId);
+        dsl.transaction(transaction -> {
+            transaction.dsl().update(WITHDRAWAL_TARGETS).set(WITHDRAWAL_TARGETS.REQUESTS, WITHDRAWAL_TARGETS.REQUESTS.minus(1))
+                .where(target).execute();
+            transaction.dsl().deleteFrom(WITHDRAWAL_TARGETS).where(target).and(WITHDRAWAL_TARGETS.REQUESTS.eq(0)).execute();
+        });
     }
 
     private static void lock(final DSLContext transaction, final UUID userId) {

@@ -73,6 +73,29 @@ class UsersTest {
     }
 
     @Test
+    void shouldKeepSecretsValidThroughARotationOfTheMasterKey() throws Exception {
+        users.create(ALICE, null, null, 1, Role.USER, false);
+        final Users.NewKey key = users.apiKeys().createKey(ALICE);
+        final String factor = users.secondFactors().newSecret();
+        assertTrue(users.secondFactors().set(ALICE, factor, SecondFactors.code(factor, 60_000), 60_000));
+
+        users.masterKeyRotation().begin();
+        assertThrows(IOException.class, users.masterKeyRotation()::finish, "it does not have the new key");
+        try (Users both = connect(masterKey)) {
+            assertTrue(both.apiKeys().key(key.apiKey()).isPresent());
+            both.masterKeyRotation().finish();
+        }
+
+        assertEquals(SecretBox.KEY_LENGTH, Files.size(masterKey));
+        assertThrows(IllegalStateException.class, () -> users.apiKeys().key(key.apiKey()), "the previous key");
+        try (Users after = connect(masterKey)) {
+            assertEquals(key.apiSecret(),
+                new String(after.apiKeys().key(key.apiKey()).orElseThrow().secret(), StandardCharsets.US_ASCII));
+            assertTrue(after.secondFactors().use(ALICE, SecondFactors.code(factor, 90_000), 90_000));
+        }
+    }
+
+    @Test
     void shouldRefuseTakenNamesAccountsAndIds() {
         users.create(ALICE, "Alice", "secret", 1, Role.USER, false);
 
@@ -257,6 +280,9 @@ class UsersTest {
         assertEquals(Verdict.IDEMPOTENCY_MISMATCH, addresses.reserve(new UUID(1, 1), ALICE, old, "BTC", 7));
         assertEquals(Verdict.DAILY_LIMIT, addresses.reserve(new UUID(1, 2), ALICE, old, "BTC", 5));
         assertEquals(Verdict.OK, addresses.reserve(new UUID(1, 3), ALICE, old, "BTC", 4));
+        assertEquals(Verdict.OK, addresses.reserve(new UUID(1, 3), ALICE, old, "BTC", 4));
+        addresses.release(new UUID(1, 3));
+        assertEquals(Verdict.DAILY_LIMIT, addresses.reserve(new UUID(1, 4), ALICE, old, "BTC", 4), "one of two was rejected");
         addresses.release(new UUID(1, 3));
         assertEquals(Verdict.OK, addresses.reserve(new UUID(1, 4), ALICE, old, "BTC", 4));
         TestPostgres.execute(database, "update withdrawal_targets set requested = now() - interval '24 hours'");

@@ -112,6 +112,29 @@ final class PageAccountSystemTest {
     }
 
     @Test
+    void shouldResetAForgottenPassword() {
+        final Page page = register("forgetful");
+        openDialog(page, "Security");
+        page.locator("dialog").getByText("Recovery codes").click();
+        assertThat(page.locator("dialog .main")).hasText("Create new codes");
+        page.locator("dialog [name=password]").fill("correct horse");
+        page.locator("dialog .main").click();
+        final String code = page.locator("dialog code").first().textContent();
+        closeDialog(page);
+        logOut(page);
+
+        openDialog(page, "Forgot your password?");
+        page.getByLabel("Recovery code").fill(code);
+        page.getByLabel("Username").fill("forgetful");
+        page.getByLabel("New password").fill("battery staple");
+        page.locator("dialog .main").click();
+        page.locator("dialog [name=password]").fill("battery staple");
+        page.getByLabel("Username").fill("forgetful");
+        page.locator("dialog .main").click();
+        assertThat(page.locator("#account")).hasText("forgetful");
+    }
+
+    @Test
     void shouldLogInWithAPasskeyAndConfirmThePasswordWithIt() {
         final Page page = register("passkey-test");
         final CDPSession session = page.context().newCDPSession(page);

@@ -51,6 +51,7 @@ final class UpSystemTest {
                 .json().size() > WEEKS_OF_THE_PAST, "a new market of the demonstration has a past");
             assertTrue(exchange.command("status").ok().output().toLowerCase().contains("leader"));
             assertTopEndsByKey(exchange);
+            assertPlayWalletSettles(exchange);
 
             final RestClient user = holdSomething(exchange);
             final String balances = user.get("/api/v1/user/balances").ok().json().toString();
@@ -68,6 +69,20 @@ final class UpSystemTest {
             exchange.down();
             assertEquals(List.of(), exchange.processes().descriptions());
         }
+    }
+
+    private static void assertPlayWalletSettles(final ExchangeProcess exchange) {
+        final RestClient anybody = RestClient.anonymous(exchange.url());
+        final Map<String, String> logIn = Map.of("username", "payee", "password", "correct horse");
+        anybody.post("/api/v1/users", logIn).ok();
+        final RestClient user = anybody.withToken(anybody.post("/api/v1/session", logIn).ok().text("token"));
+        final String id = user.post("/api/v1/user/addresses", Map.of("asset", "SOL", "address", "mine")).ok().text("address_id");
+
+        assertEquals("1", user.post("/api/v1/user/withdraw",
+            Map.of("asset", "SOL", "quantity", "1", "idempotency_key", "w", "address_id", id)).ok().text("locked"));
+
+        Await.until("the settlement by the play wallet", PATIENCE,
+            () -> "SETTLED".equals(user.get("/api/v1/user/transfers").json().at("/0/transfer_status").asText()));
     }
 
     /**

@@ -36,7 +36,7 @@ public final class Authenticator {
     /** Smaller timestamps are in seconds, not in milliseconds. */
     private static final long SECONDS_BELOW = 100_000_000_000L;
     private static final Users.ApiKey NOBODY = new Users.ApiKey(
-        "", Users.Algorithm.HMAC, "nobody".getBytes(StandardCharsets.US_ASCII), Users.KeyTerms.ALL, null);
+        "", Users.Algorithm.HMAC, "nobody".getBytes(StandardCharsets.US_ASCII), Users.KeyTerms.ALL, null, 0);
 
     private final Users users;
     private final Workers workers;
@@ -268,17 +268,20 @@ public final class Authenticator {
 
     /** Creates a listen key for an API key, see {@link ListenKeys}. */
     public String newListenKey(final String apiKey) {
-        return listenKeys.create(apiKey);
+        // Not from the cache: another gateway may have just ended the previous listen key.
+        keys.forget(apiKey);
+        return listenKeys.create(users.apiKeys().key(apiKey).orElseThrow(HttpError::notAuthenticated));
     }
 
     /** The user of a listen key; fails if it or its API key is no longer valid. */
     public Principal listener(final String listenKey, final String address) {
-        return key(listenKeys.apiKey(listenKey), address);
+        return checked(listenKeys.verify(listenKey, apiKey -> find(apiKey, address)), address);
     }
 
-    /** Ends a listen key; streams under it end within seconds. */
-    public void endListenKey(final String listenKey) {
-        listenKeys.end(listenKey);
+    /** Ends the listen keys of an API key at all gateways; their streams end within seconds. */
+    public void endListenKeys(final String apiKey) {
+        users.apiKeys().endListenKeys(apiKey);
+        keys.forget(apiKey);
     }
 
     /** The error for unsigned requests to a demo instance that come through a proxy. */

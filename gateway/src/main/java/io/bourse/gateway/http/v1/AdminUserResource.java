@@ -62,13 +62,11 @@ final class AdminUserResource {
         if (user.username() == null) {
             throw HttpError.conflict("NO_USERNAME", "The user was made without a name, and has no password.");
         }
-        final String hash = services.workers().hashPassword(call.request().network(), () -> services.users().hash(password));
-        services.users().changePassword(user.userId(), hash);
+        SecurityResource.setPassword(services, call, user.userId(), password);
         if (!keepsSecondFactor) {
             services.users().secondFactors().remove(user.userId());
             services.users().passkeys().removeAll(user.userId());
         }
-        services.authenticator().forgetUser(user.userId());
         return HttpAnswer.ok(Json.object("status", "Reset Password", "user_id", user.userId().toString(), "password", password));
     }
 

@@ -133,7 +133,7 @@ final class CustodyResource {
         if (services.history().pendingWithdrawals(id - 1, 1, true).stream().anyMatch(row -> row.withdrawalId() == id)) {
             throw HttpError.conflict("APPROVAL_NEEDED", "This withdrawal needs the approval of two operators.");
         }
-        // The address is lost if a request was repeated while the engine rejected it. It was not checked against limits then.
+        // A withdrawal without an address was not checked against the limits.
         if (!services.isDemo() && services.history().pendingWithdrawals(id - 1, 1, false).stream()
             .anyMatch(row -> row.withdrawalId() == id && row.target() == null)) {
             throw HttpError.conflict("NO_ADDRESS", "This withdrawal has no address: reject it.");

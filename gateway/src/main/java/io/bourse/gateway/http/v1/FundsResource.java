@@ -27,6 +27,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import static io.bourse.gateway.http.Route.Access.READ;
 import static io.bourse.gateway.http.Route.Access.TRADE;
 import static io.bourse.gateway.http.Route.Access.WITHDRAW;
+import static io.bourse.gateway.http.v1.WithdrawalAddressResource.external;
+import static io.bourse.gateway.http.v1.WithdrawalAddressResource.ofUser;
+import static io.bourse.gateway.http.v1.WithdrawalAddressResource.reserve;
 
 /** Deposits, withdrawals, transfers and balances of the caller. */
 final class FundsResource {
@@ -80,18 +83,18 @@ final class FundsResource {
     }
 
     private HttpAnswer withdraw(final HttpCall call) {
-        final AtomicBoolean isSettled = new AtomicBoolean(services.isAutoSettle());
-        final boolean isDemo = services.isDemo();
-        final String addressId = isDemo ? null : call.parameters().required("address_id");
+        final String addressId =
+            services.isDemo() ? call.parameters().text("address_id") : call.parameters().required("address_id");
+        // On a demo instance an address chooses the way of real money, through the play wallet.
+        final AtomicBoolean isSettled = new AtomicBoolean(services.isAutoSettle() && !(services.isDemo() && addressId != null));
         final Transfer withdrawal = read("withdrawal", call, 0);
         final Result result = transfers.once(withdrawal, () -> {
-            if (!isDemo && WithdrawalAddressResource.reserve(services, withdrawal.id(), call.principal().user().userId(),
-                addressId, withdrawal.asset(), withdrawal.amount())) {
+            if (addressId != null && reserve(services, call, withdrawal, external(services, call, addressId))) {
                 isSettled.set(false);
             }
             final Outcome outcome = services.cluster().requestWithdrawal(withdrawal.accountId(),
                 withdrawal.asset().assetId(), withdrawal.amount(), withdrawal.id(), isSettled.get()).join();
-            if (!isDemo && !outcome.isOk()) {
+            if (addressId != null && !outcome.isOk()) {
                 services.users().withdrawalAddresses().release(withdrawal.id());
             }
             return outcome;
@@ -105,8 +108,21 @@ final class FundsResource {
     private HttpAnswer transfer(final HttpCall call) {
         final UUID toUserId = UserLookup.id(call.parameters().required("to_user_id"));
         final Transfer transfer = read("transfer", call, UserLookup.byId(services, toUserId).accountId());
-        final Result result = transfers.once(transfer, () -> services.cluster().transfer(
-            transfer.accountId(), transfer.toAccountId(), transfer.asset().assetId(), transfer.amount(), transfer.id()).join());
+        final Result result = transfers.once(transfer, () -> {
+            // Otherwise a thief would avoid the rules of withdrawals by way of an own account.
+            final boolean isLimited =
+                !services.isDemo() && !services.users().subAccounts().isFamily(call.principal().user().userId(), toUserId);
+            if (isLimited && reserve(services, call, transfer, ofUser(services, call, toUserId, transfer.asset()))) {
+                services.users().withdrawalAddresses().release(transfer.id());
+                throw HttpError.conflict("APPROVAL_NEEDED", "This quantity needs the approval of operators: withdraw it.");
+            }
+            final Outcome outcome = services.cluster().transfer(transfer.accountId(), transfer.toAccountId(),
+                transfer.asset().assetId(), transfer.amount(), transfer.id()).join();
+            if (isLimited && !outcome.isOk()) {
+                services.users().withdrawalAddresses().release(transfer.id());
+            }
+            return outcome;
+        });
         final Map<String, Object> answer = answer("Transferred", call, transfer, result);
         answer.put("to_user_id", toUserId.toString());
         return HttpAnswer.ok(answer);

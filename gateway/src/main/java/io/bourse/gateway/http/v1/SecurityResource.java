@@ -7,6 +7,8 @@ import io.bourse.gateway.http.HttpCall;
 import io.bourse.gateway.http.HttpError;
 import io.bourse.gateway.http.Json;
 import io.bourse.gateway.http.Route;
+import io.bourse.gateway.http.identity.Audit;
+import io.bourse.persistence.AuditLog;
 import io.bourse.persistence.UserSessions;
 import io.bourse.persistence.Users;
 
@@ -15,9 +17,11 @@ import java.util.Map;
 import java.util.UUID;
 
 import static io.bourse.gateway.http.Route.Access.LOGIN;
+import static io.bourse.gateway.http.Route.Access.PUBLIC;
 
-/** Passwords, second factors and sessions of the caller. Requires a recent log-in. */
+/** Passwords, second factors and sessions of the caller. Requires a recent log-in or a recovery code. */
 final class SecurityResource {
+    private static final String RESET = "/api/v1/password-reset";
     private static final AnswerSchema DONE = AnswerSchema.of("status", "user_id");
 
     private final Services services;
@@ -30,6 +34,10 @@ final class SecurityResource {
         return List.of(
             Route.post("/api/v1/user/password", LOGIN, this::changePassword, Field.secret("password"),
                 Field.secret("new_password")).answering(DONE),
+            Route.post("/api/v1/user/recovery-codes", LOGIN, this::renewRecoveryCodes, Field.secret("password"))
+                .answering(AnswerSchema.of("status", "recovery_codes[]")),
+            Route.post(RESET, PUBLIC, this::resetPassword, Field.text("username"), Field.secret("recovery_code"),
+                Field.secret("new_password")).answering(DONE),
             Route.get("/api/v1/user/second-factor", LOGIN, this::offerSecondFactor)
                 .answering(AnswerSchema.of("is_set", "secret", "uri")),
             Route.post("/api/v1/user/second-factor", LOGIN, this::setSecondFactor, Field.secret("secret"),
@@ -41,20 +49,57 @@ final class SecurityResource {
             Route.delete("/api/v1/sessions/{id}", LOGIN, this::endSession).answering(DONE));
     }
 
-    /** Requires the old password, so that an unattended browser is not enough to take over the account. */
     private HttpAnswer changePassword(final HttpCall call) {
-        final String password = call.parameters().required("password");
         final String newPassword = SignUpResource.checkedPassword(call.parameters().required("new_password"));
+        final UUID userId = confirmPassword(call);
+        setPassword(services, call, userId, newPassword);
+        return done("Changed Password", call);
+    }
+
+    /** Sets a password, ends all sessions and delays withdrawals. */
+    static void setPassword(final Services services, final HttpCall call, final UUID userId, final String password) {
+        final String hash = services.workers().hashPassword(call.request().network(), () -> services.users().hash(password));
+        services.users().withdrawalAddresses().suspend(userId, services.addressDelay());
+        services.users().changePassword(userId, hash);
+        services.authenticator().forgetUser(userId);
+    }
+
+    private HttpAnswer renewRecoveryCodes(final HttpCall call) {
+        return HttpAnswer.ok(Json.object(
+            "status", "Created Recovery Codes", "recovery_codes", services.users().recoveryCodes().renew(confirmPassword(call))));
+    }
+
+    /** A code replaces only the password: the next log-in still needs the second factor. */
+    private HttpAnswer resetPassword(final HttpCall call) {
+        final String username = call.parameters().required("username");
+        final String code = call.parameters().required("recovery_code");
+        final String newPassword = SignUpResource.checkedPassword(call.parameters().required("new_password"));
+        final String network = call.request().network();
+        // Counted apart from log-ins: a user who has forgotten the password has usually tried several.
+        final String attempt = "reset " + username;
+        services.loginDelays().onAttempt(attempt, network);
+        return services.audit().around(new Audit.Demand(new AuditLog.Actor(null, null, call.request().remoteAddress()),
+            "POST " + RESET, Users.usernameKey(username), Map.of("username", username), false), Map.of(), () -> {
+                final String hash = services.workers().hashPassword(network, () -> services.users().hash(newPassword));
+                final UUID userId = services.users().recoveryCodes().resetPassword(username, code, hash).orElseThrow(() ->
+                    HttpError.of(401, "WRONG_RECOVERY_CODE", "The username or the code is wrong, or the code was used before."));
+                services.users().withdrawalAddresses().suspend(userId, services.addressDelay());
+                services.authenticator().forgetUser(userId);
+                services.loginDelays().onSuccess(attempt, network);
+                return HttpAnswer.ok(Json.object("status", "Reset Password", "user_id", userId.toString()));
+            });
+    }
+
+    /** Requires the password, so that an unattended browser is not enough to take over the account. */
+    private UUID confirmPassword(final HttpCall call) {
+        final String password = call.parameters().required("password");
         final String network = call.request().network();
         final Users.User user = call.principal().user();
         services.loginDelays().onAttempt(user.username(), network);
         services.workers().hashPassword(network, () -> services.users().authenticate(user.username(), password))
             .orElseThrow(HttpError::notAuthenticated);
         services.loginDelays().onSuccess(user.username(), network);
-        final String hash = services.workers().hashPassword(network, () -> services.users().hash(newPassword));
-        services.users().changePassword(user.userId(), hash);
-        services.authenticator().forgetUser(user.userId());
-        return done("Changed Password", call);
+        return user.userId();
     }
 
     /** Creates a secret for an authenticator app. It takes effect when it is sent back with a code of the app. */
@@ -76,6 +121,7 @@ final class SecurityResource {
     }
 
     private HttpAnswer removeSecondFactor(final HttpCall call) {
+        services.users().withdrawalAddresses().suspend(call.principal().user().userId(), services.addressDelay());
         services.users().secondFactors().remove(call.principal().user().userId());
         return done("Removed Second Factor", call);
     }

@@ -114,9 +114,13 @@ final class UserResource {
         }
         final boolean hasApp = services.users().secondFactors().isSet(user.userId());
         if (hasApp && code != null) {
+            // Six digits could be guessed from many addresses. Only somebody with the password can cause this delay.
+            final String everywhere = "codes of " + user.userId();
+            services.loginDelays().onAttempt(user.username(), everywhere);
             if (!services.users().secondFactors().use(user.userId(), code, System.currentTimeMillis())) {
                 throw HttpError.of(401, "WRONG_CODE", "The code is not the present one, or it was used before.");
             }
+            services.loginDelays().onSuccess(user.username(), everywhere);
             return;
         }
         final List<Passkeys.Passkey> own = services.users().passkeys().list(user.userId());

@@ -9,6 +9,7 @@ import io.bourse.gateway.http.HttpError;
 import io.bourse.gateway.http.HttpErrors;
 import io.bourse.gateway.http.Json;
 import io.bourse.gateway.http.Route;
+import io.bourse.gateway.http.v1.IdempotentTransfers.Transfer;
 import io.bourse.persistence.WithdrawalAddresses;
 import io.bourse.persistence.WithdrawalAddresses.Address;
 import io.bourse.persistence.WithdrawalAddresses.Limit;
@@ -29,6 +30,8 @@ import static io.bourse.gateway.http.Route.Access.WITHDRAW;
  */
 final class WithdrawalAddressResource {
     private static final String PATH = "/api/v1/user/addresses";
+    /** Begins the address of another user of this exchange. The user id follows. */
+    private static final String USER_PREFIX = "user:";
     private static final AnswerSchema ADDRESS = AnswerSchema.of("address_id", "asset", "address", "name", "usable");
 
     private static final AnswerSchema LIMIT = AnswerSchema.of("asset").optional("per_day", "approval_above");
@@ -112,25 +115,39 @@ final class WithdrawalAddressResource {
         }
     }
 
+    /** The caller's address outside of the exchange with this id; 404 if there is none. */
+    static Address external(final Services services, final HttpCall call, final String addressId) {
+        return services.users().withdrawalAddresses().list(call.principal().user().userId()).stream()
+            .filter(each -> each.addressId() == id(addressId) && !each.address().startsWith(USER_PREFIX))
+            .findFirst().orElseThrow(WithdrawalAddressResource::unknown);
+    }
+
+    /** The caller's address for transfers of an asset to another user; 404 if there is none. */
+    static Address ofUser(final Services services, final HttpCall call, final UUID toUserId, final Asset asset) {
+        final String address = USER_PREFIX + toUserId;
+        return services.users().withdrawalAddresses().list(call.principal().user().userId()).stream()
+            .filter(each -> each.address().equals(address) && each.asset().equals(asset.symbol()))
+            .findFirst().orElseThrow(() -> HttpError.notFound("UNKNOWN_ADDRESS", "Save the address " + address +
+                " for this asset first: POST " + PATH + ". A sub-account transfers to other users through its master."));
+    }
+
     /**
-     * Reserves a withdrawal to an address; blocks.
+     * Reserves a withdrawal or transfer to an address; blocks.
      *
      * @return whether two operators have to approve it
      * @throws HttpError if the address is unknown or too new, or the daily limit is exceeded
      */
-    static boolean reserve(
-        final Services services, final UUID idempotencyId, final UUID userId, final String addressId, final Asset asset,
-        final long amount) {
-        return switch (services.users().withdrawalAddresses()
-            .reserve(idempotencyId, userId, id(addressId), asset.symbol(), amount)) {
+    static boolean reserve(final Services services, final HttpCall call, final Transfer transfer, final Address address) {
+        return switch (services.users().withdrawalAddresses().reserve(
+            transfer.id(), call.principal().user().userId(), address.addressId(), transfer.asset().symbol(), transfer.amount())) {
             case OK -> false;
             case APPROVAL_NEEDED -> true;
             case IDEMPOTENCY_MISMATCH -> throw HttpErrors.of(ResultCode.IDEMPOTENCY_MISMATCH);
             case UNKNOWN_ADDRESS -> throw unknown();
             case ADDRESS_TOO_NEW -> throw HttpError.conflict("ADDRESS_TOO_NEW",
-                "Withdrawals to this address are not allowed yet: see its field 'usable'.");
+                "Payments to this address are not allowed yet: see its field 'usable'.");
             case DAILY_LIMIT -> throw HttpError.of(422, "DAILY_LIMIT",
-                "The withdrawal would exceed the user's limit for this asset in 24 hours.");
+                "The quantity would exceed the user's limit for this asset in 24 hours.");
         };
     }
 

@@ -9,8 +9,11 @@ import io.bourse.gateway.http.HttpError;
 import io.bourse.gateway.http.HttpErrors;
 import io.bourse.gateway.http.Json;
 import io.bourse.gateway.http.identity.Principal;
+import io.bourse.gateway.http.v1.ReadYourWrites;
 import io.bourse.gateway.http.v1.Services;
 import io.bourse.gateway.http.v3.CompatibleApi.Endpoint;
+import io.bourse.persistence.FeeRates;
+import io.bourse.persistence.History;
 import io.bourse.persistence.Users.Scope;
 
 import java.math.BigDecimal;
@@ -18,7 +21,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.ToIntFunction;
+import java.util.function.Function;
+import static io.bourse.gateway.http.v3.MarketEndpoints.OPEN_ORDERS_MAX;
 
 /** Balances, fees and permissions of an account. */
 final class AccountEndpoints {
@@ -33,9 +37,13 @@ final class AccountEndpoints {
     void addTo(final Map<String, Endpoint> endpoints) {
         endpoints.put("GET /api/v3/account", new Endpoint(20, Scope.READ, this::account));
         endpoints.put("GET /api/v3/account/commission", new Endpoint(20, Scope.READ, this::commission));
+        endpoints.put("GET /api/v3/myFilters", new Endpoint(40, Scope.READ, this::filters));
         endpoints.put("POST /api/v3/userDataStream", new Endpoint(2, Scope.READ, false, call ->
             HttpAnswer.ok(Json.object("listenKey", services.authenticator().newListenKey(call.apiKey())))));
-        endpoints.put("PUT /api/v3/userDataStream", new Endpoint(2, Scope.READ, false, this::keepListenKey));
+        endpoints.put("PUT /api/v3/userDataStream", new Endpoint(2, Scope.READ, false, call -> {
+            listener(call);
+            return HttpAnswer.ok(Map.of());
+        }));
         endpoints.put("DELETE /api/v3/userDataStream", new Endpoint(2, Scope.READ, false, this::endListenKey));
         endpoints.put("GET /sapi/v1/system/status",
             new Endpoint(1, null, call -> HttpAnswer.ok(Json.object("status", 0, "msg", "normal"))));
@@ -49,37 +57,65 @@ final class AccountEndpoints {
     }
 
     /** Checks a listen key; 401 unless it belongs to the caller. */
-    private HttpAnswer keepListenKey(final Call call) {
+    private Principal listener(final Call call) {
         final Principal owner = services.authenticator().listener(call.form().required("listenKey"), call.address());
         if (owner.accountId() != call.accountId()) {
             throw HttpError.of(401, "UNKNOWN_LISTEN_KEY", "This listenKey does not exist.");
         }
-        return HttpAnswer.ok(Map.of());
+        return owner;
     }
 
     private HttpAnswer endListenKey(final Call call) {
-        final HttpAnswer answer = keepListenKey(call);
-        services.authenticator().endListenKey(call.form().text("listenKey"));
-        return answer;
+        services.authenticator().endListenKeys(listener(call).apiKey());
+        return HttpAnswer.ok(Map.of());
+    }
+
+    /** The filters of a market with the caller's own limit of open orders. */
+    private HttpAnswer filters(final Call call) {
+        final Instrument instrument = services.catalogue().instrument(call.form().required("symbol"));
+        ReadYourWrites.awaitAccount(services, call.accountId());
+        final int ordersMax = services.history().accountSettings(call.accountId()).map(History.AccountSettings::maxOpenOrders)
+            .filter(own -> own > 0 && own < OPEN_ORDERS_MAX).orElse(OPEN_ORDERS_MAX);
+        return HttpAnswer.ok(Json.object("exchangeFilters", MarketEndpoints.exchangeFilters(ordersMax),
+            "symbolFilters", MarketEndpoints.filters(instrument, ordersMax), "assetFilters", List.of()));
     }
 
     private HttpAnswer commission(final Call call) {
-        final Map<String, Object> none = Json.object("maker", "0", "taker", "0", "buyer", "0", "seller", "0");
         final Instrument instrument = services.catalogue().instrument(call.form().required("symbol"));
-        return HttpAnswer.ok(Json.object(
-            "symbol", MarketEndpoints.symbol(instrument),
-            "standardCommission", Json.object("maker", rate(instrument.makerFeePpm()), "taker", rate(instrument.takerFeePpm()),
-                "buyer", "0", "seller", "0"),
-            "specialCommission", none, "taxCommission", none,
-            "discount", Json.object(
-                "enabledForAccount", false, "enabledForSymbol", false, "discountAsset", "", "discount", "0")));
+        final Map<String, Object> answer = Json.object("symbol", MarketEndpoints.symbol(instrument));
+        answer.putAll(commission(services, call, instrument, ""));
+        return HttpAnswer.ok(answer);
+    }
+
+    /** The caller's rates in a market. The names of the three kinds of commission end with the suffix. */
+    static Map<String, Object> commission(
+        final Services services, final Call call, final Instrument instrument, final String suffix) {
+        ReadYourWrites.awaitAccount(services, call.accountId());
+        final Map<String, Object> none = text(new FeeRates(0, 0));
+        return Json.object(
+            "standardCommission" + suffix, text(feeRates(services, call).apply(instrument)),
+            "specialCommission" + suffix, none, "taxCommission" + suffix, none,
+            "discount", Json.object("enabledForAccount", false, "enabledForSymbol", false, "discountAsset", "", "discount", "0"));
+    }
+
+    /** The rates of the caller's tier. An account or market that PostgreSQL does not have yet has the public rates. */
+    private static Function<Instrument, FeeRates> feeRates(final Services services, final Call call) {
+        final Map<Integer, FeeRates> stored = services.history().feeRates(call.accountId());
+        return instrument ->
+            stored.getOrDefault(instrument.instrumentId(), new FeeRates(instrument.makerFeePpm(), instrument.takerFeePpm()));
+    }
+
+    private static Map<String, Object> text(final FeeRates rates) {
+        return Json.object("maker", rate(rates.makerPpm()), "taker", rate(rates.takerPpm()), "buyer", "0", "seller", "0");
     }
 
     private HttpAnswer fees(final Call call) {
         final List<Instrument> instruments = MarketEndpoints.instruments(services, call);
-        return HttpAnswer.ok(instruments.stream().map(
-            instrument -> Json.object("symbol", MarketEndpoints.symbol(instrument),
-                "makerCommission", rate(instrument.makerFeePpm()), "takerCommission", rate(instrument.takerFeePpm()))).toList());
+        ReadYourWrites.awaitAccount(services, call.accountId());
+        final Function<Instrument, FeeRates> rates = feeRates(services, call);
+        return HttpAnswer.ok(instruments.stream().map(instrument -> Json.object("symbol", MarketEndpoints.symbol(instrument),
+            "makerCommission", rate(rates.apply(instrument).makerPpm()),
+            "takerCommission", rate(rates.apply(instrument).takerPpm()))).toList());
     }
 
     /** The exchange charges no fee for withdrawals; a custodian may. */
@@ -101,13 +137,15 @@ final class AccountEndpoints {
                     "locked", asset.amountText(balance.locked())));
             }
         }
-        final int makerPpm = highest(Instrument::makerFeePpm);
-        final int takerPpm = highest(Instrument::takerFeePpm);
+        // Rates differ by market, but this answer has a single rate for all: the highest.
+        final List<FeeRates> rates = services.catalogue().instruments().stream().map(feeRates(services, call)).toList();
+        final int makerPpm = rates.stream().mapToInt(FeeRates::makerPpm).max().orElse(0);
+        final int takerPpm = rates.stream().mapToInt(FeeRates::takerPpm).max().orElse(0);
         final boolean isActive = !call.principal().user().blocked();
         return HttpAnswer.ok(Json.object(
             "makerCommission", makerPpm / 100, "takerCommission", takerPpm / 100,
             "buyerCommission", 0, "sellerCommission", 0,
-            "commissionRates", Json.object("maker", rate(makerPpm), "taker", rate(takerPpm), "buyer", "0", "seller", "0"),
+            "commissionRates", text(new FeeRates(makerPpm, takerPpm)),
             "canTrade", isActive && !call.principal().user().tradingBlocked() &&
                 call.principal().scopes().contains(Scope.TRADE),
             "canWithdraw", isActive && call.principal().scopes().contains(Scope.WITHDRAW), "canDeposit", isActive,
@@ -131,11 +169,6 @@ final class AccountEndpoints {
         final Balances balances = services.cluster().balances(call.accountId()).join();
         HttpErrors.requireOk(balances.code());
         return balances;
-    }
-
-    /** Rates differ by market, but this API has a single rate for all: the highest is returned. */
-    private int highest(final ToIntFunction<Instrument> feePpm) {
-        return services.catalogue().instruments().stream().mapToInt(feePpm).max().orElse(0);
     }
 
     private static String rate(final int ppm) {

@@ -55,6 +55,7 @@ public final class CompatibleApi {
         Map.entry("allOrderLists", "GET /api/v3/allOrderList"), Map.entry("myTrades", "GET /api/v3/myTrades"),
         Map.entry("myAllocations", "GET /api/v3/myAllocations"),
         Map.entry("myPreventedMatches", "GET /api/v3/myPreventedMatches"),
+        Map.entry("myFilters", "GET /api/v3/myFilters"),
         Map.entry("account.status", "GET /api/v3/account"), Map.entry("account.commission", "GET /api/v3/account/commission"),
         Map.entry("account.rateLimits.orders", "GET /api/v3/rateLimit/order"),
         Map.entry("userDataStream.start", "POST /api/v3/userDataStream"),

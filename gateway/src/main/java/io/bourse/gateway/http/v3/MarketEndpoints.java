@@ -24,6 +24,8 @@ import java.util.concurrent.TimeUnit;
 
 /** Public market data. */
 final class MarketEndpoints {
+    /** The engine's limit for an account with its sub-accounts, in one market or in all together. */
+    static final int OPEN_ORDERS_MAX = 100_000;
     private static final int DEPTH_LEVELS_MAX = 5_000;
     private static final int ROWS = 500;
     private static final int ROWS_MAX = 1_000;
@@ -68,7 +70,7 @@ final class MarketEndpoints {
                 RequestWeights.limit("REQUEST_WEIGHT", "MINUTE", 1, RequestWeights.WEIGHT_MAX),
                 RequestWeights.limit("ORDERS", "SECOND", 10, OrderCounts.MAX_10S),
                 RequestWeights.limit("ORDERS", "DAY", 1, OrderCounts.MAX_DAY)),
-            "exchangeFilters", List.of(),
+            "exchangeFilters", exchangeFilters(OPEN_ORDERS_MAX),
             "symbols", instruments.stream().map(MarketEndpoints::market).toList()));
     }
 
@@ -87,19 +89,29 @@ final class MarketEndpoints {
             "icebergAllowed", true, "ocoAllowed", true, "otoAllowed", true, "quoteOrderQtyMarketAllowed", true,
             "allowTrailingStop", true, "cancelReplaceAllowed", true, "amendAllowed", true, "pegInstructionsAllowed", true,
             "isSpotTradingAllowed", true, "isMarginTradingAllowed", false,
-            "filters", filters(instrument),
+            "filters", filters(instrument, OPEN_ORDERS_MAX),
             "permissions", List.of("SPOT"), "permissionSets", List.of(List.of("SPOT")),
             "defaultSelfTradePreventionMode", "NONE",
             "allowedSelfTradePreventionModes",
             List.of("NONE", "EXPIRE_TAKER", "EXPIRE_MAKER", "EXPIRE_BOTH", "DECREMENT"));
     }
 
-    private static List<Object> filters(final Instrument instrument) {
+    private static Map<String, Object> lotSize(final String filterType, final Instrument instrument) {
+        return Json.object("filterType", filterType, "minQty", instrument.quantityText(instrument.minQuantityLots()),
+            "maxQty", instrument.quantityText(instrument.maxQuantityLots()), "stepSize", instrument.stepSizeText());
+    }
+
+    static List<Object> exchangeFilters(final int ordersMax) {
+        return List.of(Json.object("filterType", "EXCHANGE_MAX_NUM_ORDERS", "maxNumOrders", ordersMax));
+    }
+
+    static List<Object> filters(final Instrument instrument, final int ordersMax) {
         final List<Object> filters = new ArrayList<>(List.of(
             Json.object("filterType", "PRICE_FILTER", "minPrice", instrument.tickSizeText(),
                 "maxPrice", instrument.priceText(instrument.maxPriceTicks()), "tickSize", instrument.tickSizeText()),
-            Json.object("filterType", "LOT_SIZE", "minQty", instrument.quantityText(instrument.minQuantityLots()),
-                "maxQty", instrument.quantityText(instrument.maxQuantityLots()), "stepSize", instrument.stepSizeText()),
+            lotSize("LOT_SIZE", instrument),
+            lotSize("MARKET_LOT_SIZE", instrument),
+            Json.object("filterType", "MAX_NUM_ORDERS", "maxNumOrders", ordersMax),
             Json.object("filterType", "NOTIONAL", "minNotional", instrument.quoteText(instrument.minNotional()),
                 "applyMinToMarket", false, "maxNotional", instrument.quoteText(instrument.maxNotional()),
                 "applyMaxToMarket", false, "avgPriceMins", 0),

@@ -57,8 +57,9 @@ final class OrderEndpoints {
     void addTo(final Map<String, Endpoint> endpoints) {
         endpoints.put("POST /api/v3/order", new Endpoint(1, Scope.TRADE, call -> create(call, form(call))));
         endpoints.put("POST /api/v3/order/test", new Endpoint(1, Scope.TRADE, call -> {
-            form(call);
-            return HttpAnswer.ok(Map.of());
+            final Instrument instrument = form(call).instrument();
+            return HttpAnswer.ok("true".equals(call.form().text("computeCommissionRates")) ?
+                AccountEndpoints.commission(services, call, instrument, "ForOrder") : Map.of());
         }));
         endpoints.put("GET /api/v3/order", new Endpoint(4, Scope.READ, this::show));
         endpoints.put("DELETE /api/v3/order", new Endpoint(1, Scope.TRADE, this::cancel));

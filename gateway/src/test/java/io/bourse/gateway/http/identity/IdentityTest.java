@@ -66,7 +66,7 @@ class IdentityTest {
     }
 
     private static Users.ApiKey key(final Users.Algorithm algorithm, final byte[] secret) {
-        return new Users.ApiKey("key", algorithm, secret, Users.KeyTerms.ALL, null);
+        return new Users.ApiKey("key", algorithm, secret, Users.KeyTerms.ALL, null, 0);
     }
 
     private static boolean isSigned(
