@@ -193,6 +193,7 @@ public final class Gateway implements AutoCloseable {
         final CompatibleStreams streams = open(new CompatibleStreams(services, hub::hasReaders, hub::onUpdate));
         final WebSocketServer webSockets = open(new WebSocketServer(new SocketServices(
             hub, privateStreams, accountEvents, catalogue, authenticator, streams, compatibleApi), origins));
+        webSockets.watchCluster(loops, cluster.requests()::isConnected);
         final HttpServer server =
             open(HttpServer.start(loops, address, router, origins, webSockets, options.connectionsPerAddress(),
                 options.proxies(), tls("--http-tls", options.httpTls(), "TLSv1.3", "TLSv1.2")));

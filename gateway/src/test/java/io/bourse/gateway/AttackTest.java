@@ -136,6 +136,23 @@ class AttackTest {
     }
 
     @Test
+    void shouldExecuteNothingAndClosePrivateStreamsAtAGatewayWithoutTheCluster() throws Exception {
+        final RestClient key = person().key;
+        final String[] options = exchange.gatewayOptions("--cluster-port-base", "" + TestExchange.freePortBase());
+        try (Gateway cutOff = Gateway.launch(GatewayOptions.parse(options));
+            WebSocketClient own = new WebSocketClient(cutOff.port());
+            WebSocketClient market = new WebSocketClient(cutOff.port())) {
+            assertEquals("", authenticate(own, key));
+            ask(own, "SUBSCRIBE", List.of("user"));
+            ask(market, "SUBSCRIBE", List.of("trade.AAA_QQQ"));
+
+            refused(503, "NO_LEADER", key.at("http://localhost:" + cutOff.port()).send("POST", ORDER, TERMS));
+            assertEquals(1012, own.awaitClose());
+            assertEquals(1, ask(market, "LIST", List.of()).path("result").size());
+        }
+    }
+
+    @Test
     void shouldEndAListenKeyAtEveryGateway() throws Exception {
         final RestClient key = person().key;
         final String target = "userDataStream?listenKey=" + compatible(here, key, "POST", "userDataStream").text("listenKey");

@@ -18,6 +18,8 @@ public final class WebSocketLimits {
     public static final int MESSAGES_WAITING_MAX = 64;
     /** Interval at which the key or session of a reader of private reports is checked. */
     public static final long PRINCIPAL_CHECK_MS = 5_000;
+    /** Private streams are closed after this time without the cluster. It is longer than an election. */
+    static final int CUT_OFF_SECONDS = 15;
     /** Time without input after which a client is pinged; after twice this time it is closed. */
     public static final long PING_AFTER_MS = 30_000;
     /** Bytes that wait for a slow reader; beyond it close code 1008. */

@@ -24,7 +24,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /**
  * Upgrades connections to {@code /ws} and, for published client libraries, to {@code /ws/<streams>}, {@code /stream} and
@@ -48,11 +50,23 @@ public final class WebSocketServer implements WebSocketUpgrade, AutoCloseable {
     private final Set<WebSocketSession> sessions = ConcurrentHashMap.newKeySet();
     private final SocketServices services;
     private final Origins origins;
+    private int cutOffSeconds;
 
     /** Takes the origins of web pages that may connect. */
     public WebSocketServer(final SocketServices services, final Origins origins) {
         this.services = services;
         this.origins = origins;
+    }
+
+    /** Closes private streams while the gateway is cut off: their clients would take the silence for a lack of fills. */
+    public void watchCluster(final ScheduledExecutorService executor, final BooleanSupplier isConnected) {
+        executor.scheduleWithFixedDelay(() -> {
+            cutOffSeconds = isConnected.getAsBoolean() ? 0 : cutOffSeconds + 1;
+            if (cutOffSeconds == WebSocketLimits.CUT_OFF_SECONDS) {
+                cutOffSeconds = 0;
+                sessions.forEach(WebSocketSession::onCutOff);
+            }
+        }, 1, 1, TimeUnit.SECONDS);
     }
 
     @Override

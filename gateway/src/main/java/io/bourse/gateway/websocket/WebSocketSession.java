@@ -114,6 +114,15 @@ final class WebSocketSession {
         channel.eventLoop().execute(() -> close(StreamFanout.RESTART, "events were lost: reconnect and resynchronise"));
     }
 
+    /** Closes the connection if it waits for events of a user. Called on any thread. */
+    void onCutOff() {
+        channel.eventLoop().execute(() -> {
+            if (!endings.isEmpty()) {
+                close(StreamFanout.RESTART, "this gateway does not reach the cluster: reconnect and resynchronise");
+            }
+        });
+    }
+
     void onWritability() {
         if (!channel.isWritable()) {
             stalledSinceNs = System.nanoTime();
