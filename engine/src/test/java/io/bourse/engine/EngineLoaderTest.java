@@ -150,7 +150,7 @@ class EngineLoaderTest {
     @Test
     void shouldRefuseSettingsThatNobodyCanHaveMade() {
         refuses("the first record is kind=3", snapshot -> snapshot.records.subList(0, 3).clear());
-        refuses("format version=8", RecordKind.ENGINE, "formatVersion", 8);
+        refuses("format version=9", RecordKind.ENGINE, "formatVersion", 9);
         refuses("gatewayId=9 is there twice", RecordKind.GATEWAY, "gatewayId", 9);
         refuses("assetId=2 follows 0", RecordKind.ASSET, "assetId", 2);
         refuses("is not an int", RecordKind.ASSET, "decimals", 1L << 32);

@@ -21,6 +21,7 @@ class BadInputTest {
     private static final int SEEDS = 24;
     private static final int WARM_UP = 300;
     private static final int HALT = 3;
+    private static final int AUCTION = 6;
     private static final int TIMERS_MAX = 1_000;
 
     private final Set<RejectReason> met = new TreeSet<>();
@@ -56,6 +57,8 @@ class BadInputTest {
             execute(new Command(CommandKind.STORAGE, oracle.state.nowNs, 0, new long[] {0, 1, 1}), oracle, driver);
             examples.forEach(example -> tryEveryField(example, true, oracle, driver));
             execute(new Command(CommandKind.STORAGE, oracle.state.nowNs, 0, new long[] {0, 1, 0}), oracle, driver);
+            execute(new Command(CommandKind.INSTRUMENT_STATE, oracle.state.nowNs, 0, new long[] {1, AUCTION}), oracle, driver);
+            examples.forEach(example -> tryField(anew(example), Command.TIME_IN_FORCE, NaiveOrder.IOC, oracle, driver));
             final Command halt = new Command(CommandKind.INSTRUMENT_STATE, oracle.state.nowNs, 0, new long[] {1, HALT});
             execute(halt, oracle, driver);
             examples.forEach(example -> tryField(example, Command.INSTRUMENT, 1, oracle, driver));

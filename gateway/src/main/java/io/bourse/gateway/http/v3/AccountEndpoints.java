@@ -22,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+
 import static io.bourse.gateway.http.v3.MarketEndpoints.OPEN_ORDERS_MAX;
 
 /** Balances, fees and permissions of an account. */
