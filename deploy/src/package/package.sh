@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
-# Makes what is installed elsewhere from what is built: an archive that runs from any folder, and a Debian package.
+# Packages the build output as an archive that runs from any folder, and as a Debian package.
 # ./bourse package calls it with ROOT, the source tree, and JDK, a JDK 25.
 set -euo pipefail
 
-# All of Java SE, so that no library misses a module, and what Agrona, Aeron, and those who look for a fault need beside it.
+# All of Java SE, so that no library lacks a module, and the JDK modules for Agrona, Aeron, metrics and diagnostics.
 MODULES=java.se,jdk.unsupported,jdk.management,jdk.net,jdk.zipfs,jdk.naming.dns,jdk.httpserver,jdk.jfr,jdk.jcmd
 HERE="$ROOT/deploy/src/package"
 OUT="$ROOT/target/package"
@@ -38,13 +38,12 @@ made=("$archive")
 if command -v dpkg-deb > /dev/null; then
   root="$OUT/debian"
   package="bourse_${version}_$architecture.deb"
-  mkdir -p "$root"/{DEBIAN,usr/bin,usr/lib/systemd/system/bourse@member.service.d,usr/share/doc/bourse}
+  mkdir -p "$root"/{DEBIAN,usr/bin,usr/lib/systemd/system,usr/share/doc/bourse}
   cp -al "$tree" "$root/usr/lib/bourse"
   ln -s ../lib/bourse/bourse "$root/usr/bin/bourse"
   ln -s ../../../lib/bourse/docs "$root/usr/share/doc/bourse/docs"
   cp "$tree/LICENSE" "$root/usr/share/doc/bourse/copyright"
   mv "$root/usr/lib/bourse/systemd/bourse@.service" "$root/usr/lib/systemd/system"
-  mv "$root/usr/lib/bourse/systemd/bourse@member.conf" "$root/usr/lib/systemd/system/bourse@member.service.d/exit-codes.conf"
   rmdir "$root/usr/lib/bourse/systemd"
   sed -e "s/@ARCHITECTURE@/$architecture/" \
     -e "s/@VERSION@/$version/" -e "s/@SIZE@/$(du -sk "$root/usr" | cut -f 1)/" "$HERE/debian/control" > "$root/DEBIAN/control"

@@ -1,6 +1,6 @@
 apiVersion: v2
 name: bourse
-description: An exchange with a replicated matching engine. PostgreSQL and Redis are yours.
+description: An exchange with a replicated matching engine. PostgreSQL and Redis are not included.
 type: application
 version: 0.1.0
 kubeVersion: '>= 1.27.0-0'

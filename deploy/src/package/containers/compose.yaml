@@ -19,7 +19,7 @@ x-role: &role
     redis: {condition: service_started}
 
 services:
-  # Makes configuration and keys at the first start, as for several hosts; each container is a host.
+  # Creates the configuration and the keys at the first start. Each container is a host.
   configuration:
     <<: *role
     depends_on: []

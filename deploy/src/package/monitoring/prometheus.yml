@@ -1,4 +1,4 @@
-# For a Prometheus beside the hosts of docs/OPERATIONS.md, Three hosts; put in your own addresses.
+# Scrapes the hosts of docs/OPERATIONS.md, Three hosts. Replace the addresses with your own.
 global:
   scrape_interval: 10s
   evaluation_interval: 10s
@@ -11,3 +11,7 @@ scrape_configs:
       - targets: ['10.0.0.11:9402', '10.0.0.12:9402', '10.0.0.13:9402']   # gateways
       - targets: ['10.0.0.11:9403', '10.0.0.12:9403']                     # persistence
       - targets: ['10.0.0.11:9404', '10.0.0.12:9404']                     # market-data
+  # The node exporter of the host that runs bourse reconcile --metrics-file.
+  - job_name: node
+    static_configs:
+      - targets: ['10.0.0.11:9100']

@@ -1,59 +1,62 @@
-# Checks that each alert in src/package/monitoring fires on its fault and not otherwise. AlertRulesTest runs it with promtool.
+# Checks the thresholds and durations of the alerts with promtool. InstallationSystemTest causes their real faults.
 rule_files: [../../package/monitoring/bourse-alerts.yml]
 evaluation_interval: 10s
 tests:
   - name: everything is wrong
     interval: 10s
     input_series:
-      - {series: 'up{job="bourse",instance="b:9401"}', values: '0x60'}
-      - {series: 'bourse_event_sequence{job="bourse",instance="a:9402",role="gateway",source="members"}', values: '20000+10x60'}
-      - {series: 'bourse_event_sequence{job="bourse",instance="a:9402",role="gateway",source="persistence"}', values: '5000x60'}
-      - {series: 'bourse_event_sequence{job="bourse",instance="a:9402",role="gateway",source="market-data"}', values: '90000x60'}
-      - {series: 'bourse_member_log_position{instance="a:9401"}', values: '100000000x60'}
-      - {series: 'bourse_member_log_position{instance="b:9401"}', values: '1000x60'}
-      - {series: 'bourse_member_leader{instance="a:9401"}', values: '0x60'}
-      - {series: 'bourse_member_term{instance="a:9401"}', values: '0+1x60'}
-      - {series: 'bourse_gateway_connected{instance="a:9402"}', values: '0x60'}
-      - {series: 'disk_free_bytes{instance="a:9401",role="member",path="/var/lib/bourse"}', values: '10x60'}
-      - {series: 'disk_total_bytes{instance="a:9401",role="member",path="/var/lib/bourse"}', values: '100x60'}
-      - {series: 'bourse_http_requests_seconds_count{instance="a:9402",path="/api/v1/order",method="POST",status="503"}', values: '0+100x60'}
-      - {series: 'bourse_http_requests_seconds_bucket{instance="a:9402",path="/api/v1/order",method="POST",status="503",le="0.25"}', values: '0+1x60'}
-      - {series: 'bourse_http_requests_seconds_bucket{instance="a:9402",path="/api/v1/order",method="POST",status="503",le="1"}', values: '0+100x60'}
-      - {series: 'bourse_http_requests_seconds_bucket{instance="a:9402",path="/api/v1/order",method="POST",status="503",le="+Inf"}', values: '0+100x60'}
-      - {series: 'bourse_aeron_nak_messages_sent_total{instance="a:9401"}', values: '0+5000x60'}
-      - {series: 'bourse_counter{instance="a:9401",what="sessions rejected: ingress"}', values: '0+1x60'}
-      - {series: 'logback_events_total{instance="a:9401",level="error"}', values: '0+1x60'}
-      - {series: 'bourse_reconcile_differences{instance="a:9100"}', values: '2x60'}
-      - {series: 'bourse_reconcile_timestamp_seconds{instance="a:9100"}', values: '-20000x60'}
+      - {series: 'up{job="bourse",instance="b:9401"}', values: '0x90'}
+      - {series: 'bourse_event_sequence{job="bourse",instance="a:9402",role="gateway",source="members"}', values: '20000+10x90'}
+      - {series: 'bourse_event_sequence{job="bourse",instance="a:9402",role="gateway",source="persistence"}', values: '5000x90'}
+      - {series: 'bourse_event_sequence{job="bourse",instance="a:9402",role="gateway",source="market-data"}', values: '90000x90'}
+      - {series: 'bourse_member_log_position{instance="a:9401"}', values: '100000000x90'}
+      - {series: 'bourse_member_log_position{instance="b:9401"}', values: '1000x90'}
+      - {series: 'bourse_member_leader{instance="a:9401"}', values: '0x90'}
+      - {series: 'bourse_member_term{instance="a:9401"}', values: '0+1x90'}
+      - {series: 'bourse_member_needs_repair{instance="a:9401"}', values: '1x90'}
+      - {series: 'bourse_gateway_connected{instance="a:9402"}', values: '0x90'}
+      - {series: 'disk_free_bytes{instance="a:9401",role="member",path="/var/lib/bourse"}', values: '10x90'}
+      - {series: 'disk_total_bytes{instance="a:9401",role="member",path="/var/lib/bourse"}', values: '100x90'}
+      - {series: 'bourse_http_requests_seconds_count{instance="a:9402",path="/api/v1/order",method="POST",status="503"}', values: '0+100x90'}
+      - {series: 'bourse_http_requests_seconds_bucket{instance="a:9402",path="/api/v1/order",method="POST",status="503",le="0.25"}', values: '0+1x90'}
+      - {series: 'bourse_http_requests_seconds_bucket{instance="a:9402",path="/api/v1/order",method="POST",status="503",le="1"}', values: '0+100x90'}
+      - {series: 'bourse_http_requests_seconds_bucket{instance="a:9402",path="/api/v1/order",method="POST",status="503",le="+Inf"}', values: '0+100x90'}
+      - {series: 'bourse_aeron_nak_messages_sent_total{instance="a:9401"}', values: '0+5000x90'}
+      - {series: 'bourse_counter{instance="a:9401",what="sessions rejected: ingress"}', values: '0+1x90'}
+      - {series: 'logback_events_total{instance="a:9401",level="error"}', values: '0+1x90'}
+      - {series: 'bourse_reconcile_differences{instance="a:9100"}', values: '2x90'}
+      - {series: 'bourse_reconcile_timestamp_seconds{instance="a:9100"}', values: '-20000x90'}
     promql_expr_test:
       - expr: count(count by (alertname) (ALERTS{alertstate="firing"}))
-        eval_time: 9m
-        exp_samples: [{labels: '{}', value: 15}]
+        eval_time: 12m
+        exp_samples: [{labels: '{}', value: 16}]
   - name: all is well
     interval: 10s
     input_series:
-      - {series: 'up{job="bourse",instance="a:9401"}', values: '1x60'}
-      - {series: 'bourse_event_sequence{job="bourse",instance="a:9402",role="gateway",source="members"}', values: '20000+10x60'}
-      - {series: 'bourse_event_sequence{job="bourse",instance="a:9402",role="gateway",source="persistence"}', values: '19990+10x60'}
-      - {series: 'bourse_event_sequence{job="bourse",instance="a:9402",role="gateway",source="market-data"}', values: '20000+10x60'}
-      - {series: 'bourse_member_log_position{instance="a:9401"}', values: '0+1000x60'}
-      - {series: 'bourse_member_log_position{instance="b:9401"}', values: '0+999x60'}
-      - {series: 'bourse_member_leader{instance="a:9401"}', values: '1x60'}
-      - {series: 'bourse_member_leader{instance="b:9401"}', values: '0x60'}
-      - {series: 'bourse_member_term{instance="a:9401"}', values: '1x60'}
-      - {series: 'bourse_gateway_connected{instance="a:9402"}', values: '1x60'}
-      - {series: 'disk_free_bytes{instance="a:9401",role="member"}', values: '50x60'}
-      - {series: 'disk_total_bytes{instance="a:9401",role="member"}', values: '100x60'}
-      - {series: 'bourse_http_requests_seconds_count{instance="a:9402",path="/api/v1/order",method="POST",status="200"}', values: '0+1000x60'}
-      - {series: 'bourse_http_requests_seconds_bucket{instance="a:9402",path="/api/v1/order",method="POST",status="200",le="0.005"}', values: '0+1000x60'}
-      - {series: 'bourse_http_requests_seconds_bucket{instance="a:9402",path="/api/v1/order",method="POST",status="200",le="0.25"}', values: '0+1000x60'}
-      - {series: 'bourse_http_requests_seconds_bucket{instance="a:9402",path="/api/v1/order",method="POST",status="200",le="+Inf"}', values: '0+1000x60'}
-      - {series: 'bourse_aeron_nak_messages_sent_total{instance="a:9401"}', values: '0+1x60'}
-      - {series: 'bourse_counter{instance="a:9401",what="sessions rejected: ingress"}', values: '3x60'}
-      - {series: 'logback_events_total{instance="a:9401",level="error"}', values: '1x60'}
-      - {series: 'bourse_reconcile_differences{instance="a:9100"}', values: '0x60'}
-      - {series: 'bourse_reconcile_timestamp_seconds{instance="a:9100"}', values: '0x60'}
+      - {series: 'up{job="bourse",instance="a:9401"}', values: '1x90'}
+      - {series: 'bourse_event_sequence{job="bourse",instance="a:9402",role="gateway",source="members"}', values: '20000+10x90'}
+      - {series: 'bourse_event_sequence{job="bourse",instance="a:9402",role="gateway",source="persistence"}', values: '19990+10x90'}
+      - {series: 'bourse_event_sequence{job="bourse",instance="a:9402",role="gateway",source="market-data"}', values: '20000+10x90'}
+      - {series: 'bourse_member_log_position{instance="a:9401"}', values: '0+1000x90'}
+      - {series: 'bourse_member_log_position{instance="b:9401"}', values: '0+999x90'}
+      - {series: 'bourse_member_leader{instance="a:9401"}', values: '1x90'}
+      - {series: 'bourse_member_leader{instance="b:9401"}', values: '0x90'}
+      - {series: 'bourse_member_term{instance="a:9401"}', values: '9x90'}
+      # A member reports term 0 while it starts.
+      - {series: 'bourse_member_term{instance="b:9401"}', values: '9x40 0 9x49'}
+      - {series: 'bourse_gateway_connected{instance="a:9402"}', values: '1x90'}
+      - {series: 'disk_free_bytes{instance="a:9401",role="member"}', values: '50x90'}
+      - {series: 'disk_total_bytes{instance="a:9401",role="member"}', values: '100x90'}
+      - {series: 'bourse_http_requests_seconds_count{instance="a:9402",path="/api/v1/order",method="POST",status="200"}', values: '0+1000x90'}
+      - {series: 'bourse_http_requests_seconds_bucket{instance="a:9402",path="/api/v1/order",method="POST",status="200",le="0.005"}', values: '0+1000x90'}
+      - {series: 'bourse_http_requests_seconds_bucket{instance="a:9402",path="/api/v1/order",method="POST",status="200",le="0.25"}', values: '0+1000x90'}
+      - {series: 'bourse_http_requests_seconds_bucket{instance="a:9402",path="/api/v1/order",method="POST",status="200",le="+Inf"}', values: '0+1000x90'}
+      - {series: 'bourse_aeron_nak_messages_sent_total{instance="a:9401"}', values: '0+1x90'}
+      - {series: 'bourse_counter{instance="a:9401",what="sessions rejected: ingress"}', values: '3x90'}
+      - {series: 'logback_events_total{instance="a:9401",level="error"}', values: '1x90'}
+      - {series: 'bourse_reconcile_differences{instance="a:9100"}', values: '0x90'}
+      - {series: 'bourse_reconcile_timestamp_seconds{instance="a:9100"}', values: '0x90'}
     promql_expr_test:
       - expr: ALERTS{alertstate="firing"}
-        eval_time: 9m
+        eval_time: 12m
         exp_samples: []

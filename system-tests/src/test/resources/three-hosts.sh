@@ -1,17 +1,16 @@
-# Sets up the hosts for the three-host guide, and a fourth with PostgreSQL and Redis. Each has its own network namespace and an
-# in-memory overlay of this machine's root folder. InstallationSystemTest runs this and then the guide in temporary namespaces.
-#
-# Environment: WORK, an empty folder; METRICS, a file to write; PACKAGE, a Debian package; POSTGRES, a folder with bin/postgres;
-# REDIS, a program.
+# The hosts of the guide, and another one with PostgreSQL and Redis. Each host has a network namespace and its own root folder, an in-memory
+# overlay of this machine's. InstallationSystemTest runs this script, runbooks.sh and the guide inside namespaces that end with it.
+# Environment: WORK, an empty folder; PACKAGE, a Debian package; POSTGRES, a folder with bin/postgres; REDIS, a program.
 set -euo pipefail
 
-# Only ssh and systemd are emulated. The systemd stub follows the package's unit files.
+# Substitutes for scp and systemd. The latter follows the units of the package.
 write_tools() { # folder
   cat > "$1/scp" <<'TOOL'
 #!/bin/bash
 # scp -r FOLDER/. root@HOST:FOLDER
 target=${3#*@}
-tar -C "$2" -c . | nsenter --target 1 --mount --root tar -C "/WORK/${target%%:*}/root${target#*:}" -x
+folder="/WORK/${target%%:*}/root${target#*:}"
+tar -C "$2" -Sc . | nsenter --target 1 --mount --root sh -c 'mkdir -p "$0" && tar -C "$0" -x' "$folder"
 TOOL
   sed -i "s:/WORK:$WORK:" "$1/scp"
   cat > "$1/systemctl" <<'TOOL'
@@ -19,30 +18,36 @@ TOOL
 action=$1
 for unit in "$@"; do
   case $unit in bourse@*) ;; *) continue ;; esac
-  if [ "$action" = restart ]; then
+  if [ -e "/run/$unit.pid" ]; then
+    case $action in start | enable) continue ;; esac
     touch "/run/$unit.stop"
-    pkill --pidfile "/run/$unit.pid" || true
-    while [ -e "/run/$unit.stop" ]; do sleep 0.1; done
+    while [ -e "/run/$unit.pid" ]; do
+      kill "$(cat "/run/$unit.pid")" || true
+      sleep 0.1
+    done 2> /dev/null
+    rm "/run/$unit.stop"
+  elif [ "$action" = try-restart ]; then
+    continue
   fi
-  setsid supervise "$unit" > "/var/log/$unit.log" 2>&1 < /dev/null &
+  if [ "$action" != stop ]; then
+    setsid supervise "$unit" >> "/var/log/$unit.log" 2>&1 < /dev/null &
+  fi
 done
 TOOL
   cat > "$1/supervise" <<'TOOL'
 #!/bin/bash
 unit=/usr/lib/systemd/system/bourse@.service
 command=$(sed -n "s/^ExecStart=//p" $unit)
-forbidden=" 0 $(sed -n 's/^\(RestartPreventExitStatus\|SuccessExitStatus\)=//p' $unit $unit.d/* 2> /dev/null | tr '\n' ' ')"
+forbidden=" 0 $(sed -n 's/^\(RestartPreventExitStatus\|SuccessExitStatus\)=//p' $unit | tr '\n' ' ')"
+trap 'rm "/run/$1.pid"' EXIT
 while true; do
-  # Use only the C1 compiler, because ten processes start on few cores.
+  # Only the first JIT compiler, because ten processes start on few cores.
   env -i PATH=/usr/bin:/bin HOME=/var/lib/bourse BOURSE_JAVA_OPTS=-XX:TieredStopAtLevel=1 setpriv --reuid=bourse --regid=bourse --clear-groups \
     ${command//%i/${1#bourse@}} &
   echo $! > "/run/$1.pid"
   wait $! && code=0 || code=$?
   echo "$1 ended with exit code $code"
-  if [ -e "/run/$1.stop" ]; then
-    rm "/run/$1.stop"
-    exit
-  fi
+  [ ! -e "/run/$1.stop" ] || exit
   case "$forbidden" in *" $code "*) exit ;; esac
   sleep 1
 done
@@ -61,7 +66,8 @@ new_host() { # address
     mount -t tmpfs -o mode=1777 "$1" "$root/$folder"
   done
   rm -rf "$root/home/admin" "$root/etc/bourse" "$root/var/lib/bourse"
-  mkdir -p "$root/home/admin" "$root/usr/local/bin"
+  mkdir -p "$root/home/admin" "$root/usr/local/bin" "$root/var/lib/bourse"
+  mount -t tmpfs -o size=1g data "$root/var/lib/bourse"
   write_tools "$root/usr/local/bin"
   cp "$PACKAGE" "$WORK"/given/* "$root/home/admin"
   add_network "$1"
@@ -72,6 +78,7 @@ add_network() { # address
   ip netns add "$1"
   ip link add "$port" type veth peer name eth0 netns "$1"
   ip link set "$port" master br0 up
+  ip -n "$1" link set eth0 address "02:00:00:00:00:${1##*.}"
   ip -n "$1" addr add "$1/24" dev eth0
   ip -n "$1" link set eth0 up
   ip -n "$1" link set lo up
@@ -79,7 +86,9 @@ add_network() { # address
 
 power_off() { # address
   echo "== power off $1"
-  ip netns pids "$1" | xargs kill -KILL
+  ip netns pids "$1" | xargs kill -KILL || true
+  # Open sockets keep a namespace and its link alive.
+  ip link del "p${1##*.}"
   ip netns del "$1"
   mv "$WORK/$1" "$WORK/$1.lost"
 }
@@ -89,24 +98,6 @@ on() { # address: runs the script on standard input on that host, as root
   cat > "$WORK/$1/root/home/admin/step.sh"
   nsenter --net="/run/netns/$1" env -i PATH=/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin HOME=/home/admin \
     chroot "$WORK/$1/root" bash -c 'cd && exec bash -euo pipefail -x step.sh' < /dev/null 2>&1
-}
-
-save_metrics() { # scrapes the metrics of every role
-  local host port
-  for host in 10.0.0.11 10.0.0.12; do
-    # Send a request that is rejected, because rejects are also counted.
-    get "$host" 8080 /api/v1/user/balances
-    for port in 9401 9402 9403 9404; do
-      get "$host" $port /metrics
-    done
-  done > "$METRICS"
-  cat "$WORK/10.0.0.11/root/home/admin/bourse.prom" >> "$METRICS"
-}
-
-get() { # host, port, path
-  exec 3<> "/dev/tcp/$1/$2"
-  printf 'GET %s HTTP/1.1\r\nHost: %s\r\nConnection: close\r\n\r\n' "$3" "$1" >&3
-  cat <&3
 }
 
 start_stores() { # PostgreSQL and Redis, with TLS and passwords
@@ -134,12 +125,12 @@ mount -t tmpfs hosts "$WORK"
 mkdir -p /run/netns
 mount -t tmpfs netns /run/netns
 ip link set lo up
-ip link add br0 type bridge
+ip link add br0 address 02:00:00:00:00:01 type bridge
 ip link set br0 up
 ip addr add 10.0.0.1/24 dev br0
 start_stores
 for address in 10.0.0.11 10.0.0.12 10.0.0.13; do
   new_host $address
 done
-# Print the logs of the roles only if a step fails.
-trap 'code=$?; [ $code = 0 ] || tail -n 30 "$WORK"/*/root/var/log/bourse@*.log "$WORK"/db/*.log; exit $code' EXIT
+# Show the logs only if a step fails.
+trap 'code=$?; [ $code = 0 ] || tail -n 30 "$WORK"/*/root/var/log/bourse@*.log "$WORK"/db/*.log "$WORK"/*.log; exit $code' EXIT

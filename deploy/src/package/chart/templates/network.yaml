@@ -1,7 +1,7 @@
 {{- $all := dict "app.kubernetes.io/name" "bourse" "app.kubernetes.io/instance" .Release.Name }}
 {{- $member := merge (dict "app.kubernetes.io/component" "member") $all }}
 {{- $gateway := merge (dict "app.kubernetes.io/component" "gateway") $all }}
-# What users reach; TLS ends before it.
+# The service for clients. Terminate TLS in front of it.
 apiVersion: v1
 kind: Service
 metadata:
@@ -12,7 +12,7 @@ spec:
   ports:
     - {name: http, port: 80, targetPort: 8080}
 ---
-# Gateways and consumers reach what docs/OPERATIONS.md, Security inside, lets them reach; members reach each other.
+# Members reach all ports of each other. Other pods reach only the ingress, the archive and the control port.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -29,9 +29,10 @@ spec:
         {{- $id := regexFind "-member-[0-9]+" $path | trimPrefix "-member-" | int }}
         - {protocol: UDP, port: {{ add 9001 (mul 100 $id) }}}
         - {protocol: UDP, port: {{ add 9005 (mul 100 $id) }}}
+        - {protocol: TCP, port: {{ add 9006 (mul 100 $id) }}}
         {{- end }}
 ---
-# Members answer to ports that gateways and consumers choose.
+# Members send responses to ephemeral ports of gateways and consumers.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

@@ -1,5 +1,5 @@
-{{- /* Members, gateways and consumers: of each a headless service for stable names, a secret with the folders of all its hosts, and
-       a StatefulSet whose pods take the folder with their name. */ -}}
+{{- /* Members, gateways and consumers each get a headless service for stable names, a secret with the configuration of their hosts,
+       and a StatefulSet. Each pod selects its configuration by its name. */ -}}
 {{- $containers := dict "member" (list "member") "gateway" (list "gateway") "consumer" (list "persistence" "market-data") }}
 {{- $metrics := dict "member" 9401 "gateway" 9402 "persistence" 9403 "market-data" 9404 }}
 {{- range $kind, $roles := $containers }}
@@ -71,7 +71,7 @@ spec:
           whenUnsatisfiable: {{ eq $kind "member" | ternary "DoNotSchedule" "ScheduleAnyway" }}
           labelSelector: {matchLabels: {{ toJson $labels }}}
       initContainers:
-        # Takes the files of this host, readable for nobody else, as the roles demand, and waits until its name is known.
+        # Copies the files of this host with mode 0600, as the roles require, and waits until its DNS name resolves.
         - name: configuration
           image: {{ $.Values.image }}
           command:
@@ -101,7 +101,7 @@ spec:
             {{- if eq $role "gateway" }}
             - {name: http, containerPort: 8080}
             {{- end }}
-          # A member reads all that it has recorded lately before it answers.
+          # Allows ten minutes for a start.
           startupProbe: {httpGet: {path: /metrics, port: {{ $port }}}, periodSeconds: 5, failureThreshold: 120}
           livenessProbe: {httpGet: {path: /metrics, port: {{ $port }}}, timeoutSeconds: 5, failureThreshold: 6}
           {{- if eq $role "member" }}

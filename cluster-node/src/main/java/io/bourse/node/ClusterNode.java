@@ -114,16 +114,20 @@ public final class ClusterNode implements AutoCloseable {
             System.exit(refused.exit().code());
             return;
         }
-        Thread.setDefaultUncaughtExceptionHandler((thread, death) -> node.onDeath(death));
-        final Thread stop = new Thread(node::close, "member-" + options.memberId() + "-stop");
-        Runtime.getRuntime().addShutdownHook(stop);
-        final Throwable failure = node.awaitEnd();
+        final Throwable failure = node.runAsProcess();
         if (failure != null) {
             final boolean isKnown = failure instanceof NodeException;
             System.err.println("cluster-node: member " + options.memberId() + " has ended: " +
                 (isKnown ? failure.getMessage() : failure));
             Runtime.getRuntime().halt(exitOf(failure).code());
         }
+    }
+
+    /** Like {@link #awaitEnd()}, for the only member of a process: it ends with the process, or when any thread dies. */
+    public Throwable runAsProcess() {
+        Thread.setDefaultUncaughtExceptionHandler((thread, death) -> onDeath(death));
+        Runtime.getRuntime().addShutdownHook(new Thread(this::close, "member-" + memberId + "-stop"));
+        return awaitEnd();
     }
 
     /**
@@ -197,7 +201,7 @@ public final class ClusterNode implements AutoCloseable {
     }
 
     /** Whether the service receives new log entries, not a replay of old ones. Also true while a snapshot is taken. */
-    private boolean isFollowing() {
+    public boolean isFollowing() {
         synchronized (lock) {
             if (!isRunning || ElectionState.CLOSED.code() != consensusModule.context().electionStateCounter().get()) {
                 return false;

@@ -11,7 +11,7 @@ import io.micrometer.core.instrument.Tags;
 import org.agrona.concurrent.status.CountersReader;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -39,11 +39,11 @@ final class AeronMetrics {
         if (isMember) {
             gauge(registry, "bourse.member.leader", "1 while this member leads");
             gauge(registry, "bourse.member.election", "1 while this member takes part in an election");
-            gauge(registry, "bourse.member.term", "Leadership term: elections are counted");
-            gauge(registry, "bourse.member.log.position", "Bytes of the log that a majority has");
-            gauge(registry, "bourse.member.event.position", "Bytes of events recorded");
+            gauge(registry, "bourse.member.term", "Leadership term; increases with each election");
+            gauge(registry, "bourse.member.log.position", "Commit position of the Raft log, in bytes");
+            gauge(registry, "bourse.member.event.position", "Position of the recorded event stream, in bytes");
         }
-        ownCounters = MultiGauge.builder("bourse.counter").description("What the member's service and its doors count")
+        ownCounters = MultiGauge.builder("bourse.counter").description("Counters of the clustered service and of authentication")
             .register(registry);
     }
 
@@ -51,34 +51,38 @@ final class AeronMetrics {
         Gauge.builder(name, latest, values -> values.getOrDefault(name, 0L)).description(description).register(registry);
     }
 
-    /** Reads all counters. */
+    /** Reads all counters. Of several members in one process, counts are added and positions are the highest. */
     void refresh() {
-        final List<MultiGauge.Row<?>> rows = new ArrayList<>();
+        // A member that has stopped must not be reported as the leader.
+        latest.clear();
+        final Map<String, Long> own = new HashMap<>();
         for (final String directory : EmbeddedDriver.directories()) {
             DriverCounters.read(Path.of(directory), counters -> {
-                NETWORK.forEach(each -> latest.put(
-                    PREFIX + each.name().toLowerCase(Locale.ROOT).replace('_', '.'), counters.getCounterValue(each.id())));
+                NETWORK.forEach(each -> latest.merge(
+                    PREFIX + each.name().toLowerCase(Locale.ROOT).replace('_', '.'), counters.getCounterValue(each.id()),
+                    Long::sum));
                 MemberCounters.read(counters).ifPresent(this::member);
-                addOwn(counters, rows);
+                addOwn(counters, own);
                 return Optional.empty();
             });
         }
-        ownCounters.register(rows, true);
+        ownCounters.register(
+            own.entrySet().stream().map(each -> MultiGauge.Row.of(Tags.of("what", each.getKey()), each.getValue())).toList(),
+            true);
     }
 
     private void member(final MemberCounters member) {
-        latest.put("bourse.member.leader", member.role() == Cluster.Role.LEADER && !member.inElection() ? 1L : 0L);
-        latest.put("bourse.member.election", member.inElection() ? 1L : 0L);
-        latest.put("bourse.member.term", member.leadershipTermId());
-        latest.put("bourse.member.log.position", member.commitPosition());
-        latest.put("bourse.member.event.position", member.eventPosition());
+        latest.merge("bourse.member.leader", member.role() == Cluster.Role.LEADER && !member.inElection() ? 1L : 0L, Math::max);
+        latest.merge("bourse.member.election", member.inElection() ? 1L : 0L, Math::max);
+        latest.merge("bourse.member.term", member.leadershipTermId(), Math::max);
+        latest.merge("bourse.member.log.position", member.commitPosition(), Math::max);
+        latest.merge("bourse.member.event.position", member.eventPosition(), Math::max);
     }
 
-    private static void addOwn(final CountersReader counters, final List<MultiGauge.Row<?>> rows) {
+    private static void addOwn(final CountersReader counters, final Map<String, Long> own) {
         counters.forEach((counterId, label) -> {
             if (label.startsWith(OWN_LABELS) && !label.startsWith(STATE_HASH)) {
-                rows.add(MultiGauge.Row.of(
-                    Tags.of("what", label.substring(OWN_LABELS.length())), counters.getCounterValue(counterId)));
+                own.merge(label.substring(OWN_LABELS.length()), counters.getCounterValue(counterId), Long::sum);
             }
         });
     }

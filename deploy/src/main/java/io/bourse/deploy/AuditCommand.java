@@ -7,10 +7,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.stream.IntStream;
 
 /** Checks that all members have recorded the same data and that replaying their log reproduces it. */
 @Command(
@@ -21,7 +22,7 @@ final class AuditCommand implements Callable<Integer> {
     private static final int DIFFERENT = 4;
 
     @Mixin
-    private DataOption data;
+    private TargetOption target;
 
     @Option(names = "--member-folders", split = ",", paramLabel = "DIR", description = "Data folders of the members in order, "
         + "such as copies from several hosts. Default: those in the data folder of --data")
@@ -35,10 +36,31 @@ final class AuditCommand implements Callable<Integer> {
         description = "The --audit-interval of the members. Default: ${DEFAULT-VALUE}")
     private long auditInterval;
 
+    @Option(names = "--work-dir", paramLabel = "DIR", defaultValue = "${sys:java.io.tmpdir}",
+        description = "In an installation: folder with space for a temporary copy of the recordings of all members. "
+            + "Default: ${DEFAULT-VALUE}")
+    private Path workDir;
+
     @Override
     public Integer call() {
+        if (memberFolders != null || target.host().isEmpty()) {
+            return audit(memberFolders != null ? memberFolders : target.memberFolders());
+        }
+        final Path copies;
+        try {
+            copies = Files.createTempDirectory(workDir, "bourse-audit");
+        } catch (final IOException e) {
+            throw new StartupException("cannot write to " + workDir + " (" + e + "): choose another folder with --work-dir", e);
+        }
+        try {
+            return audit(new RemoteMembers(target.host().get()).copyRecordings(copies));
+        } finally {
+            DataFolder.deleteTree(copies);
+        }
+    }
+
+    private int audit(final List<Path> folders) {
         final Progress progress = new Progress(System.out);
-        final List<Path> folders = memberFolders != null ? memberFolders : folders(data.folder());
         final List<String> differences;
         try {
             differences = ClusterAudit.run(folders, auditInterval, isQuick, progress::step);
@@ -52,9 +74,5 @@ final class AuditCommand implements Callable<Integer> {
         progress.say("verdict: DIFFERENT, " + differences.size() + (differences.size() == 1 ? " thing:" : " things:"));
         differences.forEach(each -> progress.say("  " + each));
         return DIFFERENT;
-    }
-
-    private static List<Path> folders(final DataFolder folder) {
-        return IntStream.range(0, folder.members().orElse(0)).mapToObj(folder::member).toList();
     }
 }

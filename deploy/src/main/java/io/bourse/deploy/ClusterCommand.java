@@ -91,9 +91,10 @@ final class ClusterCommand implements Runnable {
     }
 
     @Command(name = "kill-leader", mixinStandardHelpOptions = true,
-        description = "Kills the leader's process (SIGKILL) and reports the failover time.")
-    int killLeader(@Mixin final DataOption data) {
-        new LocalCluster(data.folder(), new Progress(System.out)).killLeader();
+        description = "Kills the leader's process and reports the failover time.")
+    int killLeader(@Mixin final TargetOption target) {
+        target.host().ifPresentOrElse(host -> new RemoteMembers(host).killLeader(),
+            () -> new LocalCluster(target.folder(), new Progress(System.out)).killLeader());
         return 0;
     }
 

@@ -84,6 +84,7 @@ final class ExchangeOptions {
 
     /** Checks the ranges of the options. Does not access files or ports. */
     void requireSane() {
+        LocalMetrics.port();
         if (members != 0 && members != 1 && members != 3 && members != 5) {
             throw new StartupException("--members must be 1, 3 or 5, not " + members);
         }

@@ -40,8 +40,13 @@ record HostFile(Path path, Map<String, Map<String, String>> sections) {
     /** Levels of loggers, see {@link RoleLog}. */
     static final String LOG_LEVEL = "log-level";
 
+    /** OTLP/HTTP endpoint for {@link CommandTraces}. Without it there are no traces. */
+    static final String TRACES_URL = "traces-url";
+    /** Share of the commands that are traced, 0 to 1. */
+    static final String TRACES_RATIO = "traces-ratio";
+
     private static final List<String> OUR_OPTIONS =
-        List.of(JAVA_OPTIONS, CA_FILE, METRICS_HOST, METRICS_PORT, LOG_FORMAT, LOG_LEVEL);
+        List.of(JAVA_OPTIONS, CA_FILE, METRICS_HOST, METRICS_PORT, LOG_FORMAT, LOG_LEVEL, TRACES_URL, TRACES_RATIO);
 
     /**
      * Reads a file.
@@ -141,8 +146,8 @@ record HostFile(Path path, Map<String, Map<String, String>> sections) {
         final boolean isKnown = OUR_OPTIONS.contains(option) || HostRole.of(section).map(List::of)
             .orElse(Arrays.asList(HostRole.values())).stream().anyMatch(role -> role.spec().findOption("--" + option) != null);
         if (!isKnown) {
-            throw new IllegalArgumentException(place + (section.equals(ALL) ? "no role" : section) + " has an option " + option
-                + "; ./bourse run ROLE --options shows all");
+            throw new IllegalArgumentException(place + (section.equals(ALL) ? "no role has an" : section + " has no")
+                + " option " + option + "; ./bourse run ROLE --options shows all");
         }
     }
 }

@@ -9,6 +9,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -89,6 +90,10 @@ final class InitCommand implements Callable<Integer> {
         description = "Where a host keeps the data of its member. Default: ${DEFAULT-VALUE}")
     private Path dataDir;
 
+    @Option(names = "--keys-from", paramLabel = "DIR", description = "Output of an earlier cluster init whose keys stay valid, "
+        + "to add gateways or consumers. Name the new hosts last. Default: new keys")
+    private Path earlier;
+
     @Option(names = "--out", required = true, paramLabel = "DIR", description = "Folder to make, with a folder for each host.")
     private Path out;
 
@@ -110,6 +115,9 @@ final class InitCommand implements Callable<Integer> {
         try {
             Files.createDirectories(keys.folder());
             Files.setPosixFilePermissions(out, PosixFilePermissions.fromString("rwx------"));
+            if (earlier != null) {
+                copyKeys(keys);
+            }
             for (final String host : hosts()) {
                 write(host, keys);
             }
@@ -121,6 +129,17 @@ final class InitCommand implements Callable<Integer> {
         }
         System.out.println("Copy each folder to /etc/bourse of its host. Keep " + out + " in a safe place: it has every key.");
         return 0;
+    }
+
+    private void copyKeys(final Secrets keys) throws IOException {
+        final Path name = Path.of(HostFile.DEFAULT).getFileName();
+        final HostFile member = HostFile.read(earlier.resolve(members.getFirst()).resolve(name));
+        final HostFile gateway = HostFile.read(earlier.resolve(gateways.getFirst()).resolve(name));
+        if (!ConfigOption.operator(member).endpoints().hosts().equals(members)) {
+            throw new StartupException("the members of a cluster are fixed: use the same --members as in " + earlier);
+        }
+        Files.copy(member.file(HostRole.MEMBER, "cluster-key-file"), keys.clusterKeyFile(), StandardCopyOption.REPLACE_EXISTING);
+        Files.copy(gateway.file(HostRole.GATEWAY, "master-key-file"), keys.masterKeyFile(), StandardCopyOption.REPLACE_EXISTING);
     }
 
     private Set<String> hosts() {

@@ -9,17 +9,21 @@ import io.bourse.client.ClusterOperator.Leader;
 import io.bourse.client.ClusterOperator.MemberAnswer;
 
 import java.io.PrintStream;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Status of a multi-host exchange, requested over the network with this host's operator key. */
 final class InstallationStatus implements AutoCloseable {
     private final HostFile host;
     private final OperatorOptions options;
     private final ClusterOperator operator;
+    private final RemoteMembers control;
 
     /** @throws StartupException if the host's configuration has no valid operator section */
     InstallationStatus(final HostFile host) {
         this.host = host;
+        control = new RemoteMembers(host);
         try {
             options = ConfigOption.operator(host);
             operator = ConfigOption.connect(options);
@@ -31,21 +35,27 @@ final class InstallationStatus implements AutoCloseable {
     /** Requests the status of all members and gateways once. */
     ObjectNode collect() {
         final ObjectNode status = JsonNodeFactory.instance.objectNode().put("config", host.path().toString());
+        final List<Optional<MemberState>> states =
+            IntStream.range(0, options.endpoints().memberCount()).mapToObj(control::state).toList();
         final Optional<Leader> leader = operator.leader();
         boolean isWell = leader.isPresent();
         leader.ifPresent(it -> status.put("leader", it.memberId()).put("term", it.leadershipTermId()));
         final ArrayNode members = status.putArray("members");
         for (final MemberAnswer answer : operator.members()) {
             final boolean isLeader = leader.filter(it -> it.memberId() == answer.memberId()).isPresent();
+            final Optional<MemberState> state = states.get(answer.memberId());
+            final boolean isActive = state.filter(MemberState::isActive).isPresent();
             final ObjectNode member = members.addObject().put("member", answer.memberId())
                 .put("host", options.endpoints().host(answer.memberId()))
-                .put("role", !answer.isWell() ? "DOWN" : isLeader ? "LEADER" : "FOLLOWER");
+                .put("role", !answer.isWell() ? "DOWN" : isLeader ? "LEADER" : isActive ? "FOLLOWER" : "JOINING");
+            state.ifPresentOrElse(it -> member.put("version", it.version()), () -> member.put("failure",
+                "no answer at TCP port " + options.endpoints().controlAddress(answer.memberId()).getPort()));
             if (answer.isWell()) {
                 member.put("eventPosition", answer.eventPosition());
             } else {
-                member.put("failure", answer.failure());
+                member.put("failure", state.map(MemberState::damage).filter(text -> !text.isEmpty()).orElse(answer.failure()));
             }
-            isWell &= answer.isWell();
+            isWell &= answer.isWell() && isActive;
         }
         final ArrayNode gateways = status.putArray("gateways");
         for (final String url : options.gatewayUrls()) {
@@ -57,30 +67,12 @@ final class InstallationStatus implements AutoCloseable {
         return status.put(StatusCommand.SERVING, isWell);
     }
 
-    /**
-     * Checks that a member may start with an empty folder. Such a member has lost its votes and its acknowledged log
-     * entries, so it must be stopped and all other members must be running.
-     *
-     * @throws StartupException otherwise
-     */
-    void requireOthersWell(final int member) {
-        for (final MemberAnswer answer : operator.members()) {
-            if (answer.memberId() == member && answer.isWell()) {
-                throw new StartupException("member " + member + " runs; stop it first");
-            }
-            if (answer.memberId() != member && !answer.isWell()) {
-                throw new StartupException("member " + answer.memberId() + " does not answer (" + answer.failure()
-                    + "), and a member may only be replaced while all others are healthy");
-            }
-        }
-    }
-
     static void print(final ObjectNode status, final PrintStream out) {
-        final String row = "%-8s %-24s %-10s %16s   %s%n";
-        out.printf(row, "member", "host", "role", "event position", "");
+        final String row = "%-8s %-24s %-10s %-8s %16s   %s%n";
+        out.printf(row, "member", "host", "role", "version", "event position", "");
         for (final JsonNode member : status.path("members")) {
             out.printf(row, member.path("member").asText(), member.path("host").asText(), member.path("role").asText(),
-                member.path("eventPosition").asText("-"), member.path("failure").asText(""));
+                member.path("version").asText("-"), member.path("eventPosition").asText("-"), member.path("failure").asText(""));
         }
         out.println(status.has("leader") ? "member " + status.path("leader").asText() + " leads, term "
             + status.path("term").asText() : "no member leads");

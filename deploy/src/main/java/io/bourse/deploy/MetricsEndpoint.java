@@ -2,6 +2,7 @@ package io.bourse.deploy;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.bourse.client.CommandTelemetry;
 import io.micrometer.core.instrument.Metrics;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
@@ -38,6 +39,7 @@ final class MetricsEndpoint {
         new LogbackMetrics().bindTo(registry);
         new DiskSpaceMetrics(disk.toFile()).bindTo(registry);
         aeron = new AeronMetrics(registry, role == HostRole.MEMBER);
+        CommandTelemetry.add(new CommandMetrics(registry));
         // Metrics of the role itself.
         Metrics.addRegistry(registry);
     }
@@ -54,10 +56,11 @@ final class MetricsEndpoint {
             final HttpServer server = HttpServer.create(new InetSocketAddress(host, port), 0);
             server.setExecutor(task -> Thread.ofPlatform().daemon().name("metrics").start(task));
             server.createContext("/", endpoint::answer);
-            server.start();
+            // The dispatcher inherits the daemon status, so that it does not keep a stopped role alive.
+            Thread.ofPlatform().daemon().start(server::start);
         } catch (final IOException e) {
             throw new IllegalArgumentException("metrics cannot be served at " + host + ":" + port + ": " + e.getMessage()
-                + "; change metrics-host or metrics-port", e);
+                + "; choose another with metrics-host and metrics-port, or BOURSE_METRICS_PORT", e);
         }
     }
 

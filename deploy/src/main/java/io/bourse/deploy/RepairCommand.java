@@ -36,14 +36,18 @@ final class RepairCommand implements Callable<Integer> {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss");
 
     @Mixin
-    private DataOption data;
+    private TargetOption target;
 
     @Parameters(paramLabel = "N", description = "Number of the member, from 0.")
     private int memberId;
 
     @Override
     public Integer call() {
-        final DataFolder folder = data.folder();
+        if (target.host().isPresent()) {
+            new RemoteMembers(target.host().get()).repair(memberId);
+            return 0;
+        }
+        final DataFolder folder = target.folder();
         final Progress progress = new Progress(System.out);
         final LocalCluster cluster = new LocalCluster(folder, progress);
         requireRepairable(folder, cluster);

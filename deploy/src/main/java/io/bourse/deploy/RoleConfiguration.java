@@ -110,7 +110,8 @@ record RoleConfiguration(String name, List<String> jvmOptions, String mainClass,
     Path write(final DataFolder folder) {
         final StringBuilder text = new StringBuilder(1024)
             .append("# Options of ").append(name).append(", written by ./bourse at each start.\n")
-            .append(READ_WITH).append(String.join(" ", jvmOptions)).append(' ').append(mainClass).append(" @thisfile\n");
+            .append(READ_WITH).append(String.join(" ", jvmOptions)).append(' ')
+            .append(LocalMetrics.launcher(name).orElse(mainClass)).append(" @thisfile\n");
         for (final Setting each : settings) {
             text.append("\n# ").append(each.comment()).append('\n')
                 .append(argument(each)).append('\n');

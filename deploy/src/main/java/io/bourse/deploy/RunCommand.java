@@ -1,6 +1,7 @@
 package io.bourse.deploy;
 
 import ch.qos.logback.classic.LoggerContext;
+import io.bourse.client.CommandTelemetry;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -48,7 +49,12 @@ final class RunCommand implements Callable<Integer> {
             new RoleLog((LoggerContext) LoggerFactory.getILoggerFactory(), host, role).follow();
             ConfigOption.trustAuthorities(host, role);
             serveMetrics(host, role);
+            host.value(role, HostFile.TRACES_URL).ifPresent(url -> CommandTelemetry.add(
+                CommandTraces.start(role, url, host.value(role, HostFile.TRACES_RATIO).orElse(CommandTraces.DEFAULT_RATIO))));
             openPrograms();
+            if (role == HostRole.MEMBER) {
+                return new MemberProcess(host).run();
+            }
             role.run(arguments);
             return CommandLine.ExitCode.OK;
         } catch (final IllegalArgumentException wrong) {

@@ -36,6 +36,7 @@ final class UpCommand implements Callable<Integer> {
             return Detached.start(folder, options, progress);
         }
         final AutoCloseable lock = prepare(folder, options, progress);
+        LocalMetrics.serve(folder);
         folder.pidFile(ROLE).write(ProcessHandle.current());
         final Settings settings = options.settings(folder);
         final AllInOne exchange = new AllInOne(settings, progress);

@@ -65,7 +65,7 @@ class HostFileTest {
 
     @Test
     void shouldNameTheLineThatIsWrong() throws IOException {
-        assertWrong("line 2: member has an option member-idd", "[member]\nmember-idd = 1\n");
+        assertWrong("line 2: member has no option member-idd", "[member]\nmember-idd = 1\n");
         assertWrong("line 1: must be option = value, below a [section]", "member-id = 1\n");
         assertWrong("line 1: there is no section [members]", "[members]\n");
         assertWrong("no section [gateway]", "[member]\n");

@@ -19,14 +19,19 @@ final class GatewayMetrics {
     /** Registers the gauges. They end when the objects that they measure are garbage-collected. */
     static void register(
         final ClusterRequests cluster, final Freshness events, final MarketDataReader marketData, final History history) {
-        gauge("bourse.gateway.connected", "", cluster, it -> it.isConnected() ? 1 : 0);
-        gauge("bourse.event.sequence", "members", events, Freshness::eventSequence);
-        gauge("bourse.event.sequence", "market-data", marketData, MarketDataReader::appliedEventSequence);
-        gauge("bourse.event.sequence", "persistence", history, History::appliedEventSequence);
+        Gauge.builder("bourse.gateway.connected", cluster, it -> it.isConnected() ? 1 : 0)
+            .description("1 while the gateway has a session with the leader").register(Metrics.globalRegistry);
+        Gauge.builder("bourse.gateway.ring.usage", cluster, ClusterRequests::ringUsage)
+            .description("Used share of the ring buffer of unsent requests, 0 to 1").register(Metrics.globalRegistry);
+        Gauge.builder("bourse.gateway.pending.usage", cluster, ClusterRequests::pendingUsage)
+            .description("Unanswered requests as a share of their limit, 0 to 1").register(Metrics.globalRegistry);
+        eventSequence("members", events, Freshness::eventSequence);
+        eventSequence("market-data", marketData, MarketDataReader::appliedEventSequence);
+        eventSequence("persistence", history, History::appliedEventSequence);
     }
 
-    private static <T> void gauge(final String name, final String source, final T of, final ToDoubleFunction<T> value) {
-        final Gauge.Builder<T> gauge = Gauge.builder(name, of, value);
-        (source.isEmpty() ? gauge : gauge.tag("source", source)).register(Metrics.globalRegistry);
+    private static <T> void eventSequence(final String source, final T of, final ToDoubleFunction<T> value) {
+        Gauge.builder("bourse.event.sequence", of, value).tag("source", source)
+            .description("Sequence number of the newest event of a source").register(Metrics.globalRegistry);
     }
 }

@@ -1,5 +1,6 @@
 package io.bourse.persistence;
 
+import io.bourse.client.CommandTelemetry;
 import io.bourse.client.EventCheckpoint;
 import io.bourse.client.EventHandler;
 import io.bourse.schema.AccountChangedDecoder;
@@ -232,7 +233,7 @@ final class EventBatch implements EventHandler {
             case BalanceChangedDecoder.TEMPLATE_ID ->
                 balances.onChanged(balanceChanged.wrap(buffer, block, blockLength, version), eventSequence, timestampNs);
             case CommandResultDecoder.TEMPLATE_ID -> {
-                commandResult.wrap(buffer, block, blockLength, version);
+                CommandTelemetry.read(commandResult.wrap(buffer, block, blockLength, version));
                 orders.onOutcome(
                     commandResult.subjectId(), commandResult.commandTemplateId(), commandResult.orderStatus(), timestampNs);
                 endsCommand = true;

@@ -1,5 +1,6 @@
 package io.bourse.persistence;
 
+import io.bourse.client.CommandTelemetry;
 import io.bourse.client.EventCheckpoint;
 import io.bourse.client.EventSource;
 import io.bourse.client.EventStreamDivergedException;
@@ -281,6 +282,7 @@ final class PersistenceAgent implements Agent {
             retryAtNs = clock.nanoTime() + STANDBY_RETRY_NS;
             return;
         }
+        CommandTelemetry.committed(otherBatch.to().eventSequence(), writeBeganNs);
         source.confirm(otherBatch.to().nextPosition());
         retryPauseNs = RETRY_NS_MIN;
     }

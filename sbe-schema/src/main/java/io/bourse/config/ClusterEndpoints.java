@@ -1,6 +1,7 @@
 package io.bourse.config;
 
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.List;
 
@@ -22,6 +23,7 @@ public record ClusterEndpoints(List<String> hosts, int portBase) {
     private static final int LOG = 3;
     private static final int CATCHUP = 4;
     private static final int ARCHIVE = 5;
+    private static final int CONTROL = 6;
 
     /**
      * @throws IllegalArgumentException if there is no host, or more than {@link #MAX_MEMBERS}, or a port falls outside
@@ -75,6 +77,11 @@ public record ClusterEndpoints(List<String> hosts, int portBase) {
     /** Archive control channel of a member. Its event recording is listed and replayed through this channel. */
     public String archiveControlChannel(final int memberId) {
         return "aeron:udp?endpoint=" + endpoint(memberId, ARCHIVE);
+    }
+
+    /** TCP address at which a member of an installation takes the commands of operators. Each call resolves the host. */
+    public InetSocketAddress controlAddress(final int memberId) {
+        return new InetSocketAddress(hosts.get(memberId), portBase + PORTS_PER_MEMBER * memberId + CONTROL);
     }
 
     /** Whether all members listen on loopback addresses, so that no packet between them leaves this host. */

@@ -1,6 +1,7 @@
 package io.bourse.system;
 
 import io.bourse.Figures;
+import io.bourse.client.rest.RestClient;
 import io.bourse.deploy.ServerBinaries;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
@@ -13,8 +14,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -33,16 +36,19 @@ final class InstallationSystemTest {
     private static final Path PACKAGES = ROOT.resolve("target/package");
     private static final Path COMPOSE = ROOT.resolve("deploy/src/package/containers/compose.yaml");
     private static final int COMMAND_MINUTES_MAX = 5;
+    private static final int GUIDE_MINUTES_MAX = 25;
     /** A user without an entry in /etc/passwd. */
     private static final String NOBODY = "54321";
 
     /** Use only one of the two JIT compilers, because many processes start on few cores. */
     private static final String JVM_OPTION = "-XX:TieredStopAtLevel=1";
 
-    private static final Pattern GUIDE = Pattern.compile("(?s)\n## Three hosts\n.*?(?=\n## )");
+    private static final Pattern GUIDE = Pattern.compile("(?s)\n## Three hosts\n.*?\n## Runbooks\n.*?(?=\n## )");
     /** A block of commands with the hosts to run them on, or an action of the test between blocks. */
     private static final Pattern STEP = Pattern.compile("(?s)\n```sh\n# on ([^\n]*)\n(.*?)\n```|<!-- test: ([^>]*) -->");
-    private static final Pattern METRIC = Pattern.compile("\\b(bourse|disk|jvm|logback|process)_[a-z_]+\\b");
+    private static final Pattern ALERT = Pattern.compile("alert: (\\w+)");
+    /** The first fields of an OTLP span in hexadecimal: trace id, span id, optional parent id, and the start of the name. */
+    private static final Pattern SPAN = Pattern.compile("0a10(.{32})1208(.{16})(?:2208(.{16}))?2a..(.{14})");
     private static final Pattern ADDRESS = Pattern.compile("10\\.0\\.0\\.\\d+");
     private static final List<String> HOSTS = List.of("10.0.0.11", "10.0.0.12", "10.0.0.13");
 
@@ -59,8 +65,9 @@ final class InstallationSystemTest {
     void shouldRunAndBeUpgradedOnAnOddMachine() throws IOException, InterruptedException {
         final boolean isRoot = Shell.run("id", "-u").equals("0");
         final Path folder = Files.createTempDirectory("bourse-installation");
-        final List<String> asSomebody =
-            new ArrayList<>(List.of("env", "-i", "PATH=/usr/bin:/bin", "BOURSE_JAVA_OPTS=" + JVM_OPTION));
+        final int metricsPort = FreePorts.clusterBlock(1);
+        final List<String> asSomebody = new ArrayList<>(List.of(
+            "env", "-i", "PATH=/usr/bin:/bin", "BOURSE_JAVA_OPTS=" + JVM_OPTION, "BOURSE_METRICS_PORT=" + metricsPort));
         if (isRoot) {
             asSomebody.addAll(List.of("setpriv", "--reuid", NOBODY, "--regid", NOBODY, "--clear-groups"));
             Shell.run("chmod", "755", folder.toString());
@@ -82,6 +89,11 @@ final class InstallationSystemTest {
             run("odd-restart", data, Map.of(), command(asSomebody, newer, "cluster", "restart", "--all", "--data", data + "/1"));
             assertEquals(List.of(0L, 5L), List.of(processesOf(old), processesOf(newer)));
             run("odd-status", data, Map.of(), command(asSomebody, newer, "status", "--data", data + "/1"));
+            final List<String> roles = List.of("member", "gateway", "persistence", "market-data");
+            for (int i = 0; i < roles.size(); i++) {
+                final String metrics = RestClient.anonymous("http://127.0.0.1:" + (metricsPort + i)).get("/metrics").ok().body();
+                assertTrue(metrics.contains("bourse_aeron_bytes_sent_total{role=\"" + roles.get(i)), metrics);
+            }
         } finally {
             run("odd-down", data, Map.of(), command(asSomebody, newer, "cluster", "down", "--data", data + "/1"));
             assertEquals(0, processesOf(folder));
@@ -89,31 +101,36 @@ final class InstallationSystemTest {
         }
     }
 
-    /** Runs every command of the guide in docs/OPERATIONS.md, in order, on the specified hosts. */
+    /** Runs every command of the guide and the runbooks in docs/OPERATIONS.md, in order, on the specified hosts. */
     @Test
+    @Timeout(value = GUIDE_MINUTES_MAX + 1, unit = TimeUnit.MINUTES)
     void shouldDoWhatTheGuideOfThreeHostsSays() throws IOException, InterruptedException {
-        requireHosts();
-        final String steps = steps(Files.readString(ROOT.resolve("docs/OPERATIONS.md")));
+        requireHosts("curl", "jq", "nft", "prometheus", "promtool", "prometheus-node-exporter");
+        final String document = Files.readString(ROOT.resolve("docs/OPERATIONS.md"));
         final Path folder = Files.createDirectories(TARGET.resolve("three-hosts"));
-        final Path script = folder.resolve("guide.sh");
-        try (var harness = getClass().getResourceAsStream("/three-hosts.sh")) {
-            Files.writeString(script, new String(harness.readAllBytes(), StandardCharsets.UTF_8) + steps + "save_metrics\n");
-        }
+        final Path resources = TARGET.resolve("test-classes");
+        final Path script = Files.writeString(folder.resolve("guide.sh"), Files.readString(resources.resolve("three-hosts.sh"))
+            + Files.readString(resources.resolve("runbooks.sh")) + steps(document));
         final ServerBinaries binaries = new ServerBinaries();
-        final Path metrics = folder.resolve("metrics.txt");
-        final long startNs = System.nanoTime();
+        final Path spans = folder.resolve("spans.txt");
         // All hosts and their processes end with the first process in the namespace.
         final Map<String, String> environment = Map.of(
-            "WORK", Files.createDirectories(folder.resolve("work")).toString(), "METRICS", metrics.toString(),
+            "WORK", Files.createDirectories(folder.resolve("work")).toString(), "SPANS", spans.toString(),
             "PACKAGE", made(".deb").toString(), "POSTGRES", binaries.postgres().toString(),
-            "REDIS", binaries.redisServer().toString());
+            "REDIS", binaries.redisServer().toString(), "ROOT", ROOT.toString(), "JDK", System.getProperty("java.home"),
+            "CLIENT_CLASS_PATH", resources + ":" + ROOT.resolve("deploy/target/lib/*"));
         final String said = run("three-hosts", folder, environment, "unshare", "--net", "--mount", "--pid", "--fork",
             "--kill-child=KILL", "--mount-proc", "bash", script.toString());
+        said.lines().filter(line -> line.startsWith("figure: "))
+            .forEach(line -> Figures.note(line.replace("figure:", "three hosts,")));
         assertTrue(said.contains("\"order_status\" : \"NEW\""), said);
-        assertMeasured(Files.readString(metrics));
-        Figures.note("guide of three hosts, from nothing to a host that was lost and replaced: "
-            + TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs) + " s; steps: "
-            + said.lines().filter(line -> line.startsWith("== ")).toList());
+        ALERT.matcher(Files.readString(ROOT.resolve("deploy/src/package/monitoring/bourse-alerts.yml"))).results()
+            .map(match -> match.group(1)).forEach(alert -> {
+                final int firedAt = said.indexOf("== fired " + alert + ",");
+                assertTrue(firedAt >= 0 && said.indexOf("== cleared " + alert + ",") > firedAt, alert + " was not tested");
+                assertTrue(document.contains("| `" + alert + "` |"), alert + " is not documented");
+            });
+        assertTraced(Files.readString(spans));
     }
 
     /** Runs the services of compose.yaml with their commands and volumes, without a container engine. */
@@ -188,14 +205,17 @@ final class InstallationSystemTest {
         }
     }
 
-    /** Checks that alerts and dashboard use only metrics that exist. */
-    private static void assertMeasured(final String metrics) throws IOException {
-        for (final String name : List.of("bourse-alerts.yml", "bourse-dashboard.json")) {
-            final String text = Files.readString(ROOT.resolve("deploy/src/package/monitoring").resolve(name));
-            final List<String> missing = METRIC.matcher(text).results().map(MatchResult::group).distinct()
-                .filter(metric -> !metrics.contains("\n" + metric + "{") && !metrics.contains("\n" + metric + " ")).toList();
-            assertEquals(List.of(), missing, name);
-        }
+    /** Checks that the spans of gateway and persistence form traces. Processes that are stopped lose their last spans. */
+    private static void assertTraced(final String requests) {
+        final List<MatchResult> spans = SPAN.matcher(requests).results().toList();
+        final Map<String, MatchResult> byId =
+            spans.stream().collect(Collectors.toMap(span -> span.group(1) + span.group(2), span -> span, (one, other) -> one));
+        final Map<String, Long> paths = spans.stream().map(leaf ->
+            Stream.iterate(leaf, Objects::nonNull, span -> byId.get(span.group(1) + span.group(3)))
+                .map(span -> new String(HexFormat.of().parseHex(span.group(4)), StandardCharsets.UTF_8))
+                .collect(Collectors.joining(" in "))).collect(Collectors.groupingBy(path -> path, Collectors.counting()));
+        assertTrue(2 * paths.getOrDefault("transac in persist in command", 0L) > paths.getOrDefault("command", 0L),
+            paths::toString);
     }
 
     private static String steps(final String document) {
@@ -209,7 +229,7 @@ final class InstallationSystemTest {
             }
             final List<String> hosts = step.group(1).equals("every host") ? HOSTS
                 : ADDRESS.matcher(step.group(1)).results().map(MatchResult::group).toList();
-            assertTrue(HOSTS.containsAll(hosts) && !hosts.isEmpty(), () -> "which hosts? " + step.group());
+            assertTrue(!hosts.isEmpty(), () -> "which hosts? " + step.group());
             hosts.forEach(host -> script.append("on " + host + " <<'STEP'\n" + step.group(2) + "\nSTEP\n"));
             count++;
         }
@@ -218,13 +238,14 @@ final class InstallationSystemTest {
     }
 
     /** Skips the test with a message if the hosts cannot be created here. */
-    private static void requireHosts() {
+    private static void requireHosts(final String... programs) {
         final Shell.Result possible = Shell.attempt("unshare", "--net", "--mount", "--pid", "--fork", "sh", "-ec",
-            "[ \"$(id -u)\" = 0 ]; command -v dpkg openssl setpriv nsenter; ip link add br0 type bridge; d=$(mktemp -d); "
+            "[ \"$(id -u)\" = 0 ]; for p in dpkg openssl setpriv nsenter " + String.join(" ", programs)
+                + "; do type $p; done; ip link add br0 type bridge; d=$(mktemp -d); "
                 + "mount -t tmpfs t $d; mkdir $d/u $d/w $d/r; mount -t overlay o -o lowerdir=/,upperdir=$d/u,workdir=$d/w $d/r");
         if (possible.exitCode() != 0) {
-            final String why = "SKIPPED guide of three hosts: needs root, namespaces, overlay file systems, iproute2, dpkg and "
-                + "openssl: " + possible.output();
+            final String why = "SKIPPED guide of three hosts: needs root, namespaces, overlay file systems, and the packages "
+                + "that .ci/run installs: " + possible.output();
             Figures.note(why);
             Assumptions.abort(why);
         }
@@ -255,7 +276,7 @@ final class InstallationSystemTest {
             .redirectInput(Path.of("/dev/null").toFile()).redirectOutput(output.toFile());
         builder.environment().putAll(environment);
         final Process process = builder.start();
-        if (!process.waitFor(COMMAND_MINUTES_MAX, TimeUnit.MINUTES)) {
+        if (!process.waitFor(name.equals("three-hosts") ? GUIDE_MINUTES_MAX : COMMAND_MINUTES_MAX, TimeUnit.MINUTES)) {
             process.destroyForcibly();
         }
         final String said = Files.readString(output);

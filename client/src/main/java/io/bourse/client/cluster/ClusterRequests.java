@@ -352,6 +352,16 @@ public final class ClusterRequests {
         return connected.getAsBoolean();
     }
 
+    /** Used share of the ring buffer of unsent requests, 0 to 1. At 1 requests fail with BUSY. */
+    public double ringUsage() {
+        return queue.ringUsage();
+    }
+
+    /** Unanswered requests as a share of their limit, 0 to 1. At 1 requests fail with BUSY. */
+    public double pendingUsage() {
+        return queue.pendingUsage();
+    }
+
     CompletableFuture<Outcome> command(final int blockLength, final RequestQueue.Encoder encoder) {
         return queue.submit(Outcome.class, false, HEADER + blockLength, encoder);
     }

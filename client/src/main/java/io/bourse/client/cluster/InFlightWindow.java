@@ -26,6 +26,7 @@ final class InFlightWindow {
     private final UnsafeBuffer messages;
     private final int[] lengths;
     private final long[] correlationIds;
+    private final long[] deadlinesNs;
     private final int capacity;
     private long headSequence = 1;
     private long nextSequence = 1;
@@ -43,6 +44,7 @@ final class InFlightWindow {
         this.messages = new UnsafeBuffer(new byte[capacity * MESSAGE_LENGTH_MAX]);
         this.lengths = new int[capacity];
         this.correlationIds = new long[capacity];
+        this.deadlinesNs = new long[capacity];
     }
 
     boolean isFull() {
@@ -75,6 +77,15 @@ final class InFlightWindow {
         messages.putBytes(index, message, offset, length);
         messages.putLong(index + SEQUENCE_OFFSET, nextSequence, ByteOrder.LITTLE_ENDIAN);
         lengths[slot(nextSequence)] = length;
+    }
+
+    /** Sets the deadline of the request of the staged message. */
+    void stageDeadline(final long deadlineNs) {
+        deadlinesNs[slot(nextSequence)] = deadlineNs;
+    }
+
+    long deadlineNs(final long sequence) {
+        return deadlinesNs[slot(sequence)];
     }
 
     /** Adds the staged message after it was sent. Returns its number. */

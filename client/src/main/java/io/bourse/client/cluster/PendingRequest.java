@@ -47,6 +47,10 @@ final class PendingRequest<T> {
         return query != null;
     }
 
+    long deadlineNs() {
+        return deadlineNs;
+    }
+
     boolean isExpired(final long nowNs) {
         return nowNs - deadlineNs >= 0;
     }

@@ -128,6 +128,19 @@ final class RequestQueue {
         return request;
     }
 
+    /** The time at which a request with this deadline was added. */
+    long queuedNs(final long requestDeadlineNs) {
+        return requestDeadlineNs - deadlineNs;
+    }
+
+    double ringUsage() {
+        return (double) ring.size() / RING_CAPACITY;
+    }
+
+    double pendingUsage() {
+        return (double) pendingCount.get() / PENDING_MAX;
+    }
+
     boolean isEmpty() {
         return pendingCount.get() == 0;
     }

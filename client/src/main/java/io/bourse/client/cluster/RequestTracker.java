@@ -1,6 +1,8 @@
 package io.bourse.client.cluster;
 
+import io.bourse.client.CommandTelemetry;
 import io.bourse.schema.CommandHeaderDecoder;
+import io.bourse.schema.CommandResultDecoder;
 import io.bourse.schema.MessageHeaderDecoder;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.ControlledMessageHandler;
@@ -131,6 +133,13 @@ final class RequestTracker implements ResultAdapter.Listener {
     }
 
     @Override
+    public void onResult(final CommandResultDecoder result, final boolean isNumbered) {
+        if (isAwaited(result.inSequence(), isNumbered ? -result.correlationId() : result.correlationId())) {
+            CommandTelemetry.answered(result, queue.queuedNs(window.deadlineNs(result.inSequence())));
+        }
+    }
+
+    @Override
     public void onOutcome(final long inSequence, final long correlationId, final Outcome outcome) {
         if (window.answer(inSequence, correlationId)) {
             onAnswer(correlationId, outcome);
@@ -173,6 +182,7 @@ final class RequestTracker implements ResultAdapter.Listener {
         if (!connection.send(window.buffer(), window.messageOffset(window.nextSequence()), length)) {
             return ControlledMessageHandler.Action.ABORT;
         }
+        window.stageDeadline(request.deadlineNs());
         request.onSent(window.commit(correlationId));
         return ControlledMessageHandler.Action.CONTINUE;
     }
@@ -189,6 +199,7 @@ final class RequestTracker implements ResultAdapter.Listener {
         if (!connection.send(window.buffer(), window.messageOffset(window.nextSequence()), length)) {
             return ControlledMessageHandler.Action.ABORT;
         }
+        window.stageDeadline(buffer.getLong(index - RequestQueue.DEADLINE_LENGTH, ByteOrder.LITTLE_ENDIAN));
         window.commit(-buffer.getLong(index + CORRELATION_OFFSET, ByteOrder.LITTLE_ENDIAN));
         return ControlledMessageHandler.Action.CONTINUE;
     }

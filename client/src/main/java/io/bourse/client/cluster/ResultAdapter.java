@@ -27,6 +27,10 @@ final class ResultAdapter {
             return true;
         }
 
+        /** Called first for each result of this gateway, also if it has arrived before from the other source. */
+        default void onResult(final CommandResultDecoder result, final boolean isNumbered) {
+        }
+
         void onOutcome(long inSequence, long correlationId, Outcome outcome);
 
         /** A request of a client session is complete. {@link ClientSessionListener} receives its result. */
@@ -136,6 +140,9 @@ final class ResultAdapter {
         final long correlationId = event.correlationId();
         final boolean isNumbered =
             event.clientSessionId() != 0 || event.commandTemplateId() == OpenSessionDecoder.TEMPLATE_ID;
+        if (event.gatewayId() == gatewayId) {
+            listener.onResult(event, isNumbered);
+        }
         if (event.gatewayId() == gatewayId && isNumbered) {
             listener.onNumberedDone(inSequence, correlationId);
         } else if (event.gatewayId() == gatewayId && listener.isAwaited(inSequence, correlationId)) {

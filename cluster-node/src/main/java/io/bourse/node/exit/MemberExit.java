@@ -15,7 +15,9 @@ public enum MemberExit {
     /** Cannot join the leader's log any more; a restart helps. */
     STUCK(5),
     /** All other members have removed log that this one lacks: {@code ./bourse cluster replace}. */
-    LEFT_BEHIND(6);
+    LEFT_BEHIND(6),
+    /** An operator has requested a restart, which the supervisor of the process performs. */
+    RESTART(7);
 
     private final int code;
 

@@ -23,7 +23,7 @@ import java.util.List;
 
 /** The catalog of an archive, read by its file format because Aeron's class for it is not public. */
 public final class ArchiveCatalog implements AutoCloseable {
-    private static final String FILE = "archive.catalog";
+    static final String FILE = "archive.catalog";
     private static final int HEADER_LENGTH = RecordingDescriptorHeaderDecoder.BLOCK_LENGTH;
     private static final int CHECKSUM_OFFSET = RecordingDescriptorHeaderDecoder.checksumEncodingOffset();
     private static final ByteOrder BYTE_ORDER = ByteOrder.LITTLE_ENDIAN;

@@ -1,15 +1,20 @@
 package io.bourse.gateway.http;
 
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Metrics;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 
 import java.net.InetSocketAddress;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** A TCP port that clients connect to. */
 public final class ListeningPort implements AutoCloseable {
@@ -35,6 +40,7 @@ public final class ListeningPort implements AutoCloseable {
             .option(ChannelOption.SO_REUSEADDR, true)
             .childOption(ChannelOption.TCP_NODELAY, true)
             .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, WATER_MARK)
+            .handler(countConnections(option))
             .childHandler(connections)
             .bind(address)
             .awaitUninterruptibly();
@@ -44,6 +50,20 @@ public final class ListeningPort implements AutoCloseable {
                 bound.cause());
         }
         channel = bound.channel();
+    }
+
+    private static ChannelHandler countConnections(final String option) {
+        final AtomicInteger count = new AtomicInteger();
+        Gauge.builder("bourse.gateway.connections", count, AtomicInteger::get).tag("port", option.replaceAll("^--|-port$", ""))
+            .description("Open client connections").register(Metrics.globalRegistry);
+        return new ChannelInboundHandlerAdapter() {
+            @Override
+            public void channelRead(final ChannelHandlerContext ctx, final Object accepted) {
+                count.incrementAndGet();
+                ((Channel)accepted).closeFuture().addListener(closed -> count.decrementAndGet());
+                ctx.fireChannelRead(accepted);
+            }
+        };
     }
 
     /** The port number. */

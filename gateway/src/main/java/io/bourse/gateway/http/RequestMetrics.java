@@ -22,7 +22,7 @@ public final class RequestMetrics {
      * @param startNs of {@link System#nanoTime()}
      */
     public static void answered(final String method, final String path, final int status, final long startNs) {
-        Timer.builder("bourse.http.requests").description("From the whole request to its answer")
+        Timer.builder("bourse.http.requests").description("Time from the last byte of a request to its response")
             .tags("method", method, "path", path, "status", Integer.toString(status))
             .serviceLevelObjectives(BUCKETS).register(Metrics.globalRegistry)
             .record(System.nanoTime() - startNs, TimeUnit.NANOSECONDS);

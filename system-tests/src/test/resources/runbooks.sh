@@ -1,0 +1,265 @@
+# The faults and checks that the comments "test:" in docs/OPERATIONS.md call. It follows three-hosts.sh.
+# Environment: ROOT, the source tree; JDK; CLIENT_CLASS_PATH, with GuideClients; SPANS, a file for the received spans.
+ADMIN="$WORK/10.0.0.11/root/home/admin"
+MONITORING="$WORK/10.0.0.11/root/usr/lib/bourse/monitoring"
+GATEWAY=http://10.0.0.11:8080/api/v1
+WAIT_SECONDS_MAX=120
+declare -A expected
+
+fail() {
+  echo "FAILED: $*"
+  return 1
+}
+
+await() { # a command that must succeed in time
+  local deadline=$((SECONDS + WAIT_SECONDS_MAX))
+  until "$@"; do
+    [ $SECONDS -lt $deadline ] || fail "timeout: $*" || return
+    sleep 0.5
+  done
+}
+
+http() {
+  curl --noproxy '*' --silent --fail-with-body --max-time 60 "$@"
+}
+
+sql() { # statement, database: prints the first column
+  http --data-binary "$1" "http://10.0.0.1:4318/sql/${2:-bourse}"
+}
+
+configure_hosts() {
+  local file
+  for file in "$WORK"/*/root/etc/bourse/bourse.conf "$ADMIN"/hosts/*/bourse.conf; do
+    printf '%s\n' '[all]' 'address-delay = 0' 'housekeeping-interval = 1' \
+      'traces-url = http://10.0.0.1:4318/v1/traces' 'traces-ratio = 0.1' >> "$file"
+  done
+}
+
+start_clients() {
+  echo "figure: from empty hosts to the first order: $SECONDS s"
+  touch "$WORK/acknowledged"
+  "$JDK/bin/java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -Xmx128m -cp "$CLIENT_CLASS_PATH" \
+    io.bourse.system.GuideClients "$WORK" "$ADMIN/bob.json" "$SPANS" > "$WORK/clients.log" 2>&1 &
+  start_prometheus
+  await_order
+}
+
+# ---- Alerts
+
+start_prometheus() { # with the files of the package, scaled to seconds and to 15 orders per second on a slow machine
+  promtool check config "$MONITORING/prometheus.yml"
+  sed -E 's/for: .*/for: 0s/; s/\[1m\]/[8s]/g; s/\[5m\]/[40s]/g; s/\b10m\b/10s/g; s/> 3 \* 3600$/> 20/; s/> 3$/> 0/
+    s/> 67108864$/> 20000/; s/> 10000$/> 200/; s/> 100$/> 0.5/; s/< 300$/< 40/; s/> 0\.25/> 2/' \
+    "$MONITORING/bourse-alerts.yml" > "$WORK/bourse-alerts.yml"
+  sed 's/: 10s/: 2s/' "$MONITORING/prometheus.yml" > "$WORK/prometheus.yml"
+  nsenter --net=/run/netns/10.0.0.11 prometheus-node-exporter --collector.disable-defaults --collector.textfile \
+    --collector.textfile.directory="$ADMIN" > "$WORK/node-exporter.log" 2>&1 &
+  prometheus --config.file="$WORK/prometheus.yml" --storage.tsdb.path="$WORK/prometheus" > "$WORK/prometheus.log" 2>&1 &
+  await has_result 'sum(up{job="bourse"}) == 10'
+}
+
+has_result() { # query
+  [[ "$(http --data-urlencode "query=$1" http://127.0.0.1:9090/api/v1/query)" == *'"result":[{'* ]]
+}
+
+expect() { # alerts: they are not firing, and the next fault must raise them
+  local alert
+  for alert in "$@"; do
+    await has_result "absent(ALERTS{alertname='Bourse$alert'})"
+    expected[$alert]=$EPOCHSECONDS
+  done
+}
+
+fired() { # alerts; by default all expected ones
+  local alert
+  for alert in ${*:-${!expected[@]}}; do
+    await has_result "max_over_time(timestamp(ALERTS{alertname='Bourse$alert',alertstate='firing'})[2m:2s]) > ${expected[$alert]}"
+    echo "== fired Bourse$alert, after $SECONDS s"
+    unset "expected[$alert]"
+  done
+}
+
+cleared() { # alerts
+  local alert
+  for alert in "$@"; do
+    await has_result "absent(ALERTS{alertname='Bourse$alert'})"
+    echo "== cleared Bourse$alert, after $SECONDS s"
+  done
+}
+
+assert_monitoring() {
+  local query
+  jq -r '.panels[].targets[].expr' "$MONITORING/bourse-dashboard.json" | while read -r query; do
+    has_result "last_over_time(($query)[30m:10s])" || fail "the dashboard has no data for $query"
+  done
+  has_result 'max_over_time(bourse_gateway_connections{port="http"}[30m]) > 0' || fail 'no connection was counted'
+  has_result 'max_over_time(bourse_commands_seconds_bucket{code="OK",le="1.0"}[30m]) > 0' || fail 'no command was measured'
+}
+
+# ---- Orders. The file "acknowledged" has a line with the time in ms and the client order id of each.
+
+has_orders() { # count
+  [ "$(wc -l < "$WORK/acknowledged")" -ge "$1" ]
+}
+
+await_order() {
+  await has_orders $(($(wc -l < "$WORK/acknowledged") + 10))
+}
+
+begin_gap() {
+  first_line=$(wc -l < "$WORK/acknowledged")
+}
+
+end_gap() { # name
+  await_order
+  tail -n "+$first_line" "$WORK/acknowledged" | awk -v name="$1" '
+    NR > 1 && $1 - last > gap { gap = $1 - last } { last = $1 }
+    END { print "figure: " name ": " NR " orders acknowledged, longest gap " gap " ms" }'
+}
+
+remember_orders() {
+  cp "$WORK/acknowledged" "$WORK/before-backup"
+}
+
+stop_orders() {
+  await_order
+  touch "$WORK/stop"
+  assert_stored acknowledged
+}
+
+is_stored() { # file of orders
+  sql "select client_order_id from orders where client_order_id like 'load-%'" | sort > "$WORK/stored"
+  [ -z "$(cut -d ' ' -f 2 "$WORK/$1" | sort | comm -23 - "$WORK/stored")" ]
+}
+
+assert_stored() { # file of orders
+  await is_stored "$1"
+  [ -z "$(uniq -d "$WORK/stored")" ] || fail 'an order was executed twice'
+  echo "figure: orders $1: $(wc -l < "$WORK/$1"), none lost, none doubled"
+}
+
+# ---- Upgrade
+
+offer_next_version() { # builds a package whose application version has 99 as its third number
+  local next="$WORK/next" host
+  dpkg-deb --raw-extract "$PACKAGE" "$next"
+  sed -E 's/(compose\([0-9]+, [0-9]+), [0-9]+\)/\1, 99)/' \
+    "$ROOT/cluster-node/src/main/java/io/bourse/service/ApplicationVersion.java" > "$WORK/ApplicationVersion.java"
+  "$JDK/bin/javac" -J-XX:TieredStopAtLevel=1 -cp "$(echo "$next"/usr/lib/bourse/lib/agrona-*.jar)" -d "$WORK/classes" \
+    "$WORK/ApplicationVersion.java"
+  "$JDK/bin/jar" --update --file "$next"/usr/lib/bourse/lib/bourse-cluster-node-*.jar -C "$WORK/classes" io
+  sed -i 's/^Version: .*/&.99/' "$next/DEBIAN/control"
+  mkdir "$WORK/new"
+  dpkg-deb -Znone --build "$next" "$WORK/new"
+  rm -r "$next"
+  for host in 10.0.0.11 10.0.0.12 10.0.0.13; do
+    mkdir "$WORK/$host/root/home/admin/new"
+    mount --bind "$WORK/new" "$WORK/$host/root/home/admin/new"
+  done
+}
+
+assert_upgraded() { # ids of the members that must run the next version
+  on 10.0.0.11 <<< "bourse status --wait 120 --json | jq -e '[.members[] | select(.version | endswith(\".99\")).member] == [$1]'"
+}
+
+# ---- Faults
+
+use_wrong_key() {
+  on 10.0.0.14 <<'STEP'
+cp -a /etc/bourse wrong
+echo "admin-4 $(openssl rand -hex 32)" > wrong/secrets/admin-4-key
+if bourse cluster kill-leader --config wrong/bourse.conf 2> refusal; then exit 1; fi
+grep 'not an admin-N key of this cluster' refusal
+STEP
+}
+
+damage_member() { # address: overwrites bytes in the first frame of each recording
+  on "$1" <<'STEP'
+systemctl stop bourse@member
+for file in /var/lib/bourse/member/archive/*-0.rec; do
+  printf damage | dd of="$file" bs=1 seek=40 conv=notrunc status=none
+done
+systemctl start bourse@member
+STEP
+}
+
+fill_disks() { # of two members, to 4 % of free space
+  local disk
+  for disk in "$WORK"/10.0.0.1[12]/root/var/lib/bourse; do
+    fallocate --length "$(($(df -k --output=avail "$disk" | tail -n 1) - 42000))K" "$disk/member.replaced-1"
+  done
+  await has_result 'bourse_commands_seconds_count{code="STORAGE_LOW"} > 0'
+}
+
+lock_orders() {
+  sql 'begin; lock table orders in share mode; select pg_sleep(600)' > "$WORK/lock.log" &
+}
+
+falsify_balance() {
+  sql 'update balances set available = available + 1 where account_id = (select max(account_id) from balances)'
+}
+
+drop_packets() { # percent of the UDP packets to 10.0.0.13
+  nsenter --net=/run/netns/10.0.0.13 nft -f - <<RULES
+flush ruleset
+table ip faults {
+  chain input { type filter hook input priority 0; ip protocol udp numgen random mod 100 offset 1 <= $1 drop; }
+}
+RULES
+}
+
+lose_quorum() { # a network that first loses packets and then isolates one member, while another member is stopped
+  expect PacketsLost
+  drop_packets 20
+  fired PacketsLost
+  expect MemberBehind GatewayDisconnected NoLeader OrdersSlow
+  drop_packets 100
+  fired MemberBehind
+  on 10.0.0.12 <<< 'systemctl stop bourse@member'
+  fired
+  nsenter --net=/run/netns/10.0.0.13 nft flush ruleset
+}
+
+start_gateway_too_early() {
+  on 10.0.0.11 <<< 'systemctl start bourse@gateway'
+  fired
+  if http "$GATEWAY/health"; then fail 'healthy although PostgreSQL is ahead of the members'; fi
+  on 10.0.0.11 <<< 'systemctl stop bourse@gateway'
+}
+
+empty_stores() {
+  sql 'drop database bourse with (force)' postgres
+  sql 'create database bourse' postgres
+  printf 'AUTH %s\r\nFLUSHALL\r\nQUIT\r\n' "$(cat "$WORK/given/redis-password")" \
+    | openssl s_client -quiet -ignore_unexpected_eof -connect 10.0.0.20:6379
+}
+
+# ---- A second user
+
+as_carol() { # path, JSON to post
+  http --header 'Content-Type: application/json' ${token:+--header "Authorization: Bearer $token"} ${2:+--data "$2"} "$GATEWAY$1"
+}
+
+request_withdrawal() {
+  local login='{"username":"carol@example.org","password":"another long password"}' address
+  as_carol /users "$login" > "$ADMIN/carol.json"
+  on 10.0.0.11 <<'STEP'
+bourse api POST "/api/v1/admin/users/$(jq -r .user_id carol.json)/deposit" '{"asset":"USDC","quantity":"50","reference":"2"}' --key alice.json
+STEP
+  token=$(as_carol /session "$login" | jq -r .token)
+  address=$(as_carol /user/addresses '{"asset":"USDC","address":"wallet-of-carol"}' | jq .address_id)
+  as_carol /user/withdraw '{"asset":"USDC","quantity":"20","idempotency_key":"1","address_id":'"$address}"
+}
+
+assert_refunded() {
+  as_carol /user/balances | jq -e '.. | objects | select(.asset == "USDC") | .available | tonumber == 50'
+}
+
+is_refused() { # key file, path
+  [[ "$(on 10.0.0.11 <<< "bourse api GET /api/v1$2 --key $1")" == *'HTTP status 401'* ]]
+}
+
+assert_revoked() {
+  await is_refused carol.json /user/balances
+  await is_refused alice.json /admin/approvals
+}
