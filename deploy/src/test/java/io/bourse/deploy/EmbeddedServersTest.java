@@ -111,6 +111,18 @@ class EmbeddedServersTest {
     }
 
     @Test
+    void shouldStartAnOlderFolderWhoseOwnerIsTheSuperuser() throws Exception {
+        try (PostgresServer server = startPostgres(); Connection superuser =
+            DriverManager.getConnection(url(server), "postgres", Secrets.read(secrets.superuserPasswordFile()))) {
+            superuser.createStatement().execute("alter user bourse superuser; alter user postgres nologin");
+        }
+        Files.delete(folder.postgres().resolve("separate-superuser"));
+        try (PostgresServer server = startPostgres()) {
+            assertEquals("on", query(server, "show is_superuser"));
+        }
+    }
+
+    @Test
     void shouldPreferAnInstalledServerUnlessItIsOld() throws IOException {
         final Path old = Files.writeString(temporary.resolve("redis-server"), "#!/bin/sh\necho Redis server v=6.0.16\n");
         assertTrue(old.toFile().setExecutable(true));

@@ -230,7 +230,7 @@ final class ChaosInvariants {
         final long self = ProcessHandle.current().pid();
         ProcessHandle.allProcesses().filter(process -> process.pid() != self && process.pid() != 1)
             .filter(process -> process.info().command()
-                .filter(command -> command.matches(".*(java|postgres|redis-server)")).isPresent())
+                .filter(command -> command.matches(".*(java|postgres|redis-.*|valkey-.*)")).isPresent())
             .forEach(process -> violations.add("I16 process left: " + process.pid() + " " + process.info().commandLine()));
         try (Stream<Path> left = Files.list(Path.of("/dev/shm"))) {
             final List<String> names = left.map(path -> path.getFileName().toString()).sorted().toList();

@@ -29,7 +29,7 @@ final class RedisPort {
 
     static RedisPort of(final ExchangeProcess exchange) {
         return exchange.processes().alive().stream()
-            .filter(process -> title(process).size() > 1 && title(process).getFirst().endsWith("/redis-server"))
+            .filter(process -> title(process).size() > 1 && title(process).getFirst().matches(".*/(redis|valkey)-server"))
             .map(process -> new RedisPort(exchange, process)).findFirst()
             .orElseThrow(() -> new AssertionError("no redis-server in " + exchange.processes().descriptions()));
     }
