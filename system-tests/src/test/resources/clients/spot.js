@@ -33,7 +33,7 @@ function sharedTests(api, names) {
       const info = await data(api.exchangeInfo({ symbol: SYMBOL }));
       assert.equal(info.symbols[0].baseAsset, 'SOL');
       assert.deepEqual(info.symbols[0].filters.map((filter) => filter.filterType),
-        ['PRICE_FILTER', 'LOT_SIZE', 'NOTIONAL', 'ICEBERG_PARTS', 'TRAILING_DELTA']);
+        ['PRICE_FILTER', 'LOT_SIZE', 'MARKET_LOT_SIZE', 'MAX_NUM_ORDERS', 'NOTIONAL', 'ICEBERG_PARTS', 'TRAILING_DELTA']);
       const band = (await data(api.exchangeInfo({ symbol: 'BTCUSDT' }))).symbols[0].filters.at(-1);
       assert.deepEqual([band.filterType, Number(band.multiplierDown), Number(band.multiplierUp)], ['PERCENT_PRICE', 0.5, 1.5]);
     },

@@ -64,7 +64,7 @@ class CompatibleApiTest {
         final RestClient operator = exchange.operator();
         final String market = "/api/v1/admin/markets/CCC_QQQ/";
         final int ordersMax = EngineLimits.defaults().openOrdersPerAccount();
-        assertEquals(List.of("" + ordersMax, "" + ordersMax),
+        assertEquals(List.of("" + ordersMax),
             user.get("/api/v3/exchangeInfo?symbol=CCCQQQ").json().findValuesAsText("maxNumOrders"));
         try {
             setAccount(3, 7);

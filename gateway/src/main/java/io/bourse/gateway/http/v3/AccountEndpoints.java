@@ -77,7 +77,8 @@ final class AccountEndpoints {
         ReadYourWrites.awaitAccount(services, call.accountId());
         final int ordersMax = services.history().accountSettings(call.accountId()).map(History.AccountSettings::maxOpenOrders)
             .filter(own -> own > 0 && own < OPEN_ORDERS_MAX).orElse(OPEN_ORDERS_MAX);
-        return HttpAnswer.ok(Json.object("exchangeFilters", MarketEndpoints.exchangeFilters(ordersMax),
+        return HttpAnswer.ok(Json.object(
+            "exchangeFilters", List.of(Json.object("filterType", "EXCHANGE_MAX_NUM_ORDERS", "maxNumOrders", ordersMax)),
             "symbolFilters", MarketEndpoints.filters(instrument, ordersMax), "assetFilters", List.of()));
     }
 

@@ -70,7 +70,8 @@ final class MarketEndpoints {
                 RequestWeights.limit("REQUEST_WEIGHT", "MINUTE", 1, RequestWeights.WEIGHT_MAX),
                 RequestWeights.limit("ORDERS", "SECOND", 10, OrderCounts.MAX_10S),
                 RequestWeights.limit("ORDERS", "DAY", 1, OrderCounts.MAX_DAY)),
-            "exchangeFilters", exchangeFilters(OPEN_ORDERS_MAX),
+            // XChange does not start if this list has an entry.
+            "exchangeFilters", List.of(),
             "symbols", instruments.stream().map(MarketEndpoints::market).toList()));
     }
 
@@ -99,10 +100,6 @@ final class MarketEndpoints {
     private static Map<String, Object> lotSize(final String filterType, final Instrument instrument) {
         return Json.object("filterType", filterType, "minQty", instrument.quantityText(instrument.minQuantityLots()),
             "maxQty", instrument.quantityText(instrument.maxQuantityLots()), "stepSize", instrument.stepSizeText());
-    }
-
-    static List<Object> exchangeFilters(final int ordersMax) {
-        return List.of(Json.object("filterType", "EXCHANGE_MAX_NUM_ORDERS", "maxNumOrders", ordersMax));
     }
 
     static List<Object> filters(final Instrument instrument, final int ordersMax) {
