@@ -112,6 +112,7 @@ function recoveryForm({ codes }) {
   }
   const showCodes = (answer) => show('recovery', { codes: answer.recovery_codes });
   return html`<form @submit=${whenSent(({ password }) => api.recoveryCodes(password), showCodes)}><p>${t.recoveryHint}</p>
+    <input hidden autocomplete="username" .value=${state.user.name}>
     <label class="field">${t.password}<input name="password" type="password" autocomplete="current-password" required></label>
     <button type="submit" class="main">${t.createCodes}</button></form>`;
 }
