@@ -21,6 +21,11 @@ public final class ApplicationVersion {
             SemanticVersion.minor(version) <= SemanticVersion.minor(CURRENT);
     }
 
+    /** Whether a version executed its log by earlier rules, so that this program cannot reproduce its events. */
+    public static boolean hasEarlierRules(final int version) {
+        return version < SemanticVersion.compose(SemanticVersion.major(CURRENT), SemanticVersion.minor(CURRENT), 0);
+    }
+
     /** Formats a version as text. */
     static String text(final int version) {
         return SemanticVersion.toString(version);

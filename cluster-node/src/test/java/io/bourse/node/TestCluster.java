@@ -187,10 +187,11 @@ public final class TestCluster implements AutoCloseable {
     }
 
     /** Asserts that replaying the log reproduces the recordings of all members, running or stopped. */
-    void assertAudited() {
+    List<String> assertAudited() {
         final List<Path> folders = IntStream.range(0, nodes.length).mapToObj(this::dataDir).toList();
         final List<String> said = new ArrayList<>();
         Assertions.assertEquals(List.of(), ClusterAudit.run(folders, AUDIT_INTERVAL, false, said::add), said::toString);
+        return said;
     }
 
     /** An entry in a member's archive catalog. */

@@ -42,6 +42,7 @@ class UpgradeTest {
             gateway.defineAsset(65, 6);
             gateway.createAccount(ACCOUNT);
             final int leader = gateway.leaderMemberId();
+            TestCluster.await("snapshot", () -> ClusterNode.snapshot(cluster.dataDir(leader)));
             upgrade(cluster, gateway, (leader + 1) % 3);
             upgrade(cluster, gateway, (leader + 2) % 3);
             assertEquals(leader, gateway.leaderMemberId(), "nothing happened to it");
@@ -68,7 +69,8 @@ class UpgradeTest {
                 cluster.assertSameEvents(log.frames.size());
             }
             cluster.stopAll();
-            cluster.assertAudited();
+            final List<String> steps = cluster.assertAudited();
+            assertTrue(steps.toString().contains("from the snapshot at"), () -> "the older log was replayed: " + steps);
         } finally {
             for (final Process process : older.values()) {
                 process.destroyForcibly().waitFor();

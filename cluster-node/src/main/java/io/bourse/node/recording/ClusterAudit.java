@@ -259,13 +259,19 @@ public final class ClusterAudit {
             replay.comparedReportCount() + " state reports of members compared, newest event " + replay.eventSequence());
     }
 
-    private Optional<Snapshot> firstSnapshot(final MemberRecordings member) {
+    private Optional<Snapshot> firstSnapshot(final MemberRecordings member) throws IOException {
         final long start = member.log().start();
         if (isQuick) {
             return member.snapshots().stream().filter(each -> each.logPosition() >= start && isEverywhere(each))
                 .reduce((older, newer) -> newer);
         }
-        return start == 0 ? Optional.empty() :
+        // After an upgrade, only the log after the last snapshot of the previous version follows the present rules.
+        for (final Snapshot each : member.snapshots().reversed()) {
+            if (each.logPosition() >= start && member.hasEarlierRules(each.recording())) {
+                return Optional.of(each);
+            }
+        }
+        return start == 0 && !member.hasEarlierRules(member.log().recording()) ? Optional.empty() :
             member.snapshots().stream().filter(each -> each.logPosition() >= start).findFirst();
     }
 

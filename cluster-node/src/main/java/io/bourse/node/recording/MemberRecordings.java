@@ -4,6 +4,10 @@ import io.aeron.archive.client.AeronArchive;
 import io.aeron.archive.codecs.RecordingState;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.RecordingLog;
+import io.aeron.cluster.codecs.MessageHeaderDecoder;
+import io.aeron.cluster.codecs.NewLeadershipTermEventDecoder;
+import io.aeron.cluster.codecs.SnapshotMarkerDecoder;
+import io.bourse.service.ApplicationVersion;
 import io.bourse.wire.EventFrame;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
@@ -131,6 +135,22 @@ final class MemberRecordings {
         for (final Snapshot snapshot : snapshots) {
             requireThere(snapshot.recording(), snapshot.recording().startPosition());
         }
+    }
+
+    /** Whether a snapshot, or a log that begins with a leadership term, was begun by a version with earlier rules. */
+    boolean hasEarlierRules(final Recording recording) throws IOException {
+        final MessageHeaderDecoder header = new MessageHeaderDecoder();
+        final int[] version = {ApplicationVersion.CURRENT};
+        try (RecordingReader reader = reader(recording)) {
+            reader.read(recording.startPosition(), recording.startPosition() + 1, assembling((buffer, offset, length, end) -> {
+                if (header.wrap(buffer, offset).templateId() == SnapshotMarkerDecoder.TEMPLATE_ID) {
+                    version[0] = new SnapshotMarkerDecoder().wrapAndApplyHeader(buffer, offset, header).appVersion();
+                } else if (header.templateId() == NewLeadershipTermEventDecoder.TEMPLATE_ID) {
+                    version[0] = new NewLeadershipTermEventDecoder().wrapAndApplyHeader(buffer, offset, header).appVersion();
+                }
+            }));
+        }
+        return ApplicationVersion.hasEarlierRules(version[0]);
     }
 
     /** Messages of a snapshot. */
