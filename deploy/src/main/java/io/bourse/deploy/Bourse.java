@@ -1,6 +1,17 @@
 package io.bourse.deploy;
 
+import io.bourse.deploy.history.ArchiveCommand;
+import io.bourse.deploy.history.BookCommand;
+import io.bourse.deploy.history.ExportCommand;
+import io.bourse.deploy.history.ImportCommand;
+import io.bourse.deploy.history.RebuildCommand;
+import io.bourse.deploy.history.ReconcileCommand;
+import io.bourse.deploy.history.SqlCommand;
 import io.bourse.deploy.load.LoadCommand;
+import io.bourse.deploy.maintenance.SnapshotCommand;
+import io.bourse.deploy.process.StartupException;
+import io.bourse.deploy.status.StatusCommand;
+import io.bourse.deploy.status.TopCommand;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;

@@ -2,6 +2,27 @@ package io.bourse.deploy;
 
 import io.bourse.config.ClusterKey;
 import io.bourse.config.Principal;
+import io.bourse.deploy.config.DataFolder;
+import io.bourse.deploy.config.DataOption;
+import io.bourse.deploy.config.ExchangeOptions;
+import io.bourse.deploy.config.Ports;
+import io.bourse.deploy.config.Settings;
+import io.bourse.deploy.config.TargetOption;
+import io.bourse.deploy.local.LocalCluster;
+import io.bourse.deploy.maintenance.AuditCommand;
+import io.bourse.deploy.maintenance.BackupCommand;
+import io.bourse.deploy.maintenance.RepairCommand;
+import io.bourse.deploy.maintenance.ReplaceCommand;
+import io.bourse.deploy.maintenance.RestartCommand;
+import io.bourse.deploy.maintenance.RestoreCommand;
+import io.bourse.deploy.maintenance.SnapshotCommand;
+import io.bourse.deploy.process.PidFile;
+import io.bourse.deploy.process.Progress;
+import io.bourse.deploy.process.StartupException;
+import io.bourse.deploy.roles.RemoteMembers;
+import io.bourse.deploy.roles.RoleProcess;
+import io.bourse.deploy.status.StatusCommand;
+import io.bourse.deploy.status.TopCommand;
 import io.bourse.node.MemberOptions;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -24,9 +45,7 @@ import java.nio.file.Path;
     subcommands = {StatusCommand.class, TopCommand.class, SnapshotCommand.class, AuditCommand.class, RepairCommand.class,
         RestartCommand.class, ReplaceCommand.class, BackupCommand.class, RestoreCommand.class, InitCommand.class},
     description = "The exchange on this machine with a process for every member and every role.")
-final class ClusterCommand implements Runnable {
-    static final int GATEWAYS_MAX = 9;
-
+public final class ClusterCommand implements Runnable {
     @Spec
     private CommandLine.Model.CommandSpec spec;
 
@@ -40,15 +59,15 @@ final class ClusterCommand implements Runnable {
         "returns when the exchange is ready. Their options are written to <data>/conf, their output to <data>/log.")
     int up(@Mixin final ExchangeOptions options, @Mixin final MemberOptions memberOptions,
         @Option(names = "--gateways", paramLabel = "N", defaultValue = "1", description = "Number of gateways, 1 " +
-            "to " + GATEWAYS_MAX
+            "to " + Ports.GATEWAYS_MAX
             + "; they use consecutive HTTP ports. Default: ${DEFAULT-VALUE}") final int gateways,
         @Option(names = "--standby", description = "Two market-data and two persistence processes: one of each is active, the " +
             "other takes over when it dies.") final boolean standby,
         @Option(names = "--no-restart", description = "Do not restart processes that exit; by default they are restarted.")
         final boolean noRestart) {
         options.requireSane();
-        if (gateways < 1 || gateways > GATEWAYS_MAX || options.httpPort() + gateways - 1 > 65_535) {
-            throw new StartupException("--gateways must be 1 to " + GATEWAYS_MAX + ", and their ports at most 65535, not "
+        if (gateways < 1 || gateways > Ports.GATEWAYS_MAX || options.httpPort() + gateways - 1 > 65_535) {
+            throw new StartupException("--gateways must be 1 to " + Ports.GATEWAYS_MAX + ", and their ports at most 65535, not "
                 + gateways);
         }
         try {
@@ -151,7 +170,7 @@ final class ClusterCommand implements Runnable {
     @Command(name = "down", mixinStandardHelpOptions = true, description = "Stops every process.")
     int down(@Mixin final DataOption data) {
         final DataFolder folder = data.folder();
-        if (folder.pidFile(UpCommand.ROLE).process().isPresent()) {
+        if (folder.pidFile(PidFile.ALL_IN_ONE).process().isPresent()) {
             throw new StartupException("what runs on " + folder.root() + " was started by ./bourse up; stop it with "
                 + "./bourse down --data " + folder.root());
         }

@@ -1,5 +1,6 @@
 package io.bourse.deploy;
 
+import io.bourse.deploy.failover.FailoverCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ParameterException;

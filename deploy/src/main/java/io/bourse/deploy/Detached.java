@@ -1,5 +1,15 @@
 package io.bourse.deploy;
 
+import io.bourse.deploy.config.DataFolder;
+import io.bourse.deploy.config.ExchangeOptions;
+import io.bourse.deploy.config.Ports;
+import io.bourse.deploy.process.JvmCommand;
+import io.bourse.deploy.process.Processes;
+import io.bourse.deploy.process.Progress;
+import io.bourse.deploy.process.StartupException;
+import io.bourse.deploy.roles.RoleProcess;
+import io.bourse.deploy.servers.RunFile;
+
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;

@@ -1,5 +1,14 @@
 package io.bourse.deploy;
 
+import io.bourse.deploy.config.DataFolder;
+import io.bourse.deploy.config.DataOption;
+import io.bourse.deploy.process.PidFile;
+import io.bourse.deploy.process.Processes;
+import io.bourse.deploy.process.Progress;
+import io.bourse.deploy.process.StartupException;
+import io.bourse.deploy.roles.RoleProcess;
+import io.bourse.deploy.servers.RunFile;
+import io.bourse.deploy.servers.Servers;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -20,7 +29,7 @@ final class DownCommand implements Callable<Integer> {
     public Integer call() {
         final DataFolder folder = data.folder();
         final Progress progress = new Progress(System.out);
-        final Optional<ProcessHandle> process = folder.pidFile(UpCommand.ROLE).process();
+        final Optional<ProcessHandle> process = folder.pidFile(PidFile.ALL_IN_ONE).process();
         if (process.isPresent()) {
             progress.step("stopping process " + process.get().pid());
             final boolean isClean = Processes.end(process.get(), "TERM", STOP_TIMEOUT_MS);
@@ -35,7 +44,7 @@ final class DownCommand implements Callable<Integer> {
         } else if (process.isEmpty()) {
             progress.say("nothing runs on " + folder.root());
         }
-        folder.pidFile(UpCommand.ROLE).delete();
+        folder.pidFile(PidFile.ALL_IN_ONE).delete();
         RunFile.delete(folder);
         folder.removeAeron();
         return 0;

@@ -1,5 +1,9 @@
 package io.bourse.deploy;
 
+import io.bourse.deploy.config.DataFolder;
+import io.bourse.deploy.config.HostFile;
+import io.bourse.deploy.config.HostRole;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

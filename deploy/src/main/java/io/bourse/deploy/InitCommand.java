@@ -1,6 +1,14 @@
 package io.bourse.deploy;
 
 import io.bourse.config.Principal;
+import io.bourse.deploy.config.ConfigOption;
+import io.bourse.deploy.config.DataFolder;
+import io.bourse.deploy.config.HostFile;
+import io.bourse.deploy.config.HostRole;
+import io.bourse.deploy.config.Secrets;
+import io.bourse.deploy.config.Settings;
+import io.bourse.deploy.process.StartupException;
+import io.bourse.deploy.servers.PostgresServer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 

@@ -2,6 +2,15 @@ package io.bourse.deploy;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.bourse.deploy.config.ConfigOption;
+import io.bourse.deploy.config.DataFolder;
+import io.bourse.deploy.config.HostFile;
+import io.bourse.deploy.config.HostRole;
+import io.bourse.deploy.config.TargetOption;
+import io.bourse.deploy.local.OperatorAccount;
+import io.bourse.deploy.process.StartupException;
+import io.bourse.deploy.servers.PostgresServer;
+import io.bourse.deploy.servers.RunFile;
 import io.bourse.persistence.Operators;
 import io.bourse.persistence.Users;
 import org.jooq.exception.DataAccessException;

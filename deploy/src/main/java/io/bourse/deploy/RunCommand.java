@@ -2,6 +2,14 @@ package io.bourse.deploy;
 
 import ch.qos.logback.classic.LoggerContext;
 import io.bourse.client.CommandTelemetry;
+import io.bourse.deploy.config.ConfigOption;
+import io.bourse.deploy.config.HostFile;
+import io.bourse.deploy.config.HostRole;
+import io.bourse.deploy.config.Settings;
+import io.bourse.deploy.maintenance.MemberProcess;
+import io.bourse.deploy.metrics.CommandTraces;
+import io.bourse.deploy.metrics.MetricsEndpoint;
+import io.bourse.deploy.roles.RoleLog;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;

@@ -1,8 +1,24 @@
 package io.bourse.deploy;
 
+import io.bourse.deploy.config.DataFolder;
+import io.bourse.deploy.config.ExchangeOptions;
+import io.bourse.deploy.config.Ports;
+import io.bourse.deploy.config.Secrets;
+import io.bourse.deploy.config.Settings;
 import io.bourse.deploy.demo.DemoCredentials;
 import io.bourse.deploy.demo.DemoMarket;
 import io.bourse.deploy.demo.DemoSetup;
+import io.bourse.deploy.local.AllInOne;
+import io.bourse.deploy.local.OperatorAccount;
+import io.bourse.deploy.metrics.LocalMetrics;
+import io.bourse.deploy.process.PidFile;
+import io.bourse.deploy.process.Progress;
+import io.bourse.deploy.process.StartupException;
+import io.bourse.deploy.roles.RoleProcess;
+import io.bourse.deploy.servers.PostgresServer;
+import io.bourse.deploy.servers.RunFile;
+import io.bourse.deploy.servers.ServerAddresses;
+import io.bourse.deploy.servers.Servers;
 import io.bourse.gateway.http.identity.Identity;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -18,9 +34,6 @@ import java.util.concurrent.CountDownLatch;
     mixinStandardHelpOptions = true,
     description = "Starts everything in one process; Ctrl-C stops it. A restart resumes from the saved state.")
 final class UpCommand implements Callable<Integer> {
-    /** Name of the process in its pid file. */
-    static final String ROLE = "bourse";
-
     @Mixin
     private ExchangeOptions options;
 
@@ -37,14 +50,14 @@ final class UpCommand implements Callable<Integer> {
         }
         final AutoCloseable lock = prepare(folder, options, progress);
         LocalMetrics.serve(folder);
-        folder.pidFile(ROLE).write(ProcessHandle.current());
+        folder.pidFile(PidFile.ALL_IN_ONE).write(ProcessHandle.current());
         final Settings settings = options.settings(folder);
         final AllInOne exchange = new AllInOne(settings, progress);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {
             progress.say("");
             progress.say("stopping");
             exchange.close();
-            folder.pidFile(ROLE).delete();
+            folder.pidFile(PidFile.ALL_IN_ONE).delete();
         }, "bourse-stop"));
         exchange.start();
         welcome(settings, exchange.addresses(), progress);

@@ -1,6 +1,8 @@
 package io.bourse.deploy;
 
 import io.bourse.config.PrincipalKey;
+import io.bourse.deploy.config.DataFolder;
+import io.bourse.deploy.process.PidFile;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -124,7 +126,7 @@ class CommandsTest {
         assertRefused("nothing was changed: member 0 does not run", "cluster", "repair", "2", "--data", data());
         folder.pidFile("member-2").write(ProcessHandle.current());
         assertRefused("member 2 runs, as process", "cluster", "repair", "2", "--data", data());
-        folder.pidFile(UpCommand.ROLE).write(ProcessHandle.current());
+        folder.pidFile(PidFile.ALL_IN_ONE).write(ProcessHandle.current());
         assertRefused("was started by ./bourse up", "cluster", "repair", "2", "--data", data());
         assertTrue(Files.exists(folder.member(2)));
         assertRefused("no member has recorded anything", "cluster", "audit", "--data", data());

@@ -2,6 +2,9 @@ package io.bourse.deploy;
 
 import io.bourse.config.ClusterKey;
 import io.bourse.config.PrincipalKey;
+import io.bourse.deploy.config.HostFile;
+import io.bourse.deploy.config.HostRole;
+import io.bourse.deploy.config.Secrets;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -5,11 +5,11 @@ import io.aeron.cluster.service.Cluster;
 import io.bourse.client.rest.RestClient;
 import io.bourse.client.rest.RestClient.Answer;
 import io.bourse.config.ClusterKey;
-import io.bourse.deploy.MemberCounters;
-import io.bourse.deploy.ServerBinaries;
 import io.bourse.deploy.demo.DemoCredentials;
 import io.bourse.deploy.demo.DemoCredentials.Credential;
 import io.bourse.deploy.demo.DemoSetup;
+import io.bourse.deploy.metrics.MemberCounters;
+import io.bourse.deploy.servers.ServerBinaries;
 import io.bourse.persistence.Users;
 
 import java.io.IOException;

@@ -162,6 +162,8 @@ final class ArchitectureTest {
         check(noClasses().that().resideInAPackage("io.bourse.node.*").should().dependOnClassesThat()
             .resideInAPackage("io.bourse.node"));
         check(slices().matching("io.bourse.gateway.(*)..").should().beFreeOfCycles());
+        check(noClasses().that().resideInAPackage("io.bourse.deploy.*").should().dependOnClassesThat()
+            .resideInAPackage("io.bourse.deploy"));
         check(slices().matching("io.bourse.deploy.(*)..").should().beFreeOfCycles());
     }
 

@@ -2,7 +2,7 @@ package io.bourse.system;
 
 import io.bourse.Figures;
 import io.bourse.client.rest.RestClient;
-import io.bourse.deploy.ServerBinaries;
+import io.bourse.deploy.servers.ServerBinaries;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;

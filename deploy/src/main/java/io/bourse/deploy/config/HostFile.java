@@ -1,0 +1,153 @@
+package io.bourse.deploy.config;
+
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The configuration of one host: one section per role, and {@code [all]} for options that several roles share. A line has
+ * the form {@code option = value} and takes the documented options of the role. Relative paths are resolved against the
+ * folder of the file.
+ *
+ * @param path     of the file
+ * @param sections option values by section name and option
+ */
+public record HostFile(Path path, Map<String, Map<String, String>> sections) {
+    /** Path in the Debian package. */
+    public static final String DEFAULT = "/etc/bourse/bourse.conf";
+    /** Section whose options apply to every role that knows them. */
+    public static final String ALL = "all";
+    /** Options of the JVM. The start script reads them before the JVM starts. */
+    public static final String JAVA_OPTIONS = "java-options";
+    /** File with trusted certificates, see {@link TrustStore}. */
+    public static final String CA_FILE = "ca-file";
+
+    /** Address on which {@link MetricsEndpoint} listens. */
+    public static final String METRICS_HOST = "metrics-host";
+    /** TCP port of the metrics endpoint. Without it there is no endpoint. */
+    public static final String METRICS_PORT = "metrics-port";
+    /** {@code text} or {@code json}. */
+    public static final String LOG_FORMAT = "log-format";
+    /** Levels of loggers, see {@link RoleLog}. */
+    public static final String LOG_LEVEL = "log-level";
+
+    /** OTLP/HTTP endpoint for {@link CommandTraces}. Without it there are no traces. */
+    public static final String TRACES_URL = "traces-url";
+    /** Share of the commands that are traced, 0 to 1. */
+    public static final String TRACES_RATIO = "traces-ratio";
+
+    private static final List<String> OUR_OPTIONS =
+        List.of(JAVA_OPTIONS, CA_FILE, METRICS_HOST, METRICS_PORT, LOG_FORMAT, LOG_LEVEL, TRACES_URL, TRACES_RATIO);
+
+    /**
+     * Reads a file.
+     *
+     * @throws IllegalArgumentException if the file cannot be read or a line is not an option of its section; the message
+     *                                  names the line
+     */
+    public static HostFile read(final Path path) {
+        final Path file = path.toAbsolutePath().normalize();
+        final Map<String, Map<String, String>> sections = new LinkedHashMap<>();
+        final List<String> lines;
+        try {
+            lines = Files.readAllLines(file);
+        } catch (final IOException e) {
+            throw new IllegalArgumentException("cannot read the configuration " + file + ": " + e
+                + "; ./bourse cluster init writes one for each host, --config FILE names it", e);
+        }
+        String section = "";
+        for (int i = 0; i < lines.size(); i++) {
+            final String line = lines.get(i).strip();
+            final String place = file + ", line " + (i + 1) + ": ";
+            if (line.startsWith("[") && line.endsWith("]")) {
+                section = line.substring(1, line.length() - 1).strip();
+                requireSection(section, place);
+                sections.putIfAbsent(section, new LinkedHashMap<>());
+            } else if (!line.isEmpty() && !line.startsWith("#")) {
+                final int end = line.indexOf('=');
+                if (end < 1 || section.isEmpty()) {
+                    throw new IllegalArgumentException(place + "must be option = value, below a [section], not: " + line);
+                }
+                final String option = line.substring(0, end).strip();
+                requireOption(section, option, place);
+                sections.get(section).put(option, line.substring(end + 1).strip());
+            }
+        }
+        return new HostFile(file, sections);
+    }
+
+    /** Whether this host runs a role. */
+    public boolean has(final HostRole role) {
+        return sections.containsKey(role.toString());
+    }
+
+    /**
+     * Returns the options of a role as command line arguments.
+     *
+     * @throws IllegalArgumentException if the file has no section for the role
+     */
+    public String[] arguments(final HostRole role) {
+        if (!has(role)) {
+            throw new IllegalArgumentException(path + " has no section [" + role + "], so this host has no " + role);
+        }
+        final CommandSpec spec = role.spec();
+        final List<String> arguments = new ArrayList<>();
+        values(role).forEach((option, value) -> {
+            final OptionSpec known = spec.findOption("--" + option);
+            if (known != null) {
+                final boolean isPath = known.auxiliaryTypes()[0] == Path.class;
+                // Options with several values, such as a certificate and its key.
+                final List<String> words = known.arity().min() > 1 ? List.of(value.split(" +")) : List.of(value);
+                arguments.add("--" + option);
+                words.forEach(word -> arguments.add(isPath ? resolve(word).toString() : word));
+            }
+        });
+        return arguments.toArray(String[]::new);
+    }
+
+    /** Value of an option for a role, from the section of the role or from {@code [all]}. */
+    public Optional<String> value(final HostRole role, final String option) {
+        return Optional.ofNullable(values(role).get(option));
+    }
+
+    /** Value of a mandatory option, as a path. */
+    public Path file(final HostRole role, final String option) {
+        return resolve(value(role, option).orElseThrow(() -> new IllegalArgumentException(
+            path + " does not set " + option + " in [" + role + "] or [" + ALL + "]")));
+    }
+
+    private Map<String, String> values(final HostRole role) {
+        final Map<String, String> values = new LinkedHashMap<>(sections.getOrDefault(ALL, Map.of()));
+        values.putAll(sections.getOrDefault(role.toString(), Map.of()));
+        return values;
+    }
+
+    private Path resolve(final String value) {
+        return path.resolveSibling(value);
+    }
+
+    private static void requireSection(final String section, final String place) {
+        if (!section.equals(ALL) && HostRole.of(section).isEmpty()) {
+            throw new IllegalArgumentException(place + "there is no section [" + section + "]; valid sections are " + ALL + ", "
+                + HostRole.names() + " and " + HostRole.OPERATOR);
+        }
+    }
+
+    private static void requireOption(final String section, final String option, final String place) {
+        final boolean isKnown = OUR_OPTIONS.contains(option) || HostRole.of(section).map(List::of)
+            .orElse(Arrays.asList(HostRole.values())).stream().anyMatch(role -> role.spec().findOption("--" + option) != null);
+        if (!isKnown) {
+            throw new IllegalArgumentException(place + (section.equals(ALL) ? "no role has an" : section + " has no")
+                + " option " + option + "; ./bourse run ROLE --options shows all");
+        }
+    }
+}

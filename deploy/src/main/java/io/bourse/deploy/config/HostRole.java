@@ -1,0 +1,85 @@
+package io.bourse.deploy.config;
+
+import io.bourse.config.ClusterOptions;
+import io.bourse.gateway.Gateway;
+import io.bourse.gateway.GatewayOptions;
+import io.bourse.marketdata.MarketData;
+import io.bourse.marketdata.MarketDataOptions;
+import io.bourse.node.ClusterNode;
+import io.bourse.node.NodeOptions;
+import io.bourse.persistence.Persistence;
+import io.bourse.persistence.PersistenceOptions;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** The roles that a host of an installation can have. Each has its own section in the {@link HostFile}. */
+public enum HostRole {
+    /** A member of the cluster. */
+    MEMBER(NodeOptions::new, ClusterNode::main),
+    /** REST, WebSocket, the binary protocol, FIX and the web page. */
+    GATEWAY(GatewayOptions::new, Gateway::main),
+    /** Writes events to PostgreSQL. */
+    PERSISTENCE(PersistenceOptions::new, Persistence::main),
+    /** Writes market data to Redis. */
+    MARKET_DATA(MarketDataOptions::new, MarketData::main),
+    /** Operator commands on this host. It has no process. */
+    OPERATOR(OperatorOptions::new, null);
+
+    /** The main method of a role. It exits the process if the options are invalid. */
+    private interface Main {
+        void run(String[] arguments) throws InterruptedException;
+    }
+
+    private final Supplier<ClusterOptions> options;
+    private final Main main;
+
+    HostRole(final Supplier<ClusterOptions> options, final Main main) {
+        this.options = options;
+        this.main = main;
+    }
+
+    /** Finds a role by its name, such as {@code market-data}; empty if there is none. */
+    public static Optional<HostRole> of(final String name) {
+        return Arrays.stream(values()).filter(role -> role.toString().equals(name)).findFirst();
+    }
+
+    /** Names of all roles that have a process. */
+    public static String names() {
+        return Arrays.stream(values()).filter(role -> role.main != null).map(HostRole::toString)
+            .collect(Collectors.joining(", "));
+    }
+
+    public boolean isProcess() {
+        return main != null;
+    }
+
+    /** All options of the role. */
+    public CommandSpec spec() {
+        return new CommandLine(options.get()).getCommandSpec();
+    }
+
+    /**
+     * Validates options in the same way as the role does at startup.
+     *
+     * @throws IllegalArgumentException if an option is invalid; the message names it
+     */
+    public void check(final String[] arguments) {
+        ClusterOptions.read(options.get(), arguments);
+    }
+
+    /** Runs the role in this process until it ends. */
+    public void run(final String[] arguments) throws InterruptedException {
+        main.run(arguments);
+    }
+
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

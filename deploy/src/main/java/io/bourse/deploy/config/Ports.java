@@ -1,0 +1,173 @@
+package io.bourse.deploy.config;
+
+import io.bourse.config.ClusterEndpoints;
+import io.bourse.deploy.process.StartupException;
+
+import java.io.IOException;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.UnknownHostException;
+import java.util.Optional;
+
+/** Finds free ports on this machine. */
+public final class Ports {
+    /** Maximum number of gateways on one machine; they use consecutive ports. */
+    public static final int GATEWAYS_MAX = 9;
+    /** Default for the first port of the cluster. */
+    static final int CLUSTER_PORT_BASE = 9000;
+
+    private static final String METRICS_VARIABLE = "BOURSE_METRICS_PORT";
+    private static final int METRICS_PORT_MAX = 65_400;
+    private static final int CLUSTER_PORT_BASE_STEP = 1000;
+    private static final int CLUSTER_PORT_BASE_ATTEMPTS = 20;
+    private static final int BINARY_PORT_OFFSET = 1000;
+    /** Distance from the binary protocol port of a gateway to its FIX port. It leaves room for all gateways. */
+    static final int FIX_PORT_OFFSET = 10;
+    /** Distance from the binary protocol port of a gateway to the port of its operator's page. */
+    static final int OPERATOR_PORT_OFFSET = -10;
+    /** Lowest port of the binary protocol that leaves room for the operator's page. */
+    static final int BINARY_PORT_MIN = 1 - OPERATOR_PORT_OFFSET;
+    /** Highest port of the binary protocol that leaves room for the ports of all gateways. */
+    static final int BINARY_PORT_MAX = 65_535 - FIX_PORT_OFFSET - GATEWAYS_MAX;
+    private static final int CONNECT_TIMEOUT_MS = 500;
+    private static final int PORTS_USED_PER_MEMBER = 5;
+    private static final InetAddress LOOPBACK = loopback();
+
+    private Ports() {
+    }
+
+    /**
+     * Checks that the HTTP port of the gateway is free.
+     *
+     * @throws StartupException if the port is in use
+     */
+    public static void requireFreeHttpPort(final int port) {
+        if (!isFreeTcp(port)) {
+            throw new StartupException("port " + port + " on 127.0.0.1 is in use by another program; stop that program, or " +
+                "choose another port with --http-port PORT");
+        }
+    }
+
+    /**
+     * First port of the cluster: the requested one, or that of the first free block.
+     *
+     * @param asked requested port; 0 to choose one
+     * @throws StartupException if a port of the requested block is in use
+     */
+    public static int clusterPortBase(final int asked, final int members) {
+        if (asked != 0) {
+            final int taken = firstTakenClusterPort(asked, members);
+            if (taken != 0) {
+                throw new StartupException("cluster port " + taken + " (UDP, 127.0.0.1) is in use by another program; stop " +
+                    "that program, or choose other ports with --cluster-port-base PORT");
+            }
+            return asked;
+        }
+        for (int i = 0; i < CLUSTER_PORT_BASE_ATTEMPTS; i++) {
+            final int base = CLUSTER_PORT_BASE + i * CLUSTER_PORT_BASE_STEP;
+            if (firstTakenClusterPort(base, members) == 0) {
+                return base;
+            }
+        }
+        throw new StartupException("no free cluster ports: tried " + CLUSTER_PORT_BASE_ATTEMPTS + " blocks from "
+            + CLUSTER_PORT_BASE + "; name the first of " + members * ClusterEndpoints.PORTS_PER_MEMBER
+            + " free UDP ports with --cluster-port-base PORT");
+    }
+
+    /**
+     * Binary protocol port of the first gateway: the requested one, or the first with enough free ports around it for the
+     * operator's page, the binary protocol and FIX of all gateways.
+     */
+    public static int binaryPort(final int asked, final int httpPort) {
+        if (asked != 0) {
+            return asked;
+        }
+        int port = httpPort + BINARY_PORT_OFFSET + OPERATOR_PORT_OFFSET;
+        for (int free = 0; free < FIX_PORT_OFFSET - OPERATOR_PORT_OFFSET + GATEWAYS_MAX; free++) {
+            if (port + free > 65_535) {
+                port = BINARY_PORT_OFFSET;
+                free = -1;
+            } else if (!isFreeTcp(port + free)) {
+                port += free + 1;
+                free = -1;
+            }
+        }
+        return port - OPERATOR_PORT_OFFSET;
+    }
+
+    /** Returns a free TCP port on the loopback address, preferably the requested one. */
+    public static int freeTcpPort(final int wished) {
+        if (wished != 0 && isFreeTcp(wished)) {
+            return wished;
+        }
+        try (ServerSocket socket = new ServerSocket(0, 1, LOOPBACK)) {
+            return socket.getLocalPort();
+        } catch (final IOException e) {
+            throw new StartupException("no free TCP port on the loopback address: " + e, e);
+        }
+    }
+
+    /** Whether a TCP port on the loopback address accepts connections. */
+    public static boolean isListening(final int port) {
+        try (Socket socket = new Socket()) {
+            socket.connect(new InetSocketAddress(LOOPBACK, port), CONNECT_TIMEOUT_MS);
+            return true;
+        } catch (final IOException e) {
+            return false;
+        }
+    }
+
+    private static int firstTakenClusterPort(final int base, final int members) {
+        for (int member = 0; member < members; member++) {
+            for (int offset = 1; offset <= PORTS_USED_PER_MEMBER; offset++) {
+                final int port = base + member * ClusterEndpoints.PORTS_PER_MEMBER + offset;
+                if (!isFreeUdp(port)) {
+                    return port;
+                }
+            }
+        }
+        return 0;
+    }
+
+    private static boolean isFreeTcp(final int port) {
+        try (ServerSocket socket = new ServerSocket()) {
+            // As servers do: closed connections in TIME_WAIT do not block the port.
+            socket.setReuseAddress(true);
+            socket.bind(new InetSocketAddress(LOOPBACK, port), 1);
+            return true;
+        } catch (final IOException e) {
+            return false;
+        }
+    }
+
+    private static boolean isFreeUdp(final int port) {
+        try (DatagramSocket socket = new DatagramSocket(null)) {
+            socket.setReuseAddress(false);
+            socket.bind(new InetSocketAddress(LOOPBACK, port));
+            return true;
+        } catch (final IOException e) {
+            return false;
+        }
+    }
+
+    private static InetAddress loopback() {
+        try {
+            return InetAddress.getByAddress(new byte[]{127, 0, 0, 1});
+        } catch (final UnknownHostException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /** The first metrics port, if the environment names one. Throws {@link StartupException} if it is invalid. */
+    public static Optional<Integer> metricsPort() {
+        return Optional.ofNullable(System.getenv(METRICS_VARIABLE)).map(text -> {
+            if (!text.matches("[1-9]\\d{0,4}") || Integer.parseInt(text) > METRICS_PORT_MAX) {
+                throw new StartupException(METRICS_VARIABLE + " must be 1 to " + METRICS_PORT_MAX + ", not " + text);
+            }
+            return Integer.parseInt(text);
+        });
+    }
+}

@@ -1,0 +1,5 @@
+/**
+ * The failover demonstration.
+ * Begin with {@link io.bourse.deploy.failover.FailoverCommand}.
+ */
+package io.bourse.deploy.failover;

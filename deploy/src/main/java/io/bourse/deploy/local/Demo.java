@@ -1,0 +1,61 @@
+package io.bourse.deploy.local;
+
+import io.bourse.client.rest.RestClient;
+import io.bourse.deploy.config.Secrets;
+import io.bourse.deploy.config.Settings;
+import io.bourse.deploy.demo.DemoCredentials;
+import io.bourse.deploy.demo.DemoSetup;
+import io.bourse.deploy.demo.LiquidityBot;
+import io.bourse.deploy.demo.PlayWallet;
+import io.bourse.deploy.demo.SimulatedBars;
+import io.bourse.deploy.process.Progress;
+import io.bourse.deploy.process.StartupException;
+import io.bourse.deploy.servers.PostgresServer;
+import io.bourse.deploy.servers.ServerAddresses;
+import org.agrona.CloseHelper;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+
+/** The demonstration data of an instance: operator, markets and funded users, and optionally the bot and the wallet. */
+final class Demo implements AutoCloseable {
+    private final PlayWallet wallet;
+    private final LiquidityBot bot;
+
+    private Demo(final PlayWallet wallet, final LiquidityBot bot) {
+        this.wallet = wallet;
+        this.bot = bot;
+    }
+
+    /** Creates what is missing. The gateway must be serving requests. */
+    static Demo start(final Settings settings, final ServerAddresses servers, final Progress progress) {
+        try {
+            final DemoCredentials credentials = DemoCredentials.open(settings.folder().credentials());
+            final DemoSetup setup = new DemoSetup(RestClient.anonymous(settings.httpUrl()), credentials);
+            if (!credentials.isComplete()) {
+                OperatorAccount.ensure(credentials, settings, servers);
+                setup.run();
+                if (settings.demoBot()) {
+                    SimulatedBars.store(servers.postgresUrl(), PostgresServer.USER,
+                        new Secrets(settings.folder().secrets()).postgresPasswordFile());
+                }
+                progress.step("markets, operator and demo users made; their keys: " + settings.folder().credentials());
+            }
+            OperatorAccount.ensureLogIn(settings, servers);
+            final PlayWallet wallet = !settings.hasPlayWallet() ? null : new PlayWallet(settings.playWalletUrl(),
+                Secrets.read(new Secrets(settings.folder().secrets()).webhookSecretFile()), setup.client(DemoSetup.CUSTODIAN));
+            return new Demo(wallet, settings.demoBot()
+                ? new LiquidityBot(setup).start() : null);
+        } catch (final IOException | UncheckedIOException e) {
+            throw new StartupException("the demonstration could not be set up: " + e.getMessage(), e);
+        } catch (final InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new StartupException("interrupted while the demonstration was set up", e);
+        }
+    }
+
+    @Override
+    public void close() {
+        CloseHelper.closeAll(bot, wallet);
+    }
+}

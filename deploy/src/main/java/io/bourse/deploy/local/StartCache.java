@@ -1,0 +1,119 @@
+package io.bourse.deploy.local;
+
+import io.bourse.deploy.config.DataFolder;
+import io.bourse.deploy.config.Ports;
+import io.bourse.deploy.config.Settings;
+import io.bourse.deploy.process.JvmCommand;
+import io.bourse.deploy.process.Processes;
+import io.bourse.deploy.process.Progress;
+import io.bourse.deploy.servers.Servers;
+import io.bourse.deploy.status.StatusCommand;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Creates the cache of loaded classes and method profiles (JEP 483, 514, 515) that makes later JVM starts faster. The first
+ * exchange that runs after a build creates it once it is ready: a process of lowest priority briefly runs another exchange
+ * in a temporary folder. It ends at the latest with the exchange that started it.
+ */
+final class StartCache implements AutoCloseable {
+    /** System property with the path of the cache. The start script sets it if no cache matches the jars. */
+    private static final String PROPERTY = "bourse.cache";
+    private static final Logger LOGGER = LoggerFactory.getLogger(StartCache.class);
+    private static final long TRADING_MS = 10_000;
+    private static final int MEMBERS = 3;
+
+    private final DataFolder folder;
+    private final Process process;
+
+    private StartCache(final DataFolder folder, final Process process) {
+        this.folder = folder;
+        this.process = process;
+    }
+
+    /** Starts creating the cache if it is missing. Failures are only logged, since the cache affects nothing but speed. */
+    static AutoCloseable begin() {
+        final String file = System.getProperty(PROPERTY);
+        if (file == null || Files.exists(Path.of(file)) || !Processes.onPath("nice")) {
+            return () -> { };
+        }
+        final Path cache = Path.of(file);
+        final Path unfinished = Path.of(file + "." + ProcessHandle.current().pid());
+        final FileTime begin = FileTime.fromMillis(System.currentTimeMillis());
+        try {
+            final DataFolder folder = DataFolder.at(Files.createTempDirectory("bourse-cache").resolve("data"));
+            final List<String> command = new ArrayList<>(List.of("nice", "-n", "19"));
+            command.addAll(JvmCommand.common());
+            command.addAll(List.of("-XX:+UseSerialGC", "-Xmx1g", "-XX:AOTCacheOutput=" + unfinished, "-Xlog:aot=off",
+                "-Xlog:cds=off", "-Dlogback.configurationFile=bourse-quiet-logback.xml", StartCache.class.getName(),
+                folder.root().toString()));
+            final StartCache making = new StartCache(folder, new ProcessBuilder(command).redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD).start());
+            making.process.onExit().thenAccept(ended -> finish(ended.exitValue(), unfinished, cache, begin));
+            return making;
+        } catch (final IOException e) {
+            LOGGER.warn("no cache for faster starts: {}", e.toString());
+            return () -> { };
+        }
+    }
+
+    private static void finish(final int exitCode, final Path unfinished, final Path cache, final FileTime begin) {
+        try {
+            if (exitCode == 0 && Files.exists(unfinished)) {
+                // Jars built in the meantime must be newer than the cache.
+                Files.setLastModifiedTime(unfinished, begin);
+                Files.move(unfinished, cache, StandardCopyOption.ATOMIC_MOVE);
+                LOGGER.info("made {}: the next start is faster", cache);
+            } else {
+                Files.deleteIfExists(unfinished);
+                Files.deleteIfExists(Path.of(unfinished + ".config"));
+            }
+        } catch (final IOException e) {
+            LOGGER.warn("no cache for faster starts: {}", e.toString());
+        }
+    }
+
+    /** Ends the process, whether it has finished or not. */
+    @Override
+    public void close() {
+        process.descendants().filter(child -> child.info().command().filter(name -> name.endsWith("java")).isPresent())
+            .forEach(ProcessHandle::destroyForcibly);
+        process.destroyForcibly();
+        Processes.await(() -> !process.isAlive(), Processes.KILL_TIMEOUT_MS);
+        clean(folder);
+    }
+
+    private static void clean(final DataFolder folder) {
+        Servers.endOrphans(folder);
+        folder.removeAeron();
+        DataFolder.deleteTree(folder.root().getParent());
+    }
+
+    /** Runs the exchange whose classes and profiles are recorded. The JVM writes the cache on exit. */
+    public static void main(final String[] arguments) {
+        final DataFolder folder = DataFolder.at(Path.of(arguments[0]));
+        folder.prepare(MEMBERS);
+        final Progress nobody = new Progress(new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8));
+        final Settings settings =
+            new Settings(folder, MEMBERS, Ports.freeTcpPort(0), Ports.freeTcpPort(0),
+                Ports.clusterPortBase(0, MEMBERS), true);
+        try (AllInOne exchange = new AllInOne(settings, nobody)) {
+            exchange.start();
+            StatusCommand.show(folder);
+            Processes.pause(TRADING_MS);
+        }
+        clean(folder);
+        System.exit(0);
+    }
+}

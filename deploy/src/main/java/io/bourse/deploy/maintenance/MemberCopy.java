@@ -1,0 +1,114 @@
+package io.bourse.deploy.maintenance;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.bourse.config.Principal;
+import io.bourse.deploy.config.ConfigOption;
+import io.bourse.deploy.config.DataFolder;
+import io.bourse.deploy.config.HostFile;
+import io.bourse.deploy.config.OperatorOptions;
+import io.bourse.deploy.config.Secrets;
+import io.bourse.deploy.config.Settings;
+import io.bourse.deploy.process.Processes;
+import io.bourse.deploy.process.Progress;
+import io.bourse.deploy.process.StartupException;
+import io.bourse.deploy.servers.RunFile;
+import io.bourse.node.BackupNode;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Copies the snapshot, log and events of a running cluster over the network.
+ *
+ * @param access   options of a {@link BackupNode} for connecting to the members
+ * @param progress receives the progress messages
+ */
+record MemberCopy(List<String> access, Progress progress) {
+    private static final long FOR_EVER_MS = TimeUnit.DAYS.toMillis(10_000);
+
+    /** Copies from a cluster on this machine. */
+    static MemberCopy of(final DataFolder folder, final Progress progress) {
+        final Settings settings = Settings.ofRunningCluster(folder);
+        return new MemberCopy(access(settings.clusterHosts(), settings.clusterPortBase(),
+            new Secrets(folder.secrets()).principalKeyFile(Principal.ADMIN.named(1)), Settings.HOST), progress);
+    }
+
+    /** Copies from an exchange on this machine, in one process or many. */
+    static MemberCopy ofRunning(final DataFolder folder, final Progress progress) {
+        final JsonNode run = RunFile.require(folder);
+        return new MemberCopy(access(RunFile.clusterHosts(run), run.path("clusterPortBase").asInt(),
+            Path.of(run.path("adminKeyFile").asText()), Settings.HOST), progress);
+    }
+
+    /** Copies from the installation that this host belongs to. */
+    static MemberCopy of(final HostFile host, final Progress progress) {
+        try {
+            final OperatorOptions options = ConfigOption.operator(host);
+            return new MemberCopy(access(options.endpoints().hosts(), options.endpoints().portBase(),
+                options.principalKeyFile(), options.host()), progress);
+        } catch (final IllegalArgumentException e) {
+            throw new StartupException(e.getMessage(), e);
+        }
+    }
+
+    private static List<String> access(final List<String> hosts, final int portBase, final Path key, final String ownHost) {
+        return List.of("--cluster-hosts", String.join(",", hosts), "--cluster-port-base", Integer.toString(portBase),
+            "--principal-key-file", key.toString(), "--host", ownHost);
+    }
+
+    /**
+     * Copies into a folder and keeps the copy up to date until this process ends. With {@code isOnce} it stops when the copy
+     * is complete.
+     */
+    void follow(final Path target, final boolean isOnce, final Runnable onComplete) {
+        final BackupNode backup = launch(target, isOnce);
+        final Thread stop = new Thread(backup::close, "backup-stop");
+        Runtime.getRuntime().addShutdownHook(stop);
+        Processes.await(() -> backup.isComplete() || backup.hasEnded(), FOR_EVER_MS);
+        if (backup.isComplete()) {
+            onComplete.run();
+            progress.step("the copy in " + target + " is complete" + (isOnce ? "" : ", and goes on until Ctrl-C"));
+        }
+        final Throwable failure = backup.awaitEnd();
+        if (failure != null) {
+            throw new StartupException("the backup has ended: " + failure, failure);
+        }
+    }
+
+    /**
+     * Copies the current state into a folder.
+     *
+     * @throws StartupException if the copy fails or is not complete in time; only the target folder has changed then
+     */
+    void once(final Path target, final long timeoutMs) {
+        final BackupNode backup = launch(target, true);
+        try {
+            if (!Processes.await(backup::hasEnded, timeoutMs)) {
+                throw new StartupException("the copy did not complete within " + timeoutMs / 1000
+                    + " s; the member's old folder is unchanged");
+            }
+        } finally {
+            backup.close();
+        }
+        final Throwable failure = backup.awaitEnd();
+        if (failure != null) {
+            throw new StartupException("cannot copy the others' snapshot, log and events: " + failure, failure);
+        }
+        progress.step("copied snapshot, log and events of the others, log position " + backup.logPosition());
+    }
+
+    private BackupNode launch(final Path target, final boolean isOnce) {
+        final List<String> arguments = new ArrayList<>(access);
+        arguments.addAll(List.of("--data-dir", target.toString()));
+        if (isOnce) {
+            arguments.add("--once");
+        }
+        try {
+            return BackupNode.launch(BackupNode.parse(arguments.toArray(String[]::new)));
+        } catch (final RuntimeException e) {
+            throw new StartupException("cannot copy to " + target + ": " + e.getMessage(), e);
+        }
+    }
+}

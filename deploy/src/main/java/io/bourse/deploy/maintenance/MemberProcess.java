@@ -1,0 +1,126 @@
+package io.bourse.deploy.maintenance;
+
+import io.bourse.config.ClusterKey;
+import io.bourse.deploy.config.HostFile;
+import io.bourse.deploy.config.HostRole;
+import io.bourse.deploy.process.Progress;
+import io.bourse.deploy.process.StartupException;
+import io.bourse.deploy.roles.ControlPort;
+import io.bourse.deploy.roles.MemberState;
+import io.bourse.node.ClusterNode;
+import io.bourse.node.NodeOptions;
+import io.bourse.node.exit.MemberExit;
+import io.bourse.node.exit.NodeException;
+import io.bourse.node.recording.RecordingTransfer;
+import io.bourse.service.ApplicationVersion;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Metrics;
+import org.agrona.CloseHelper;
+import org.agrona.SemanticVersion;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * The process of a member of an installation: the member and its {@link ControlPort}. If the member refuses its data, the process
+ * keeps running, so that an operator can see the reason and repair it from another host.
+ */
+public final class MemberProcess {
+    /** Longest time for copying the data of the other members. */
+    private static final long COPY_TIMEOUT_MS = TimeUnit.HOURS.toMillis(6);
+    /** Time in which the answer to the last command is sent. */
+    private static final long EXIT_DELAY_MS = 100;
+    /** The exit code after SIGKILL. */
+    private static final int KILLED = 137;
+    private static final Logger LOGGER = LoggerFactory.getLogger(MemberProcess.class);
+
+    private final long startedMs = System.currentTimeMillis();
+    private final AtomicBoolean isEnding = new AtomicBoolean();
+    private final CompletableFuture<MemberExit> exit = new CompletableFuture<>();
+    private final HostFile host;
+    private final NodeOptions options;
+    /** Null until the member has started. */
+    private volatile ClusterNode node;
+    private volatile String damage = "";
+
+    public MemberProcess(final HostFile host) {
+        this.host = host;
+        options = ClusterNode.parse(host.arguments(HostRole.MEMBER));
+    }
+
+    /** Runs the member and returns the exit code of the process. */
+    public int run() {
+        Gauge.builder("bourse.member.needs.repair", () -> damage.isEmpty() ? 0 : 1)
+            .description("1 if the member has refused its data and waits for a repair").register(Metrics.globalRegistry);
+        final ClusterKey key = ClusterKey.read(options.clusterKeyFile());
+        try (ControlPort _ = new ControlPort(options.endpoints(), options.memberId(), key, this::onCommand)) {
+            final Throwable failure = runMember();
+            if (failure != null) {
+                final int code = (failure instanceof NodeException known ? known.exit() : MemberExit.FAILED).code();
+                final String reason = failure instanceof NodeException ? failure.getMessage() : failure.toString();
+                LOGGER.error("member {} has stopped: {}", options.memberId(), reason);
+                if (code == MemberExit.WRONG_OPTIONS.code() || !MemberExit.needsOperator(code)) {
+                    return code;
+                }
+                damage = reason;
+            }
+            return exit.join().code();
+        } catch (final IOException e) {
+            throw new StartupException("cannot listen at " + options.endpoints().controlAddress(options.memberId()) + " ("
+                + e.getMessage() + "): check cluster-hosts, and that the member is not running already", e);
+        }
+    }
+
+    private Throwable runMember() {
+        try {
+            node = ClusterNode.launch(options);
+            return node.runAsProcess();
+        } catch (final NodeException refused) {
+            return refused;
+        }
+    }
+
+    private ControlPort.Result onCommand(final ControlPort.Action action) {
+        final MemberState state = state();
+        switch (action) {
+            case RECORDINGS -> {
+                return out -> RecordingTransfer.send(options.memberId(), options.dataDir(), out);
+            }
+            case RESTART -> restartAfter(() -> { });
+            case REPLACE -> restartAfter(() -> ReplaceCommand.replaceHere(host, new Progress(System.out), COPY_TIMEOUT_MS));
+            case KILL -> afterAnswer(() -> Runtime.getRuntime().halt(KILLED));
+            default -> {
+                // Only the state is requested.
+            }
+        }
+        return state::write;
+    }
+
+    private MemberState state() {
+        final ClusterNode member = node;
+        final boolean isActive = member != null && member.isFollowing();
+        return new MemberState(SemanticVersion.toString(ApplicationVersion.CURRENT), startedMs, isActive,
+            isActive && member.isLeader(), member == null ? -1 : member.commitPosition(), damage);
+    }
+
+    /** Stops the member, does the work, and ends the process. Its supervisor then starts the installed version. */
+    private void restartAfter(final Runnable work) {
+        if (node == null && damage.isEmpty() || !isEnding.compareAndSet(false, true)) {
+            throw new StartupException("it is starting, restarting or being replaced; try again later");
+        }
+        try {
+            CloseHelper.close(node);
+            work.run();
+        } finally {
+            afterAnswer(() -> exit.complete(MemberExit.RESTART));
+        }
+    }
+
+    private static void afterAnswer(final Runnable action) {
+        CompletableFuture.delayedExecutor(EXIT_DELAY_MS, TimeUnit.MILLISECONDS).execute(action);
+    }
+}

@@ -1,0 +1,193 @@
+package io.bourse.deploy.maintenance;
+
+import io.bourse.deploy.backup.BackupStore;
+import io.bourse.deploy.config.DataFolder;
+import io.bourse.deploy.config.Secrets;
+import io.bourse.deploy.config.TargetOption;
+import io.bourse.deploy.process.Progress;
+import io.bourse.deploy.process.StartupException;
+import io.bourse.deploy.roles.RoleProcess;
+import io.bourse.deploy.servers.PostgresServer;
+import io.bourse.deploy.servers.Servers;
+import io.bourse.deploy.servers.Stores;
+import io.bourse.node.BackupNode;
+import io.bourse.node.exit.NodeException;
+import io.bourse.node.recording.RecordingCut;
+import io.bourse.persistence.DatabaseExport;
+import io.bourse.persistence.ExportHeader;
+import io.bourse.persistence.Postgres;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.NavigableSet;
+import java.util.concurrent.Callable;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Restores the members and PostgreSQL from a backup. */
+@Command(
+    name = "restore",
+    mixinStandardHelpOptions = true,
+    description = "Restores members and PostgreSQL from a backup, into a new data folder or one on which nothing runs. What is "
+        + "replaced is kept under another name. On a host of an installation it restores the host's member, or fills an empty "
+        + "database.")
+public final class RestoreCommand implements Callable<Integer> {
+    /** A part of a backup. */
+    private enum Part { MEMBERS, POSTGRES }
+
+    private final Progress progress = new Progress(System.out);
+
+    @Mixin
+    private TargetOption target;
+
+    @Option(names = "--from", required = true, paramLabel = "DIR|s3://BUCKET/FOLDER",
+        description = "A store of backups, or a backup folder that is not being written to. With --only postgres, a file from " +
+            "./bourse export database is also accepted.")
+    private String source;
+
+    @Option(names = "--until", paramLabel = "TIME", description = "Restores orders, balances and history as they were at a " +
+        "time such as 2026-03-01T14:05:00Z. Users and keys are those of the last backup before it. Default: the newest state")
+    private Instant until;
+
+    @Option(names = "--work-dir", paramLabel = "DIR", defaultValue = "${sys:java.io.tmpdir}",
+        description = "Folder with space for a temporary copy of the backup. Default: ${DEFAULT-VALUE}")
+    private Path workDir;
+
+    @Option(names = "--only", paramLabel = "members|postgres", description = "Restores one part. Default: both")
+    private Part only;
+
+    private BackupFolder backup;
+    private BackupFolder members;
+    private Path export;
+    private Path users;
+
+    @Override
+    public Integer call() throws Exception {
+        final Path temporary = Files.createTempDirectory(workDir.toAbsolutePath(), "bourse-restore");
+        try {
+            prepare(temporary);
+            if (target.host().isPresent()) {
+                restoreHost();
+            } else {
+                restoreFolder();
+            }
+        } catch (final IOException | SQLException | NodeException | IllegalStateException e) {
+            throw new StartupException("cannot restore from " + source + ": " + e.getMessage(), e);
+        } finally {
+            DataFolder.deleteTree(temporary);
+        }
+        return 0;
+    }
+
+    /** Fetches, cuts and verifies the backup before anything is replaced. */
+    private void prepare(final Path temporary) throws IOException {
+        final boolean isStore = BackupStore.isStore(source);
+        if (isStore) {
+            fetch(new BackupStore(source, System.getenv()), temporary);
+        }
+        backup = new BackupFolder(isStore ? temporary : Path.of(source).toAbsolutePath().normalize());
+        final boolean isFolder = Files.isDirectory(backup.root().resolve("cluster"));
+        if (!isFolder && (only != Part.POSTGRES || until != null)) {
+            throw new StartupException(source + " is not a folder of ./bourse cluster backup; nothing was changed");
+        }
+        export = isFolder ? backup.database() : backup.root();
+        users = isFolder ? backup.newestExport() : export;
+        if (only != Part.MEMBERS) {
+            for (final Path file : Stream.of(export, users).distinct().toList()) {
+                DatabaseExport.verify(file);
+            }
+        }
+        members = until == null ? backup : new BackupFolder(temporary);
+        if (until != null) {
+            if (ExportHeader.of(users).filter(header -> !header.time().isAfter(until)).isEmpty()) {
+                throw new IOException("its copy of PostgreSQL is newer than " + until + "; only a store keeps earlier backups");
+            }
+            if (!isStore) {
+                BackupNode.restore(backup.root(), temporary);
+            }
+            RecordingCut.atTime(temporary, until);
+            progress.step("left out all commands after " + until);
+        }
+        if (only == null && !ExportHeader.of(export).map(members::hasEventsOf).orElse(true)) {
+            throw new IOException("it lacks the events that follow its copy of PostgreSQL; choose another time with --until");
+        }
+    }
+
+    /** PostgreSQL can only be rolled forward and the log can only be cut, so they come from the backups on either side. */
+    private void fetch(final BackupStore store, final Path folder) throws IOException {
+        final NavigableSet<Instant> times = store.times();
+        if (times.isEmpty()) {
+            throw new IOException("it has no backups");
+        }
+        final Instant time = until == null ? times.last() : until;
+        if (time.isBefore(times.first()) || time.isAfter(times.last())) {
+            throw new IOException("--until must be from " + times.first() + " to " + times.last());
+        }
+        store.extract(times.floor(time), Predicate.not(BackupFolder::isOfMembers), folder);
+        store.extract(times.ceiling(time), BackupFolder::isOfMembers, folder);
+        progress.step("fetched users and keys of " + times.floor(time) + " and the log until " + times.ceiling(time));
+    }
+
+    private void restoreHost() throws IOException, SQLException {
+        if (only != Part.POSTGRES && Files.exists(target.memberFolders().getFirst())) {
+            throw new StartupException(target.memberFolders().getFirst() + " exists: stop the member and move its folder away");
+        }
+        if (only != Part.MEMBERS) {
+            restoreDatabase(Stores.of(target).postgres());
+        }
+        if (only != Part.POSTGRES) {
+            restoreMember(target.memberFolders().getFirst());
+        }
+    }
+
+    private void restoreFolder() throws Exception {
+        final DataFolder saved = backup.dataFolder();
+        saved.members().ifPresent(DataFolder.at(target.path())::prepare);
+        final DataFolder folder = target.folder();
+        RoleProcess.requireNoneRunning(folder);
+        try (AutoCloseable _ = folder.lock(); Servers servers = new Servers(folder)) {
+            if (only != Part.POSTGRES) {
+                for (final Path member : target.memberFolders()) {
+                    restoreMember(member);
+                }
+            }
+            if (only != Part.MEMBERS) {
+                Servers.endOrphans(folder);
+                putAside(folder.postgres());
+                servers.startPostgres();
+                restoreDatabase(Postgres.of(servers.addresses().postgresUrl(), PostgresServer.USER,
+                    new Secrets(folder.secrets()).postgresPasswordFile()));
+                for (final String key : BackupFolder.KEYS) {
+                    restoreFile(saved.root().resolve(key), folder.root().resolve(key));
+                }
+            }
+        }
+    }
+
+    private void restoreMember(final Path member) throws IOException {
+        putAside(member);
+        BackupNode.restore(members.root(), member);
+        progress.step("made " + member);
+    }
+
+    private void restoreDatabase(final Postgres postgres) throws IOException, SQLException {
+        progress.step("restored PostgreSQL at event " + DatabaseExport.restore(postgres, export, users));
+    }
+
+    private void restoreFile(final Path saved, final Path file) throws IOException {
+        if (Files.exists(saved) && (!Files.exists(file) || Files.mismatch(saved, file) >= 0)) {
+            putAside(file);
+            Files.copy(saved, file);
+        }
+    }
+
+    private void putAside(final Path path) throws IOException {
+        MemberMaintenance.putAside(path).ifPresent(old -> progress.step("kept " + old));
+    }
+}

@@ -1,0 +1,45 @@
+package io.bourse.deploy.metrics;
+
+import io.bourse.client.CommandTelemetry;
+import io.bourse.schema.CommandResultDecoder;
+import io.bourse.schema.ResultCode;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Timer;
+
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
+
+/** Latency and results of the commands of all protocols, and the duration of the transactions that store them. */
+final class CommandMetrics implements CommandTelemetry.Listener {
+    private static final Duration[] BUCKETS = LongStream.of(
+            100, 250, 500, 1_000, 2_500, 5_000, 10_000, 25_000, 50_000, 100_000, 250_000, 1_000_000, 5_000_000)
+        .mapToObj(us -> Duration.of(us, ChronoUnit.MICROS)).toArray(Duration[]::new);
+
+    /** Owned by the gateway's cluster agent. */
+    private final Map<ResultCode, Timer> commands = new EnumMap<>(ResultCode.class);
+    private final MeterRegistry registry;
+
+    CommandMetrics(final MeterRegistry registry) {
+        this.registry = registry;
+    }
+
+    @Override
+    public void onAnswered(final CommandResultDecoder result, final long latencyNs) {
+        final ResultCode code = result.resultCode();
+        if (!commands.containsKey(code)) {
+            commands.put(code, Timer.builder("bourse.commands").tag("code", code.name()).serviceLevelObjectives(BUCKETS)
+                .description("Time from the gateway's queue to the answer of the engine").register(registry));
+        }
+        commands.get(code).record(latencyNs, TimeUnit.NANOSECONDS);
+    }
+
+    @Override
+    public void onCommitted(final long eventSequence, final long durationNs) {
+        Timer.builder("bourse.persistence.transactions").description("Duration of the transactions that store events")
+            .register(registry).record(durationNs, TimeUnit.NANOSECONDS);
+    }
+}

@@ -1,0 +1,155 @@
+package io.bourse.deploy.roles;
+
+import io.bourse.config.ClusterEndpoints;
+import io.bourse.config.Principal;
+import io.bourse.config.PrincipalKey;
+import io.bourse.deploy.config.ConfigOption;
+import io.bourse.deploy.config.HostFile;
+import io.bourse.deploy.config.OperatorOptions;
+import io.bourse.deploy.process.Processes;
+import io.bourse.deploy.process.Progress;
+import io.bourse.deploy.process.StartupException;
+import io.bourse.node.recording.RecordingTransfer;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+/** Maintenance of the members of an installation through their control ports. Failures throw {@link StartupException}. */
+public final class RemoteMembers {
+    /** Time limit for a command and for the start that follows it. */
+    private static final int TIMEOUT_MS = 600_000;
+    /** Time in which an election that is in progress should end. */
+    private static final long ELECTION_TIMEOUT_MS = 15_000;
+
+    private final Progress progress = new Progress(System.out);
+    private final ClusterEndpoints endpoints;
+    private final PrincipalKey key;
+
+    public RemoteMembers(final HostFile host) {
+        try {
+            final OperatorOptions options = ConfigOption.operator(host);
+            endpoints = options.endpoints();
+            key = PrincipalKey.read(options.principalKeyFile(), Principal.ADMIN.prefix());
+        } catch (final IllegalArgumentException e) {
+            throw new StartupException(e.getMessage(), e);
+        }
+    }
+
+    /** The state of a member; empty if it does not answer. */
+    public Optional<MemberState> state(final int member) {
+        try {
+            return Optional.of(ControlPort.call(
+                endpoints, member, key, ControlPort.Action.STATE, ControlPort.HANDSHAKE_TIMEOUT_MS, MemberState::read));
+        } catch (final IOException noAnswer) {
+            return Optional.empty();
+        }
+    }
+
+    /** Restarts every member, the leader last. */
+    public void restartAll() {
+        final int leader = awaitLeader(member -> true);
+        members().filter(member -> member != leader).forEach(this::restart);
+        restart(leader);
+    }
+
+    public void restart(final int member) {
+        maintain(member, ControlPort.Action.RESTART, TIMEOUT_MS);
+    }
+
+    public void replace(final int member, final int timeoutMs) {
+        maintain(member, ControlPort.Action.REPLACE, timeoutMs);
+    }
+
+    /** Replaces the data of a member only if the member has refused it. */
+    public void repair(final int member) {
+        if (call(member, ControlPort.Action.STATE, TIMEOUT_MS, MemberState::read).damage().isEmpty()) {
+            throw new StartupException("member " + member + " reports no damage; to replace its data anyway, run bourse cluster "
+                + "replace " + member);
+        }
+        replace(member, TIMEOUT_MS);
+    }
+
+    /** Terminates the leader without any cleanup, and waits until it is back. */
+    public void killLeader() {
+        final int leader = awaitLeader(member -> true);
+        requireOthersActive(leader);
+        final MemberState killed = call(leader, ControlPort.Action.KILL, TIMEOUT_MS, MemberState::read);
+        final long killedMs = progress.elapsedMs();
+        progress.step("killed member " + leader + ", the leader");
+        final int next = awaitLeader(state -> state.startedMs() != killed.startedMs());
+        progress.step("member " + next + " leads after " + (progress.elapsedMs() - killedMs) + " ms");
+        awaitRestart(leader, killed);
+    }
+
+    /** Copies the recordings of every member into a folder of its own. Returns these folders by member id. */
+    public List<Path> copyRecordings(final Path parent) {
+        return members().mapToObj(member -> call(member, ControlPort.Action.RECORDINGS, TIMEOUT_MS, in -> {
+            final Path folder = parent.resolve(Principal.MEMBER.named(member));
+            RecordingTransfer.receive(in, folder);
+            progress.step("copied the recordings of member " + member + " from " + endpoints.host(member));
+            return folder;
+        })).toList();
+    }
+
+    /** Checks that the cluster does not need a member, its votes, or the log entries that it has acknowledged. */
+    public void requireOthersActive(final int member) {
+        members().filter(other -> other != member).forEach(other -> {
+            if (!Processes.await(() -> state(other).filter(MemberState::isActive).isPresent(), ELECTION_TIMEOUT_MS)) {
+                throw new StartupException("member " + member + " was not changed, because member " + other + " at "
+                    + endpoints.controlAddress(other) + " is not active; start or repair that one first");
+            }
+        });
+    }
+
+    private void maintain(final int member, final ControlPort.Action action, final int timeoutMs) {
+        if (action == ControlPort.Action.REPLACE && endpoints.memberCount() == 1) {
+            throw new StartupException("a cluster of one member has no other copy of its data: restore a backup");
+        }
+        requireOthersActive(member);
+        awaitRestart(member, call(member, action, timeoutMs, MemberState::read));
+    }
+
+    private void awaitRestart(final int member, final MemberState before) {
+        progress.step("member " + member + " has stopped; waiting for its supervisor to start it");
+        final long wanted = members().mapToObj(this::state).flatMap(Optional::stream).mapToLong(MemberState::logPosition)
+            .max().orElse(0);
+        final boolean isBack = Processes.await(() -> state(member).filter(now -> now.startedMs() != before.startedMs()
+            && (!now.damage().isEmpty() || now.isActive() && now.logPosition() >= wanted)).isPresent(), TIMEOUT_MS);
+        final MemberState after = state(member).filter(now -> isBack && now.damage().isEmpty()).orElseThrow(() ->
+            new StartupException("member " + member + " has not rejoined; see its log on " + endpoints.host(member)));
+        progress.step("member " + member + " is active with version " + after.version());
+    }
+
+    private int awaitLeader(final Predicate<MemberState> condition) {
+        final int[] leader = {-1};
+        if (!Processes.await(() -> {
+            leader[0] = members().filter(member -> state(member).filter(MemberState::isLeader).filter(condition).isPresent())
+                .findFirst().orElse(-1);
+            return leader[0] >= 0;
+        }, 4 * ELECTION_TIMEOUT_MS)) {
+            throw new StartupException("no member leads; see bourse status, and Lost quorum in docs/OPERATIONS.md");
+        }
+        return leader[0];
+    }
+
+    private <T> T call(
+        final int member, final ControlPort.Action action, final int timeoutMs, final ControlPort.ResultReader<T> result) {
+        if (member < 0 || member >= endpoints.memberCount()) {
+            throw new StartupException("there is no member " + member + ": valid ids are 0 to " + (endpoints.memberCount() - 1));
+        }
+        try {
+            return ControlPort.call(endpoints, member, key, action, timeoutMs, result);
+        } catch (final IOException e) {
+            throw new StartupException("no complete answer from member " + member + " at " + endpoints.controlAddress(member)
+                + " (" + e + "); see its log, and check that this TCP port is open", e);
+        }
+    }
+
+    private IntStream members() {
+        return IntStream.range(0, endpoints.memberCount());
+    }
+}

@@ -1,0 +1,55 @@
+package io.bourse.deploy.servers;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.bourse.config.Principal;
+import io.bourse.deploy.config.ConfigOption;
+import io.bourse.deploy.config.DataFolder;
+import io.bourse.deploy.config.HostFile;
+import io.bourse.deploy.config.HostRole;
+import io.bourse.deploy.config.Secrets;
+import io.bourse.deploy.config.TargetOption;
+import io.bourse.deploy.process.StartupException;
+import io.bourse.persistence.Postgres;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Where an exchange keeps its data, for the commands that compare, rebuild and export it.
+ *
+ * @param persistence arguments of a persistence process, with which a rebuild reads the events
+ */
+public record Stores(Postgres postgres, String redisUrl, Supplier<String[]> persistence) {
+    /** Throws {@link StartupException} if no exchange runs on the folder, or if the configuration is incomplete. */
+    public static Stores of(final TargetOption target) {
+        try {
+            final Optional<HostFile> host = target.host();
+            return host.isPresent() ? of(host.get()) : of(target.folder());
+        } catch (final IOException | IllegalArgumentException e) {
+            throw new StartupException(e.getMessage(), e);
+        }
+    }
+
+    private static Stores of(final DataFolder folder) throws IOException {
+        final JsonNode run = RunFile.require(folder);
+        final String passwordFile = run.path("postgresPasswordFile").asText();
+        final Postgres postgres =
+            Postgres.of(run.path("postgresUrl").asText(), run.path("postgresUser").asText(), Path.of(passwordFile));
+        return new Stores(postgres, run.path("redisUrl").asText(), () -> new String[] {
+            "--cluster-hosts", String.join(",", RunFile.clusterHosts(run)),
+            "--cluster-port-base", run.path("clusterPortBase").asText(),
+            "--principal-key-file", new Secrets(folder.secrets()).principalKeyFile(Principal.PERSISTENCE.named(1)).toString(),
+            "--postgres-url", postgres.url(), "--postgres-user", postgres.user(), "--postgres-password-file", passwordFile});
+    }
+
+    private static Stores of(final HostFile host) throws IOException {
+        final HostRole role = host.has(HostRole.PERSISTENCE) ? HostRole.PERSISTENCE : HostRole.GATEWAY;
+        ConfigOption.trustAuthorities(host, role);
+        final Postgres postgres = Postgres.of(host.value(role, "postgres-url").orElse(""),
+            host.value(role, "postgres-user").orElse(PostgresServer.USER), host.file(role, "postgres-password-file"));
+        return new Stores(
+            postgres, host.value(HostRole.MARKET_DATA, "redis-url").orElse(""), () -> host.arguments(HostRole.PERSISTENCE));
+    }
+}

@@ -1,0 +1,97 @@
+package io.bourse.deploy.status;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.bourse.client.ClusterOperator;
+import io.bourse.client.ClusterOperator.Leader;
+import io.bourse.client.ClusterOperator.MemberAnswer;
+import io.bourse.deploy.config.ConfigOption;
+import io.bourse.deploy.config.HostFile;
+import io.bourse.deploy.config.OperatorOptions;
+import io.bourse.deploy.process.HealthCheck;
+import io.bourse.deploy.process.StartupException;
+import io.bourse.deploy.roles.MemberState;
+import io.bourse.deploy.roles.RemoteMembers;
+
+import java.io.PrintStream;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** Status of a multi-host exchange, requested over the network with this host's operator key. */
+final class InstallationStatus implements AutoCloseable {
+    private final HostFile host;
+    private final OperatorOptions options;
+    private final ClusterOperator operator;
+    private final RemoteMembers control;
+
+    /** @throws StartupException if the host's configuration has no valid operator section */
+    InstallationStatus(final HostFile host) {
+        this.host = host;
+        control = new RemoteMembers(host);
+        try {
+            options = ConfigOption.operator(host);
+            operator = ConfigOption.connect(options);
+        } catch (final IllegalArgumentException e) {
+            throw new StartupException(e.getMessage(), e);
+        }
+    }
+
+    /** Requests the status of all members and gateways once. */
+    ObjectNode collect() {
+        final ObjectNode status = JsonNodeFactory.instance.objectNode().put("config", host.path().toString());
+        final List<Optional<MemberState>> states =
+            IntStream.range(0, options.endpoints().memberCount()).mapToObj(control::state).toList();
+        final Optional<Leader> leader = operator.leader();
+        boolean isWell = leader.isPresent();
+        leader.ifPresent(it -> status.put("leader", it.memberId()).put("term", it.leadershipTermId()));
+        final ArrayNode members = status.putArray("members");
+        for (final MemberAnswer answer : operator.members()) {
+            final boolean isLeader = leader.filter(it -> it.memberId() == answer.memberId()).isPresent();
+            final Optional<MemberState> state = states.get(answer.memberId());
+            final boolean isActive = state.filter(MemberState::isActive).isPresent();
+            final ObjectNode member = members.addObject().put("member", answer.memberId())
+                .put("host", options.endpoints().host(answer.memberId()))
+                .put("role", !answer.isWell() ? "DOWN" : isLeader ? "LEADER" : isActive ? "FOLLOWER" : "JOINING");
+            state.ifPresentOrElse(it -> member.put("version", it.version()), () -> member.put("failure",
+                "no answer at TCP port " + options.endpoints().controlAddress(answer.memberId()).getPort()));
+            if (answer.isWell()) {
+                member.put("eventPosition", answer.eventPosition());
+            } else {
+                member.put("failure", state.map(MemberState::damage).filter(text -> !text.isEmpty()).orElse(answer.failure()));
+            }
+            isWell &= answer.isWell() && isActive;
+        }
+        final ArrayNode gateways = status.putArray("gateways");
+        for (final String url : options.gatewayUrls()) {
+            final HealthCheck.Health health = HealthCheck.of(url);
+            gateways.addObject().put("httpUrl", url).put(StatusCommand.SERVING, health.isServing())
+                .set("health", StatusCommand.parsed(health.text()));
+            isWell &= health.isServing();
+        }
+        return status.put(StatusCommand.SERVING, isWell);
+    }
+
+    static void print(final ObjectNode status, final PrintStream out) {
+        final String row = "%-8s %-24s %-10s %-8s %16s   %s%n";
+        out.printf(row, "member", "host", "role", "version", "event position", "");
+        for (final JsonNode member : status.path("members")) {
+            out.printf(row, member.path("member").asText(), member.path("host").asText(), member.path("role").asText(),
+                member.path("version").asText("-"), member.path("eventPosition").asText("-"), member.path("failure").asText(""));
+        }
+        out.println(status.has("leader") ? "member " + status.path("leader").asText() + " leads, term "
+            + status.path("term").asText() : "no member leads");
+        out.println();
+        for (final JsonNode gateway : status.path("gateways")) {
+            out.println(gateway.path("httpUrl").asText()
+                + (gateway.path(StatusCommand.SERVING).asBoolean() ? " serves: " : " does not serve: ") + gateway.path("health"));
+        }
+    }
+
+    @Override
+    public void close() {
+        operator.close();
+    }
+}
