@@ -27,7 +27,7 @@ final class StateAudit {
      * Version of the hashes. It must be incremented when a new version of this program computes another hash for the same
      * state, or publishes other events for the same effect. Members with different hash versions do not compare their hashes.
      */
-    static final int HASH_VERSION = 5;
+    static final int HASH_VERSION = 6;
 
     /** Number of hashes kept for later reports; a loaded member may report late. */
     static final int POINTS_MAX = 512;

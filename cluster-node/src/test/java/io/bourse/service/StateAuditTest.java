@@ -110,7 +110,7 @@ class StateAuditTest implements StateAuditListener {
                 engineFormat[0] = "formatVersion".equals(name) ? value : engineFormat[0];
             }
         });
-        assertEquals(List.of(5L, 7L, 2L), List.of((long) StateAudit.HASH_VERSION, engineFormat[0],
+        assertEquals(List.of(6L, 8L, 2L), List.of((long) StateAudit.HASH_VERSION, engineFormat[0],
             (long) MessageHeaderEncoder.SCHEMA_VERSION));
     }
 

@@ -47,7 +47,7 @@ class ClusterKeyTest {
         for (final String other : List.of("gw-1", "md-2", "persist-")) {
             final String message =
                 assertThrows(IllegalArgumentException.class, () -> PrincipalKey.read(written, other)).getMessage();
-            assertTrue(message.contains("of md-1") && message.contains(other), message);
+            assertTrue(message.contains("belongs to md-1") && message.contains(other), message);
         }
     }
 
