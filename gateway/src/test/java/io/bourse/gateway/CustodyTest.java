@@ -15,10 +15,15 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import static io.bourse.gateway.testing.TestExchange.ok;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -105,6 +110,25 @@ class CustodyTest {
         assertTrue(ids("/api/v1/admin/withdrawals").contains(large));
         ok(operator.post("/api/v1/admin/withdrawals/" + large, Map.of("outcome", "settle")));
         ok(operator.post("/api/v1/admin/withdrawals/" + small, Map.of("outcome", "reject")));
+    }
+
+    @Test
+    void shouldCreditAReferenceToOneUserWhenTwoGatewaysReceiveItAtOnce() throws Exception {
+        final List<RestClient> custodians = List.of(operator, exchange.operator());
+        final List<String> paths = new ArrayList<>();
+        for (int i = 0; i < custodians.size(); i++) {
+            final Answer created = ok(TestExchange.client(exchange.port()).post("/api/v1/users", Map.of()));
+            paths.add("/api/v1/admin/users/" + created.text("user_id") + "/deposit");
+        }
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (int round = 0; round < 10; round++) {
+                final Map<String, String> payment = Map.of("asset", "BIG", "quantity", "1", "reference", "race-" + round);
+                final Future<Answer> first = threads.submit(() -> custodians.getFirst().post(paths.getFirst(), payment));
+                final Answer second = custodians.getLast().post(paths.getLast(), payment);
+
+                assertEquals(List.of(200, 409), Stream.of(first.get(), second).map(Answer::status).sorted().toList());
+            }
+        }
     }
 
     /** A withdrawal without an address has also bypassed the limit checks. */

@@ -140,6 +140,9 @@ class OrderRulesTest {
             new BigDecimal(balance(owner, "AAA").split("/")[0]));
         refused(422, "INSUFFICIENT_BALANCE",
             exchange.operator().post(path, fields("asset", "AAA", "quantity", "1000", "reference", "february")));
+        refused(409, "IDEMPOTENCY_MISMATCH", exchange.operator().post(
+            path.replace(userId, ok(anybody.post("/api/v1/users", fields())).text("user_id")),
+            fields("asset", "AAA", "quantity", "0.00001", "reference", "january")));
         refused(403, "OPERATOR_ONLY", owner.post(path, fields("asset", "AAA", "quantity", "0.00001", "reference", "march")));
         // This query waits until PostgreSQL has stored the transfer's events.
         assertEquals(1, ok(owner.get("/api/v1/orders?status=all")).json().size());

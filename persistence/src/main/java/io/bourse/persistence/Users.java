@@ -171,6 +171,7 @@ public final class Users implements AutoCloseable {
     private final Passkeys passkeys;
     private final WithdrawalAddresses withdrawalAddresses;
     private final PendingWithdrawals pendingWithdrawals;
+    private final PaymentReferences paymentReferences;
     private final AuditLog auditLog;
 
     private Users(final Postgres postgres, final SecretBox secrets) {
@@ -183,6 +184,7 @@ public final class Users implements AutoCloseable {
         this.passkeys = new Passkeys(dsl);
         this.withdrawalAddresses = new WithdrawalAddresses(dsl);
         this.pendingWithdrawals = new PendingWithdrawals(dsl);
+        this.paymentReferences = new PaymentReferences(dsl);
         this.auditLog = new AuditLog(dsl);
     }
 
@@ -242,6 +244,11 @@ public final class Users implements AutoCloseable {
     /** Withdrawal addresses and limits of users. */
     public WithdrawalAddresses withdrawalAddresses() {
         return withdrawalAddresses;
+    }
+
+    /** The accounts to which the references of payments belong. */
+    public PaymentReferences paymentReferences() {
+        return paymentReferences;
     }
 
     /** Approvals and reports of pending withdrawals. */

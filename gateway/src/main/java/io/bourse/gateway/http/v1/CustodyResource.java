@@ -18,6 +18,7 @@ import io.bourse.schema.WithdrawalOutcome;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
 import static io.bourse.gateway.http.HttpErrors.awaitOk;
@@ -57,34 +58,35 @@ final class CustodyResource {
 
     /** The reference identifies the external payment. Each payment is credited once, to one user. */
     private HttpAnswer deposit(final HttpCall call) {
-        return pay(call, "Deposited", (user, asset, amount, reference) -> {
-            final var deposit = new IdempotentTransfers.Transfer(
-                IdempotencyIds.of("custody", asset.symbol(), reference), user.accountId(), 0, asset, amount);
-            transfers.once(deposit,
-                () -> services.cluster().deposit(deposit.accountId(), asset.assetId(), amount, deposit.id()).join());
-        });
+        return pay(call, "custody", "Deposited", (accountId, asset, amount, id) -> transfers.once(
+            new IdempotentTransfers.Transfer(id, accountId, 0, asset, amount),
+            () -> services.cluster().deposit(accountId, asset.assetId(), amount, id).join()));
     }
 
     /** Transfers fees that the exchange has earned to a user, who may withdraw them. */
     private HttpAnswer payFees(final HttpCall call) {
-        return pay(call, "Transferred Fees", (user, asset, amount, reference) -> awaitOk(services.cluster().operator()
-            .transferFees(user.accountId(), asset.assetId(), amount, IdempotencyIds.of("fees", asset.symbol(), reference))));
+        return pay(call, "fees", "Transferred Fees", (accountId, asset, amount, id) ->
+            awaitOk(services.cluster().operator().transferFees(accountId, asset.assetId(), amount, id)));
     }
 
-    private HttpAnswer pay(final HttpCall call, final String status, final Payment payment) {
+    private HttpAnswer pay(final HttpCall call, final String kind, final String status, final Payment payment) {
         final String reference = IdempotencyIds.checked("reference", call.parameters().required("reference"));
         call.parameters().required("quantity");
         final Asset asset = services.catalogue().asset(call.parameters().required("asset"));
         final Users.User user = UserLookup.byId(services, UserLookup.id(call.parameters().required("id")));
         final long amount = FundsResource.amount(call, asset);
-        payment.make(user, asset, amount, reference);
+        final UUID id = IdempotencyIds.of(kind, asset.symbol(), reference);
+        if (!services.users().paymentReferences().claim(id, user.accountId())) {
+            throw HttpError.conflict("IDEMPOTENCY_MISMATCH", "This reference was used for another user.");
+        }
+        payment.make(user.accountId(), asset, amount, id);
         return HttpAnswer.ok(Json.object("status", status, "user_id", user.userId().toString(),
             "asset", asset.symbol(), "quantity", asset.amountText(amount), "reference", reference));
     }
 
     /** A payment to a user; returns when it is executed. */
     private interface Payment {
-        void make(Users.User user, Asset asset, long amount, String reference);
+        void make(long accountId, Asset asset, long amount, UUID idempotencyId);
     }
 
     /** Lists pending withdrawals: those that wait for approval, or those that may be paid. */
