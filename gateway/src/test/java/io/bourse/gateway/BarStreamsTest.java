@@ -15,6 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import static io.bourse.gateway.testing.TestExchange.ok;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -104,6 +106,25 @@ class BarStreamsTest {
     }
 
     @Test
+    void shouldReportTakerVolumesAndTradeIds() throws Exception {
+        exchange.defineMarket("QQQ", "BAR");
+        TestExchange.await(() -> seller.get("/api/v1/depth?symbol=QQQ_BAR").status() == 200);
+        // Takers buy 1, sell 2 and buy 4.
+        for (final String order : List.of("SELL 1", "BUY 3", "SELL 6", "BUY 4")) {
+            ok((order.startsWith("BUY") ? buyer : seller).post("/api/v1/order",
+                Map.of("market", "QQQ_BAR", "side", order.split(" ")[0], "price", "10", "quantity", order.split(" ")[1])));
+        }
+        final String path = "/api/v3/klines?symbol=QQQBAR&interval=1M";
+        TestExchange.await(() -> seller.get(path).json().at("/0/8").asInt() == 3);
+
+        assertEquals("7 70 5 50", texts(ok(seller.get(path)).json(), "/0/5", "/0/7", "/0/9", "/0/10"));
+        assertEquals("1 3", texts(ok(seller.get("/api/v3/ticker?symbol=QQQBAR")).json(), "/firstId", "/lastId"));
+        try (WebSocketClient client = new WebSocketClient(exchange.port(), "/stream?streams=qqqbar@kline_1M")) {
+            assertEquals("5 50 1 3", texts(client.awaitStream("qqqbar@kline_1M"), "/k/V", "/k/Q", "/k/f", "/k/L"));
+        }
+    }
+
+    @Test
     void shouldTellTheBestPrices() throws Exception {
         try (WebSocketClient client = new WebSocketClient(exchange.port())) {
             subscribe(client, "bookTicker." + MARKET);
@@ -119,6 +140,10 @@ class BarStreamsTest {
             ok(buyer.delete("/api/v1/orders?market=" + MARKET));
             ok(seller.delete("/api/v1/orders?market=" + MARKET));
         }
+    }
+
+    private static String texts(final JsonNode json, final String... pointers) {
+        return Stream.of(pointers).map(pointer -> json.at(pointer).asText()).collect(Collectors.joining(" "));
     }
 
     private static void subscribe(final WebSocketClient client, final String stream) throws Exception {

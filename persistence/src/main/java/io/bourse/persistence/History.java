@@ -108,10 +108,27 @@ public final class History implements AutoCloseable {
         }
     }
 
-    /** A bar; {@code startMs} inclusive, {@code endMs} exclusive. */
+    /**
+     * A bar; {@code startMs} inclusive, {@code endMs} exclusive.
+     *
+     * @param takerBuyLots  the part of {@code volumeLots} in which the taker was the buyer
+     * @param takerBuyQuote the same part of {@code quoteVolume}
+     * @param lastTradeId   0 if the bar has no trade of this exchange
+     */
     public record KlineRow(
         long startMs, long endMs, long openTicks, long highTicks, long lowTicks, long closeTicks, long volumeLots,
-        long quoteVolume, long tradeCount) {
+        long quoteVolume, long tradeCount, long takerBuyLots, long takerBuyQuote, long lastTradeId) {
+        /** A bar without trades of this exchange: an empty or an imported one. */
+        KlineRow(
+            final long startMs, final long endMs, final long openTicks, final long highTicks, final long lowTicks,
+            final long closeTicks, final long volumeLots, final long quoteVolume, final long tradeCount) {
+            this(startMs, endMs, openTicks, highTicks, lowTicks, closeTicks, volumeLots, quoteVolume, tradeCount, 0, 0, 0);
+        }
+
+        /** Id of the first trade, or 0. The ids of a market are consecutive, and imported trades are older than trade 1. */
+        public long firstTradeId() {
+            return lastTradeId == 0 ? 0 : Math.max(1, lastTradeId - tradeCount + 1);
+        }
     }
 
     /**

@@ -1,10 +1,14 @@
 package io.bourse.persistence;
 
+import io.bourse.persistence.History.KlineRow;
 import io.bourse.persistence.jooq.Routines;
 import org.jooq.DSLContext;
 
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
 
 /**
  * Aggregates trades into bars of every interval. Trades must be added in order of time and be newer than the stored ones.
@@ -14,16 +18,18 @@ final class KlineRows {
     private static final KlineInterval SHORTEST = KlineInterval.values()[0];
 
     /** Bars of the shortest interval, ordered by start within each instrument. */
-    private final Map<Key, Bar> shortest = new LinkedHashMap<>();
+    private final Map<Key, KlineRow> shortest = new LinkedHashMap<>();
 
     void clear() {
         shortest.clear();
     }
 
     void addTrade(
-        final int instrumentId, final long timeMs, final long priceTicks, final long quantityLots, final long quoteAmount) {
-        shortest.computeIfAbsent(new Key(SHORTEST, instrumentId, SHORTEST.startMs(timeMs)), absent -> new Bar())
-            .add(priceTicks, priceTicks, priceTicks, priceTicks, quantityLots, quoteAmount, 1);
+        final int instrumentId, final long tradeId, final long timeMs, final long priceTicks, final long quantityLots,
+        final long quoteAmount, final boolean isTakerBuy) {
+        final KlineRow trade = new KlineRow(timeMs, timeMs + 1, priceTicks, priceTicks, priceTicks, priceTicks, quantityLots,
+            quoteAmount, 1, isTakerBuy ? quantityLots : 0, isTakerBuy ? quoteAmount : 0, tradeId);
+        shortest.merge(new Key(SHORTEST, instrumentId, SHORTEST.startMs(timeMs)), trade, KlineRows::merged);
     }
 
     /** Writes the bars in the current transaction. */
@@ -31,60 +37,38 @@ final class KlineRows {
         if (shortest.isEmpty()) {
             return;
         }
-        final Map<Key, Bar> all = new LinkedHashMap<>();
+        final Map<Key, KlineRow> all = new LinkedHashMap<>();
         for (final KlineInterval interval : KlineInterval.values()) {
-            shortest.forEach((key, bar) -> all
-                .computeIfAbsent(new Key(interval, key.instrumentId, interval.startMs(key.startMs)), absent -> new Bar())
-                .add(bar.openTicks, bar.highTicks, bar.lowTicks, bar.closeTicks, bar.volumeLots, bar.quoteVolume,
-                    bar.tradeCount));
+            shortest.forEach((key, bar) ->
+                all.merge(new Key(interval, key.instrumentId, interval.startMs(key.startMs)), bar, KlineRows::merged));
         }
-        final int count = all.size();
-        final String[] names = new String[count];
-        final Integer[] instrumentIds = new Integer[count];
-        final Long[][] numbers = new Long[8][count];
-        int i = 0;
-        for (final Map.Entry<Key, Bar> entry : all.entrySet()) {
-            final Bar bar = entry.getValue();
-            names[i] = entry.getKey().interval.text();
-            instrumentIds[i] = entry.getKey().instrumentId;
-            final long[] row = {entry.getKey().startMs, bar.openTicks, bar.highTicks, bar.lowTicks, bar.closeTicks,
-                bar.volumeLots, bar.quoteVolume, bar.tradeCount};
-            for (int column = 0; column < row.length; column++) {
-                numbers[column][i] = row[column];
-            }
-            i++;
-        }
-        Routines.addBars(dsl.configuration(), names, instrumentIds, numbers[0], numbers[1], numbers[2], numbers[3],
-            numbers[4], numbers[5], numbers[6], numbers[7]);
+        final Set<Key> keys = all.keySet();
+        final Collection<KlineRow> bars = all.values();
+        Routines.addBars(dsl.configuration(), keys.stream().map(key -> key.interval.text()).toArray(String[]::new),
+            keys.stream().map(Key::instrumentId).toArray(Integer[]::new), column(keys, Key::startMs),
+            column(bars, KlineRow::openTicks), column(bars, KlineRow::highTicks), column(bars, KlineRow::lowTicks),
+            column(bars, KlineRow::closeTicks), column(bars, KlineRow::volumeLots), column(bars, KlineRow::quoteVolume),
+            column(bars, KlineRow::tradeCount), column(bars, KlineRow::takerBuyLots), column(bars, KlineRow::takerBuyQuote),
+            column(bars, KlineRow::lastTradeId));
+    }
+
+    private static <T> Long[] column(final Collection<T> rows, final Function<T, Long> field) {
+        return rows.stream().map(field).toArray(Long[]::new);
+    }
+
+    private static KlineRow merged(final KlineRow older, final KlineRow newer) {
+        return new KlineRow(older.startMs(), newer.endMs(), older.openTicks(), Math.max(older.highTicks(), newer.highTicks()),
+            Math.min(older.lowTicks(), newer.lowTicks()), newer.closeTicks(),
+            saturatedSum(older.volumeLots(), newer.volumeLots()), saturatedSum(older.quoteVolume(), newer.quoteVolume()),
+            older.tradeCount() + newer.tradeCount(), saturatedSum(older.takerBuyLots(), newer.takerBuyLots()),
+            saturatedSum(older.takerBuyQuote(), newer.takerBuyQuote()), newer.lastTradeId());
+    }
+
+    private static long saturatedSum(final long a, final long b) {
+        final long sum = a + b;
+        return sum < 0 ? Long.MAX_VALUE : sum;
     }
 
     private record Key(KlineInterval interval, int instrumentId, long startMs) {
-    }
-
-    private static final class Bar {
-        private long openTicks;
-        private long highTicks;
-        private long lowTicks;
-        private long closeTicks;
-        private long volumeLots;
-        private long quoteVolume;
-        private long tradeCount;
-
-        private void add(
-            final long nextOpen, final long nextHigh, final long nextLow, final long nextClose, final long lots,
-            final long quote, final long trades) {
-            openTicks = tradeCount == 0 ? nextOpen : openTicks;
-            highTicks = tradeCount == 0 ? nextHigh : Math.max(highTicks, nextHigh);
-            lowTicks = tradeCount == 0 ? nextLow : Math.min(lowTicks, nextLow);
-            closeTicks = nextClose;
-            volumeLots = saturatedSum(volumeLots, lots);
-            quoteVolume = saturatedSum(quoteVolume, quote);
-            tradeCount += trades;
-        }
-
-        private static long saturatedSum(final long a, final long b) {
-            final long sum = a + b;
-            return sum < 0 ? Long.MAX_VALUE : sum;
-        }
     }
 }

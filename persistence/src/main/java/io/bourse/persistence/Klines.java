@@ -82,7 +82,7 @@ final class Klines {
             stored.get(request).add(new KlineRow(
                 row.getStartMs(), KlineInterval.of(intervals[request]).plusMs(row.getStartMs(), 1), row.getOpenTicks(),
                 row.getHighTicks(), row.getLowTicks(), row.getCloseTicks(), row.getVolumeLots(), row.getQuoteVolume(),
-                row.getTradeCount()));
+                row.getTradeCount(), row.getTakerBuyLots(), row.getTakerBuyQuote(), row.getLastTradeId()));
         }
         final List<NewBars> answers = new ArrayList<>();
         for (int i = 0; i < count; i++) {
@@ -115,13 +115,15 @@ final class Klines {
         final Condition wanted, final KlineInterval interval, final long fromMs, final long toMs) {
         final List<KlineRow> stored = dsl
             .select(KLINES.START_MS, KLINES.OPEN_TICKS, KLINES.HIGH_TICKS, KLINES.LOW_TICKS, KLINES.CLOSE_TICKS,
-                KLINES.VOLUME_LOTS, KLINES.QUOTE_VOLUME, KLINES.TRADE_COUNT)
+                KLINES.VOLUME_LOTS, KLINES.QUOTE_VOLUME, KLINES.TRADE_COUNT, KLINES.TAKER_BUY_LOTS, KLINES.TAKER_BUY_QUOTE,
+                KLINES.LAST_TRADE_ID)
             .from(KLINES)
             .where(wanted)
             .and(KLINES.START_MS.between(fromMs, toMs))
             .orderBy(KLINES.START_MS)
             .fetch(row -> new KlineRow(row.value1(), interval.plusMs(row.value1(), 1), row.value2(), row.value3(),
-                row.value4(), row.value5(), row.value6(), row.value7(), row.value8()));
+                row.value4(), row.value5(), row.value6(), row.value7(), row.value8(), row.value9(), row.value10(),
+                row.value11()));
         final boolean isFirstStored = !stored.isEmpty() && stored.getFirst().startMs() == fromMs;
         return filled(stored, interval, fromMs, toMs, isFirstStored ? 0 : closeBefore(wanted, fromMs));
     }

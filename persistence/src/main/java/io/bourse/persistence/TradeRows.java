@@ -1,5 +1,6 @@
 package io.bourse.persistence;
 
+import io.bourse.schema.Side;
 import io.bourse.schema.TradeDecoder;
 import org.jooq.DSLContext;
 
@@ -44,8 +45,8 @@ final class TradeRows {
             .putInt(Math.max(0, event.makerFeeAssetId()))
             .putInt(Math.max(0, event.takerFeeAssetId()))
             .putBoolean(event.isAuction() == 1);
-        klines.addTrade(
-            event.instrumentId(), timestampNs / NS_PER_MS, event.priceTicks(), event.quantityLots(), event.quoteAmount());
+        klines.addTrade(event.instrumentId(), event.tradeId(), timestampNs / NS_PER_MS, event.priceTicks(), event.quantityLots(),
+            event.quoteAmount(), event.takerSide() == Side.BUY);
     }
 
     void write(final Connection connection, final DSLContext dsl) throws SQLException {

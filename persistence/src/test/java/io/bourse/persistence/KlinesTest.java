@@ -42,7 +42,7 @@ class KlinesTest {
         try (Connection connection = database.open("test")) {
             PastBars.store(connection, INSTRUMENT, minutes);
             for (final KlineRow bar : minutes) {
-                trades.addTrade(TRADED, bar.startMs(), bar.closeTicks(), bar.volumeLots(), bar.quoteVolume());
+                trades.addTrade(TRADED, 1, bar.startMs(), bar.closeTicks(), bar.volumeLots(), bar.quoteVolume(), true);
             }
             trades.write(Postgres.dsl(connection));
         }

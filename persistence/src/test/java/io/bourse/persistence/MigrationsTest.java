@@ -32,6 +32,23 @@ class MigrationsTest {
     }
 
     @Test
+    void shouldAddTakerVolumesToExistingBars() throws Exception {
+        final Postgres database = TestPostgres.shared().newEmptyDatabase();
+        Migrations.migrate(database, "9");
+        TestPostgres.execute(database, """
+            insert into assets values (1, 'SOL', 9, 0), (2, 'USDC', 6, 0);
+            insert into instruments values (1, 'SOL_USDC', 1, 2, 1, 1, 1, 1, 1, 1, 1, 1, 0, 0, 0, 'TRADING', 0);
+            insert into trades values (1, 1, 1, 10, 2, 20, 1, 2, 1, 2, 0, 0, 'BUY', 1735689600000000000),
+                (1, 2, 2, 10, 3, 30, 1, 2, 1, 2, 0, 0, 'SELL', 1735689600000000001);
+            insert into klines_1m values (1, 1735689600000, 10, 10, 10, 10, 5, 50, 2)""");
+
+        Migrations.run(database);
+
+        assertEquals(KlineInterval.values().length, TestPostgres.count(database,
+            "select count(*) from klines where (taker_buy_lots, taker_buy_quote, last_trade_id) = (2, 20, 2)"));
+    }
+
+    @Test
     void shouldRefuseADatabaseOfANewerVersion() throws Exception {
         final Postgres database = TestPostgres.shared().newEmptyDatabase();
         Migrations.run(database);

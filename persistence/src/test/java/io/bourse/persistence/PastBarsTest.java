@@ -124,7 +124,7 @@ class PastBarsTest {
 
     private static void trade(final Postgres database, final long timeMs) throws Exception {
         final KlineRows trades = new KlineRows();
-        trades.addTrade(1, timeMs, 900, 7, 8);
+        trades.addTrade(1, 1, timeMs, 900, 7, 8, true);
         try (Connection connection = database.open("test")) {
             trades.write(Postgres.dsl(connection));
         }

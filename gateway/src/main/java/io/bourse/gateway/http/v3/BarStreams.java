@@ -128,8 +128,9 @@ final class BarStreams {
                 "v", instrument.quantityText(bar.volumeLots()), "q", instrument.quoteText(bar.quoteVolume()),
                 "n", bar.tradeCount(), "x", isClosed);
             if (isCompatible) {
-                // First and last trade and the volume bought by takers are not stored with the bars.
-                fields.putAll(Json.object("f", -1, "L", -1, "V", "0", "Q", "0", "B", "0"));
+                final boolean hasTrades = bar.lastTradeId() != 0;
+                fields.putAll(Json.object("f", hasTrades ? bar.firstTradeId() : -1, "L", hasTrades ? bar.lastTradeId() : -1,
+                    "V", instrument.quantityText(bar.takerBuyLots()), "Q", instrument.quoteText(bar.takerBuyQuote()), "B", "0"));
             }
             publisher.accept(stream,
                 Json.text(Json.object("e", "kline", "E", System.currentTimeMillis(), "s", symbol, "k", fields)));

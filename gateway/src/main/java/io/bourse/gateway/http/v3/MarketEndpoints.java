@@ -198,7 +198,6 @@ final class MarketEndpoints {
         return trades;
     }
 
-    /** The volume bought by takers is not stored with the bars: both fields are 0. */
     private HttpAnswer klines(final Call call) {
         requireUtc(call);
         final String interval = KlineInterval.parse(call.form().required("interval"), false);
@@ -211,7 +210,8 @@ final class MarketEndpoints {
                 bar.startMs(), instrument.priceText(bar.openTicks()), instrument.priceText(bar.highTicks()),
                 instrument.priceText(bar.lowTicks()), instrument.priceText(bar.closeTicks()),
                 instrument.quantityText(bar.volumeLots()), bar.endMs() - 1, instrument.quoteText(bar.quoteVolume()),
-                bar.tradeCount(), "0", "0", "0")).toList());
+                bar.tradeCount(), instrument.quantityText(bar.takerBuyLots()), instrument.quoteText(bar.takerBuyQuote()),
+                "0")).toList());
     }
 
     /** The requested instruments, or all. */

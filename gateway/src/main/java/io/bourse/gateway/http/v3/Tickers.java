@@ -74,9 +74,7 @@ final class Tickers {
         final String volume = instrument.quantityText(traded.stream().mapToLong(KlineRow::volumeLots).sum());
         final String quoteVolume = instrument.quoteText(traded.stream().mapToLong(KlineRow::quoteVolume).sum());
         final long count = traded.stream().mapToLong(KlineRow::tradeCount).sum();
-        // The trade ids of a market are consecutive.
-        final long firstId = count == 0 ? -1 :
-            services.history().firstTradeId(instrument.instrumentId(), TimeUnit.MILLISECONDS.toNanos(fromMs));
+        final List<KlineRow> own = bars.stream().filter(bar -> bar.lastTradeId() != 0).toList();
         return Json.object(
             "symbol", MarketEndpoints.symbol(instrument),
             "priceChange", instrument.priceText(closeTicks - openTicks),
@@ -88,7 +86,8 @@ final class Tickers {
             "lowPrice", instrument.priceText(traded.stream().mapToLong(KlineRow::lowTicks).min().orElse(closeTicks)),
             "lastPrice", instrument.priceText(closeTicks), "volume", volume, "quoteVolume", quoteVolume,
             "openTime", fromMs, "closeTime", System.currentTimeMillis(),
-            "firstId", firstId, "lastId", count == 0 ? -1 : firstId + count - 1, "count", count);
+            "firstId", own.isEmpty() ? -1 : own.getFirst().firstTradeId(),
+            "lastId", own.isEmpty() ? -1 : own.getLast().lastTradeId(), "count", count);
     }
 
     /** Average price of the last minutes, weighted by quantity; the last price if there were no trades. */
