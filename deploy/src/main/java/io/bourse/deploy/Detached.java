@@ -3,9 +3,11 @@ package io.bourse.deploy;
 import io.bourse.deploy.config.DataFolder;
 import io.bourse.deploy.config.ExchangeOptions;
 import io.bourse.deploy.config.Ports;
+import io.bourse.deploy.process.HealthCheck;
 import io.bourse.deploy.process.JvmCommand;
 import io.bourse.deploy.process.Processes;
 import io.bourse.deploy.process.Progress;
+import io.bourse.deploy.process.StartWait;
 import io.bourse.deploy.process.StartupException;
 import io.bourse.deploy.roles.RoleProcess;
 import io.bourse.deploy.servers.RunFile;
@@ -40,10 +42,10 @@ final class Detached {
         }
         final Process process = launch(folder, options, output);
         final Tail tail = new Tail(output, progress);
-        final boolean ended = Processes.await(() -> {
+        final boolean ended = StartWait.await(() -> {
             tail.show();
             return !process.isAlive() || isReadyBy(folder, process);
-        }, READY_TIMEOUT_MS);
+        }, () -> HealthCheck.of("http://127.0.0.1:" + options.httpPort()), READY_TIMEOUT_MS, shownByTheProcess -> { });
         tail.show();
         if (!ended || !process.isAlive()) {
             process.destroy();

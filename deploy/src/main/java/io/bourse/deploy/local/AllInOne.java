@@ -3,9 +3,9 @@ package io.bourse.deploy.local;
 import io.bourse.client.AeronConnection;
 import io.bourse.deploy.config.Settings;
 import io.bourse.deploy.process.HealthCheck;
-import io.bourse.deploy.process.Processes;
 import io.bourse.deploy.process.Progress;
 import io.bourse.deploy.process.RestartedPart;
+import io.bourse.deploy.process.StartWait;
 import io.bourse.deploy.process.StartupException;
 import io.bourse.deploy.roles.RoleConfiguration;
 import io.bourse.deploy.roles.Roles;
@@ -124,9 +124,10 @@ public final class AllInOne implements AutoCloseable {
     }
 
     private void awaitServing() {
-        if (!Processes.await(() -> HealthCheck.of(settings.httpUrl()).isServing(), SERVING_TIMEOUT_MS)) {
-            throw new StartupException("the gateway is not ready after " + SERVING_TIMEOUT_MS / 1000 + " s; status: "
-                + HealthCheck.of(settings.httpUrl()).text() + "; see " + settings.folder().log());
+        final Supplier<HealthCheck.Health> health = () -> HealthCheck.of(settings.httpUrl());
+        if (!StartWait.await(() -> health.get().isServing(), health, SERVING_TIMEOUT_MS, progress::step)) {
+            throw new StartupException("the gateway is not ready after " + progress.elapsedMs() / 1000 + " s; status: "
+                + health.get().text() + "; see " + settings.folder().log());
         }
         progress.step("the cluster has a leader, every part follows");
     }

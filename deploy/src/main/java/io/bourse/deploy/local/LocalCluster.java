@@ -10,6 +10,7 @@ import io.bourse.deploy.process.LogTail;
 import io.bourse.deploy.process.Processes;
 import io.bourse.deploy.process.Progress;
 import io.bourse.deploy.process.RoleExit;
+import io.bourse.deploy.process.StartWait;
 import io.bourse.deploy.process.StartupException;
 import io.bourse.deploy.roles.RoleConfiguration;
 import io.bourse.deploy.roles.RoleProcess;
@@ -62,13 +63,14 @@ public final class LocalCluster {
         want(others);
         missing.addAll(others);
         missing.forEach(role -> awaitStart(role(role.name())));
-        final boolean isReady = Processes.await(() -> isReady(settings) || firstFailed().isPresent(), READY_TIMEOUT_MS);
+        final boolean isReady = StartWait.await(() -> isReady(settings) || firstFailed().isPresent(),
+            () -> HealthCheck.of(settings.httpUrl()), READY_TIMEOUT_MS, progress::step);
         firstFailed().ifPresent(dead -> {
             throw new StartupException(dead.name() + " ended; last output: " + LogTail.of(dead.logFile(), 5)
                 + " (full log: " + dead.logFile() + ")");
         });
         if (!isReady) {
-            throw new StartupException("not ready after " + READY_TIMEOUT_MS / 1000 + " s; the gateway says: "
+            throw new StartupException("not ready after " + progress.elapsedMs() / 1000 + " s; the gateway says: "
                 + HealthCheck.of(settings.httpUrl()).text() + "; see " + folder.log());
         }
         progress.step("operator's page: " + OperatorAccount.howToLogIn(settings));

@@ -1,5 +1,10 @@
 package io.bourse.deploy.process;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.TextNode;
+
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,6 +23,15 @@ public final class HealthCheck {
     public record Health(int status, String text) {
         public boolean isServing() {
             return status == OK;
+        }
+
+        /** The parsed answer, or a text node if it is not JSON. */
+        public JsonNode json() {
+            try {
+                return new ObjectMapper().readTree(text);
+            } catch (final JsonProcessingException e) {
+                return TextNode.valueOf(text);
+            }
         }
     }
 

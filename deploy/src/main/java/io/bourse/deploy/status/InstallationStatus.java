@@ -68,7 +68,7 @@ final class InstallationStatus implements AutoCloseable {
         for (final String url : options.gatewayUrls()) {
             final HealthCheck.Health health = HealthCheck.of(url);
             gateways.addObject().put("httpUrl", url).put(StatusCommand.SERVING, health.isServing())
-                .set("health", StatusCommand.parsed(health.text()));
+                .set("health", health.json());
             isWell &= health.isServing();
         }
         return status.put(StatusCommand.SERVING, isWell);

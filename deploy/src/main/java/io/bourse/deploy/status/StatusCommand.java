@@ -1,6 +1,5 @@
 package io.bourse.deploy.status;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -109,7 +108,7 @@ public final class StatusCommand implements Callable<Integer> {
         final HealthCheck.Health health =
             isReady ? HealthCheck.of(run.get().path("httpUrl").asText()) : new HealthCheck.Health(0, "");
         status.put("serving", health.isServing());
-        status.set("health", parsed(health.text()));
+        status.set("health", health.json());
         if (isReady) {
             addGateways(status, run.get().path("mode").asText().equals("cluster") ? Settings.ofRunningCluster(folder).httpUrls()
                 : List.of(run.get().path("httpUrl").asText()), health);
@@ -171,15 +170,7 @@ public final class StatusCommand implements Callable<Integer> {
             final String httpUrl = httpUrls.get(number - 1);
             final HealthCheck.Health health = number == 1 ? first : HealthCheck.of(httpUrl);
             gateways.addObject().put("gateway", number).put("httpUrl", httpUrl)
-                .put(SERVING, health.isServing()).set("health", parsed(health.text()));
-        }
-    }
-
-    static JsonNode parsed(final String text) {
-        try {
-            return JSON.readTree(text);
-        } catch (final JsonProcessingException e) {
-            return JSON.getNodeFactory().textNode(text);
+                .put(SERVING, health.isServing()).set("health", health.json());
         }
     }
 
