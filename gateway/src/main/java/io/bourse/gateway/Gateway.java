@@ -63,7 +63,8 @@ import java.util.function.LongSupplier;
 /** A gateway: serves REST, WebSocket, FIX, the binary protocol and the web page from the cluster, Redis and PostgreSQL. */
 public final class Gateway implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Gateway.class);
-    private static final int EVENT_LOOPS = 2;
+    /** Half of the processors, from 2 to 8. The others run request handlers, the cluster agent and the media driver. */
+    private static final int EVENT_LOOPS = Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 2, 8);
     private static final long STOP_MS = 1_000;
 
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
