@@ -29,6 +29,8 @@ final class ClusterProcesses implements AutoCloseable {
     private static final long TICKS_PER_SECOND = 100;
 
     private final Map<String, ProcessHandle> processes = new LinkedHashMap<>();
+    /** Ctrl-C does not reach the processes of {@code cluster up}. */
+    private final Thread stopAtExit = new Thread(this::stop, "bench-stop");
     private final ClusterSubject subject;
     private final String durability;
     private final Path folder;
@@ -51,6 +53,7 @@ final class ClusterProcesses implements AutoCloseable {
         } catch (final IOException e) {
             throw new UncheckedIOException(e);
         }
+        Runtime.getRuntime().addShutdownHook(started.stopAtExit);
         try {
             started.start();
             return started;
@@ -81,6 +84,11 @@ final class ClusterProcesses implements AutoCloseable {
 
     @Override
     public void close() {
+        Runtime.getRuntime().removeShutdownHook(stopAtExit);
+        stop();
+    }
+
+    private void stop() {
         if (subject.hasGateway()) {
             run("io.bourse.deploy.Bourse", "cluster", "down", "--data", data().toString());
         }
