@@ -10,6 +10,8 @@ import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.ByteChannel;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import javax.net.ssl.SSLEngine;
 
@@ -31,6 +33,8 @@ final class FrameChannel {
     private SocketChannel socket;
     /** The socket itself, or TLS on it. */
     private ByteChannel channel;
+    private Selector selector;
+    private Object attachment;
     private int begin;
     private int end;
 
@@ -51,9 +55,22 @@ final class FrameChannel {
         socket.connect(address);
     }
 
+    /** Registers all later connections for reading. */
+    void register(final Selector newSelector, final Object newAttachment) {
+        if (socket != null) {
+            throw new IllegalStateException("register the client before its first poll");
+        }
+        selector = newSelector;
+        attachment = newAttachment;
+    }
+
     /** Whether the connection is established. */
     boolean isOpen() throws IOException {
-        return socket.finishConnect();
+        final boolean isOpen = socket.finishConnect();
+        if (isOpen && selector != null) {
+            socket.register(selector, SelectionKey.OP_READ, attachment);
+        }
+        return isOpen;
     }
 
     /** Closes the connection and discards all unread and unsent data. */

@@ -22,6 +22,7 @@ import org.agrona.concurrent.OffsetEpochNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.nio.ByteOrder;
+import java.nio.channels.Selector;
 
 /**
  * A client of the binary protocol, docs/PROTOCOL.md. It stays connected to one of several gateways. Each request is executed
@@ -91,6 +92,7 @@ public final class TradingClient implements AutoCloseable {
     private final NewOrderBatchEncoder newOrderBatch = new NewOrderBatchEncoder();
     private final CancelOrderBatchEncoder cancelOrderBatch = new CancelOrderBatchEncoder();
     private final GroupSizeEncodingDecoder group = new GroupSizeEncodingDecoder();
+    private final FrameChannel channel = new FrameChannel(SEND_CAPACITY);
     private final TradingSession session;
     private final GatewayConnection connection;
     private int requestLength;
@@ -99,7 +101,6 @@ public final class TradingClient implements AutoCloseable {
 
     /** Creates a client. {@link #poll} connects it. */
     public TradingClient(final TradingClientConfiguration configuration) {
-        final FrameChannel channel = new FrameChannel(SEND_CAPACITY);
         session = new TradingSession(configuration, channel, unanswered, subscriptions);
         connection = new GatewayConnection(configuration, channel, session);
     }
@@ -302,6 +303,18 @@ public final class TradingClient implements AutoCloseable {
     @Override
     public void close() {
         connection.close();
+    }
+
+    /**
+     * Makes a selector report when this client has data to read, also after reconnects. One thread can then serve many clients
+     * without polling the idle ones. It must still {@link #poll} a client after sending, and several times per heartbeat
+     * interval.
+     *
+     * @param attachment of the selection keys
+     * @throws IllegalStateException if the client has been polled before
+     */
+    public void register(final Selector selector, final Object attachment) {
+        channel.register(selector, attachment);
     }
 
     /**

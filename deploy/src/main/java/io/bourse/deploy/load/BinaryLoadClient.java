@@ -7,20 +7,26 @@ import io.bourse.trading.OrderStatus;
 import io.bourse.trading.RequestDoneDecoder;
 import io.bourse.trading.Side;
 import io.bourse.trading.TimeInForce;
+import org.agrona.CloseHelper;
 import org.agrona.collections.Long2LongHashMap;
 
 import java.io.IOException;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 
 /** Sends load through the binary protocol, with one connection per account. */
 public final class BinaryLoadClient implements LoadClient {
     private static final long LOGON_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
-    /** Polling interval of accounts without pending requests: their resting orders may have been filled. */
-    private static final long QUIET_POLL_NS = TimeUnit.MILLISECONDS.toNanos(1);
+    /** Polling interval of idle clients, for heartbeats and reconnects. */
+    private static final long QUIET_POLL_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
+    private final Selector selector = Selector.open();
+    private final Consumer<SelectionKey> onReadable = key -> ((Account) key.attachment()).needsPoll = true;
     private final Account[] accounts;
     private final int instrumentId;
     private Listener listener;
@@ -29,10 +35,12 @@ public final class BinaryLoadClient implements LoadClient {
     private final class Account implements TradingListener {
         private final Long2LongHashMap requestIds = new Long2LongHashMap(2 * TradingClient.UNANSWERED_MAX, 0.5f, -1);
         private final TradingClient client;
+        private boolean needsPoll;
 
         private Account(final String address, final LoadUser user) {
             client = new TradingClient(new TradingClientConfiguration(
                 List.of(address), user.apiKey(), user.apiSecret(), 1, 0));
+            client.register(selector, this);
         }
 
         @Override
@@ -60,7 +68,7 @@ public final class BinaryLoadClient implements LoadClient {
      *
      * @throws LoadException if the gateway does not accept all logons within a minute
      */
-    BinaryLoadClient(final String address, final int instrumentId, final LoadUser[] users) {
+    BinaryLoadClient(final String address, final int instrumentId, final LoadUser[] users) throws IOException {
         this.instrumentId = instrumentId;
         accounts = new Account[users.length];
         for (int i = 0; i < accounts.length; i++) {
@@ -106,6 +114,7 @@ public final class BinaryLoadClient implements LoadClient {
             account.client.cancelOrder().orderId(request.orderId);
         }
         final long number = account.client.send();
+        account.needsPoll = true;
         if (number < 0) {
             return false;
         }
@@ -121,9 +130,11 @@ public final class BinaryLoadClient implements LoadClient {
             nextQuietPollNs = nowNs + QUIET_POLL_NS;
             return pollAll();
         }
+        select(0);
         int work = 0;
         for (final Account account : accounts) {
-            if (account.client.unanswered() > 0) {
+            if (account.needsPoll) {
+                account.needsPoll = false;
                 work += account.client.poll(account);
             }
         }
@@ -132,13 +143,31 @@ public final class BinaryLoadClient implements LoadClient {
 
     @Override
     public void await(final long timeoutNs) {
-        LockSupport.parkNanos(Math.min(timeoutNs, SLEEP_NS));
+        // A selector cannot wait for less than a millisecond.
+        if (timeoutNs >= TimeUnit.MILLISECONDS.toNanos(1)) {
+            select(1);
+        } else {
+            LockSupport.parkNanos(Math.min(timeoutNs, SLEEP_NS));
+        }
     }
 
     @Override
     public void close() {
         for (final Account account : accounts) {
             account.client.close();
+        }
+        CloseHelper.quietClose(selector);
+    }
+
+    private void select(final long timeoutMs) {
+        try {
+            if (timeoutMs == 0) {
+                selector.selectNow(onReadable);
+            } else {
+                selector.select(onReadable, timeoutMs);
+            }
+        } catch (final IOException e) {
+            throw new LoadException("cannot wait for the gateway: " + e.getMessage(), e);
         }
     }
 
