@@ -11,6 +11,7 @@ import io.bourse.schema.ResultCode;
 import io.bourse.trading.InstrumentState;
 import io.bourse.wire.EventFrame;
 import org.agrona.DirectBuffer;
+import org.agrona.collections.LongArrayList;
 
 /**
  * Passes the events of the cluster to the {@link ReportLog}, the {@link MarketFeed} and the connections. Events arrive twice: by
@@ -24,6 +25,8 @@ final class SessionEvents implements ClientSessionListener, ReportAdapter.Listen
     private final InstrumentChangedDecoder rulesChanged = new InstrumentChangedDecoder();
     private final FeeRatesChangedDecoder feesChanged = new FeeRatesChangedDecoder();
     private final ReportAdapter reports = new ReportAdapter(this);
+    /** Accounts with reports in this duty cycle. The limits of its polls bound the size. */
+    private final LongArrayList reported = new LongArrayList();
     private final ReportLog log;
     private final Recordings recordings;
     private final SessionRegistry sessions;
@@ -53,6 +56,7 @@ final class SessionEvents implements ClientSessionListener, ReportAdapter.Listen
             final int instrumentId = stateChanged.instrumentId();
             final InstrumentState state = InstrumentState.get(stateChanged.stateRaw());
             final long timeNs = stateChanged.header().timestampNs();
+            wakeReaders();
             sessions.all().forEach(session -> session.onInstrumentStatus(timeNs, instrumentId, state));
         } else if (templateId == CommandResultDecoder.TEMPLATE_ID &&
             result.wrapAndApplyHeader(buffer, offset, header).commandTemplateId() == OpenSessionDecoder.TEMPLATE_ID) {
@@ -76,6 +80,7 @@ final class SessionEvents implements ClientSessionListener, ReportAdapter.Listen
 
     @Override
     public int doWork(final long nowNs) {
+        wakeReaders();
         return markets.doWork(nowNs);
     }
 
@@ -99,6 +104,7 @@ final class SessionEvents implements ClientSessionListener, ReportAdapter.Listen
 
     @Override
     public void onNotSent(final long accountId, final int clientSessionId, final long request) {
+        wakeReaders();
         for (final ClientConnection session : sessions.of(accountId)) {
             if (session.sessionId() == clientSessionId) {
                 session.onNotSent(request);
@@ -119,12 +125,21 @@ final class SessionEvents implements ClientSessionListener, ReportAdapter.Listen
     @Override
     public void onReport(final long accountId, final long number, final Frame frame, final int textLength) {
         log.append(accountId, number, frame.buffer(), frame.length(), textLength);
-        for (final ClientConnection session : sessions.of(accountId)) {
-            session.wake();
+        reported.addLong(accountId);
+    }
+
+    /** Runs after each duty cycle, so that the reports of a connection share one write, and before notices that follow them. */
+    private void wakeReaders() {
+        for (int i = 0; i < reported.size(); i++) {
+            for (final ClientConnection session : sessions.of(reported.getLong(i))) {
+                session.wake();
+            }
         }
+        reported.clear();
     }
 
     private void onSessionOpened(final CommandResultDecoder event) {
+        wakeReaders();
         final boolean isOpen = event.resultCode() == ResultCode.OK;
         if (isOpen) {
             log.onKnown(event.accountId(), event.reportNumber());
