@@ -225,6 +225,8 @@ public final class LocalCluster {
         // written.
         RoleProcess.requested(folder).stream().filter(role -> role.process().isEmpty()).forEach(RoleProcess::dismiss);
         final List<String> command = new ArrayList<>(JvmCommand.ROLE);
+        // No order passes through this process, so it leaves the processors to the compilers of the roles.
+        command.add("-XX:TieredStopAtLevel=1");
         command.addAll(JvmCommand.chosen(INFRA));
         command.addAll(List.of(Infra.class.getName(), "--data", folder.root().toString(),
             "--http-port", Integer.toString(settings.httpPort()), "--members", Integer.toString(settings.members()),

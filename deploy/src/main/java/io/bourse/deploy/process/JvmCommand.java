@@ -19,7 +19,7 @@ public final class JvmCommand {
 
     private static final List<String> COMMON =
         List.of("--add-opens", "--enable-native-access", "-XX:AOTCache=", "-Xlog:aot", "-Xlog:cds",
-            "-Dbourse.cache=", "-XX:FreqInlineSize=", "-XX:InlineSmallCode=");
+            "-Dbourse.cache=", "-XX:FreqInlineSize=", "-XX:InlineSmallCode=", "-XX:MetaspaceSize=");
 
     private JvmCommand() {
     }
