@@ -14,6 +14,7 @@ import io.bourse.deploy.load.BinaryLoadClient;
 import io.bourse.deploy.load.ClusterLoadClient;
 import io.bourse.deploy.load.LoadAccounts;
 import io.bourse.deploy.load.LoadClient;
+import io.bourse.deploy.load.LoadException;
 import io.bourse.deploy.load.LoadGenerator;
 import io.bourse.deploy.load.LoadResult;
 import io.bourse.deploy.load.OrderMix;
@@ -97,7 +98,7 @@ final class ClusterCommand implements Callable<Integer> {
         final Map<ClusterSubject, List<ClusterMeasurement>> all = new EnumMap<>(ClusterSubject.class);
         for (int run = 1; run <= runs; run++) {
             for (final ClusterSubject subject : subjects) {
-                final ClusterMeasurement measured = measure(subject);
+                final ClusterMeasurement measured = measureWithRetry(subject, progress);
                 all.computeIfAbsent(subject, key -> new ArrayList<>()).add(measured);
                 progress.printf("run %d of %d: %-10s %,8.0f messages/s%n", run, runs, subject.text(), measured.highest().rate());
                 progress.flush();
@@ -126,6 +127,17 @@ final class ClusterCommand implements Callable<Integer> {
             .put("p50Us", Math.round(median(runs, run -> run.slow().percentileUs(50))))
             .put("p99Us", Math.round(median(runs, run -> run.slow().percentileUs(99))))
             .put("cpuUsPerMessage", Math.round(10 * median(runs, ClusterMeasurement::totalCpuUs)) / 10.0);
+    }
+
+    /** One stall of the machine must not discard half an hour of results. */
+    private ClusterMeasurement measureWithRetry(final ClusterSubject subject, final PrintWriter progress) {
+        try {
+            return measure(subject);
+        } catch (final LoadException e) {
+            progress.println(subject.text() + " failed and is repeated once: " + e.getMessage());
+            progress.flush();
+            return measure(subject);
+        }
     }
 
     private ClusterMeasurement measure(final ClusterSubject subject) {

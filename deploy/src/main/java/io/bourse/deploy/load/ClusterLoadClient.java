@@ -62,6 +62,7 @@ public final class ClusterLoadClient implements LoadClient, EgressListener {
     /** Sequence of the newest request sent, whose id is {@link #newestRequestId}. Both increase by one per request. */
     private long inSequence;
     private long newestRequestId = -1;
+    private long requestIdAtLogon;
     private long nextAnswer;
     private boolean isLoggedOn;
     private long nextQuestionNs;
@@ -117,8 +118,7 @@ public final class ClusterLoadClient implements LoadClient, EgressListener {
                 .instrumentId(instrumentId).side(request.side).orderType(OrderType.LIMIT)
                 .timeInForce(request.isImmediate ? TimeInForce.IOC : TimeInForce.GTC).stopPriceTicks(0).displayLots(0)
                 .expireTimeNs(0).sessionId(0).trailingDeltaBasisPoints(0).selfTradePrevention(SelfTradePrevention.NONE)
-                .cancelOnDisconnect((short) 0)
-            .minimumLots(0).pegOffsetLevels(0).pricing(Pricing.FIXED);
+                .cancelOnDisconnect((short) 0).minimumLots(0).pegOffsetLevels(0).pricing(Pricing.FIXED);
         } else {
             cancelOrder.clientOrderId().word0(0).word1(0).word2(0).word3(0);
             cancelOrder.orderId(request.orderId);
@@ -191,6 +191,8 @@ public final class ClusterLoadClient implements LoadClient, EgressListener {
                 onResult(echo.wrapAndApplyHeader(message, frame, replyHeader).header().correlationId(), true, 0);
                 return;
             } else if (templateId == GatewayLogonEncoder.TEMPLATE_ID) {
+                // An echo service has answered or lost all requests that were sent before the logon.
+                rejectUpTo(requestIdAtLogon);
                 isLoggedOn = true;
                 return;
             } else if (templateId == GatewayLogonReplyDecoder.TEMPLATE_ID) {
@@ -221,9 +223,7 @@ public final class ClusterLoadClient implements LoadClient, EgressListener {
             listener.onAnswer(nextAnswer++, true, 0);
         }
         if (!isLoggedOn) {
-            while (nextAnswer <= newestRequestId) {
-                listener.onAnswer(nextAnswer++, false, 0);
-            }
+            rejectUpTo(newestRequestId);
             inSequence = reply.lastInSequence();
             isLoggedOn = true;
         }
@@ -242,6 +242,12 @@ public final class ClusterLoadClient implements LoadClient, EgressListener {
         }
     }
 
+    private void rejectUpTo(final long requestId) {
+        while (nextAnswer <= requestId) {
+            listener.onAnswer(nextAnswer++, false, 0);
+        }
+    }
+
     private void logOn() {
         nextQuestionNs = System.nanoTime();
         final long deadlineNs = nextQuestionNs + CONNECT_TIMEOUT_NS;
@@ -255,6 +261,7 @@ public final class ClusterLoadClient implements LoadClient, EgressListener {
     }
 
     private void sendLogon() {
+        requestIdAtLogon = newestRequestId;
         logon.wrapAndApplyHeader(buffer, 0, header).header()
             .inSequence(0).correlationId(-1).accountId(0).gatewayId(gatewayId).clientSessionId(0);
         logon.gatewayEpoch(gatewayEpoch);
