@@ -43,14 +43,12 @@ final class DriverSockets implements AutoCloseable {
      * Finds the sockets that the next duty cycle reads.
      *
      * @param timeoutMs longest wait for a packet or for {@link #wake}; 0 returns at once
+     * @return the number of these sockets
      */
-    void select(final long timeoutMs) {
+    int select(final long timeoutMs) {
         try {
-            if (timeoutMs == 0) {
-                selector.selectNow(DriverSockets::onReadable);
-            } else {
+            return timeoutMs == 0 ? selector.selectNow(DriverSockets::onReadable) :
                 selector.select(DriverSockets::onReadable, timeoutMs);
-            }
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot wait for the sockets of the media driver: " + e.getMessage(), e);
         }

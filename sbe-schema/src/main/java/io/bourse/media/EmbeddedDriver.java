@@ -33,6 +33,8 @@ public final class EmbeddedDriver implements AutoCloseable {
      * are not woken for less.
      */
     private static final int HOUSEKEEPING_BYTES_MAX = 48;
+    /** Packets that are read from one socket before the other agents of the thread run. */
+    private static final int PACKETS_MAX = 64;
     private static final Map<String, EmbeddedDriver> RUNNING = new ConcurrentHashMap<>();
 
     /** Held by the thread that runs the driver; guards the mutable fields. Fair, so that another thread can take over. */
@@ -194,7 +196,7 @@ public final class EmbeddedDriver implements AutoCloseable {
         if (isClosed) {
             return;
         }
-        final int driverBytes = driver.sharedAgentInvoker().invoke();
+        final int driverBytes = invokeDriver();
         final int workCount = callerWorkCount + invokeAttached();
         if (workCount > 0 || driverBytes > HOUSEKEEPING_BYTES_MAX) {
             waiter.idle(1);
@@ -202,6 +204,22 @@ public final class EmbeddedDriver implements AutoCloseable {
             waiter.idle();
         }
         sockets.select(0);
+    }
+
+    /**
+     * Runs the driver until its sockets are empty, and returns the bytes that it moved. Aeron reads one packet per socket and
+     * call. If each small packet were recorded and replicated alone, a backlog would never form a batch and never shrink.
+     */
+    private int invokeDriver() {
+        int total = 0;
+        for (int i = 0; i < PACKETS_MAX; i++) {
+            final int bytes = driver.sharedAgentInvoker().invoke();
+            total += bytes;
+            if (bytes == 0 || total <= HOUSEKEEPING_BYTES_MAX || sockets.select(0) == 0) {
+                break;
+            }
+        }
+        return total;
     }
 
     private int invokeAttached() {

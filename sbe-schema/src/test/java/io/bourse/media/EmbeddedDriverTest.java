@@ -1,0 +1,74 @@
+package io.bourse.media;
+
+import io.aeron.Aeron;
+import io.aeron.Publication;
+import io.aeron.Subscription;
+import io.aeron.driver.status.SystemCounterDescriptor;
+import io.bourse.config.ClusterEndpoints;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+@Timeout(60)
+class EmbeddedDriverTest {
+    private static final int PACKETS = 10;
+    private static final int MTU = 1_024;
+
+    @TempDir
+    private Path temporary;
+
+    @Test
+    void shouldReadAllWaitingPacketsInOneDutyCycle() throws Exception {
+        try (EmbeddedDriver sender = launch("sender"); EmbeddedDriver receiver = launch("receiver");
+            Aeron sending = connect(sender); Aeron receiving = connect(receiver)) {
+            final Subscription subscription = receiving.addSubscription("aeron:udp?endpoint=127.0.0.1:0", 1);
+            await(() -> subscription.resolvedEndpoint() != null);
+            final Publication publication =
+                sending.addPublication("aeron:udp?mtu=" + MTU + "|endpoint=" + subscription.resolvedEndpoint(), 1);
+            await(() -> subscription.isConnected() && publication.availableWindow() > 0);
+
+            // The receiver runs only when this task lets it.
+            final FutureTask<Integer> firstBatch = new FutureTask<>(() -> {
+                for (int i = 0; i < PACKETS; i++) {
+                    await(() -> publication.offer(new UnsafeBuffer(new byte[publication.maxPayloadLength()])) > 0);
+                }
+                await(() -> sending.countersReader().getCounterValue(SystemCounterDescriptor.BYTES_SENT.id()) >= PACKETS * MTU);
+                int count = 0;
+                while (count == 0) {
+                    receiver.idleStrategy().idle();
+                    count = subscription.poll((buffer, offset, length, header) -> { }, PACKETS);
+                }
+                return count;
+            });
+            receiver.threadFactory().newThread(firstBatch).start();
+
+            assertEquals(PACKETS, firstBatch.get());
+        }
+    }
+
+    private EmbeddedDriver launch(final String name) {
+        return EmbeddedDriver.launch(
+            MediaDriverSettings.context(temporary.resolve(name).toString(), new ClusterEndpoints(List.of("127.0.0.1"), 9_000)));
+    }
+
+    private static Aeron connect(final EmbeddedDriver driver) {
+        return Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName()));
+    }
+
+    private static void await(final BooleanSupplier condition) {
+        while (!condition.getAsBoolean()) {
+            assertFalse(Thread.currentThread().isInterrupted());
+            LockSupport.parkNanos(AgentGroup.SLEEP_NS_MIN);
+        }
+    }
+}
