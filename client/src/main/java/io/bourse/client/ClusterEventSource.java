@@ -74,7 +74,8 @@ public final class ClusterEventSource implements EventSource {
 
     @Override
     public void wantMarketSnapshot(final boolean isWanted) {
-        session.wantMarketSnapshot(isWanted);
+        // Each snapshot pauses the engine. A reader in the past would repeat its request until it reached the first answer.
+        session.wantMarketSnapshot(isWanted && reader.hasReadPast());
     }
 
     @Override

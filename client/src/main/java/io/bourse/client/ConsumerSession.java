@@ -27,7 +27,7 @@ public final class ConsumerSession implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(ConsumerSession.class);
     private static final long UNKNOWN = -1;
     private static final long REPORT_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
-    private static final long REQUEST_INTERVAL_NS = TimeUnit.SECONDS.toNanos(2);
+    private static final long REQUEST_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long KEEP_ALIVE_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
     /** Messages may have been lost with a leader, or may not have reached a member that joined later. */
     private static final long REPEAT_INTERVAL_NS = TimeUnit.SECONDS.toNanos(60);

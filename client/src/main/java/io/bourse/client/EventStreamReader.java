@@ -187,6 +187,11 @@ public final class EventStreamReader implements AutoCloseable {
         return isFollowing() && taken.nextPosition() >= member.endPosition();
     }
 
+    /** Whether the past events with which {@link #fromRecent} begins have all been taken. */
+    boolean hasReadPast() {
+        return replayPosition != LIVE_END && Math.max(taken.nextPosition(), replayPosition) >= livePosition;
+    }
+
     /** For the handler: whether the current event is one of the past events with which {@link #fromRecent} begins. */
     public boolean isPast() {
         return next.startPosition() < livePosition;

@@ -1,6 +1,8 @@
 package io.bourse.node;
 
+import io.bourse.client.ClusterEventSource;
 import io.bourse.client.ConsumerSession;
+import io.bourse.client.EventSource;
 import io.bourse.schema.BookDeltaDecoder;
 import io.bourse.schema.MarketSnapshotAssetDecoder;
 import io.bourse.schema.MarketSnapshotBeginDecoder;
@@ -37,8 +39,8 @@ class MarketSnapshotTest {
         try (TestCluster cluster = new TestCluster(folder, 3).startAll();
             TestGateway gateway = cluster.gateway(1);
             EventLog log = cluster.eventLog();
-            ConsumerSession marketData = new ConsumerSession(
-                cluster.connection.aeron(), cluster.endpoints, cluster.key("md-1"));
+            EventSource marketData = ClusterEventSource.impatientOpener(cluster.connection.aeron(), cluster.endpoints,
+                cluster.key("md-1")).open(null, (buffer, offset, length, checkpoint) -> { });
             ConsumerSession persistence = new ConsumerSession(
                 cluster.connection.aeron(), cluster.endpoints, cluster.key("persist-1"))) {
             gateway.connectAndLogon();
@@ -52,18 +54,21 @@ class MarketSnapshotTest {
             trader.stop(TestTrader.BUYER, Side.BUY, 200, 150);
             final long hash = gateway.stateHash();
 
-            // A snapshot request from persistence is ignored.
+            // A snapshot request from persistence is ignored. Market-data sends none while it reads past events.
             persistence.wantMarketSnapshot(true);
             final long endNs = System.nanoTime() + 3_000_000_000L;
+            TestCluster.await("the first event", () -> marketData.poll(1) > 0);
             while (System.nanoTime() < endNs) {
+                marketData.wantMarketSnapshot(true);
+                marketData.poll(0);
                 persistence.poll();
                 log.reader.poll(100);
             }
             assertEquals(0, frames(log, MarketSnapshotBeginDecoder.TEMPLATE_ID).size());
 
-            marketData.wantMarketSnapshot(true);
             TestCluster.await("a market snapshot", () -> {
-                marketData.poll();
+                marketData.wantMarketSnapshot(true);
+                marketData.poll(100);
                 log.reader.poll(100);
                 return frames(log, MarketSnapshotEndDecoder.TEMPLATE_ID).size() == 1;
             });
