@@ -264,7 +264,8 @@ public final class TestCluster implements AutoCloseable {
     }
 
     private static int freePortBase(final int memberCount) {
-        for (int base = 20_000 + (int) (System.nanoTime() & 0x3FFF); base < 60_000; base += 700) {
+        // Linux gives ports from 32768 on to any socket that asks for a free one.
+        for (int base = 20_000 + (int) (System.nanoTime() & 0x1FFF); base < 32_000; base += 700) {
             if (isFree(base, memberCount)) {
                 return base;
             }

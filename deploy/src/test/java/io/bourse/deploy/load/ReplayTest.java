@@ -184,7 +184,7 @@ final class ReplayTest {
     }
 
     static int freePortBase() throws IOException {
-        for (int base = 30_000 + (int) (System.nanoTime() & 0x1FFF); base < 60_000; base += 100) {
+        for (int base = 20_000 + (int) (System.nanoTime() & 0x1FFF); base < 32_000; base += 100) {
             try (DatagramSocket ingress = new DatagramSocket(base + 1); DatagramSocket archive = new DatagramSocket(base + 5)) {
                 assertTrue(ingress.isBound() && archive.isBound());
                 return base;
