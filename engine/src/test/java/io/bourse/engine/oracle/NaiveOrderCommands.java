@@ -283,7 +283,7 @@ final class NaiveOrderCommands {
             ledger.release(order, difference.negate());
         }
         if (keeps) {
-            state.indicateSoon(state.instrument(order.instrumentId));
+            state.changedBooks.add(order.instrumentId);
             if (order.remaining < order.shown) {
                 order.shown = order.remaining;
                 state.touch(order);

@@ -4,6 +4,7 @@ import io.bourse.engine.EngineLimits;
 
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -29,6 +30,8 @@ final class NaiveState {
     final List<NaiveQuotes.QuoteSet> triggeredSets = new ArrayList<>();
     /** Instrument, side and price of the levels that the command has changed. */
     final List<long[]> touched = new ArrayList<>();
+    /** Instruments whose books the command has changed, visibly or not, in the order of the first change. */
+    final Set<Integer> changedBooks = new LinkedHashSet<>();
     /** Cluster members that are low on disk space. */
     final Set<Integer> lowMembers = new TreeSet<>();
     int members;
@@ -221,6 +224,7 @@ final class NaiveState {
     }
 
     void touch(final NaiveOrder order) {
+        changedBooks.add(order.instrumentId);
         for (final long[] level : touched) {
             if (level[0] == order.instrumentId && level[1] == order.side && level[2] == order.price) {
                 return;
@@ -231,16 +235,16 @@ final class NaiveState {
 
     /** Logs the changed levels at the end of a command, grouped by instrument in order of first change. */
     void flush() {
-        while (!touched.isEmpty()) {
-            final long instrumentId = touched.get(0)[0];
+        for (final int instrumentId : changedBooks) {
             indicateSoon(instrument(instrumentId));
             for (final long[] level : touched) {
                 if (level[0] == instrumentId) {
                     logLevel(level);
                 }
             }
-            touched.removeIf(level -> level[0] == instrumentId);
         }
+        changedBooks.clear();
+        touched.clear();
     }
 
     private void logLevel(final long[] level) {
