@@ -114,6 +114,10 @@ public record Field(String name, Kind kind, Map<String, Field> parts) {
                 if (text.isEmpty()) {
                     throw HttpError.badRequest("EMPTY_FIELD", "The field " + name + " is empty.");
                 }
+                if (kind != Kind.DATA && text.length() > StrictJson.TEXT_LENGTH_MAX) {
+                    throw HttpError.badRequest("FIELD_TOO_LONG",
+                        "The field " + name + " is longer than " + StrictJson.TEXT_LENGTH_MAX + " characters.");
+                }
                 if (text.indexOf(0) >= 0) {
                     // PostgreSQL cannot store it.
                     throw HttpError.badRequest("BAD_ENCODING", "The field " + name + " contains a NUL character.");

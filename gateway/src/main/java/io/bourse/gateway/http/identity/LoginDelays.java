@@ -25,6 +25,8 @@ public final class LoginDelays {
     static final int ENTRIES_MAX = 100_000;
 
     private static final long FIRST_DELAY_MS = 1_000;
+    /** Characters of a name that are kept. Normalisation can turn one character into 18. */
+    private static final int NAME_LENGTH_MAX = 256;
 
     private final Map<String, Failures> failures = new LinkedHashMap<>(16, 0.75f, true);
     private final LongSupplier clockMs;
@@ -41,15 +43,15 @@ public final class LoginDelays {
      */
     public synchronized void onAttempt(final String username, final String network) {
         final long nowMs = clockMs.getAsLong();
-        final Failures ofName = of(name(username, network), nowMs);
-        final Failures ofAddress = of(network, nowMs);
-        final long waitMs = Math.max(ofName.notBeforeMs, ofAddress.notBeforeMs) - nowMs;
+        final String name = name(username, network);
+        // A refused attempt adds no entry. Otherwise one address could push out all others.
+        final long waitMs = Math.max(notBeforeMs(name), notBeforeMs(network)) - nowMs;
         if (waitMs > 0) {
             final long seconds = TimeUnit.MILLISECONDS.toSeconds(waitMs + 999);
             throw HttpError.tooMany("TOO_MANY_LOGINS", "Too many wrong passwords; try again in " + seconds + " s.", seconds);
         }
-        ofName.add(nowMs, FREE_PER_NAME);
-        ofAddress.add(nowMs, FREE_PER_ADDRESS);
+        of(name, nowMs).add(nowMs, FREE_PER_NAME);
+        of(network, nowMs).add(nowMs, FREE_PER_ADDRESS);
     }
 
     /** Removes the attempts for this name from the counts, because the user has logged in. */
@@ -59,6 +61,11 @@ public final class LoginDelays {
         if (ofName != null && ofAddress != null) {
             ofAddress.count = Math.max(0, ofAddress.count - ofName.count);
         }
+    }
+
+    private long notBeforeMs(final String key) {
+        final Failures known = failures.get(key);
+        return known == null ? 0 : known.notBeforeMs;
     }
 
     private Failures of(final String key, final long nowMs) {
@@ -75,7 +82,8 @@ public final class LoginDelays {
     }
 
     private static String name(final String username, final String network) {
-        return network + ' ' + Users.usernameKey(username);
+        final String key = Users.usernameKey(username);
+        return network + ' ' + key.substring(0, Math.min(key.length(), NAME_LENGTH_MAX));
     }
 
     private static final class Failures {

@@ -62,6 +62,8 @@ public final class CompatibleApi {
         Map.entry("userDataStream.ping", "PUT /api/v3/userDataStream"),
         Map.entry("userDataStream.stop", "DELETE /api/v3/userDataStream"));
 
+    private static final int LOG_IN_WEIGHT = 2;
+
     private final Map<String, Endpoint> endpoints = new LinkedHashMap<>();
     private final Services services;
     private final SignedForms signedForms;
@@ -116,8 +118,13 @@ public final class CompatibleApi {
         return answer(name, request.network(), endpoint -> handle(request, endpoint, name.startsWith("GET ")));
     }
 
-    /** Authenticates a message by its signature, or by the login of its connection, and checks the scope. */
+    /**
+     * Authenticates a message by its signature, or by the login of its connection, and checks the scope.
+     *
+     * @throws HttpError 429 or 418 if the address has used up its request weight
+     */
     public CompletableFuture<Login> logIn(final SocketRequest request, final Scope scope) {
+        weights.use(Work.ACCOUNT, request.network(), LOG_IN_WEIGHT);
         // A captured log-on would let another connection trade.
         final boolean isSafe = !"session.logon".equals(request.method());
         return services.authenticator().submit(request.address(), () -> logIn(request, scope, isSafe));

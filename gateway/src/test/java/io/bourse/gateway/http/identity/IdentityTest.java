@@ -124,6 +124,22 @@ class IdentityTest {
     }
 
     @Test
+    void shouldNotForgetGuessesBecauseOfRefusedAttempts() {
+        final LoginDelays delays = new LoginDelays(() -> 1_000_000);
+        for (int i = 0; i < LoginDelays.FREE_PER_NAME; i++) {
+            delays.onAttempt("ann", "10.0.0.1");
+        }
+        for (int i = 0; i < LoginDelays.FREE_PER_ADDRESS; i++) {
+            delays.onAttempt("name" + i, "10.0.0.2");
+        }
+        for (int i = 0; i < LoginDelays.ENTRIES_MAX; i++) {
+            final String name = "refused" + i;
+            refused("TOO_MANY_LOGINS", () -> delays.onAttempt(name, "10.0.0.2"));
+        }
+        refused("TOO_MANY_LOGINS", () -> delays.onAttempt("ann", "10.0.0.1"));
+    }
+
+    @Test
     void shouldNotDelayWhoKnowsThePassword() {
         final LoginDelays delays = new LoginDelays(() -> 1_000_000);
         for (int i = 0; i < 10 * LoginDelays.FREE_PER_ADDRESS; i++) {
