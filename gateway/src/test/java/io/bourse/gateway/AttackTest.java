@@ -3,6 +3,7 @@ package io.bourse.gateway;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.rest.RestClient;
 import io.bourse.client.rest.RestClient.Answer;
+import io.bourse.gateway.testing.SoftwarePasskey;
 import io.bourse.gateway.testing.TestExchange;
 import io.bourse.gateway.testing.WebSocketClient;
 import io.bourse.persistence.SecondFactors;
@@ -190,11 +191,11 @@ class AttackTest {
     @Test
     void shouldResetAPasswordOnceForEachCodeAndKeepTheOtherProtections() {
         final Person person = person();
-        final String address = save(person, there, "bc1q");
         refused(401, "NOT_AUTHENTICATED", person.session(here).post("/api/v1/user/recovery-codes", Map.of("password", "guess")));
         final String replaced = recoveryCode(person);
         final String code = recoveryCode(person);
         addSecondFactor(person);
+        final String address = save(person, there, "bc1q");
 
         refused(401, "WRONG_RECOVERY_CODE", reset(person.name, replaced));
         refused(401, "WRONG_RECOVERY_CODE", reset(person().name, code));
@@ -220,6 +221,38 @@ class AttackTest {
 
         refused(401, "WRONG_RECOVERY_CODE", reset(person.name, code));
         refused(409, "ADDRESS_TOO_NEW", pay(person, "withdraw?address_id=" + address, 1));
+    }
+
+    @Test
+    void shouldDelayWithdrawalsWhenASecondFactorOrAPasskeyChanges() throws Exception {
+        final Person person = person();
+        final String first = save(person, there, "first");
+        addSecondFactor(person);
+        refused(409, "ADDRESS_TOO_NEW", pay(person, "withdraw?address_id=" + first, 1));
+
+        final String second = save(person, there, "second");
+        final RestClient session = person.session(here);
+        final String passkey = ok(session.post("/api/v1/user/passkeys", new SoftwarePasskey("http://localhost:" + port)
+            .create(ok(session.get("/api/v1/user/passkeys/options")).json()))).text("passkey_id");
+        refused(409, "ADDRESS_TOO_NEW", pay(person, "withdraw?address_id=" + second, 1));
+
+        final String third = save(person, there, "third");
+        ok(session.delete("/api/v1/user/passkeys/" + passkey));
+        refused(409, "ADDRESS_TOO_NEW", pay(person, "withdraw?address_id=" + third, 1));
+    }
+
+    @Test
+    void shouldLimitTheTransfersOfADayAlsoBetweenOwnAccounts() {
+        final Person payer = person();
+        final String desk = ok(payer.key.post("/api/v1/sub-accounts", Map.of("name", "desk"))).text("user_id");
+        // The count starts again at midnight, so it may take twice the limit.
+        refused(429, "TOO_MANY_TRANSFERS", Stream.generate(() -> pay(payer, "transfer?to_user_id=" + desk, 1))
+            .limit(401).filter(answer -> answer.status() == 429).findFirst().orElseThrow());
+    }
+
+    @Test
+    void shouldRefuseALongTextInTheQueryAsInTheBody() {
+        refused(400, "FIELD_TOO_LONG", here.post("/api/v1/session?username=" + "%EF%B7%BA".repeat(257), Map.of("password", "x")));
     }
 
     @Test

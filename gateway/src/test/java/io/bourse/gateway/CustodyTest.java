@@ -27,6 +27,7 @@ import java.util.stream.Stream;
 
 import static io.bourse.gateway.testing.TestExchange.ok;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -37,6 +38,7 @@ class CustodyTest {
     private static Gateway gateway;
     private static RestClient operator;
     private static RestClient user;
+    private static String userId;
     private static String addressId;
 
     @BeforeAll
@@ -47,11 +49,12 @@ class CustodyTest {
         final RestClient anybody = TestExchange.client(gateway.port());
         operator = anybody.signedBy(exchange.operator().apiKey(), exchange.operator().apiSecret());
         final Answer created = ok(anybody.post("/api/v1/users", Map.of("username", "owner", "password", PASSWORD)));
+        userId = created.text("user_id");
         user = anybody.signedBy(created.text("api_key"), created.text("api_secret"));
         final RestClient session = anybody.withToken(
             ok(anybody.post("/api/v1/session", Map.of("username", "owner", "password", PASSWORD))).text("token"));
         addressId = ok(session.post("/api/v1/user/addresses", Map.of("asset", "BIG", "address", "bc1q"))).text("address_id");
-        ok(operator.post("/api/v1/admin/users/" + created.text("user_id") + "/deposit",
+        ok(operator.post("/api/v1/admin/users/" + userId + "/deposit",
             Map.of("asset", "BIG", "quantity", "1000", "reference", "first")));
     }
 
@@ -129,6 +132,21 @@ class CustodyTest {
                 assertEquals(List.of(200, 409), Stream.of(first.get(), second).map(Answer::status).sorted().toList());
             }
         }
+    }
+
+    @Test
+    void shouldHoldThePendingWithdrawalsOfABlockedUser() throws Exception {
+        final String id = withdraw("1", "before the block");
+        ok(operator.post("/api/v1/admin/users/" + userId + "/block", Map.of("blocked", true)));
+        try {
+            refused(409, "ACCOUNT_BLOCKED", operator.post("/api/v1/admin/withdrawals/" + id, Map.of("outcome", "settle")));
+            assertFalse(ids("/api/v1/admin/withdrawals").contains(id), "a custodian would pay it");
+            assertTrue(ids("/api/v1/admin/approvals").contains(id));
+        } finally {
+            ok(operator.post("/api/v1/admin/users/" + userId + "/block", Map.of("blocked", false)));
+            TestExchange.await(() -> ids("/api/v1/admin/withdrawals").contains(id));
+        }
+        ok(operator.post("/api/v1/admin/withdrawals/" + id, Map.of("outcome", "settle")));
     }
 
     /** A withdrawal without an address has also bypassed the limit checks. */

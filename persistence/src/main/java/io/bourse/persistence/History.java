@@ -45,6 +45,8 @@ public final class History implements AutoCloseable {
     public static final List<String> INTERVALS = Arrays.stream(KlineInterval.values()).map(KlineInterval::text).toList();
 
     private static final int CONNECTIONS_MAX = 8;
+    /** Withdrawals that must not be paid now. */
+    private static final Condition HELD = WITHDRAWAL_TARGETS.NEEDS_APPROVAL.isNotDistinctFrom(true).or(ACCOUNTS.BLOCKED);
 
     /**
      * An order. Enum values are the names in the schema. {@code clientOrderId} is empty if there is none.
@@ -353,16 +355,15 @@ public final class History implements AutoCloseable {
     /**
      * Withdrawals that are neither settled nor rejected, with ids above {@code afterWithdrawalId}, oldest first.
      *
-     * @param needsApproval true for those that wait for the approval of operators, false for those that may be paid
+     * @param isHeld true for those that need approval or whose account is blocked, false for those that may be paid
      */
-    public List<TransferRow> pendingWithdrawals(final long afterWithdrawalId, final int limit, final boolean needsApproval) {
-        return pendingWithdrawals(TRANSFERS.WITHDRAWAL_ID.gt(afterWithdrawalId).and(needsApproval ?
-            WITHDRAWAL_TARGETS.NEEDS_APPROVAL.eq(true) : WITHDRAWAL_TARGETS.NEEDS_APPROVAL.isDistinctFrom(true)), limit);
+    public List<TransferRow> pendingWithdrawals(final long afterWithdrawalId, final int limit, final boolean isHeld) {
+        return pendingWithdrawals(TRANSFERS.WITHDRAWAL_ID.gt(afterWithdrawalId).and(isHeld ? HELD : HELD.not()), limit);
     }
 
     /** The next withdrawal that may be paid and of which the custodian's wallet service has to be told now. */
     public Optional<TransferRow> unreportedWithdrawal() {
-        return pendingWithdrawals(WITHDRAWAL_TARGETS.NEEDS_APPROVAL.eq(false)
+        return pendingWithdrawals(HELD.not()
             .and(WITHDRAWAL_TARGETS.NEXT_REPORT.le(OffsetDateTime.now(ZoneOffset.UTC))), 1).stream().findFirst();
     }
 

@@ -121,7 +121,10 @@ public final class WithdrawalAddresses {
             .onConflict(WITHDRAWAL_LIMITS.ASSET).doUpdate().set(changes).execute();
     }
 
-    /** Checks a withdrawal and records its address. An idempotency id counts once towards the limit. */
+    /**
+     * Checks a withdrawal and records its address. An idempotency id counts once towards the limit. It is checked again when it
+     * is repeated, because the first request may never have been executed.
+     */
     public Verdict reserve(
         final UUID idempotencyId, final UUID userId, final long addressId, final String asset, final long amount) {
         return dsl.transactionResult(transaction -> {
@@ -129,14 +132,9 @@ public final class WithdrawalAddresses {
             lock(transaction.dsl(), userId);
             final WithdrawalTargetsRecord known = transaction.dsl().selectFrom(WITHDRAWAL_TARGETS)
                 .where(WITHDRAWAL_TARGETS.IDEMPOTENCY_ID.eq(idempotencyId)).forUpdate().fetchOne();
-            if (known != null) {
-                // Another amount has not been checked against the limits.
-                if (known.getAmount() != amount || !known.getAsset().equals(asset) || known.getAddressId() != addressId) {
-                    return Verdict.IDEMPOTENCY_MISMATCH;
-                }
-                known.setRequests(known.getRequests() + 1);
-                known.update();
-                return known.getNeedsApproval() ? Verdict.APPROVAL_NEEDED : Verdict.OK;
+            if (known != null &&
+                (known.getAmount() != amount || !known.getAsset().equals(asset) || known.getAddressId() != addressId)) {
+                return Verdict.IDEMPOTENCY_MISMATCH;
             }
             final WithdrawalAddressesRecord target = transaction.dsl().selectFrom(WITHDRAWAL_ADDRESSES)
                 .where(WITHDRAWAL_ADDRESSES.ADDRESS_ID.eq(addressId)).and(WITHDRAWAL_ADDRESSES.USER_ID.eq(userId))
@@ -150,11 +148,18 @@ public final class WithdrawalAddresses {
             }
             final BigDecimal before = transaction.dsl().select(DSL.sum(WITHDRAWAL_TARGETS.AMOUNT)).from(WITHDRAWAL_TARGETS)
                 .where(WITHDRAWAL_TARGETS.USER_ID.eq(userId)).and(WITHDRAWAL_TARGETS.ASSET.eq(asset))
-                .and(WITHDRAWAL_TARGETS.REQUESTED.gt(now.minus(DAY))).fetchSingle().value1();
+                .and(WITHDRAWAL_TARGETS.REQUESTED.gt(now.minus(DAY))).and(WITHDRAWAL_TARGETS.IDEMPOTENCY_ID.ne(idempotencyId))
+                .fetchSingle().value1();
             final BigDecimal sum = BigDecimal.valueOf(amount).add(before == null ? BigDecimal.ZERO : before);
             final Limit limit = limit(transaction.dsl(), asset);
             if (limit.perDay != null && sum.compareTo(BigDecimal.valueOf(limit.perDay)) > 0) {
                 return Verdict.DAILY_LIMIT;
+            }
+            if (known != null) {
+                known.setRequests(known.getRequests() + 1);
+                known.setRequested(now);
+                known.update();
+                return known.getNeedsApproval() ? Verdict.APPROVAL_NEEDED : Verdict.OK;
             }
             final boolean needsApproval = limit.approvalAbove != null && amount > limit.approvalAbove;
             transaction.dsl().insertInto(WITHDRAWAL_TARGETS)

@@ -89,12 +89,12 @@ final class CustodyResource {
         void make(long accountId, Asset asset, long amount, UUID idempotencyId);
     }
 
-    /** Lists pending withdrawals: those that wait for approval, or those that may be paid. */
-    static HttpAnswer pending(final Services services, final HttpCall call, final boolean needsApproval) {
+    /** Lists pending withdrawals: those that are held for approval or by a block, or those that may be paid. */
+    static HttpAnswer pending(final Services services, final HttpCall call, final boolean isHeld) {
         final int limit = call.parameters().count("limit", WITHDRAWALS, WITHDRAWALS_MAX);
         final long after = OrdersResource.id(call, "after", 0);
         return HttpAnswer.ok(services.history()
-            .pendingWithdrawals(after, limit, needsApproval).stream().map(row -> withdrawal(services, row)).toList());
+            .pendingWithdrawals(after, limit, isHeld).stream().map(row -> withdrawal(services, row)).toList());
     }
 
     /** May block. */
@@ -126,14 +126,17 @@ final class CustodyResource {
     }
 
     /**
-     * Fails if a withdrawal waits for approval or has no address. Waits until PostgreSQL contains every withdrawal of the
-     * engine.
+     * Fails if a withdrawal is held or has no address. Waits until PostgreSQL contains every withdrawal of the engine.
      */
     private void requirePayable(final long id) {
         final Balances now = services.cluster().balances(OPERATOR).join();
         ReadYourWrites.await(services.history(), now.eventSequence());
-        if (services.history().pendingWithdrawals(id - 1, 1, true).stream().anyMatch(row -> row.withdrawalId() == id)) {
-            throw HttpError.conflict("APPROVAL_NEEDED", "This withdrawal needs the approval of two operators.");
+        for (final History.TransferRow held : services.history().pendingWithdrawals(id - 1, 1, true)) {
+            if (held.withdrawalId() == id) {
+                throw held.userId() != null && UserLookup.byId(services, held.userId()).blocked()
+                    ? HttpError.conflict("ACCOUNT_BLOCKED", "The user is blocked: lift the block, or reject the withdrawal.")
+                    : HttpError.conflict("APPROVAL_NEEDED", "This withdrawal needs the approval of two operators.");
+            }
         }
         // A withdrawal without an address was not checked against the limits.
         if (!services.isDemo() && services.history().pendingWithdrawals(id - 1, 1, false).stream()

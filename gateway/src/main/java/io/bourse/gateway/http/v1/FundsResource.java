@@ -4,6 +4,8 @@ import io.bourse.client.Asset;
 import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.client.cluster.ClusterRequests.Balance;
 import io.bourse.client.cluster.ClusterRequests.Balances;
+import io.bourse.client.cluster.ClusterUnavailableException;
+import io.bourse.client.cluster.ClusterUnavailableException.Reason;
 import io.bourse.client.cluster.Outcome;
 import io.bourse.gateway.http.AnswerSchema;
 import io.bourse.gateway.http.Field;
@@ -21,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -38,6 +41,7 @@ final class FundsResource {
     private static final AnswerSchema MOVED =
         AnswerSchema.of("status", "user_id", "asset", "quantity", "available", "locked");
 
+    private final TransferLimit transferLimit = new TransferLimit();
     private final Services services;
     private final IdempotentTransfers transfers;
 
@@ -92,12 +96,9 @@ final class FundsResource {
             if (addressId != null && reserve(services, call, withdrawal, external(services, call, addressId))) {
                 isSettled.set(false);
             }
-            final Outcome outcome = services.cluster().requestWithdrawal(withdrawal.accountId(),
-                withdrawal.asset().assetId(), withdrawal.amount(), withdrawal.id(), isSettled.get()).join();
-            if (addressId != null && !outcome.isOk()) {
-                services.users().withdrawalAddresses().release(withdrawal.id());
-            }
-            return outcome;
+            final CompletableFuture<Outcome> command = services.cluster().requestWithdrawal(withdrawal.accountId(),
+                withdrawal.asset().assetId(), withdrawal.amount(), withdrawal.id(), isSettled.get());
+            return addressId == null ? command.join() : awaitOrRelease(withdrawal, command);
         });
         final Map<String, Object> answer =
             answer(isSettled.get() ? "Withdrawn" : "Requested Withdrawal", call, withdrawal, result);
@@ -109,6 +110,9 @@ final class FundsResource {
         final UUID toUserId = UserLookup.id(call.parameters().required("to_user_id"));
         final Transfer transfer = read("transfer", call, UserLookup.byId(services, toUserId).accountId());
         final Result result = transfers.once(transfer, () -> {
+            if (!services.isDemo()) {
+                transferLimit.onTransfer(call.principal().accountId());
+            }
             // Otherwise a thief would avoid the rules of withdrawals by way of an own account.
             final boolean isLimited =
                 !services.isDemo() && !services.users().subAccounts().isFamily(call.principal().user().userId(), toUserId);
@@ -116,16 +120,23 @@ final class FundsResource {
                 services.users().withdrawalAddresses().release(transfer.id());
                 throw HttpError.conflict("APPROVAL_NEEDED", "This quantity needs the approval of operators: withdraw it.");
             }
-            final Outcome outcome = services.cluster().transfer(transfer.accountId(), transfer.toAccountId(),
-                transfer.asset().assetId(), transfer.amount(), transfer.id()).join();
-            if (isLimited && !outcome.isOk()) {
-                services.users().withdrawalAddresses().release(transfer.id());
-            }
-            return outcome;
+            final CompletableFuture<Outcome> command = services.cluster().transfer(transfer.accountId(), transfer.toAccountId(),
+                transfer.asset().assetId(), transfer.amount(), transfer.id());
+            return isLimited ? awaitOrRelease(transfer, command) : command.join();
         });
         final Map<String, Object> answer = answer("Transferred", call, transfer, result);
         answer.put("to_user_id", toUserId.toString());
         return HttpAnswer.ok(answer);
+    }
+
+    /** Waits for a command. Its amount no longer counts towards the daily limit if it was rejected or never sent. */
+    private Outcome awaitOrRelease(final Transfer transfer, final CompletableFuture<Outcome> command) {
+        final boolean mayHaveExecuted = command.handle((outcome, failure) -> failure == null ? outcome.isOk() :
+            !(failure instanceof final ClusterUnavailableException none) || none.reason() == Reason.OUTCOME_UNKNOWN).join();
+        if (!mayHaveExecuted) {
+            services.users().withdrawalAddresses().release(transfer.id());
+        }
+        return command.join();
     }
 
     private Transfer read(final String kind, final HttpCall call, final long toAccountId) {

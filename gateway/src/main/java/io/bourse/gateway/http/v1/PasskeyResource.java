@@ -54,8 +54,9 @@ final class PasskeyResource {
         final byte[] clientData = call.parameters().data("client_data");
         final byte[] attestation = call.parameters().data("attestation");
         final String host = call.request().header("Host");
-        return HttpAnswer.ok(Json.object("status", "Created Passkey",
-            "passkey_id", verifier.create(user(call), name, host, clientData, attestation).toString(), "name", name));
+        final UUID passkeyId = verifier.create(user(call), name, host, clientData, attestation);
+        SecurityResource.delayWithdrawals(services, user(call).userId());
+        return HttpAnswer.ok(Json.object("status", "Created Passkey", "passkey_id", passkeyId.toString(), "name", name));
     }
 
     private HttpAnswer remove(final HttpCall call) {
@@ -64,6 +65,7 @@ final class PasskeyResource {
             !services.users().passkeys().remove(user(call).userId(), UUID.fromString(id))) {
             throw HttpError.notFound("UNKNOWN_PASSKEY", "There is no such passkey of this user.");
         }
+        SecurityResource.delayWithdrawals(services, user(call).userId());
         return HttpAnswer.ok(Json.object("status", "Removed Passkey", "passkey_id", id));
     }
 

@@ -59,9 +59,14 @@ final class SecurityResource {
     /** Sets a password, ends all sessions and delays withdrawals. */
     static void setPassword(final Services services, final HttpCall call, final UUID userId, final String password) {
         final String hash = services.workers().hashPassword(call.request().network(), () -> services.users().hash(password));
-        services.users().withdrawalAddresses().suspend(userId, services.addressDelay());
+        delayWithdrawals(services, userId);
         services.users().changePassword(userId, hash);
         services.authenticator().forgetUser(userId);
+    }
+
+    /** Must follow every change of the ways to log in. The owner then has time to react if a thief has made the change. */
+    static void delayWithdrawals(final Services services, final UUID userId) {
+        services.users().withdrawalAddresses().suspend(userId, services.addressDelay());
     }
 
     private HttpAnswer renewRecoveryCodes(final HttpCall call) {
@@ -83,7 +88,7 @@ final class SecurityResource {
                 final String hash = services.workers().hashPassword(network, () -> services.users().hash(newPassword));
                 final UUID userId = services.users().recoveryCodes().resetPassword(username, code, hash).orElseThrow(() ->
                     HttpError.of(401, "WRONG_RECOVERY_CODE", "The username or the code is wrong, or the code was used before."));
-                services.users().withdrawalAddresses().suspend(userId, services.addressDelay());
+                delayWithdrawals(services, userId);
                 services.authenticator().forgetUser(userId);
                 services.loginDelays().onSuccess(attempt, network);
                 return HttpAnswer.ok(Json.object("status", "Reset Password", "user_id", userId.toString()));
@@ -117,11 +122,12 @@ final class SecurityResource {
             call.principal().user().userId(), secret, code, System.currentTimeMillis())) {
             throw HttpError.badRequest("WRONG_CODE", "The code does not match the secret at the current time.");
         }
+        delayWithdrawals(services, call.principal().user().userId());
         return done("Set Second Factor", call);
     }
 
     private HttpAnswer removeSecondFactor(final HttpCall call) {
-        services.users().withdrawalAddresses().suspend(call.principal().user().userId(), services.addressDelay());
+        delayWithdrawals(services, call.principal().user().userId());
         services.users().secondFactors().remove(call.principal().user().userId());
         return done("Removed Second Factor", call);
     }
