@@ -11,6 +11,7 @@ import io.bourse.deploy.local.OperatorAccount;
 import io.bourse.deploy.process.StartupException;
 import io.bourse.deploy.servers.PostgresServer;
 import io.bourse.deploy.servers.RunFile;
+import io.bourse.persistence.AuditLog;
 import io.bourse.persistence.Operators;
 import io.bourse.persistence.Users;
 import org.jooq.exception.DataAccessException;
@@ -58,7 +59,7 @@ final class OperatorCommand implements Runnable {
         if (Files.exists(out)) {
             throw new StartupException(out + " is there already, and may hold the only copy of a key: choose another name");
         }
-        withUsers(target, users -> {
+        audited(target, "add --role " + (isWalletService ? "wallet-service" : role), name, users -> {
             final ObjectNode text = isWalletService ? addWalletService(users, name) : addPerson(users, name, role);
             try {
                 DataFolder.writeAtomically(out.toAbsolutePath(), text.toPrettyString() + "\n", "rw-------");
@@ -88,7 +89,7 @@ final class OperatorCommand implements Runnable {
     int remove(@Mixin final TargetOption target,
         @Parameters(paramLabel = "NAME|KEY", description = "Operator name or key, as shown by ./bourse operator " +
             "list.") final String nameOrKey) {
-        withUsers(target, users -> end(users, nameOrKey));
+        audited(target, "remove", nameOrKey, users -> end(users, nameOrKey));
         System.out.println(nameOrKey + " has no access any more");
         return 0;
     }
@@ -97,7 +98,7 @@ final class OperatorCommand implements Runnable {
         description = "Replaces the key that encrypts API secrets and second factors, in two steps. The secrets stay valid.")
     int rotateMasterKey(@Mixin final TargetOption target,
         @Option(names = "--finish", description = "The second step, after all gateways were restarted.") final boolean isFinish) {
-        withUsers(target, users -> {
+        audited(target, isFinish ? "rotate-master-key --finish" : "rotate-master-key", null, users -> {
             try {
                 System.out.println(isFinish ?
                     "all secrets use the new key; copy the key file to the other gateways again, and move " +
@@ -136,6 +137,22 @@ final class OperatorCommand implements Runnable {
             && users.operators().list().stream().noneMatch(operator -> users.apiKeys().revokeKey(operator.userId(), nameOrKey))) {
             throw new StartupException("no operator has the name or key " + nameOrKey);
         }
+    }
+
+    /** Runs a change between its two entries in the audit log. The address of the entry is the user of the operating system. */
+    private static void audited(
+        final TargetOption target, final String action, final String subject, final Consumer<Users> work) {
+        withUsers(target, users -> {
+            final AuditLog.Actor actor = new AuditLog.Actor(null, null, "shell of " + System.getProperty("user.name"));
+            final long entryId = users.auditLog().begin(actor, "bourse operator " + action, subject, "{}");
+            try {
+                work.accept(users);
+            } catch (final StartupException refused) {
+                users.auditLog().end(entryId, "FAILED", null);
+                throw refused;
+            }
+            users.auditLog().end(entryId, "OK", null);
+        });
     }
 
     private static void withUsers(final TargetOption target, final Consumer<Users> work) {
