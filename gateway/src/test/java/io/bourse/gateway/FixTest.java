@@ -13,6 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import quickfix.Message;
 
 import java.net.Socket;
+import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
@@ -23,10 +24,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 import static io.bourse.gateway.testing.FixClient.text;
 import static io.bourse.gateway.testing.TestExchange.ok;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Tests FIX on two gateways of one exchange, with an unmodified QuickFIX/J initiator and with raw messages. */
@@ -272,6 +276,31 @@ class FixTest {
             message("0", Map.of("34", "9", "49", "11", "56", "BOURSE")),
             message("5", Map.of("34", "10", "49", "11", "56", "BOURSE")));
         assertTrue(answers.contains("2 "), answers.toString());
+    }
+
+    @Test
+    void shouldLimitEarlyMessagesAlsoIfOthersAreInSequence() throws Exception {
+        final StringBuilder messages = new StringBuilder(message("A", logon(13)));
+        for (int i = 0; i < 1_001; i++) {
+            messages.append(message("0", Map.of("34", Integer.toString(2 + i), "49", "13", "56", "BOURSE")))
+                .append(message("0", Map.of("34", Integer.toString(1_000_000 + i), "49", "13", "56", "BOURSE")));
+        }
+        assertEquals("5 Messages from 1003 on are missing", answers(messages.toString()).getLast());
+    }
+
+    @Test
+    void shouldDisconnectAClientThatAsksWithoutReading() throws Exception {
+        try (Socket socket = new Socket("127.0.0.1", first.fixPort())) {
+            socket.getOutputStream().write(message("A", logon(14)).getBytes(StandardCharsets.ISO_8859_1));
+            final String id = "x".repeat(15_000);
+            assertThrows(SocketException.class, () -> {
+                for (int i = 2; i < 2_000; i++) {
+                    socket.getOutputStream().write(message("1", Map.of("34", Integer.toString(i), "49", "14", "56", "BOURSE",
+                        "112", id)).getBytes(StandardCharsets.ISO_8859_1));
+                    LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(i < 1_000 ? 0 : 20));
+                }
+            });
+        }
     }
 
     /** Sends one byte at a time, because a message may span any number of reads. */

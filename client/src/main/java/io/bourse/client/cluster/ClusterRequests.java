@@ -331,10 +331,24 @@ public final class ClusterRequests {
      * @param message {@link #NUMBERED_OFFSET} free bytes, then the encoded command with account, session and request number
      *                in its header
      * @param length  length of both in bytes
-     * @return false if the queue is full; nothing was sent
+     * @return false if the queue or the account's share of it is full; nothing was sent
      */
     public boolean sendNumbered(final MutableDirectBuffer message, final int length) {
-        return queue.offerNumbered(message, length);
+        return queue.offerNumbered(RequestQueue.NUMBERED, message, length);
+    }
+
+    /**
+     * Like {@link #sendNumbered}, but the number of a request that cannot be sent in time is {@link #skip skipped}. So every
+     * number gets a result, even if the client has disconnected and later requests are executed.
+     */
+    public boolean sendOrSkip(final MutableDirectBuffer message, final int length) {
+        return queue.offerNumbered(RequestQueue.NUMBERED_OR_SKIPPED, message, length);
+    }
+
+    /** Consumes a request number of a client session without any other effect. Returns false if the queue is full. */
+    public boolean skip(final long accountId, final int clientSessionId, final long request) {
+        final MutableDirectBuffer message = Skip.encode(gatewayId, accountId, clientSessionId, request);
+        return sendOrSkip(message, message.capacity());
     }
 
     /** Returns a correlation id that no other message of this process has. */

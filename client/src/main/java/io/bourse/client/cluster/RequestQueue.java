@@ -1,6 +1,8 @@
 package io.bourse.client.cluster;
 
 import io.bourse.client.cluster.ClusterUnavailableException.Reason;
+import io.bourse.schema.CommandHeaderDecoder;
+import io.bourse.schema.MessageHeaderDecoder;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.ControlledMessageHandler;
 import org.agrona.concurrent.NanoClock;
@@ -23,6 +25,8 @@ import java.util.function.Consumer;
 final class RequestQueue {
     /** Capacity for encoded requests that wait for the agent, in bytes. */
     static final int RING_CAPACITY = 1024 * 1024;
+    /** Bytes that the client sessions of one account may add while the ring is more than half full. */
+    static final int ACCOUNT_SHARE = 16 * 1024;
     /** Maximum number of unanswered requests, in the ring or sent. */
     static final int PENDING_MAX = 16_384;
 
@@ -30,6 +34,8 @@ final class RequestQueue {
     static final int AWAITED = 1;
     /** Type of a request of a client session. The message is preceded by the time until which it may be sent (int64, ns). */
     static final int NUMBERED = 2;
+    /** Like {@link #NUMBERED}, but after that time a {@link Skip} is sent in its place. */
+    static final int NUMBERED_OR_SKIPPED = 3;
     /** Length of the deadline before a {@link #NUMBERED} message, in bytes. */
     static final int DEADLINE_LENGTH = 8;
 
@@ -38,10 +44,14 @@ final class RequestQueue {
      * processes never use the same id.
      */
     private static final int CORRELATION_BITS = 20;
+    private static final int ACCOUNT_OFFSET =
+        DEADLINE_LENGTH + MessageHeaderDecoder.ENCODED_LENGTH + CommandHeaderDecoder.accountIdEncodingOffset();
 
     private final ManyToOneRingBuffer ring = new ManyToOneRingBuffer(
         new UnsafeBuffer(ByteBuffer.allocateDirect(RING_CAPACITY + RingBufferDescriptor.TRAILER_LENGTH)));
     private final ConcurrentHashMap<Long, PendingRequest<?>> pending = new ConcurrentHashMap<>();
+    /** Bytes by account since the ring was last half empty. */
+    private final ConcurrentHashMap<Long, Long> usedShares = new ConcurrentHashMap<>();
     private final AtomicInteger pendingCount = new AtomicInteger();
     private final AtomicLong correlationIds;
     private final NanoClock clock;
@@ -98,14 +108,26 @@ final class RequestQueue {
 
     /**
      * Adds a request of a client session. The message begins with free space for the deadline. Returns false if the queue is
-     * full or closed.
+     * full or closed, or if the account has used up its share.
      */
-    boolean offerNumbered(final MutableDirectBuffer message, final int length) {
+    boolean offerNumbered(final int type, final MutableDirectBuffer message, final int length) {
         message.putLong(0, clock.nanoTime() + deadlineNs, ByteOrder.LITTLE_ENDIAN);
-        if (closed || !ring.write(NUMBERED, message, 0, length)) {
+        if (closed || !takeShare(message, length) || !ring.write(type, message, 0, length)) {
             return false;
         }
         wake.run();
+        return true;
+    }
+
+    /** Keeps the second half of the ring for all accounts, so that one cannot block the cancels of others during an election. */
+    private boolean takeShare(final MutableDirectBuffer message, final int length) {
+        if (ring.size() > RING_CAPACITY / 2) {
+            final long accountId = message.getLong(ACCOUNT_OFFSET, ByteOrder.LITTLE_ENDIAN);
+            return usedShares.merge(accountId, (long) length, Long::sum) <= ACCOUNT_SHARE;
+        }
+        if (!usedShares.isEmpty()) {
+            usedShares.clear();
+        }
         return true;
     }
 

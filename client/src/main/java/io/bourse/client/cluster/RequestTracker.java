@@ -160,7 +160,7 @@ final class RequestTracker implements ResultAdapter.Listener {
 
     private ControlledMessageHandler.Action onRequest(
         final int messageType, final MutableDirectBuffer buffer, final int index, final int length) {
-        if (messageType == RequestQueue.NUMBERED) {
+        if (messageType != RequestQueue.AWAITED) {
             return onNumbered(buffer, index + RequestQueue.DEADLINE_LENGTH, length - RequestQueue.DEADLINE_LENGTH);
         }
         final long correlationId = buffer.getLong(index + CORRELATION_OFFSET, ByteOrder.LITTLE_ENDIAN);
@@ -207,11 +207,22 @@ final class RequestTracker implements ResultAdapter.Listener {
     /** Removes expired requests from the queue while none can be sent. */
     private ControlledMessageHandler.Action onExpiredRequest(
         final int messageType, final MutableDirectBuffer buffer, final int index, final int length) {
-        if (messageType == RequestQueue.NUMBERED) {
+        if (messageType != RequestQueue.AWAITED) {
             if (buffer.getLong(index, ByteOrder.LITTLE_ENDIAN) - nowNs > 0) {
                 return ControlledMessageHandler.Action.ABORT;
             }
             header.wrap(buffer, index + RequestQueue.DEADLINE_LENGTH + MessageHeaderDecoder.ENCODED_LENGTH);
+            if (messageType == RequestQueue.NUMBERED_OR_SKIPPED) {
+                if (window.isFull()) {
+                    return ControlledMessageHandler.Action.ABORT;
+                }
+                // The recovery of the session sends it, before any later request.
+                window.stage(
+                    Skip.encode(header.gatewayId(), header.accountId(), header.clientSessionId(), header.correlationId()),
+                    RequestQueue.DEADLINE_LENGTH, Skip.LENGTH);
+                window.stageDeadline(buffer.getLong(index, ByteOrder.LITTLE_ENDIAN));
+                window.commit(-header.correlationId());
+            }
             clientSessions.onNotSent(header.accountId(), header.clientSessionId(), header.correlationId());
             return ControlledMessageHandler.Action.CONTINUE;
         }

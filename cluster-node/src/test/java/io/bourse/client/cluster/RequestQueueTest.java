@@ -64,6 +64,20 @@ final class RequestQueueTest {
     }
 
     @Test
+    void shouldKeepRoomForOtherAccountsWhenOneFloodsTheRing() {
+        final ClusterRequests requests = new ClusterRequests(queue, 1, () -> false);
+        long request = 1;
+        while (requests.skip(7, 1, request)) {
+            request++;
+        }
+        assertFalse(requests.skip(7, 2, 1), "another session of the same account");
+        assertTrue(requests.skip(8, 1, 1));
+
+        queue.drain((type, buffer, index, length) -> Action.CONTINUE, Integer.MAX_VALUE);
+        assertTrue(requests.skip(7, 1, request));
+    }
+
+    @Test
     void shouldAnswerBusyWhenTooManyAreWithoutAnAnswer() {
         for (int i = 0; i < RequestQueue.PENDING_MAX; i++) {
             assertFalse(submit().isDone());

@@ -289,7 +289,7 @@ final class FixConnection extends SimpleChannelInboundHandler<String> implements
     public void onNotSent(final long request) {
         context.executor().execute(() -> {
             if (session != null) {
-                session.onNotSent();
+                session.onNotSent(request);
             }
         });
     }

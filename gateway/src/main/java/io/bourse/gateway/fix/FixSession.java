@@ -71,6 +71,8 @@ final class FixSession extends ApplicationAdapter implements Responder {
     private static final int SAVE_TICKS = 5;
     /** Maximum number of messages received ahead of a missing one. */
     private static final int EARLY_MESSAGES_MAX = 1_000;
+    /** Bytes that may wait for a client beyond the socket's buffer. Reports pause much earlier, but answers cannot. */
+    private static final int UNREAD_BYTES_MAX = 1024 * 1024;
 
     private final AtomicBoolean isWoken = new AtomicBoolean();
     private final byte[] frame = new byte[ReportReader.LENGTH_MAX];
@@ -88,6 +90,7 @@ final class FixSession extends ApplicationAdapter implements Responder {
     private Future<?> ticks;
     private int tickCount;
     private int earlyMessageCount;
+    private int highestEarlyNumber;
     /** Orders or quotes of the last message. The next message waits until the budget has room for them. */
     private int weight = 1;
     private boolean isHandling;
@@ -304,11 +307,12 @@ final class FixSession extends ApplicationAdapter implements Responder {
                 return;
             }
             if (message.getHeader().isSetField(MsgSeqNum.FIELD)) {
-                // QuickFIX/J keeps early messages until the missing ones have arrived.
-                earlyMessageCount = number(message.getHeader()) > session.getExpectedTargetNum() ? earlyMessageCount + 1 : 0;
+                countIfEarly(number(message.getHeader()));
             }
             if (earlyMessageCount > EARLY_MESSAGES_MAX) {
                 end("Messages from " + session.getExpectedTargetNum() + " on are missing");
+            } else if (context.channel().bytesBeforeWritable() > UNREAD_BYTES_MAX) {
+                end("The client does not read its answers");
             } else {
                 session.next(message);
             }
@@ -317,6 +321,17 @@ final class FixSession extends ApplicationAdapter implements Responder {
             end("Malformed message: " + malformed.getMessage());
         } catch (final IOException impossible) {
             throw new IllegalStateException(impossible);
+        }
+    }
+
+    /** QuickFIX/J keeps an early message until all messages before it have arrived. */
+    private void countIfEarly(final int msgSeqNum) {
+        if (session.getExpectedTargetNum() > highestEarlyNumber) {
+            earlyMessageCount = 0;
+        }
+        if (msgSeqNum > session.getExpectedTargetNum()) {
+            earlyMessageCount++;
+            highestEarlyNumber = Math.max(highestEarlyNumber, msgSeqNum);
         }
     }
 
@@ -344,9 +359,9 @@ final class FixSession extends ApplicationAdapter implements Responder {
         return header.getOptionalString(MsgSeqNum.FIELD).map(Integer::parseInt).orElseThrow();
     }
 
-    /** A request was not sent in time. Only a later number that is consumed ensures that it is never executed. */
-    void onNotSent() {
-        needsMark = true;
+    /** A request was not sent in time. It is refused when the exchange has consumed its number. */
+    void onNotSent(final long request) {
+        requests.onNotSent(request);
     }
 
     @Override

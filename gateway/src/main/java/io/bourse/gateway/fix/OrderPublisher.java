@@ -108,11 +108,7 @@ final class OrderPublisher {
 
     /** The same for any client session of the account. */
     boolean skip(final int ofSessionId, final long number) {
-        // A cancel that names no order has no effect.
-        header(cancelOrder.wrapAndApplyHeader(buffer, BEGIN, messageHeader).header(), number).clientSessionId(ofSessionId);
-        Text.clientOrderId("").encode(cancelOrder.clientOrderId());
-        cancelOrder.orderId(0);
-        return send(CancelOrderEncoder.BLOCK_LENGTH);
+        return requests.skip(accountId, ofSessionId, number);
     }
 
     private CommandHeaderEncoder header(final CommandHeaderEncoder header, final long number) {
@@ -121,6 +117,6 @@ final class OrderPublisher {
     }
 
     private boolean send(final int blockLength) {
-        return requests.sendNumbered(buffer, BEGIN + MessageHeaderEncoder.ENCODED_LENGTH + blockLength);
+        return requests.sendOrSkip(buffer, BEGIN + MessageHeaderEncoder.ENCODED_LENGTH + blockLength);
     }
 }

@@ -56,7 +56,9 @@ import java.util.concurrent.CompletableFuture;
 final class Reports {
     private static final int BEGIN = ReportReader.MESSAGE_OFFSET;
     private static final long SECOND_NS = 1_000_000_000L;
-    private static final HttpError NOT_SENT = HttpError.unavailable("NO_LEADER", "The exchange had no leader; nothing was done.");
+    static final HttpError NOT_SENT = HttpError.unavailable("NO_LEADER", "The exchange had no leader; nothing was done.");
+    private static final HttpError SKIPPED =
+        HttpError.conflict("NOT_EXECUTED", "The request was invalid, or the exchange had no leader; nothing was done.");
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final OrderAcceptedDecoder accepted = new OrderAcceptedDecoder();
@@ -266,7 +268,9 @@ final class Reports {
             }
         }
         if (!isKnown && code != ResultCode.OK) {
-            session.send(Answers.refusal(number, clientOrderId, HttpErrors.of(code)), report);
+            // The engine rejects a skipped number as malformed.
+            final HttpError reason = code == ResultCode.MALFORMED ? SKIPPED : HttpErrors.of(code);
+            session.send(Answers.refusal(number, clientOrderId, reason), report);
         }
         entered.clear();
         requests.sendWaiting();

@@ -98,6 +98,15 @@ final class Requests {
         return publisher.skip(RequestNumber.of(session.numbering(), lastMsgSeqNum, RequestNumber.MARK));
     }
 
+    /** Notes why a request will be refused. */
+    void onNotSent(final long number) {
+        for (int left = unanswered.size(); left > 0; left--) {
+            final Request each = unanswered.remove();
+            unanswered.add(each.number != number || each.refusal != null ? each
+                : new Request(number, each.message, 0, Reports.NOT_SENT));
+        }
+    }
+
     /** Removes and returns the oldest unanswered request up to this number; null if there is none. */
     Request answered(final long number) {
         answeredNumber = Math.max(answeredNumber, number);
