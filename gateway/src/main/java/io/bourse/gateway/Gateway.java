@@ -162,7 +162,8 @@ public final class Gateway implements AutoCloseable {
             options.postgresUrl(), options.postgresUser(), options.postgresPasswordFile(), options.masterKeyFile()));
         final History history = open(History.connect(
             options.postgresUrl(), options.postgresUser(), options.postgresPasswordFile()));
-        final MarketDataReader reader = open(MarketDataReader.connect(options.redisUrl()));
+        final Freshness freshness = new Freshness();
+        final MarketDataReader reader = open(MarketDataReader.connect(options.redisUrl(), freshness::isFresh));
         final AeronConnection aeron = open(AeronConnection.connect(options.aeronDir(), options.endpoints()));
         aeron.onLost(onLost);
         final ClusterAgentConfiguration configuration = new ClusterAgentConfiguration(options.gatewayId(), key,
@@ -171,7 +172,6 @@ public final class Gateway implements AutoCloseable {
 
         final Workers workers = open(new Workers());
         final Catalogue catalogue = new Catalogue(reader, workers);
-        final Freshness freshness = new Freshness();
         GatewayMetrics.register(cluster.requests(), freshness, reader, history);
 
         final Authenticator authenticator = new Authenticator(users, cluster.requests(), workers, options.identity(), clockMs);

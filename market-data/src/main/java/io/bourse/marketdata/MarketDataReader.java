@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 
 /**
@@ -38,10 +39,12 @@ public final class MarketDataReader implements AutoCloseable {
 
     private final RedissonClient redisson;
     private final Map<String, Definition> definitions = new ConcurrentHashMap<>();
+    private final LongPredicate isFresh;
     private volatile UpdateSubscription subscription;
 
-    private MarketDataReader(final RedissonClient redisson) {
+    private MarketDataReader(final RedissonClient redisson, final LongPredicate isFresh) {
         this.redisson = redisson;
+        this.isFresh = isFresh;
     }
 
     /** Receives each public update as market-data publishes it. Called on a Redisson thread and must not block. */
@@ -66,7 +69,16 @@ public final class MarketDataReader implements AutoCloseable {
      * @throws IllegalArgumentException if the URL is malformed
      */
     public static MarketDataReader connect(final String redisUrl) {
-        return new MarketDataReader(RedisClient.connect(redisUrl, "bourse-reader", new RedisWatch()));
+        return connect(redisUrl, eventSequence -> true);
+    }
+
+    /**
+     * Creates a reader that refuses stale depth, trades and tickers.
+     *
+     * @param isFresh whether data that is current to this event sequence may be served
+     */
+    public static MarketDataReader connect(final String redisUrl, final LongPredicate isFresh) {
+        return new MarketDataReader(RedisClient.connect(redisUrl, "bourse-reader", new RedisWatch()), isFresh);
     }
 
     /** All assets, ordered by id. */
@@ -118,8 +130,8 @@ public final class MarketDataReader implements AutoCloseable {
             }
             return batch.execute().getResponses();
         });
-        final StoredCheckpoint checkpoint = checkpoint(answers.getFirst());
-        if (checkpoint == null) {
+        final long eventSequence = eventSequence(answers.getFirst());
+        if (eventSequence == 0) {
             throw gathering();
         }
         final List<StoredBooks.Book> books = new ArrayList<>();
@@ -130,7 +142,7 @@ public final class MarketDataReader implements AutoCloseable {
                 trades.isEmpty() ? 0 : PublicTrade.parse(trades.getFirst()).tradeId(),
                 levels(answers.get(answer++)), levels(answers.get(answer++))));
         }
-        return new StoredBooks(checkpoint.event().eventSequence(), books);
+        return new StoredBooks(eventSequence, books);
     }
 
     /**
@@ -165,9 +177,7 @@ public final class MarketDataReader implements AutoCloseable {
 
     /** JSON array with the rolling 24-hour statistics of every instrument, ordered by instrument id. */
     public String tickers() {
-        if (appliedEventSequence() == 0) {
-            throw gathering();
-        }
+        requireFresh(appliedEventSequence());
         return guarded(() -> {
             final Map<String, String> tickers =
                 redisson.<String, String>getMap(RedisKeys.TICKERS, StringCodec.INSTANCE).readAllMap();
@@ -183,9 +193,7 @@ public final class MarketDataReader implements AutoCloseable {
 
     /** Sequence of the newest event stored in Redis; 0 if Redis is empty or being filled. */
     public long appliedEventSequence() {
-        final StoredCheckpoint checkpoint = guarded(() -> checkpoint(
-            redisson.<String>getBucket(RedisKeys.CHECKPOINT, StringCodec.INSTANCE).get()));
-        return checkpoint == null ? 0 : checkpoint.event().eventSequence();
+        return guarded(() -> eventSequence(redisson.<String>getBucket(RedisKeys.CHECKPOINT, StringCodec.INSTANCE).get()));
     }
 
     /** Whether Redis answers and holds market data. */
@@ -241,9 +249,7 @@ public final class MarketDataReader implements AutoCloseable {
     }
 
     private Instrument instrument(final String symbol, final List<?> answers) {
-        if (checkpoint(answers.get(0)) == null) {
-            throw gathering();
-        }
+        requireFresh(eventSequence(answers.get(0)));
         if (answers.get(1) == null) {
             definitions.remove(symbol);
             throw unknownSymbol(symbol);
@@ -258,8 +264,19 @@ public final class MarketDataReader implements AutoCloseable {
         return instrument;
     }
 
-    private static StoredCheckpoint checkpoint(final Object text) {
-        return text == null ? null : StoredCheckpoint.parse(text.toString());
+    private void requireFresh(final long eventSequence) {
+        if (eventSequence == 0) {
+            throw gathering();
+        }
+        if (!isFresh.test(eventSequence)) {
+            throw new MarketDataException("market data is behind the engine, try again in a few seconds");
+        }
+    }
+
+    /** The event of a stored checkpoint; 0 if there is none. */
+    private static long eventSequence(final Object text) {
+        final StoredCheckpoint checkpoint = text == null ? null : StoredCheckpoint.parse(text.toString());
+        return checkpoint == null ? 0 : checkpoint.event().eventSequence();
     }
 
     private static void appendLevels(

@@ -48,6 +48,9 @@ public final class TestExchange implements AutoCloseable {
     private final Path folder;
     private final ClusterKey clusterKey;
     private final String[] memberArguments;
+    private final String[] persistenceArguments;
+    private final String[] marketDataArguments;
+    private final Deque<AutoCloseable> consumers = new ArrayDeque<>();
     private final Gateway gateway;
     private final RestClient operator;
     private ClusterNode member;
@@ -73,11 +76,10 @@ public final class TestExchange implements AutoCloseable {
             "--data-dir", folder.resolve("member").toString(), "--aeron-dir", folder.resolve("aeron").toString());
         startMember();
         opened.push(this::stopMember);
-        final List<String> onDriver = new ArrayList<>(cluster);
-        open(Persistence.launch(PersistenceOptions.parse(with(onDriver, "--postgres-url", postgresUrl,
-            "--principal-key-file", keyFile("persist-1")))));
-        open(MarketData.launch(MarketDataOptions.parse(with(onDriver, "--redis-url", redisUrl,
-            "--principal-key-file", keyFile("md-1")))));
+        persistenceArguments = with(cluster, "--postgres-url", postgresUrl, "--principal-key-file", keyFile("persist-1"));
+        marketDataArguments = with(cluster, "--redis-url", redisUrl, "--principal-key-file", keyFile("md-1"));
+        opened.push(this::stopConsumers);
+        startConsumers();
 
         final Path masterKey = folder.resolve("master-key");
         Users.createMasterKey(masterKey);
@@ -100,7 +102,8 @@ public final class TestExchange implements AutoCloseable {
         }
     }
 
-    private String option(final String name) {
+    /** The value of an option of the gateways. */
+    public String option(final String name) {
         return gatewayOptions.get(gatewayOptions.indexOf(name) + 1);
     }
 
@@ -118,6 +121,17 @@ public final class TestExchange implements AutoCloseable {
     public void stopMember() {
         CloseHelper.close(member);
         member = null;
+    }
+
+    /** Starts persistence and market-data. */
+    public void startConsumers() throws Exception {
+        consumers.push(Persistence.launch(PersistenceOptions.parse(persistenceArguments)));
+        consumers.push(MarketData.launch(MarketDataOptions.parse(marketDataArguments)));
+    }
+
+    public void stopConsumers() {
+        CloseHelper.quietCloseAll(consumers);
+        consumers.clear();
     }
 
     public int port() {

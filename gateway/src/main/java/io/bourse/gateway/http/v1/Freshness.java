@@ -18,6 +18,7 @@ public final class Freshness implements ClusterEventListener {
     private final long[] timesNs = new long[SAMPLES];
     private int count;
     private long lastSampleNs;
+    private long lastEventNs;
     private long firstSequence;
     private long eventSequence;
 
@@ -28,6 +29,7 @@ public final class Freshness implements ClusterEventListener {
             firstSequence = eventSequence;
         }
         final long nowNs = System.nanoTime();
+        lastEventNs = nowNs;
         if (count == 0 || nowNs - lastSampleNs >= SAMPLE_NS) {
             sequences[count % SAMPLES] = eventSequence;
             timesNs[count % SAMPLES] = nowNs;
@@ -37,7 +39,7 @@ public final class Freshness implements ClusterEventListener {
     }
 
     /** Whether a projection is up to date that has applied the events up to this one. */
-    synchronized boolean isFresh(final long appliedEventSequence) {
+    public synchronized boolean isFresh(final long appliedEventSequence) {
         // Events from before the start of this gateway may be of any age, for example after a restore.
         if (appliedEventSequence < firstSequence - 1) {
             return false;
@@ -51,7 +53,8 @@ public final class Freshness implements ClusterEventListener {
                 return false;
             }
         }
-        return true;
+        // The newest events may have no sample.
+        return nowNs - lastEventNs <= TimeUnit.MILLISECONDS.toNanos(LAG_MAX_MS);
     }
 
     /** Sequence of the newest event; 0 before the first. */

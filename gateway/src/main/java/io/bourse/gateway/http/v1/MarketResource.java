@@ -83,15 +83,13 @@ final class MarketResource {
         // Bars from the start time on, or without one the newest.
         final long startMs = timeMs(parameters.number("startTime", 0));
         final Instrument instrument = instrument(call);
-        return HttpAnswer.ok(services.history().klines(instrument.instrumentId(), interval, startMs, endMs, limit)
+        return HttpAnswer.ok(PublicPrices.klines(services, instrument, interval, startMs, endMs, limit)
             .stream().map(bar -> kline(instrument, bar)).toList());
     }
 
     private HttpAnswer tickers(final HttpCall call) {
-        if (call.parameters().text("symbol") != null) {
-            return HttpAnswer.jsonText(services.reader().ticker(instrument(call).symbol()));
-        }
-        return HttpAnswer.jsonText(services.reader().tickers());
+        return HttpAnswer.ok(call.parameters().text("symbol") == null
+            ? PublicPrices.tickers(services) : PublicPrices.ticker(services, instrument(call)));
     }
 
     private Instrument instrument(final HttpCall call) {

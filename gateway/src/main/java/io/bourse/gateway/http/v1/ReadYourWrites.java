@@ -33,10 +33,14 @@ public final class ReadYourWrites {
         long pollNs = POLL_NS_MIN;
         while (history.appliedEventSequence() < eventSequence) {
             if (System.nanoTime() - deadlineNs >= 0) {
-                throw HttpError.unavailable("STALE", "PostgreSQL is behind the engine at this moment.");
+                throw stale();
             }
             LockSupport.parkNanos(pollNs);
             pollNs = Math.min(2 * pollNs, POLL_NS_MAX);
         }
+    }
+
+    static HttpError stale() {
+        return HttpError.unavailable("STALE", "PostgreSQL is behind the engine at this moment.");
     }
 }
