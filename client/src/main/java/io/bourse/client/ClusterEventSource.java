@@ -27,8 +27,10 @@ public final class ClusterEventSource implements EventSource {
 
     /** For a consumer that needs every event: waits a minute for a member that has what the others have removed. */
     public static Opener opener(final Aeron aeron, final ClusterEndpoints endpoints, final PrincipalKey key) {
-        return (from, handler) -> new ClusterEventSource(
-            aeron, new EventStreamReader(aeron, endpoints, key, from, handler), new ConsumerSession(aeron, endpoints, key));
+        // A member that is cut off must be noticed before its silence counts as a time without events.
+        return (from, handler) -> new ClusterEventSource(aeron,
+            new EventStreamReader(aeron, endpoints, key, from, handler).probingOften(),
+            new ConsumerSession(aeron, endpoints, key));
     }
 
     /** For a consumer that can do without removed events, see {@link EventStreamReader#impatient}. */

@@ -66,6 +66,7 @@ public final class EventStreamReader implements AutoCloseable {
     private long retryDelayNs = RETRY_DELAY_NS_MIN;
     private long lastEventNs;
     private long silenceNs = SILENCE_NS_MIN;
+    private long silenceNsMax = SILENCE_NS_MAX;
     private long refusedSinceNs;
     private long refusedEndPosition = Long.MIN_VALUE;
     private long knownEndPosition;
@@ -182,9 +183,18 @@ public final class EventStreamReader implements AutoCloseable {
             (isVerified || !isFirstFrameKnown);
     }
 
-    /** Whether all events have been taken that the member had when it was last asked, which happens twice a second. */
+    /**
+     * Whether all events have been taken that the member had when it was last asked, which happens twice a second, and no other
+     * member is known to have more.
+     */
     public boolean isCurrent() {
-        return isFollowing() && taken.nextPosition() >= member.endPosition();
+        return isFollowing() && !isBehind && taken.nextPosition() >= member.endPosition();
+    }
+
+    /** Asks another member every 3 s while there are no events, instead of less and less often. */
+    EventStreamReader probingOften() {
+        silenceNsMax = SILENCE_NS_MIN;
+        return this;
     }
 
     /** Whether the past events with which {@link #fromRecent} begins have all been taken. */
@@ -291,7 +301,7 @@ public final class EventStreamReader implements AutoCloseable {
             if (probe.state() == MemberEvents.State.READY || probe.state() == MemberEvents.State.FAILED) {
                 knownEndPosition = Math.max(knownEndPosition, probe.endPosition());
                 lastEventNs = nowNs;
-                silenceNs = Math.min(2 * silenceNs, SILENCE_NS_MAX);
+                silenceNs = Math.min(2 * silenceNs, silenceNsMax);
                 closeProbe();
             }
         } else if (endpoints.memberCount() > 1 && nowNs - lastEventNs > silenceNs) {
