@@ -275,6 +275,8 @@ final class MarketDataAgent implements Agent {
         if (StoredCheckpoint.isRequest(stored)) {
             LOGGER.info("reads all events from the first, as requested");
             begin(true, nowNs);
+            // Tells the requester that a process is at work. There is no other heartbeat until the end.
+            store.beat();
         } else if (there == null && StoredCheckpoint.isRebuilding(stored) || there != null && !there.isBehind(written)) {
             standByFor(there, stored, nowNs);
         } else {

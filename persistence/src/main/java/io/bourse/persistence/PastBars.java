@@ -101,6 +101,9 @@ public final class PastBars {
             if (market == null) {
                 throw new IllegalArgumentException("there is no market " + symbol);
             }
+            if (!Rebuild.exclude(dsl)) {
+                throw new SQLException("a rebuild or archiving runs on this database: wait for its end");
+            }
             // Read first: every trade that is not in the bars yet is newer than this.
             final long completeUntilMs = CheckpointTable.progress(dsl).completeUntilMs();
             final Long oldestMs = dsl.select(DSL.min(KLINES.START_MS)).from(KLINES)

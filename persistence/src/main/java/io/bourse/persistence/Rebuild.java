@@ -10,6 +10,9 @@ import io.bourse.config.Principal;
 import io.bourse.config.PrincipalKey;
 import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.SystemNanoClock;
+import org.jooq.DSLContext;
+import org.jooq.impl.DSL;
+import org.jooq.impl.SQLDataType;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -95,8 +98,14 @@ public final class Rebuild {
     /** Takes the lock that a rebuild and archiving hold until their connection closes. */
     static void lock(final Statement statement) throws SQLException {
         if (number(statement, "select pg_try_advisory_lock(" + (LOCK_KEY + 1) + ")::int") == 0) {
-            throw new IllegalStateException("another rebuild or archiving runs on this database: wait for its end");
+            throw new IllegalStateException("another rebuild, archiving or an import runs on this database: wait for its end");
         }
+    }
+
+    /** Keeps a rebuild and archiving from starting until the transaction ends; false if one of them runs. */
+    static boolean exclude(final DSLContext dsl) {
+        return dsl.fetchValue(
+            DSL.function(DSL.name("pg_try_advisory_xact_lock_shared"), SQLDataType.BOOLEAN, DSL.val(LOCK_KEY + 1)));
     }
 
     List<Result> run(final Path export, final boolean isReplacing) throws IOException, SQLException {

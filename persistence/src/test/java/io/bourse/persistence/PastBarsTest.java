@@ -11,6 +11,8 @@ import java.io.ByteArrayOutputStream;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -102,6 +104,16 @@ class PastBarsTest {
         assertTrue(wrong.getMessage().startsWith(reason), wrong.getMessage());
         assertEquals(0, TestPostgres.count(database, "select (select count(*) from klines) + count(*) from imported_klines"));
         assertEquals(1, importCsv(database, good));
+    }
+
+    @Test
+    void shouldNotImportDuringARebuild() throws Exception {
+        final Postgres database = withMarket();
+        try (Connection rebuild = database.open("test"); Statement statement = rebuild.createStatement()) {
+            Rebuild.lock(statement);
+            assertThrows(SQLException.class,
+                () -> importCsv(database, BarLines.HEADER + "\nX,1m,2026-01-01T00:00:00Z,1,1,1,1,1,1,1\n"));
+        }
     }
 
     @Test
