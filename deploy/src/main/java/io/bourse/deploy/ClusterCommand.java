@@ -77,6 +77,7 @@ public final class ClusterCommand implements Runnable {
         }
         final Progress progress = new Progress(System.out);
         final DataFolder folder = options.folder();
+        refuseAllInOne(folder);
         final boolean isRunning = RoleProcess.all(folder).stream().anyMatch(role -> role.process().isPresent());
         final LocalCluster cluster = new LocalCluster(folder, progress);
         if (isRunning) {
@@ -170,13 +171,17 @@ public final class ClusterCommand implements Runnable {
     @Command(name = "down", mixinStandardHelpOptions = true, description = "Stops every process.")
     int down(@Mixin final DataOption data) {
         final DataFolder folder = data.folder();
-        if (folder.pidFile(PidFile.ALL_IN_ONE).process().isPresent()) {
-            throw new StartupException("what runs on " + folder.root() + " was started by ./bourse up; stop it with "
-                + "./bourse down --data " + folder.root());
-        }
+        refuseAllInOne(folder);
         if (Files.exists(folder.run())) {
             new LocalCluster(folder, new Progress(System.out)).down();
         }
         return 0;
+    }
+
+    private static void refuseAllInOne(final DataFolder folder) {
+        if (folder.pidFile(PidFile.ALL_IN_ONE).process().isPresent()) {
+            throw new StartupException("what runs on " + folder.root() + " was started by ./bourse up; stop it with "
+                + "./bourse down --data " + folder.root());
+        }
     }
 }

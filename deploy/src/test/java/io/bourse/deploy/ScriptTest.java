@@ -21,7 +21,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class ScriptTest {
     private static final Path SCRIPT = Path.of("..", "bourse").toAbsolutePath().normalize();
     private static final List<String> PROGRAMS =
-        List.of("bash", "env", "dirname", "readlink", "sed", "grep", "head", "cat", "find", "mkdir");
+        List.of("locale", "bash", "env", "dirname", "readlink", "sed", "grep", "head", "cat", "find", "mkdir");
     private static final long TIMEOUT_S = 30;
 
     /** The exit code and combined stdout and stderr of a run. */
@@ -95,13 +95,14 @@ class ScriptTest {
         Files.copy(SCRIPT, installation.resolve("bourse"));
         final Path config = temporary.resolve("host.conf");
         Files.writeString(config, "[all]\njava-options = -Dall=1\n[member]\nmember-id = 0\njava-options = -Xmx7g -Done=1\n"
-            + "[gateway]\njava-options = -Xmx5g\n");
-        final Run member = run(installation.resolve("bourse"), Map.of(), "run", "member", "--config", config.toString());
+            + "[ gateway ]\r\n  java-options = -Xmx5g\r\n");
+        final Run member =
+            run(installation.resolve("bourse"), Map.of("LANG", "xx_XX.UTF-8"), "run", "member", "--config", config.toString());
         assertEquals(0, member.exitCode, member.text);
         assertTrue(member.text.startsWith("C.UTF-8 "), member.text);
         assertTrue(member.text.contains("-Xmx512m -Dall=1 -Xmx7g -Done=1 -cp " + installation + "/lib/*"), member.text);
         final Run gateway =
-            run(installation.resolve("bourse"), Map.of("LANG", "de_DE.UTF-8"), "run", "--config=" + config, "gateway");
+            run(installation.resolve("bourse"), Map.of("LANG", "C.UTF-8"), "run", "--config=" + config, "gateway");
         assertTrue(gateway.text.startsWith(" @") && gateway.text.contains("-Dall=1 -Xmx5g -cp"), gateway.text);
         final Run test = run(installation.resolve("bourse"), Map.of(), "test");
         assertEquals(1, test.exitCode, test.text);

@@ -58,8 +58,8 @@ final class InstallationSystemTest {
     }
 
     /**
-     * Runs with a user id without a name, home or locale, with blanks and non-ASCII characters in paths, and with programs
-     * that belong to another user.
+     * Runs with a user id without a name or home, a locale that is not installed, blanks and non-ASCII characters in paths,
+     * and programs that belong to another user.
      */
     @Test
     void shouldRunAndBeUpgradedOnAnOddMachine() throws IOException, InterruptedException {
@@ -67,7 +67,8 @@ final class InstallationSystemTest {
         final Path folder = Files.createTempDirectory("bourse-installation");
         final int metricsPort = FreePorts.clusterBlock(1);
         final List<String> asSomebody = new ArrayList<>(List.of(
-            "env", "-i", "PATH=/usr/bin:/bin", "BOURSE_JAVA_OPTS=" + JVM_OPTION, "BOURSE_METRICS_PORT=" + metricsPort));
+            "env", "-i", "PATH=/usr/bin:/bin", "LANG=xx_XX.UTF-8", "BOURSE_JAVA_OPTS=" + JVM_OPTION,
+            "BOURSE_METRICS_PORT=" + metricsPort));
         if (isRoot) {
             asSomebody.addAll(List.of("setpriv", "--reuid", NOBODY, "--regid", NOBODY, "--clear-groups"));
             Shell.run("chmod", "755", folder.toString());

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.Figures;
 import io.bourse.client.rest.RestClient;
 import io.bourse.client.rest.RestClient.Answer;
+import io.bourse.deploy.config.DataFolder;
+import io.bourse.deploy.servers.RunFile;
 import io.bourse.system.ExchangeProcess.CommandResult;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -52,6 +54,8 @@ final class UpSystemTest {
             assertTrue(exchange.command("status").ok().output().toLowerCase().contains("leader"));
             assertTopEndsByKey(exchange);
             assertPlayWalletSettles(exchange);
+            assertExamplesTrade(exchange);
+            assertLoadRunsOverEveryProtocol(exchange);
 
             final RestClient user = holdSomething(exchange);
             final String balances = user.get("/api/v1/user/balances").ok().json().toString();
@@ -68,6 +72,32 @@ final class UpSystemTest {
             assertEveryStoreSaysTheSame(exchange);
             exchange.down();
             assertEquals(List.of(), exchange.processes().descriptions());
+        }
+    }
+
+    /** The drop copy must show the orders of the quoting loop, and the book builder the trades of the demonstration. */
+    private static void assertExamplesTrade(final ExchangeProcess exchange) {
+        final JsonNode alice = exchange.credentials().path("alice");
+        exchange.run(List.of("env", "JAVA=" + Path.of(System.getProperty("java.home"), "bin", "java"),
+            "OUT=" + exchange.data().getParent(), "bash", "-c", """
+            trap 'kill $(jobs -p)' EXIT
+            start() { "$JAVA" @jvm.options -cp 'deploy/target/lib/*' "io.bourse.client.examples.$1" "${@:2}" > "$OUT/$1" 2>&1 & }
+            await() { timeout 60 sh -c "until grep -s '$2' '$OUT/$1'; do sleep 0.1; done" || { cat "$OUT/$1"; exit 1; }; }
+            echo 1 > "$OUT/next-report"
+            start DropCopy "$@" "$OUT/next-report"
+            start QuotingLoop "$@" SOL_USDC 150 0.517
+            start BookBuilder "$@" SOL_USDC
+            await DropCopy 'order .*, SELL 517 '
+            await BookBuilder '^trade '
+            """, "examples", RunFile.require(DataFolder.at(exchange.data())).path("binaryAddress").asText(),
+            alice.path("api_key").asText(), alice.path("api_secret").asText())).ok();
+    }
+
+    private static void assertLoadRunsOverEveryProtocol(final ExchangeProcess exchange) {
+        for (final String door : List.of("cluster", "rest", "binary", "fix")) {
+            final String output = exchange.command("load", "run", "--door", door, "--rate", "50", "--duration", "1",
+                "--warm-up", "0", "--accounts", "2", "--json").ok().output();
+            assertTrue(output.contains("\"sent\":50,\"answered\":50"), output);
         }
     }
 
@@ -149,6 +179,7 @@ final class UpSystemTest {
             exchange.up();
             assertRefused(exchange.bourse("up", "--detach", "--no-demo", "--data", exchange.data().toString(),
                 "--http-port", Integer.toString(FreePorts.tcp())), exchange.data().toString(), "--data");
+            assertRefused(exchange.bourse("cluster", "up", "--data", exchange.data().toString()), "started by ./bourse up");
             assertEquals(200, RestClient.anonymous(exchange.url()).get("/api/v1/health").status());
             exchange.down();
 

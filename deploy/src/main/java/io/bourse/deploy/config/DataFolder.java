@@ -42,9 +42,17 @@ public final class DataFolder {
         this.root = root;
     }
 
-    /** A folder that may or may not exist. */
+    /** A folder that may or may not exist. Symbolic links are resolved, because processes and buffers are found by its path. */
     public static DataFolder at(final Path path) {
-        return new DataFolder(path.toAbsolutePath().normalize());
+        return new DataFolder(resolveLinks(path.toAbsolutePath().normalize()));
+    }
+
+    private static Path resolveLinks(final Path path) {
+        try {
+            return path.toRealPath();
+        } catch (final IOException missing) {
+            return path.getParent() == null ? path : resolveLinks(path.getParent()).resolve(path.getFileName());
+        }
     }
 
     public Path root() {

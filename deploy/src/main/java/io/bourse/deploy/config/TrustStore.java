@@ -1,5 +1,7 @@
 package io.bourse.deploy.config;
 
+import io.bourse.deploy.process.StartupException;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -33,15 +35,24 @@ final class TrustStore {
             if (store.size() == 0) {
                 throw new IllegalArgumentException(file + " has no certificate in it; it must be PEM");
             }
+            System.setProperty(PROPERTY, write(store).toString());
+        } catch (final IOException | GeneralSecurityException e) {
+            throw new IllegalArgumentException("cannot read the certificates in " + file + ": " + e, e);
+        }
+    }
+
+    private static Path write(final KeyStore store) throws GeneralSecurityException {
+        try {
             final Path copy = Files.createTempFile("bourse-ca", ".jks");
             copy.toFile().deleteOnExit();
             try (OutputStream output = Files.newOutputStream(copy)) {
                 // The store contains no secrets, and Java reads it without the password.
                 store.store(output, "certificates".toCharArray());
             }
-            System.setProperty(PROPERTY, copy.toString());
-        } catch (final IOException | GeneralSecurityException e) {
-            throw new IllegalArgumentException("cannot read the certificates in " + file + ": " + e, e);
+            return copy;
+        } catch (final IOException e) {
+            // Not an error of the configuration, so a supervisor should try again.
+            throw new StartupException("cannot write to " + System.getProperty("java.io.tmpdir") + ": " + e, e);
         }
     }
 }

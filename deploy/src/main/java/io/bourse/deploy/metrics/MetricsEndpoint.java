@@ -4,6 +4,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.bourse.client.CommandTelemetry;
 import io.bourse.deploy.config.HostRole;
+import io.bourse.deploy.process.StartupException;
 import io.micrometer.core.instrument.Metrics;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
@@ -49,7 +50,7 @@ public final class MetricsEndpoint {
      * Serves until the process ends.
      *
      * @param disk a folder on the disk whose free space is reported
-     * @throws IllegalArgumentException if it cannot listen on the address
+     * @throws StartupException if it cannot listen. A later start may succeed: at boot, an address or its name can come late
      */
     public static void start(final HostRole role, final String host, final int port, final Path disk) {
         try {
@@ -60,7 +61,7 @@ public final class MetricsEndpoint {
             // The dispatcher inherits the daemon status, so that it does not keep a stopped role alive.
             Thread.ofPlatform().daemon().start(server::start);
         } catch (final IOException e) {
-            throw new IllegalArgumentException("metrics cannot be served at " + host + ":" + port + ": " + e.getMessage()
+            throw new StartupException("metrics cannot be served at " + host + ":" + port + ": " + e.getMessage()
                 + "; choose another with metrics-host and metrics-port, or BOURSE_METRICS_PORT", e);
         }
     }

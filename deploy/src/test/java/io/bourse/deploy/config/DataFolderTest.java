@@ -36,6 +36,13 @@ class DataFolderTest {
     }
 
     @Test
+    void shouldBeTheSameFolderThroughALink() throws IOException {
+        final Path link = Files.createSymbolicLink(temporary.resolve("link"), Files.createDirectory(temporary.resolve("real")));
+        assertEquals(DataFolder.at(temporary.resolve("real/new/data")).aeron("member-0"),
+            DataFolder.at(link.resolve("new/data")).aeron("member-0"));
+    }
+
+    @Test
     void shouldKeepOthersOut() throws IOException {
         final DataFolder folder = DataFolder.at(temporary.resolve("new"));
         folder.prepare(3);
