@@ -26,6 +26,7 @@
 
   <build>
     <plugins>
+      <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-clean-plugin</artifactId></plugin>
       <plugin>
         <!-- Copies all jars, including those of other modules, for the class path of the bourse script. -->
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId>
