@@ -260,6 +260,7 @@ final class ChaosCampaign {
         notes.add("snapshots of all members at log position " + position);
         watches.forEach(MarketWatch::stop);
         exchange.stop().forEach(late -> violate("I16 " + late + " did not stop within 20 s"));
+        say("replaying the log through the engine and the oracle; after 300,000 orders this takes tens of minutes");
         invariants.ofMembersAtRest().forEach(this::violate);
         invariants.leaks().forEach(this::violate);
         LogLines.unexpected(plan.folder().resolve("log"),

@@ -3,7 +3,9 @@ package io.bourse.engine.oracle;
 import io.bourse.engine.RejectReason;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Nonces: a request is rejected if it is remembered, or is not newer than one that was dropped. */
 final class NaiveNonces {
@@ -11,7 +13,7 @@ final class NaiveNonces {
     }
 
     private final List<Used> kept = new ArrayList<>();
-    private final List<Used> dropped = new ArrayList<>();
+    private final Map<Long, Long> newestDroppedMsByFamily = new HashMap<>();
     private final NaiveState state;
 
     NaiveNonces(final NaiveState state) {
@@ -28,7 +30,7 @@ final class NaiveNonces {
             return RejectReason.MALFORMED;
         }
         if (kept.stream().anyMatch(it -> it.family == used.family && it.nonce == used.nonce) ||
-            dropped.stream().anyMatch(it -> it.family == used.family && it.timestampMs >= used.timestampMs)) {
+            newestDroppedMsByFamily.getOrDefault(used.family, 0L) >= used.timestampMs) {
             return RejectReason.ALREADY_EXECUTED;
         }
         kept.add(used);
@@ -45,6 +47,6 @@ final class NaiveNonces {
 
     private void drop(final Used used) {
         kept.remove(used);
-        dropped.add(used);
+        newestDroppedMsByFamily.merge(used.family, used.timestampMs, Math::max);
     }
 }
