@@ -59,7 +59,7 @@ final class InstallationSystemTest {
 
     /**
      * Runs with a user id without a name or home, a locale that is not installed, blanks and non-ASCII characters in paths,
-     * and programs that belong to another user.
+     * the 64 MB of shared memory of a container, and programs that belong to another user.
      */
     @Test
     void shouldRunAndBeUpgradedOnAnOddMachine() throws IOException, InterruptedException {
@@ -70,6 +70,10 @@ final class InstallationSystemTest {
             "env", "-i", "PATH=/usr/bin:/bin", "LANG=xx_XX.UTF-8", "BOURSE_JAVA_OPTS=" + JVM_OPTION,
             "BOURSE_METRICS_PORT=" + metricsPort));
         if (isRoot) {
+            if (Shell.run("sh", "-c", "unshare --mount true 2> /dev/null; echo $?").equals("0")) {
+                asSomebody.addAll(
+                    List.of("unshare", "--mount", "sh", "-c", "mount -t tmpfs -o size=64m shm /dev/shm && exec \"$@\"", "sh"));
+            }
             asSomebody.addAll(List.of("setpriv", "--reuid", NOBODY, "--regid", NOBODY, "--clear-groups"));
             Shell.run("chmod", "755", folder.toString());
         }
