@@ -44,7 +44,7 @@ import java.util.function.ToDoubleFunction;
 
 /** {@code ./bourse bench cluster}: compares the exchange with a bare Aeron Cluster. */
 @Command(
-    name = "cluster",
+    name = "cluster", mixinStandardHelpOptions = true,
     description = "Measures the exchange and a bare Aeron Cluster alternately, with the same settings: maximum rate, latency, " +
         "CPU time. Run it on an idle machine.")
 final class ClusterCommand implements Callable<Integer> {
