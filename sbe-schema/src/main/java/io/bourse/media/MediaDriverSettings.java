@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.StandardSocketOptions;
 import java.nio.channels.DatagramChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -58,10 +59,13 @@ public final class MediaDriverSettings {
      * Directory for the buffers of a media driver. An existing directory is always used, however much memory is free, so that
      * other processes find a running driver.
      *
-     * @param name   of the directory
-     * @param onDisk used if there is no shared memory or less than 512 MB of it is free: slower, but never too small
+     * @param name            of the directory
+     * @param preferredOnDisk used if less than 512 MB of shared memory is free: slower, but never too small. Aeron maps only
+     *                        files with an ASCII path; for any other path the temporary folder is used
      */
-    public static Path directory(final String name, final Path onDisk) {
+    public static Path directory(final String name, final Path preferredOnDisk) {
+        final Path onDisk = StandardCharsets.US_ASCII.newEncoder().canEncode(preferredOnDisk.toString())
+            ? preferredOnDisk : Path.of(System.getProperty("java.io.tmpdir"), name);
         final Path inMemory = SHARED_MEMORY.resolve(name);
         if (Files.exists(inMemory) || Files.exists(onDisk)) {
             return Files.exists(inMemory) ? inMemory : onDisk;
