@@ -79,10 +79,14 @@ fired() { # alerts; by default all expected ones
   done
 }
 
+show_targets_that_are_down() {
+  http http://127.0.0.1:9090/api/v1/targets | jq -r '.data.activeTargets[] | select(.health != "up") | .lastError'
+}
+
 cleared() { # alerts
   local alert
   for alert in "$@"; do
-    await has_result "absent(ALERTS{alertname='Bourse$alert'})"
+    await has_result "absent(ALERTS{alertname='Bourse$alert'})" || { show_targets_that_are_down; return 1; }
     echo "== cleared Bourse$alert, after $SECONDS s"
   done
 }

@@ -15,6 +15,8 @@ import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -23,6 +25,7 @@ import java.nio.file.Path;
 
 /** Prometheus endpoint {@code GET /metrics} with the metrics of this process. It requires no authentication. */
 public final class MetricsEndpoint {
+    private static final Logger LOG = LoggerFactory.getLogger(MetricsEndpoint.class);
     private static final String PATH = "/metrics";
     private static final int OK = 200;
     private static final int NOT_FOUND = 404;
@@ -77,6 +80,9 @@ public final class MetricsEndpoint {
             exchange.getResponseHeaders().set("Content-Type", "text/plain; version=0.0.4; charset=utf-8");
             exchange.sendResponseHeaders(OK, body.length);
             exchange.getResponseBody().write(body);
+        } catch (final RuntimeException failure) {
+            // The HTTP server would close the connection without a word.
+            LOG.error("the metrics cannot be read", failure);
         }
     }
 }
