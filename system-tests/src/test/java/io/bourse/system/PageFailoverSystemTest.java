@@ -50,6 +50,8 @@ final class PageFailoverSystemTest {
             enter(page, "Buy", "20.02", "1");
             assertThat(orders(page)).hasCount(3);
             assertThat(notices(page)).containsText("waits in the market");
+            Await.until("the last order in PostgreSQL", PATIENCE,
+                () -> exchange.database().number("select count(*) from orders_view where price = 20.02") > 0);
             assertEquals(3, exchange.database().number("select count(*) from orders_view where price between 20 and 20.02"));
             // The browser logs requests that met no gateway, or no leader.
             final List<String> messages = chromium.closePages();
