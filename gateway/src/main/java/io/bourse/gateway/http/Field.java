@@ -89,9 +89,7 @@ public record Field(String name, Kind kind, Map<String, Field> parts) {
     /** Converts a JSON value to text; 400 if it is not of this kind. */
     String textOf(final Object value) {
         return switch (value) {
-            case final String text when kind != Kind.DATA && text.length() > StrictJson.TEXT_LENGTH_MAX ->
-                throw HttpError.badRequest("BAD_JSON",
-                    "The field " + name + " is longer than " + StrictJson.TEXT_LENGTH_MAX + " characters.");
+            case final String text when isTooLong(text) -> throw tooLong("BAD_JSON");
             case final String text when kind != Kind.FLAG -> checked(text);
             case final StrictJson.NumberText number when NUMBERS.contains(kind) -> checked(number.text());
             case final Boolean flag when kind == Kind.FLAG -> flag.toString();
@@ -114,9 +112,8 @@ public record Field(String name, Kind kind, Map<String, Field> parts) {
                 if (text.isEmpty()) {
                     throw HttpError.badRequest("EMPTY_FIELD", "The field " + name + " is empty.");
                 }
-                if (kind != Kind.DATA && text.length() > StrictJson.TEXT_LENGTH_MAX) {
-                    throw HttpError.badRequest("FIELD_TOO_LONG",
-                        "The field " + name + " is longer than " + StrictJson.TEXT_LENGTH_MAX + " characters.");
+                if (isTooLong(text)) {
+                    throw tooLong("FIELD_TOO_LONG");
                 }
                 if (text.indexOf(0) >= 0) {
                     // PostgreSQL cannot store it.
@@ -125,6 +122,14 @@ public record Field(String name, Kind kind, Map<String, Field> parts) {
             }
         }
         return text;
+    }
+
+    private boolean isTooLong(final String text) {
+        return kind != Kind.DATA && text.length() > StrictJson.TEXT_LENGTH_MAX;
+    }
+
+    private HttpError tooLong(final String code) {
+        return HttpError.badRequest(code, "The field " + name + " is longer than " + StrictJson.TEXT_LENGTH_MAX + " characters.");
     }
 
     private void checkDecimal(final String text) {

@@ -1,8 +1,6 @@
 package io.bourse.gateway.http;
 
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
@@ -15,8 +13,8 @@ public final class OrderCounts {
     /** Orders of one account in a day at {@code /api/v3}. */
     public static final int MAX_DAY = 1_000_000;
 
-    private final Window seconds = new Window(TimeUnit.SECONDS.toMillis(10));
-    private final Window day = new Window(TimeUnit.DAYS.toMillis(1));
+    private final CountWindow seconds = new CountWindow(TimeUnit.SECONDS.toMillis(10));
+    private final CountWindow day = new CountWindow(TimeUnit.DAYS.toMillis(1));
     private final LongSupplier clockMs;
     private final int max10s;
     private final long maxDay;
@@ -41,8 +39,8 @@ public final class OrderCounts {
         if (day.count(accountId, nowMs) + count > maxDay) {
             throw tooMany(maxDay + " orders per 1 DAY", day.leftSeconds(nowMs));
         }
-        seconds.countByAccountId.merge(accountId, count, Integer::sum);
-        day.countByAccountId.merge(accountId, count, Integer::sum);
+        seconds.add(accountId, count);
+        day.add(accountId, count);
     }
 
     /** Adds the account's counts to the headers of an answer. */
@@ -59,27 +57,5 @@ public final class OrderCounts {
 
     private static HttpError tooMany(final String limit, final long leftSeconds) {
         return HttpError.tooMany("TOO_MANY_ORDERS", "Too many new orders; current limit is " + limit + ".", leftSeconds);
-    }
-
-    private static final class Window {
-        private final Map<Long, Integer> countByAccountId = new HashMap<>();
-        private final long lengthMs;
-        private long number;
-
-        private Window(final long lengthMs) {
-            this.lengthMs = lengthMs;
-        }
-
-        private int count(final long accountId, final long nowMs) {
-            if (nowMs / lengthMs != number) {
-                number = nowMs / lengthMs;
-                countByAccountId.clear();
-            }
-            return countByAccountId.getOrDefault(accountId, 0);
-        }
-
-        private long leftSeconds(final long nowMs) {
-            return TimeUnit.MILLISECONDS.toSeconds(lengthMs - nowMs % lengthMs) + 1;
-        }
     }
 }
