@@ -22,8 +22,8 @@
     <module>client</module>
     <module>engine</module>
     <module>cluster-node</module>
-    <module>market-data</module>
     <module>persistence</module>
+    <module>market-data</module>
     <module>gateway</module>
     <module>deploy</module>
     <module>benchmarks</module>

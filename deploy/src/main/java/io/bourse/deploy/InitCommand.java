@@ -67,6 +67,10 @@ final class InitCommand implements Callable<Integer> {
         + "USER_gateway, which cannot change history. Then only persistence gets the owner's password. Default: one role for all")
     private Path gatewayPasswordFile;
 
+    @Option(names = "--postgres-reader-password-file", paramLabel = "FILE", description = "File with the password of the role "
+        + "USER_reader, which only reads history, for market-data. Default: the role of the gateways")
+    private Path readerPasswordFile;
+
     @Option(names = "--redis-url", required = true, paramLabel = "URL",
         description = "redis://[user@]host[:port], or rediss:// for TLS. Use a dedicated Redis: it may be emptied at any time.")
     private String redisUrl;
@@ -184,6 +188,9 @@ final class InitCommand implements Callable<Integer> {
             }
             writer.section(HostRole.MARKET_DATA, "Writes Redis; one instance is active and the others stand by.", "-Xmx512m")
                 .secret("principal-key-file", key(keys, Principal.MARKET_DATA, consumers, host));
+            if (readerPasswordFile != null) {
+                postgresRole(writer, postgresUser + PostgresServer.READER_SUFFIX, readerPasswordFile, keys.readerPasswordFile());
+            }
         }
         writer.section(HostRole.OPERATOR, "How commands on this host, such as bourse status, reach the exchange.", "")
             .secret("principal-key-file", key(keys, Principal.ADMIN, List.copyOf(hosts()), host))

@@ -96,11 +96,13 @@ class HostFileTest {
     void shouldKeepThePasswordOfTheOwnerFromGateways() throws IOException {
         final Path out = temporary.resolve("hosts");
         assertEquals(0, init(out, "a.example,b.example,c.example", "--postgres-gateway-password-file",
-            Files.writeString(temporary.resolve("other"), "limited").toString()));
+            Files.writeString(temporary.resolve("other"), "limited").toString(), "--postgres-reader-password-file",
+            Files.writeString(temporary.resolve("third"), "least").toString()));
 
         assertFalse(files(out.resolve("c.example")).contains("secrets/postgres-password"));
         final HostFile host = HostFile.read(out.resolve("a.example/bourse.conf"));
-        assertEquals(List.of("bourse_gateway limited", "bourse p@ss word"), Stream.of(HostRole.GATEWAY, HostRole.PERSISTENCE)
+        assertEquals(List.of("bourse_gateway limited", "bourse p@ss word", "bourse_reader least"), Stream
+            .of(HostRole.GATEWAY, HostRole.PERSISTENCE, HostRole.MARKET_DATA)
             .map(role -> host.value(role, "postgres-user").orElseThrow() + " "
                 + Secrets.read(host.file(role, "postgres-password-file"))).toList());
     }

@@ -1,7 +1,6 @@
 package io.bourse.gateway;
 
 import io.bourse.client.rest.RestClient;
-import io.bourse.client.rest.RestClient.Answer;
 import io.bourse.gateway.testing.FixClient;
 import io.bourse.gateway.testing.TestExchange;
 import org.junit.jupiter.api.AfterAll;
@@ -12,9 +11,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import quickfix.field.Text;
 
-import java.net.Socket;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -33,9 +29,8 @@ class OutageTest {
     @BeforeAll
     static void start() throws Exception {
         exchange = TestExchange.start();
-        exchange.defineAssets("OUT", "OLD", "QUO");
+        exchange.defineAssets("OUT", "QUO");
         exchange.defineMarket("OUT", "QUO");
-        exchange.defineMarket("OLD", "QUO");
         gateway = exchange.gateway(2, "--fix-port", "0", "--identity", "signed", "--address-delay", "0");
         anybody = TestExchange.client(exchange.port());
     }
@@ -57,10 +52,10 @@ class OutageTest {
         final List<String> paths = List.of("/api/v1/depth?symbol=OUT_QUO", "/api/v1/tickers", "/api/v1/trades?symbol=OUT_QUO",
             "/api/v1/klines?symbol=OUT_QUO&interval=1m", "/api/v3/depth?symbol=OUTQUO", "/api/v3/avgPrice?symbol=OUTQUO",
             "/api/v3/ticker/price?symbol=OUTQUO", "/api/v3/klines?symbol=OUTQUO&interval=1m");
-        trade("OUT", "5");
+        exchange.trade("OUT", "QUO", "5");
         exchange.stopConsumers();
         try {
-            trade("OUT", "5.1");
+            exchange.trade("OUT", "QUO", "5.1");
             for (final String path : paths) {
                 TestExchange.await(() -> anybody.get(path).status() == 503);
             }
@@ -71,21 +66,6 @@ class OutageTest {
         }
         for (final String path : paths) {
             TestExchange.await(() -> anybody.get(path).status() == 200);
-        }
-    }
-
-    /** Redis is in this state after a start from a market snapshot. */
-    @Test
-    void shouldKnowTheLastPriceOfAMarketWithoutATradeInRedis() throws Exception {
-        trade("OLD", "7");
-        TestExchange.await(() -> "7".equals(anybody.get("/api/v1/tickers?symbol=OLD_QUO").text("lastPrice")));
-        try (Socket redis = new Socket("127.0.0.1", URI.create(exchange.option("--redis-url")).getPort())) {
-            TestExchange.await(() -> {
-                redis.getOutputStream().write("HDEL bourse:{md}:tickers OLD_QUO\r\n".getBytes(StandardCharsets.US_ASCII));
-                redis.getInputStream().readNBytes(":1\r\n".length());
-                final Answer ticker = anybody.get("/api/v1/tickers?symbol=OLD_QUO");
-                return "0 7".equals(ticker.text("trades") + " " + ticker.text("lastPrice"));
-            });
         }
     }
 
@@ -139,12 +119,5 @@ class OutageTest {
 
     private static void awaitNoLeader() throws Exception {
         TestExchange.await(() -> "no leader".equals(TestExchange.client(gateway.port()).get("/api/v1/health").text("cluster")));
-    }
-
-    private static void trade(final String base, final String price) throws Exception {
-        for (final String side : List.of("SELL", "BUY")) {
-            ok(exchange.trader(base, "QUO").post("/api/v1/order",
-                Map.of("market", base + "_QUO", "side", side, "price", price, "quantity", "1")));
-        }
     }
 }

@@ -1,5 +1,7 @@
 package io.bourse.marketdata;
 
+import io.bourse.persistence.History.KlineRow;
+
 /**
  * A one-minute bar in engine time. In Redis, the fields are stored as numbers in declaration order. Sums saturate at
  * {@link Long#MAX_VALUE}.
@@ -45,13 +47,34 @@ final class Bar {
         lastTradeId = trade.tradeId();
     }
 
+    /** Adds the earlier trades of the same minute. */
+    void prepend(final Bar earlier) {
+        openTicks = earlier.openTicks;
+        highTicks = Math.max(highTicks, earlier.highTicks);
+        lowTicks = Math.min(lowTicks, earlier.lowTicks);
+        quantityLots = saturatedSum(quantityLots, earlier.quantityLots);
+        quoteAmount = saturatedSum(quoteAmount, earlier.quoteAmount);
+        takerBuyLots = saturatedSum(takerBuyLots, earlier.takerBuyLots);
+        takerBuyQuote = saturatedSum(takerBuyQuote, earlier.takerBuyQuote);
+        tradeCount += earlier.tradeCount;
+        firstTradeId = earlier.firstTradeId;
+    }
+
     String text() {
         return StoredNumbers.text(minuteMs, openTicks, highTicks, lowTicks, closeTicks, quantityLots, quoteAmount,
             takerBuyLots, takerBuyQuote, tradeCount, firstTradeId, lastTradeId);
     }
 
     static Bar parse(final String text) {
-        final long[] numbers = StoredNumbers.parse(text, FIELDS);
+        return of(StoredNumbers.parse(text, FIELDS));
+    }
+
+    static Bar of(final KlineRow row) {
+        return of(row.startMs(), row.openTicks(), row.highTicks(), row.lowTicks(), row.closeTicks(), row.volumeLots(),
+            row.quoteVolume(), row.takerBuyLots(), row.takerBuyQuote(), row.tradeCount(), row.firstTradeId(), row.lastTradeId());
+    }
+
+    private static Bar of(final long... numbers) {
         final Bar bar = new Bar(numbers[0]);
         bar.openTicks = numbers[1];
         bar.highTicks = numbers[2];

@@ -55,7 +55,7 @@ public final class MarketData implements AutoCloseable {
             connection.onLost(() -> onEnd.accept(AeronConnection.EXIT_LOST));
             final EventSource.Opener source = ClusterEventSource.impatientOpener(connection.aeron(), options.endpoints(), key);
             final MarketDataAgent agent =
-                new MarketDataAgent(source, store, SystemEpochClock.INSTANCE, SystemNanoClock.INSTANCE);
+                new MarketDataAgent(source, store, options.pastTrades(), SystemEpochClock.INSTANCE, SystemNanoClock.INSTANCE);
             watch.onConnected(agent::onRedisConnected);
             final AgentRunner runner = new AgentRunner(
                 new BatchingIdleStrategy(MarketDataAgent.POLL_EVENTS_MAX),

@@ -12,6 +12,9 @@ import org.redisson.client.RedisException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import java.util.Map;
+import java.util.concurrent.Future;
+
 /**
  * Reads the event stream and updates Redis. Each write compares the checkpoint in Redis with the one this process wrote
  * last and replaces it in the same step. This detects a Redis that was flushed, restored or replaced, prevents duplicate
@@ -34,6 +37,8 @@ final class MarketDataAgent implements Agent {
     static final long BEAT_NS = 1_000_000_000L;
     /** Without events, a minute ends this long after its end by the system clock. */
     static final long MINUTE_GRACE_MS = 2_000;
+    /** How long the first write waits for {@link PastTrades}. Books must not depend on PostgreSQL. */
+    static final long PAST_WAIT_NS = 5_000_000_000L;
     /** Initial delay after an error; it doubles with each further error. */
     static final long BACK_OFF_MIN_NS = 100_000_000L;
     /** Maximum delay after an error. */
@@ -45,6 +50,7 @@ final class MarketDataAgent implements Agent {
 
     private final EventSource.Opener source;
     private final RedisStore store;
+    private final PastTrades pastTrades;
     private final EpochClock epochClock;
     private final NanoClock nanoClock;
     private final WritePacer pacer = new WritePacer(WRITE_INTERVAL_NS_MAX);
@@ -52,6 +58,7 @@ final class MarketDataAgent implements Agent {
     private PublicView view = new PublicView();
     private ViewWriter writer;
     private EventSource feed;
+    private Future<Map<Integer, PastTrades.Past>> past;
     private StoredCheckpoint written;
     private String writtenText = "";
     private StoredCheckpoint inFlight;
@@ -72,9 +79,11 @@ final class MarketDataAgent implements Agent {
     private volatile boolean isCheckWanted;
 
     MarketDataAgent(
-        final EventSource.Opener source, final RedisStore store, final EpochClock epochClock, final NanoClock nanoClock) {
+        final EventSource.Opener source, final RedisStore store, final PastTrades pastTrades, final EpochClock epochClock,
+        final NanoClock nanoClock) {
         this.source = source;
         this.store = store;
+        this.pastTrades = pastTrades;
         this.epochClock = epochClock;
         this.nanoClock = nanoClock;
         retryAtNs = nanoClock.nanoTime();
@@ -112,6 +121,10 @@ final class MarketDataAgent implements Agent {
             throw e;
         } catch (final RuntimeException e) {
             closeFeed();
+            if (view.isAwaitingSnapshot()) {
+                // It has no checkpoint, and would count its trades twice.
+                useView(PublicView.fromNextSnapshot(), nowNs);
+            }
             backOff(nowNs, "cannot go on", e);
             return 0;
         }
@@ -120,6 +133,7 @@ final class MarketDataAgent implements Agent {
     @Override
     public void onClose() {
         closeFeed();
+        cancelPast();
         store.close();
     }
 
@@ -169,6 +183,7 @@ final class MarketDataAgent implements Agent {
 
     private void useView(final PublicView newView, final long nowNs) {
         closeFeed();
+        cancelPast();
         view = newView;
         writer = new ViewWriter(view, nowNs);
         inFlight = null;
@@ -179,10 +194,37 @@ final class MarketDataAgent implements Agent {
         final int events = poll();
         view.clearChanges();
         // Write only when the view is current: readers that have seen newer books must not receive older ones.
-        if (view.isAtBoundary() && view.eventSequence() > 0 && feed.isCurrent()) {
+        if (!view.isAtBoundary() || view.eventSequence() == 0 || !feed.isCurrent()) {
+            return events;
+        }
+        if (view.lastMissedEvent() > 0 && past == null) {
+            past = pastTrades.read(view);
+            stateSinceNs = nowNs;
+        }
+        if (past == null || addPast()) {
+            enter(State.REWRITE, nowNs);
+        } else if (nowNs - stateSinceNs >= PAST_WAIT_NS) {
+            LOGGER.warn("tickers and newest trades are incomplete until PostgreSQL has event {}", view.lastMissedEvent());
             enter(State.REWRITE, nowNs);
         }
         return events;
+    }
+
+    /** Adds the earlier trades to the view if they have just arrived. */
+    private boolean addPast() {
+        if (past == null || !past.isDone()) {
+            return false;
+        }
+        view.prepend(past.resultNow());
+        past = null;
+        return true;
+    }
+
+    private void cancelPast() {
+        if (past != null) {
+            past.cancel(true);
+            past = null;
+        }
     }
 
     private int rewrite(final long nowNs) {
@@ -222,6 +264,8 @@ final class MarketDataAgent implements Agent {
         }
         if (writer.isTooMuch()) {
             LOGGER.warn("one command made too many trades to publish individually, event={}", view.eventSequence());
+        }
+        if (addPast() || writer.isTooMuch()) {
             isSeizing = true;
             enter(State.REWRITE, nowNs);
             return 1;
@@ -337,8 +381,7 @@ final class MarketDataAgent implements Agent {
         if (state == State.FOLLOW) {
             feed.confirm(written.event().nextPosition());
         }
-        final int events = feed.poll(POLL_EVENTS_MAX);
-        return events;
+        return feed.poll(POLL_EVENTS_MAX);
     }
 
     private void enter(final State newState, final long nowNs) {
@@ -381,7 +424,7 @@ final class MarketDataAgent implements Agent {
         }
     }
 
-    /** The required events were removed. Books come from a market snapshot, trades from the events that remain. */
+    /** The required events were removed. Books come from a market snapshot, trades from later events and PostgreSQL. */
     private void onEventsRemoved(final long nowNs, final EventsRemovedException error) {
         LOGGER.warn("begins with a snapshot of the market and the trades that members still have: {}", error.getMessage());
         begin(PublicView.fromNextSnapshot(), isSeizing || isRestored, nowNs);

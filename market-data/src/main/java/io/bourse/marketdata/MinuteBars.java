@@ -36,6 +36,17 @@ final class MinuteBars {
         bars.addLast(bar);
     }
 
+    /** Adds the bars, oldest first, of trades that precede all known ones. */
+    void prepend(final List<Bar> earlier) {
+        for (final Bar bar : earlier.reversed()) {
+            if (!bars.isEmpty() && bars.getFirst().minuteMs() == bar.minuteMs()) {
+                bars.getFirst().prepend(bar);
+            } else {
+                bars.addFirst(bar);
+            }
+        }
+    }
+
     /** Removes the bars that are expired at the start of a minute. */
     void expire(final long minuteMs) {
         while (!bars.isEmpty() && bars.peekFirst().minuteMs() <= minuteMs - RETENTION_MS) {

@@ -21,6 +21,7 @@ final class PublicMarket {
     private final ArrayDeque<PublicTrade> trades = new ArrayDeque<>();
     private final List<PublicTrade> newTrades = new ArrayList<>();
     private Instrument instrument;
+    private long firstTradeId;
     private long lastUpdateId;
     private long writtenUpdateId;
     private boolean definitionChanged = true;
@@ -46,6 +47,9 @@ final class PublicMarket {
     }
 
     void onTrade(final PublicTrade trade) {
+        if (firstTradeId == 0) {
+            firstTradeId = trade.tradeId();
+        }
         keep(trade);
         bars.add(trade);
         if (newTrades.size() < NEW_TRADES_MAX) {
@@ -71,6 +75,12 @@ final class PublicMarket {
             throw new MarketDataException("trades in Redis out of order: " + trade.text());
         }
         keep(trade);
+    }
+
+    /** Adds what happened before {@link #firstTradeId}. It is not tracked as a change. */
+    void prepend(final PastTrades.Past past) {
+        past.trades().reversed().stream().limit(TRADES_KEPT - trades.size()).forEachOrdered(trades::addFirst);
+        bars.prepend(past.bars());
     }
 
     /** Completes a restore. The restored state counts as written, but the ticker is published again. */
@@ -118,6 +128,11 @@ final class PublicMarket {
     /** Newest {@link #TRADES_KEPT} trades, oldest first. */
     Iterable<PublicTrade> trades() {
         return trades;
+    }
+
+    /** Id of the first trade that came from an event; 0 before it. */
+    long firstTradeId() {
+        return firstTradeId;
     }
 
     /** Newest trade; null before the first one. */

@@ -61,6 +61,7 @@ final class PublicView implements EventHandler {
     private final MarketSnapshotLevelDecoder snapshotLevel = new MarketSnapshotLevelDecoder();
     private long openMinuteMs;
     private long engineTimeMs;
+    private long lastMissedEvent;
     private boolean atBoundary = true;
     private boolean isAwaitingSnapshot;
     private boolean isInSnapshot;
@@ -92,6 +93,20 @@ final class PublicView implements EventHandler {
         return isAwaitingSnapshot;
     }
 
+    /** Sequence of the newest event whose trades this view lacks; 0 if it lacks none. */
+    long lastMissedEvent() {
+        return lastMissedEvent;
+    }
+
+    /** Adds the trades up to {@link #lastMissedEvent}, by instrument id. */
+    void prepend(final Map<Integer, PastTrades.Past> pasts) {
+        pasts.forEach((instrumentId, past) -> {
+            market(instrumentId).prepend(past);
+            market(instrumentId).onMinute(openMinuteMs);
+        });
+        lastMissedEvent = 0;
+    }
+
     /** @throws InconsistentEventsException if the event contradicts the events before it */
     @Override
     public void onEvent(
@@ -99,6 +114,9 @@ final class PublicView implements EventHandler {
         final long sequence = checkpoint.eventSequence();
         final int templateId = EventFrame.templateId(buffer, offset);
         if (isAwaitingSnapshot) {
+            if (lastMissedEvent == 0) {
+                lastMissedEvent = sequence - 1;
+            }
             if (templateId == TradeDecoder.TEMPLATE_ID) {
                 engineTimeMs = EventFrame.timestampNs(buffer, offset) / NS_PER_MS;
                 apply(buffer, offset, length);

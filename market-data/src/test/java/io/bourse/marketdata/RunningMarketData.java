@@ -30,7 +30,7 @@ final class RunningMarketData implements AutoCloseable {
     private RunningMarketData(final TestStream stream, final EventSource.Opener source, final String redisUrl) {
         final RedisWatch watch = new RedisWatch();
         final MarketDataAgent agent = new MarketDataAgent(source,
-            new RedisStore(RedisClient.connect(redisUrl, "test-market-data", watch)), stream::timeMs,
+            new RedisStore(RedisClient.connect(redisUrl, "test-market-data", watch)), new PastTrades(null), stream::timeMs,
             SystemNanoClock.INSTANCE);
         watch.onConnected(agent::onRedisConnected);
         runner = new AgentRunner(new BackoffIdleStrategy(1, 1, 10_000, 1_000_000), errors::add, null, agent);

@@ -1,6 +1,7 @@
 package io.bourse.persistence;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.bourse.client.EventCheckpoint;
 import io.bourse.persistence.jooq.Routines;
 import io.bourse.persistence.jooq.enums.TransferStatus;
 import io.bourse.persistence.jooq.tables.records.LedgerEntriesRecord;
@@ -235,6 +236,12 @@ public final class History implements AutoCloseable {
         return CheckpointTable.eventSequence(dsl);
     }
 
+    /** Whether the rows of an event are committed. The epoch identifies the exchange. */
+    public boolean hasEvent(final long epoch, final long eventSequence) {
+        final EventCheckpoint stored = CheckpointTable.read(dsl);
+        return stored.epoch() == epoch && stored.eventSequence() >= eventSequence;
+    }
+
     /** How current the tables are. */
     public Progress progress() {
         return CheckpointTable.progress(dsl);
@@ -248,6 +255,13 @@ public final class History implements AutoCloseable {
     /** Id of the first trade of an instrument at or after a time; if there is none, the id after the last trade. */
     public long firstTradeId(final int instrumentId, final long fromNs) {
         return Routines.firstTradeId(dsl.configuration(), instrumentId, fromNs);
+    }
+
+    /** Id of the newest trade of an instrument up to an event; 0 if there is none. The duration grows with the later trades. */
+    public long lastTradeId(final int instrumentId, final long eventSequence) {
+        return dsl.select(TRADES.TRADE_ID).from(TRADES)
+            .where(TRADES.INSTRUMENT_ID.eq(instrumentId)).and(TRADES.EVENT_SEQUENCE.le(eventSequence))
+            .orderBy(TRADES.TRADE_ID.desc()).limit(1).fetchOptional(TRADES.TRADE_ID).orElse(0L);
     }
 
     /**

@@ -70,8 +70,6 @@ public final class PersistenceOptions extends ClientOptions {
     protected void validate() {
         requireRange("--batch-events", batchEvents, 1, PersistenceAgent.BATCH_EVENTS_MAX, "");
         requireRange("--commit-interval-ms", commitIntervalMs, 0, 1000, "");
-        if (!postgresUrl.startsWith(Postgres.URL_PREFIX)) {
-            throw new IllegalArgumentException("--postgres-url must begin with " + Postgres.URL_PREFIX + ", not " + postgresUrl);
-        }
+        Postgres.requireUrl(postgresUrl);
     }
 }

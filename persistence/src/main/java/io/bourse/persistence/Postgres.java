@@ -47,11 +47,16 @@ public record Postgres(String url, String user, String password) {
     }
 
     public Postgres {
-        if (url == null || !url.startsWith(URL_PREFIX)) {
-            throw new IllegalArgumentException("the PostgreSQL URL must begin with " + URL_PREFIX + ", not: " + url);
-        }
+        requireUrl(url);
         if (user == null || user.isBlank()) {
             throw new IllegalArgumentException("a PostgreSQL user is needed for " + url);
+        }
+    }
+
+    /** @throws IllegalArgumentException if the text is not a URL of PostgreSQL */
+    public static void requireUrl(final String url) {
+        if (url == null || !url.startsWith(URL_PREFIX)) {
+            throw new IllegalArgumentException("--postgres-url must begin with " + URL_PREFIX + ", not " + url);
         }
     }
 

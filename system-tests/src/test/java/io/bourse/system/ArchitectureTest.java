@@ -99,9 +99,9 @@ final class ArchitectureTest {
     }
 
     @Test
-    void shouldLetConsumersKnowOnlyTheClientAndTheSchema() {
+    void shouldLetConsumersKnowNeitherTheNodeNorTheGateway() {
         check(noClasses().that().resideInAPackage(MARKET_DATA).should().dependOnClassesThat().resideInAnyPackage(
-            ENGINE, SERVICE, NODE, GATEWAY, PERSISTENCE, DEPLOY));
+            ENGINE, SERVICE, NODE, GATEWAY, DEPLOY));
         check(noClasses().that().resideInAPackage(PERSISTENCE).should().dependOnClassesThat().resideInAnyPackage(
             ENGINE, SERVICE, NODE, GATEWAY, MARKET_DATA, DEPLOY));
     }

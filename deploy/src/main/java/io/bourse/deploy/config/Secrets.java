@@ -43,6 +43,11 @@ public record Secrets(Path folder) {
         return file("postgres-gateway-password");
     }
 
+    /** File with the password of the PostgreSQL role of market-data. */
+    public Path readerPasswordFile() {
+        return file("postgres-reader-password");
+    }
+
     /** File with the secret that signs requests to the play wallet. */
     public Path webhookSecretFile() {
         return file("webhook-secret");

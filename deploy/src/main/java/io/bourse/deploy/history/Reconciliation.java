@@ -154,7 +154,7 @@ final class Reconciliation {
             } else if (kind == RecordKind.INSTRUMENT) {
                 final StoredBooks.Book book = books.get((int) fields.get("instrumentId"));
                 final long newest = fields.get("lastTradeId");
-                // If the book in Redis was built from a market snapshot, it has no earlier trades.
+                // A rebuilt Redis has no trade of a market whose last one was archived.
                 compare(trades, book != null && (book.lastTradeId() == newest || book.lastTradeId() == 0), () -> "instrument " +
                     fields.get("instrumentId") + ": the newest trade of the engine is " + newest + ", Redis has " +
                     (book == null ? "no such market" : book.lastTradeId()));

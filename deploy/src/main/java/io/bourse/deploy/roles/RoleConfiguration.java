@@ -97,6 +97,7 @@ public record RoleConfiguration(String name, List<String> jvmOptions, String mai
         return new Builder(name(MARKET_DATA, number), "io.bourse.marketdata.MarketData")
             .principal(settings, Principal.MARKET_DATA, number)
             .cluster(settings).aeron(aeronDir).redis(settings, servers)
+            .postgres(servers, PostgresServer.USER + PostgresServer.READER_SUFFIX, secrets(settings).readerPasswordFile())
             .build();
     }
 

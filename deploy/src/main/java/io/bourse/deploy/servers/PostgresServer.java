@@ -32,6 +32,8 @@ public final class PostgresServer implements AutoCloseable {
     public static final String USER = "bourse";
     /** Ending of the name of the role of gateways. Persistence grants its privileges. */
     public static final String GATEWAY_SUFFIX = "_gateway";
+    /** The same for the role of market-data, which only reads history. */
+    public static final String READER_SUFFIX = "_reader";
 
     private static final String SUPERUSER = "postgres";
     /** Marks a folder with its own superuser. In older folders it is {@link #USER}, which PostgreSQL refuses to demote. */
@@ -259,6 +261,7 @@ public final class PostgresServer implements AutoCloseable {
         try (Connection connection = connect(superuser); Statement statement = connection.createStatement()) {
             createRole(statement, USER, secrets.postgresPasswordFile());
             createRole(statement, USER + GATEWAY_SUFFIX, secrets.gatewayPasswordFile());
+            createRole(statement, USER + READER_SUFFIX, secrets.readerPasswordFile());
             if (!statement.executeQuery("select 1 from pg_database where datname = '" + USER + "'").next()) {
                 statement.execute("create database " + USER + " owner " + USER);
             }

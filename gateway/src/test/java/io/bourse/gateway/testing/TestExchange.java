@@ -77,7 +77,8 @@ public final class TestExchange implements AutoCloseable {
         startMember();
         opened.push(this::stopMember);
         persistenceArguments = with(cluster, "--postgres-url", postgresUrl, "--principal-key-file", keyFile("persist-1"));
-        marketDataArguments = with(cluster, "--redis-url", redisUrl, "--principal-key-file", keyFile("md-1"));
+        marketDataArguments = with(cluster, "--redis-url", redisUrl, "--postgres-url", postgresUrl,
+            "--principal-key-file", keyFile("md-1"));
         opened.push(this::stopConsumers);
         startConsumers();
 
@@ -181,6 +182,14 @@ public final class TestExchange implements AutoCloseable {
             ok(user.post("/api/v1/user/deposit", Map.of("asset", asset, "quantity", "100000", "idempotency_key", asset)));
         }
         return user;
+    }
+
+    /** Lets two new users trade one unit. */
+    public void trade(final String base, final String quote, final String price) throws Exception {
+        for (final String side : List.of("SELL", "BUY")) {
+            ok(trader(base, quote).post("/api/v1/order",
+                Map.of("market", base + "_" + quote, "side", side, "price", price, "quantity", "1")));
+        }
     }
 
     /** Starts another gateway, with options of name and value, and waits until it is healthy. It ends with the exchange. */

@@ -83,13 +83,13 @@ final class MarketResource {
         // Bars from the start time on, or without one the newest.
         final long startMs = timeMs(parameters.number("startTime", 0));
         final Instrument instrument = instrument(call);
-        return HttpAnswer.ok(PublicPrices.klines(services, instrument, interval, startMs, endMs, limit)
+        return HttpAnswer.ok(PublicBars.klines(services, instrument, interval, startMs, endMs, limit)
             .stream().map(bar -> kline(instrument, bar)).toList());
     }
 
     private HttpAnswer tickers(final HttpCall call) {
-        return HttpAnswer.ok(call.parameters().text("symbol") == null
-            ? PublicPrices.tickers(services) : PublicPrices.ticker(services, instrument(call)));
+        return HttpAnswer.jsonText(call.parameters().text("symbol") == null
+            ? services.reader().tickers() : services.reader().ticker(instrument(call).symbol()));
     }
 
     private Instrument instrument(final HttpCall call) {

@@ -10,7 +10,7 @@ import io.bourse.gateway.http.OrderCounts;
 import io.bourse.gateway.http.RequestWeights;
 import io.bourse.gateway.http.v1.KlineInterval;
 import io.bourse.gateway.http.v1.OrderForm;
-import io.bourse.gateway.http.v1.PublicPrices;
+import io.bourse.gateway.http.v1.PublicBars;
 import io.bourse.gateway.http.v1.ReadYourWrites;
 import io.bourse.gateway.http.v1.Services;
 import io.bourse.gateway.http.v3.CompatibleApi.Endpoint;
@@ -207,7 +207,7 @@ final class MarketEndpoints {
         final long toMs = Math.min(call.form().number("endTime", Long.MAX_VALUE - 1), System.currentTimeMillis()) + 1;
         final Instrument instrument = instrument(call);
         return HttpAnswer.ok(
-            PublicPrices.klines(services, instrument, interval, fromMs, toMs, limit).stream().map(bar -> List.of(
+            PublicBars.klines(services, instrument, interval, fromMs, toMs, limit).stream().map(bar -> List.of(
                 bar.startMs(), instrument.priceText(bar.openTicks()), instrument.priceText(bar.highTicks()),
                 instrument.priceText(bar.lowTicks()), instrument.priceText(bar.closeTicks()),
                 instrument.quantityText(bar.volumeLots()), bar.endMs() - 1, instrument.quoteText(bar.quoteVolume()),

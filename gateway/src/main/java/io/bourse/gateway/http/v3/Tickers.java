@@ -3,7 +3,7 @@ package io.bourse.gateway.http.v3;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.Instrument;
 import io.bourse.gateway.http.Json;
-import io.bourse.gateway.http.v1.PublicPrices;
+import io.bourse.gateway.http.v1.PublicBars;
 import io.bourse.gateway.http.v1.Services;
 import io.bourse.persistence.History;
 import io.bourse.persistence.History.KlineRow;
@@ -68,7 +68,7 @@ final class Tickers {
      */
     Map<String, Object> since(final Instrument instrument, final long fromMs, final String interval) {
         final List<KlineRow> bars =
-            PublicPrices.klines(services, instrument, interval, fromMs, Long.MAX_VALUE, History.LIMIT_MAX);
+            PublicBars.klines(services, instrument, interval, fromMs, Long.MAX_VALUE, History.LIMIT_MAX);
         final List<KlineRow> traded = bars.stream().filter(bar -> bar.tradeCount() > 0).toList();
         final long closeTicks = bars.isEmpty() ? 0 : bars.getLast().closeTicks();
         final long openTicks = traded.isEmpty() ? closeTicks : traded.getFirst().openTicks();
@@ -99,7 +99,7 @@ final class Tickers {
     }
 
     private JsonNode ticker(final Instrument instrument) {
-        return PublicPrices.ticker(services, instrument);
+        return Json.tree(services.reader().ticker(instrument.symbol()));
     }
 
     private static String average(final String quoteVolume, final String volume, final String otherwise) {

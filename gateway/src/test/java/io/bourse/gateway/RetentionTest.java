@@ -1,0 +1,56 @@
+package io.bourse.gateway;
+
+import io.bourse.client.rest.RestClient;
+import io.bourse.gateway.testing.PolledClient;
+import io.bourse.gateway.testing.TestExchange;
+import io.bourse.marketdata.RebuildRequest;
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+import static io.bourse.gateway.testing.TestExchange.ok;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+/** Market data after the members have removed their first events. */
+class RetentionTest {
+    private static final List<String> PATHS = List.of("tickers", "trades?symbol=OLD_QUO", "trades?symbol=BIN_QUO",
+        "depth?symbol=BIN_QUO");
+
+    @Test
+    void shouldRebuildRedisAsItWas() throws Exception {
+        try (TestExchange exchange =
+            TestExchange.start("--segment-length", "4", "--event-history", "0", "--housekeeping-interval", "1")) {
+            exchange.defineAssets("BIN", "OLD", "QUO");
+            exchange.defineMarket("BIN", "QUO");
+            exchange.defineMarket("OLD", "QUO");
+            exchange.trade("OLD", "QUO", "7");
+            exchange.trade("BIN", "QUO", "5");
+            final Gateway gateway = exchange.gateway(2, "--binary-port", "0", "--binary-requests-per-second", "1000000");
+            try (PolledClient trader = new PolledClient(exchange.trader(), gateway.binaryPort())) {
+                trader.exchangeOrders(18, 500);
+            }
+            TestExchange.await(exchange::hasRemovedEvents);
+            exchange.trade("BIN", "QUO", "6");
+            final RestClient anybody = TestExchange.client(exchange.port());
+            TestExchange.await(() -> "6".equals(anybody.get("/api/v1/tickers?symbol=BIN_QUO").text("lastPrice")));
+            final List<String> before = marketData(anybody);
+
+            RebuildRequest.run(exchange.option("--redis-url"), TimeUnit.SECONDS.toNanos(30));
+            assertEquals(before, marketData(anybody));
+
+            exchange.pausePostgres();
+            try {
+                RebuildRequest.run(exchange.option("--redis-url"), TimeUnit.SECONDS.toNanos(30));
+                assertEquals(before.getLast(), ok(anybody.get("/api/v1/" + PATHS.getLast())).body());
+            } finally {
+                exchange.resumePostgres();
+            }
+            TestExchange.await(() -> before.equals(marketData(anybody)));
+        }
+    }
+
+    private static List<String> marketData(final RestClient client) {
+        return PATHS.stream().map(path -> client.get("/api/v1/" + path).body()).toList();
+    }
+}
