@@ -150,6 +150,24 @@ class LongHistoryTest {
     }
 
     @Test
+    void shouldRestoreAndMigrateAnExportOfAnEarlierVersion() throws Exception {
+        final Postgres earlier = TestPostgres.shared().newEmptyDatabase();
+        Migrations.migrate(earlier, "490");
+        TestPostgres.execute(earlier, """
+            insert into months values (1735689600000000000);
+            select update_partitions();
+            insert into trades values (1, 1, 1, 10, 2, 20, 1, 2, 1, 2, 0, 0, 'BUY', 1735689600000000000);
+            insert into klines values (1, '1m', 1735689600000, 10, 10, 10, 10, 2, 20, 1)""");
+        DatabaseExport.write(earlier, folder.resolve("earlier"));
+        final Postgres restored = TestPostgres.shared().newEmptyDatabase();
+
+        DatabaseExport.restore(restored, folder.resolve("earlier"), folder.resolve("earlier"));
+        Migrations.run(restored);
+
+        assertEquals(2, TestPostgres.count(restored, "select taker_buy_lots from klines"));
+    }
+
+    @Test
     void shouldRestoreFromAFullExportLaterUsersAndEvents() throws Exception {
         final ExportHeader full = DatabaseExport.write(database, folder.resolve("full"));
         TestPostgres.execute(database, "insert into audit_log (address, action, request) values ('', 'later', '{}')");

@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -89,6 +90,14 @@ class HistorySystemTest {
             direction + units(level.get(0), book.get("tickSize")), units(level.get(1), book.get("stepSize")))));
         assertEquals(expected, replayed);
         assertTrue(rows.stream().anyMatch(row -> "4".equals(row[1])), "executions");
+
+        final String picture =
+            exchange.command("book", "SOL_USDC", "--levels", "1", "--event", book.get("eventSequence").asText()).ok().output();
+        assertEquals(
+            Stream.of("ask", "bid").map(side -> side + " " + book.at("/" + side + "s/0/0").asText()).toList(),
+            picture.lines().filter(line -> line.matches("(ask|bid) .*")).map(line -> line.split(" +"))
+                .map(words -> words[0] + " " + words[1]).toList());
+        assertTrue(picture.contains("#".repeat(40)), picture);
     }
 
     private static long units(final JsonNode number, final JsonNode unit) {

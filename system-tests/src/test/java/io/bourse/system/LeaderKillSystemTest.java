@@ -38,6 +38,7 @@ final class LeaderKillSystemTest {
     private final Progress progress = new Progress();
     private final DepthBook book = new DepthBook();
     private final ConcurrentLinkedQueue<JsonNode> publicTrades = new ConcurrentLinkedQueue<>();
+    private final ConcurrentLinkedQueue<JsonNode> closedBars = new ConcurrentLinkedQueue<>();
     private final List<Long> leaderGapsMs = new ArrayList<>();
 
     @Test
@@ -46,13 +47,15 @@ final class LeaderKillSystemTest {
             Figures.note("separate processes: first start " + exchange.up() + " ms");
             startTrading(exchange);
             final Observed before;
-            try (StreamClient stream = StreamClient.listen(exchange.url(), this::onFrame, "depth." + MARKET, "trade." + MARKET)) {
+            try (StreamClient stream = StreamClient.listen(
+                exchange.url(), this::onFrame, "depth." + MARKET, "trade." + MARKET, "kline_1s." + MARKET)) {
                 joinBook(exchange);
                 tradeThroughFaults(exchange);
                 stopTrading();
                 assertEquals(List.of(), stream.faults());
                 before = check(exchange, "after the faults");
                 checkMarketData(exchange, before);
+                checkBars(exchange);
             }
             assertEnoughHappened(before);
 
@@ -102,8 +105,10 @@ final class LeaderKillSystemTest {
     private void onFrame(final StreamClient.Frame frame) {
         if (frame.stream().startsWith("depth.")) {
             book.onIncrement(frame.data());
-        } else {
+        } else if (frame.stream().startsWith("trade.")) {
             publicTrades.add(frame.data());
+        } else if (frame.data().at("/k/x").asBoolean()) {
+            closedBars.add(frame.data().path("k"));
         }
     }
 
@@ -229,6 +234,19 @@ final class LeaderKillSystemTest {
         }
         Figures.note("WebSocket through all faults: " + book.incrementCount() + " depth increments and " + publicTrades.size() +
             " trades without a gap");
+    }
+
+    /** Each second was closed once, and no trade was added to it afterwards. */
+    private void checkBars(final ExchangeProcess exchange) {
+        final long nowMs = System.currentTimeMillis();
+        Await.until("the bars until now", PATIENCE, () -> closedBars.stream().anyMatch(bar -> bar.path("t").asLong() > nowMs));
+        final List<JsonNode> closed = List.copyOf(closedBars);
+        final JsonNode stored = RestClient.anonymous(exchange.url()).get("/api/v1/klines?interval=1s&symbol=" + MARKET +
+            "&limit=" + closed.size() + "&startTime=" + closed.getFirst().path("t")).ok().json();
+        assertEquals(stored.findValues("start"), closed.stream().map(bar -> bar.path("t")).toList());
+        assertEquals(stored.findValues("volume"), closed.stream().map(bar -> bar.path("v")).toList());
+        assertEquals(stored.findValues("close"), closed.stream().map(bar -> bar.path("c")).toList());
+        assertTrue(closed.stream().mapToInt(bar -> bar.path("n").asInt()).sum() >= publicTrades.size() / 2, closed::toString);
     }
 
     /** Checks that the public depth equals the sum of the open orders. There is no stream to compare with here. */
