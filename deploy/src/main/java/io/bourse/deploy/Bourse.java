@@ -51,6 +51,7 @@ public final class Bourse implements Runnable {
     static int execute(final String... args) {
         return new CommandLine(new Bourse())
             .setCaseInsensitiveEnumValuesAllowed(true)
+            .setExecutionStrategy(new CommandAudit())
             .setExecutionExceptionHandler((failure, command, result) -> report(failure, command))
             .execute(args);
     }

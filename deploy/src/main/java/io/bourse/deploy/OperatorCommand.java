@@ -11,7 +11,6 @@ import io.bourse.deploy.local.OperatorAccount;
 import io.bourse.deploy.process.StartupException;
 import io.bourse.deploy.servers.PostgresServer;
 import io.bourse.deploy.servers.RunFile;
-import io.bourse.persistence.AuditLog;
 import io.bourse.persistence.Operators;
 import io.bourse.persistence.Users;
 import org.jooq.exception.DataAccessException;
@@ -139,12 +138,11 @@ final class OperatorCommand implements Runnable {
         }
     }
 
-    /** Runs a change between its two entries in the audit log. The address of the entry is the user of the operating system. */
+    /** Runs a change between its two entries in the audit log. */
     private static void audited(
         final TargetOption target, final String action, final String subject, final Consumer<Users> work) {
         withUsers(target, users -> {
-            final AuditLog.Actor actor = new AuditLog.Actor(null, null, "shell of " + System.getProperty("user.name"));
-            final long entryId = users.auditLog().begin(actor, "bourse operator " + action, subject, "{}");
+            final long entryId = users.auditLog().begin(CommandAudit.actor(target), "bourse operator " + action, subject, "{}");
             try {
                 work.accept(users);
             } catch (final StartupException refused) {

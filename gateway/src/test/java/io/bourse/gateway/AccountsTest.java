@@ -322,7 +322,9 @@ class AccountsTest {
     @Test
     void shouldTellOperatorsWhoDidWhatFromWhere() throws Exception {
         final Person person = person();
-        person.logIn();
+        ok(person.logIn().delete("/api/v1/session"));
+        assertEquals(List.of("DELETE /api/v1/session", "POST /api/v1/users"),
+            ok(operator.get("/api/v1/admin/audit?subject=" + person.userId)).json().findValuesAsText("action"));
         refused(401, "NOT_AUTHENTICATED",
             anybody.post("/api/v1/session", Map.of("username", person.name, "password", "a guess")));
         ok(operator.post("/api/v1/admin/markets/" + MARKET + "/state", Map.of("state", "CANCEL_ONLY")));

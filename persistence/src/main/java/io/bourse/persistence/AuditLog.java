@@ -25,6 +25,11 @@ public final class AuditLog {
         this.dsl = dsl;
     }
 
+    /** The log of a database, without a pool of connections. */
+    public static AuditLog of(final Postgres postgres) {
+        return new AuditLog(postgres.dsl("bourse-audit"));
+    }
+
     /**
      * The originator of a request.
      *

@@ -95,7 +95,8 @@ public final class DatabaseExport {
             Connection connection = postgres.openForLongWork("bourse-restore");
             Statement statement = connection.createStatement()) {
             if (!tables(statement).isEmpty() && number(statement,
-                "select event_sequence + (select count(*) from users) from " + Rebuild.CHECKPOINT) > 0) {
+                "select event_sequence + (select count(*) from users) + (select count(*) from audit_log) from " +
+                    Rebuild.CHECKPOINT) > 0) {
                 throw new IllegalStateException("the database " + postgres + " holds an exchange: restore into an empty one");
             }
             Migrations.migrate(postgres, version(zip));

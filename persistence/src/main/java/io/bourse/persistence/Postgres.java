@@ -7,6 +7,8 @@ import org.jooq.SQLDialect;
 import org.jooq.conf.Settings;
 import org.jooq.exception.DataAccessException;
 import org.jooq.impl.DSL;
+import org.postgresql.PGProperty;
+import org.postgresql.ds.PGSimpleDataSource;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -76,6 +78,18 @@ public record Postgres(String url, String user, String password) {
 
     static DSLContext dsl(final DataSource pool) {
         return DSL.using(pool, SQLDialect.POSTGRES, settings());
+    }
+
+    /** For a few statements: each has a connection of its own. */
+    DSLContext dsl(final String applicationName) {
+        final PGSimpleDataSource source = new PGSimpleDataSource();
+        source.setUrl(url);
+        properties(applicationName).forEach((name, value) -> {
+            if (!url.contains(name + "=")) {
+                source.setProperty(PGProperty.forName((String) name), (String) value);
+            }
+        });
+        return dsl(source);
     }
 
     /** Converts a jOOQ exception to a JDBC exception. */

@@ -9,10 +9,13 @@ import io.bourse.gateway.http.HttpCall;
 import io.bourse.gateway.http.HttpError;
 import io.bourse.gateway.http.Json;
 import io.bourse.gateway.http.Route;
+import io.bourse.gateway.http.identity.Audit;
 import io.bourse.gateway.http.identity.Authenticator;
+import io.bourse.persistence.AuditLog;
 import io.bourse.persistence.Users;
 
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 
 import static io.bourse.gateway.http.HttpErrors.awaitOk;
@@ -57,7 +60,7 @@ final class SignUpResource {
         final String network = call.request().network();
         if (username == null) {
             services.signUpLimit().onSignUp(network);
-            return signUp(null, null);
+            return signUp(call, null, null);
         }
         if (!username.matches("[A-Za-z0-9_.@+-]{3,64}")) {
             throw HttpError.badRequest("BAD_USERNAME", "A username must have 3 to 64 letters, digits or one of _.@+-.");
@@ -67,11 +70,17 @@ final class SignUpResource {
         if (services.users().isTaken(username)) {
             throw HttpError.conflict("USERNAME_TAKEN", "Another user has this name.");
         }
-        return signUp(username, services.workers().hashPassword(network, () -> services.users().hash(password)));
+        return signUp(call, username, services.workers().hashPassword(network, () -> services.users().hash(password)));
     }
 
-    private HttpAnswer signUp(final String username, final String passwordHash) {
+    private HttpAnswer signUp(final HttpCall call, final String username, final String passwordHash) {
         final UUID userId = UUID.randomUUID();
+        return services.audit().around(new Audit.Demand(new AuditLog.Actor(null, null, call.request().remoteAddress()),
+            "POST /api/v1/users", userId.toString(), username == null ? Map.of() : Map.of("username", username), false),
+            Map.of(), () -> createUser(userId, username, passwordHash));
+    }
+
+    private HttpAnswer createUser(final UUID userId, final String username, final String passwordHash) {
         final Outcome account = awaitOk(services.cluster().createAccount(userId));
         if (services.isDemo()) {
             depositPlayMoney(userId, account.subjectId());

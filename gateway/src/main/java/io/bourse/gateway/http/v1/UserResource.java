@@ -23,7 +23,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 import static io.bourse.gateway.http.HttpErrors.awaitOk;
 import static io.bourse.gateway.http.Route.Access.PUBLIC;
@@ -148,11 +150,20 @@ final class UserResource {
 
     private HttpAnswer logOut(final HttpCall call) {
         final String authorization = call.request().header("Authorization");
-        if (authorization != null) {
-            services.users().sessions().end(authorization.substring(authorization.indexOf(' ') + 1));
-            services.authenticator().forgetUser(call.principal().user().userId());
+        final HttpAnswer closed = HttpAnswer.ok(Json.object("status", "Closed Session"));
+        if (authorization == null) {
+            return closed;
         }
-        return HttpAnswer.ok(Json.object("status", "Closed Session"));
+        final UUID userId = call.principal().user().userId();
+        final Supplier<HttpAnswer> work = () -> {
+            services.users().sessions().end(authorization.substring(authorization.indexOf(' ') + 1));
+            services.authenticator().forgetUser(userId);
+            return closed;
+        };
+        // Every request of an operator is audited already.
+        return call.principal().isOperator() ? work.get() : services.audit().around(new Audit.Demand(
+            new AuditLog.Actor(userId, null, call.request().remoteAddress()), "DELETE " + SESSION, userId.toString(), Map.of(),
+            true), Map.of(), work);
     }
 
     /** Sets the dead man's timer: it cancels all orders of the user unless the client restarts it in time. */

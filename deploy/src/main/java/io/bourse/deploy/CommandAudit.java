@@ -1,0 +1,79 @@
+package io.bourse.deploy;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.bourse.deploy.config.HostRole;
+import io.bourse.deploy.config.TargetOption;
+import io.bourse.deploy.servers.Stores;
+import io.bourse.persistence.AuditLog;
+import picocli.CommandLine;
+import picocli.CommandLine.IExecutionStrategy;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.RunLast;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/**
+ * Runs a command, and records it in the audit log if it changes a running exchange or copies its users. These commands repair an
+ * exchange, so they also run if PostgreSQL does not answer.
+ */
+final class CommandAudit implements IExecutionStrategy {
+    private static final Set<String> AUDITED = Set.of("snapshot", "rebuild", "archive", "import", "export", "kill-leader", "kill",
+        "start", "restart", "repair", "replace", "backup", "restore", "shutdown");
+    /** Longest wait for one write. */
+    private static final long TIMEOUT_S = 10;
+
+    /** The caller of a command. Its address is the user of the operating system and, in an installation, the host. */
+    static AuditLog.Actor actor(final TargetOption target) {
+        return new AuditLog.Actor(null, null, "shell of " + System.getProperty("user.name")
+            + target.host().flatMap(host -> host.value(HostRole.OPERATOR, "host")).map(name -> " on " + name).orElse(""));
+    }
+
+    @Override
+    public int execute(final ParseResult parsed) {
+        final List<CommandLine> commands = parsed.asCommandLineList();
+        final CommandLine command = commands.getLast();
+        if (!AUDITED.contains(command.getCommandName()) || command.isUsageHelpRequested() || command.isVersionHelpRequested()) {
+            return new RunLast().execute(parsed);
+        }
+        final TargetOption target = CommandLine.populateCommand(new TargetOption(), command.getParseResult().matchedOptions()
+            .stream().filter(option -> List.of("--data", "--config").contains(option.longestName()))
+            .map(option -> option.longestName() + "=" + option.getValue()).toArray(String[]::new));
+        // A restore needs an empty database, so its entry is written only after it has succeeded.
+        final boolean isRestore = command.getCommandName().equals("restore");
+        final Optional<Long> early = isRestore ? Optional.empty() : write(target, log -> begin(log, target, parsed));
+        int exitCode = CommandLine.ExitCode.SOFTWARE;
+        try {
+            exitCode = new RunLast().execute(parsed);
+            return exitCode;
+        } finally {
+            final boolean isDone = exitCode == CommandLine.ExitCode.OK;
+            if (early.isPresent()) {
+                write(target, log -> end(log, early.get(), isDone));
+            } else if (isDone && write(target, log -> end(log, begin(log, target, parsed), true)).isEmpty()) {
+                command.getErr().println("bourse: this command is not in the audit log, because PostgreSQL is not available");
+                command.getErr().flush();
+            }
+        }
+    }
+
+    private static long end(final AuditLog log, final long entryId, final boolean isDone) {
+        log.end(entryId, isDone ? "OK" : "FAILED", null);
+        return entryId;
+    }
+
+    private static long begin(final AuditLog log, final TargetOption target, final ParseResult parsed) {
+        return log.begin(actor(target), parsed.asCommandLineList().getLast().getCommandSpec().qualifiedName(), null,
+            JsonNodeFactory.instance.objectNode().put("arguments", String.join(" ", parsed.originalArgs())).toString());
+    }
+
+    /** Returns the id of the entry; empty if it was not written. */
+    private static Optional<Long> write(final TargetOption target, final Function<AuditLog, Long> work) {
+        return CompletableFuture.supplyAsync(() -> Optional.of(work.apply(AuditLog.of(Stores.of(target).postgres()))))
+            .orTimeout(TIMEOUT_S, TimeUnit.SECONDS).exceptionally(unavailable -> Optional.empty()).join();
+    }
+}
