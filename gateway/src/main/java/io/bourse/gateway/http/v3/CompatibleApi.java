@@ -32,7 +32,7 @@ public final class CompatibleApi {
     private static final Logger LOG = LoggerFactory.getLogger(CompatibleApi.class);
     private static final Pattern PATHS = Pattern.compile("/(api/v3|[sfd]api/v1)/.*");
     /** Methods of the WebSocket API and the equivalent requests. Methods that concern the connection are handled there. */
-    private static final Map<String, String> MESSAGES = Map.ofEntries(
+    static final Map<String, String> MESSAGES = Map.ofEntries(
         Map.entry("ping", "GET /api/v3/ping"), Map.entry("time", "GET /api/v3/time"),
         Map.entry("exchangeInfo", "GET /api/v3/exchangeInfo"), Map.entry("depth", "GET /api/v3/depth"),
         Map.entry("trades.recent", "GET /api/v3/trades"), Map.entry("trades.historical", "GET /api/v3/historicalTrades"),
@@ -104,6 +104,11 @@ public final class CompatibleApi {
         new OrderEndpoints(services, counts).addTo(endpoints);
         new OrderListEndpoints(services, counts).addTo(endpoints);
         new PastEndpoints(services).addTo(endpoints);
+    }
+
+    /** The route table, by method and path. */
+    Map<String, Endpoint> endpoints() {
+        return endpoints;
     }
 
     /** Answers a request within a deadline; null if the path does not belong to this API. Never completes exceptionally. */
