@@ -224,6 +224,17 @@ lose_quorum() { # a network that first loses packets and then isolates one membe
   nsenter --net=/run/netns/10.0.0.13 nft flush ruleset
 }
 
+restore_too_early() {
+  on 10.0.0.11 <<'STEP'
+if bourse cluster restore --from /var/backups/bourse --only members 2> refusal; then exit 1; fi
+grep 'stop all roles but the members' refusal
+STEP
+  # Member 2 stands for a new host.
+  on 10.0.0.13 <<< 'systemctl stop bourse@member; rm -r /var/lib/bourse/member /var/log/bourse@member.log'
+  on 10.0.0.13 <<< 'systemctl start bourse@member'
+  await grep -q 'member 2 started in' "$WORK/10.0.0.13/root/var/log/bourse@member.log"
+}
+
 start_gateway_too_early() {
   on 10.0.0.11 <<< 'systemctl start bourse@gateway'
   fired

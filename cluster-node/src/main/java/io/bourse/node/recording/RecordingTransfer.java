@@ -16,8 +16,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Transfers the recordings of a member to another host for a {@link ClusterAudit}. The member may be running. Each file is sent
- * as its name, its length and its bytes; an empty name ends the transfer. A member cannot start from the copy.
+ * Transfers the files of a member to another host. Each file is sent as its name, its length and its bytes; an empty name ends
+ * the transfer.
  */
 public final class RecordingTransfer {
     private static final String CATALOG = "archive/" + ArchiveCatalog.FILE;
@@ -29,7 +29,8 @@ public final class RecordingTransfer {
     }
 
     /**
-     * Sends what a member has recorded until now. Damaged recordings are sent as they are.
+     * Sends what a member, which may be running, has recorded until now, for a {@link ClusterAudit}. Damaged recordings are sent
+     * as they are. A member cannot start from the copy.
      *
      * @throws IOException also if a snapshot, a purge or an election interferes; the transfer may be repeated
      */
@@ -49,6 +50,18 @@ public final class RecordingTransfer {
             send(member, snapshot.recording(), snapshot.recording().stopPosition(), out);
         }
         member.requireThere();
+        out.writeUTF("");
+    }
+
+    /** Sends the whole folder of a member that does not run. */
+    public static void sendFolder(final Path folder, final DataOutputStream out) throws IOException {
+        try (Stream<Path> files = Files.walk(folder)) {
+            for (final Path file : files.filter(each -> NAME.matcher(folder.relativize(each).toString()).matches()).toList()) {
+                try (InputStream in = Files.newInputStream(file)) {
+                    send(folder.relativize(file).toString(), in, Files.size(file), out);
+                }
+            }
+        }
         out.writeUTF("");
     }
 

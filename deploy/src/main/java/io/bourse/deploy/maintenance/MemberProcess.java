@@ -1,6 +1,7 @@
 package io.bourse.deploy.maintenance;
 
 import io.bourse.config.ClusterKey;
+import io.bourse.deploy.config.DataFolder;
 import io.bourse.deploy.config.HostFile;
 import io.bourse.deploy.config.HostRole;
 import io.bourse.deploy.process.Progress;
@@ -20,10 +21,15 @@ import org.agrona.SemanticVersion;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import java.io.DataInputStream;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 
 /**
  * The process of a member of an installation: the member and its {@link ControlPort}. If the member refuses its data, the process
@@ -43,9 +49,10 @@ public final class MemberProcess {
     private final CompletableFuture<MemberExit> exit = new CompletableFuture<>();
     private final HostFile host;
     private final NodeOptions options;
-    /** Null until the member has started. */
+    /** Null while the member does not run. */
     private volatile ClusterNode node;
     private volatile String damage = "";
+    private volatile boolean isStopped;
 
     public MemberProcess(final HostFile host) {
         this.host = host;
@@ -84,7 +91,7 @@ public final class MemberProcess {
         }
     }
 
-    private ControlPort.Result onCommand(final ControlPort.Action action) {
+    private ControlPort.Content onCommand(final ControlPort.Action action, final DataInputStream content) throws IOException {
         final MemberState state = state();
         switch (action) {
             case RECORDINGS -> {
@@ -92,6 +99,9 @@ public final class MemberProcess {
             }
             case RESTART -> restartAfter(() -> { });
             case REPLACE -> restartAfter(() -> ReplaceCommand.replaceHere(host, new Progress(System.out), COPY_TIMEOUT_MS));
+            case RECEIVE_BACKUP -> receiveBackup(content);
+            case STOP -> stop();
+            case RESTORE -> restore();
             case KILL -> afterAnswer(() -> Runtime.getRuntime().halt(KILLED));
             default -> {
                 // Only the state is requested.
@@ -107,13 +117,60 @@ public final class MemberProcess {
             isActive && member.isLeader(), member == null ? -1 : member.commitPosition(), damage);
     }
 
+    private synchronized void receiveBackup(final DataInputStream content) throws IOException {
+        DataFolder.deleteTree(received());
+        RecordingTransfer.receive(content, received());
+        // The member will treat these files as durable.
+        try (Stream<Path> files = Files.walk(received())) {
+            for (final Path file : files.toList()) {
+                sync(file);
+            }
+        }
+    }
+
+    /** Stops the member. The process stays, so that its supervisor starts no other. */
+    private void stop() {
+        if (node == null && damage.isEmpty() && !isStopped) {
+            throw new StartupException("it is starting; try again later");
+        }
+        final ClusterNode member = node;
+        isStopped = true;
+        node = null;
+        CloseHelper.close(member);
+    }
+
+    /** Replaces the folder by the backup that was received. */
+    private synchronized void restore() {
+        if (!isStopped || !Files.exists(received())) {
+            throw new StartupException("it has restarted during the restore; run the command again");
+        }
+        restartAfter(() -> {
+            try {
+                MemberMaintenance.putAside(options.dataDir()).ifPresent(old -> LOGGER.info("kept the old folder as {}", old));
+                sync(Files.move(received(), options.dataDir()).getParent());
+            } catch (final IOException e) {
+                throw new StartupException("cannot replace " + options.dataDir() + ": " + e, e);
+            }
+        });
+    }
+
+    private Path received() {
+        return options.dataDir().resolveSibling(options.dataDir().getFileName() + ".backup");
+    }
+
+    private static void sync(final Path path) throws IOException {
+        try (FileChannel content = FileChannel.open(path)) {
+            content.force(true);
+        }
+    }
+
     /** Stops the member, does the work, and ends the process. Its supervisor then starts the installed version. */
     private void restartAfter(final Runnable work) {
-        if (node == null && damage.isEmpty() || !isEnding.compareAndSet(false, true)) {
+        if (node == null && damage.isEmpty() && !isStopped || !isEnding.compareAndSet(false, true)) {
             throw new StartupException("it is starting, restarting or being replaced; try again later");
         }
         try {
-            CloseHelper.close(node);
+            stop();
             work.run();
         } finally {
             afterAnswer(() -> exit.complete(MemberExit.RESTART));

@@ -1,11 +1,15 @@
 package io.bourse.deploy.maintenance;
 
 import io.bourse.deploy.backup.BackupStore;
+import io.bourse.deploy.config.ConfigOption;
 import io.bourse.deploy.config.DataFolder;
+import io.bourse.deploy.config.HostFile;
 import io.bourse.deploy.config.Secrets;
 import io.bourse.deploy.config.TargetOption;
+import io.bourse.deploy.process.HealthCheck;
 import io.bourse.deploy.process.Progress;
 import io.bourse.deploy.process.StartupException;
+import io.bourse.deploy.roles.RemoteMembers;
 import io.bourse.deploy.roles.RoleProcess;
 import io.bourse.deploy.servers.PostgresServer;
 import io.bourse.deploy.servers.Servers;
@@ -35,8 +39,8 @@ import java.util.stream.Stream;
     name = "restore",
     mixinStandardHelpOptions = true,
     description = "Restores members and PostgreSQL from a backup, into a new data folder or one on which nothing runs. What is "
-        + "replaced is kept under another name. On a host of an installation it restores the host's member, or fills an empty "
-        + "database.")
+        + "replaced is kept under another name. In an installation it sends the backup to all members, which must run, and fills "
+        + "an empty database; all other roles must be stopped.")
 public final class RestoreCommand implements Callable<Integer> {
     /** A part of a backup. */
     private enum Part { MEMBERS, POSTGRES }
@@ -73,7 +77,7 @@ public final class RestoreCommand implements Callable<Integer> {
         try {
             prepare(temporary);
             if (target.host().isPresent()) {
-                restoreHost();
+                restoreInstallation(target.host().get(), temporary.resolve("member"));
             } else {
                 restoreFolder();
             }
@@ -134,15 +138,20 @@ public final class RestoreCommand implements Callable<Integer> {
         progress.step("fetched users and keys of " + times.floor(time) + " and the log until " + times.ceiling(time));
     }
 
-    private void restoreHost() throws IOException, SQLException {
-        if (only != Part.POSTGRES && Files.exists(target.memberFolders().getFirst())) {
-            throw new StartupException(target.memberFolders().getFirst() + " exists: stop the member and move its folder away");
+    private void restoreInstallation(final HostFile host, final Path member) throws IOException, SQLException {
+        if (only != Part.POSTGRES) {
+            for (final String url : ConfigOption.operator(host).gatewayUrls()) {
+                if (HealthCheck.of(url).status() != 0) {
+                    throw new StartupException("the gateway " + url + " runs: stop all roles but the members first");
+                }
+            }
+            BackupNode.restore(members.root(), member);
         }
         if (only != Part.MEMBERS) {
             restoreDatabase(Stores.of(target).postgres());
         }
         if (only != Part.POSTGRES) {
-            restoreMember(target.memberFolders().getFirst());
+            new RemoteMembers(host).restore(member);
         }
     }
 
@@ -154,7 +163,9 @@ public final class RestoreCommand implements Callable<Integer> {
         try (AutoCloseable _ = folder.lock(); Servers servers = new Servers(folder)) {
             if (only != Part.POSTGRES) {
                 for (final Path member : target.memberFolders()) {
-                    restoreMember(member);
+                    putAside(member);
+                    BackupNode.restore(members.root(), member);
+                    progress.step("made " + member);
                 }
             }
             if (only != Part.MEMBERS) {
@@ -168,12 +179,6 @@ public final class RestoreCommand implements Callable<Integer> {
                 }
             }
         }
-    }
-
-    private void restoreMember(final Path member) throws IOException {
-        putAside(member);
-        BackupNode.restore(members.root(), member);
-        progress.step("made " + member);
     }
 
     private void restoreDatabase(final Postgres postgres) throws IOException, SQLException {

@@ -36,28 +36,33 @@ import java.util.stream.Stream;
  * without a leader and after the member has refused its data.
  *
  * <p>A connection carries one command. The member sends a random challenge. The client sends its name, the action, and an HMAC
- * of challenge, member id and action under its {@code admin-N} key. The member answers with the reason of a refusal, or with an
- * empty text and the result.
+ * of challenge, member id and action under its {@code admin-N} key, then the content of the command. The member answers with
+ * the reason of a refusal, or with an empty text and the result.
  */
 public final class ControlPort implements AutoCloseable {
     /** Time limit for connecting and for authentication. */
     static final int HANDSHAKE_TIMEOUT_MS = 3_000;
     static final int CONNECTIONS_PER_ADDRESS_MAX = 8;
+    /** Longest pause of a client within the content of a command. */
+    private static final int SILENCE_MS_MAX = 60_000;
     private static final int CONNECTIONS_MAX = 64;
     private static final long ACCEPT_RETRY_MS = 1_000;
     private static final Logger LOGGER = LoggerFactory.getLogger(ControlPort.class);
 
     /** What an operator can request. */
-    public enum Action { STATE, RESTART, KILL, REPLACE, RECORDINGS }
+    public enum Action { STATE, RESTART, KILL, REPLACE, RECORDINGS, RECEIVE_BACKUP, STOP, RESTORE }
 
     /** Executes the commands of authenticated operators, each on its own thread. */
     public interface Listener {
-        /** Returns the result. Throws {@link StartupException} to refuse the command. */
-        Result onCommand(Action action);
+        /** Reads the content of the command, and returns the result. Throws {@link StartupException} to refuse it. */
+        Content onCommand(Action action, DataInputStream content) throws IOException;
     }
 
-    /** Writes the result of a command. */
-    public interface Result {
+    /** Writes the content of a command or of its result. */
+    public interface Content {
+        /** No content. */
+        Content NONE = out -> { };
+
         void write(DataOutputStream out) throws IOException;
     }
 
@@ -93,7 +98,7 @@ public final class ControlPort implements AutoCloseable {
      */
     static <T> T call(
         final ClusterEndpoints endpoints, final int memberId, final PrincipalKey key, final Action action, final int timeoutMs,
-        final ResultReader<T> result) throws IOException {
+        final Content content, final ResultReader<T> result) throws IOException {
         try (Socket socket = new Socket()) {
             socket.connect(endpoints.controlAddress(memberId), HANDSHAKE_TIMEOUT_MS);
             socket.setSoTimeout(HANDSHAKE_TIMEOUT_MS);
@@ -104,6 +109,8 @@ public final class ControlPort implements AutoCloseable {
             out.writeUTF(action.name());
             out.writeByte(proof.length);
             out.write(proof);
+            out.flush();
+            content.write(out);
             out.flush();
             socket.setSoTimeout(timeoutMs);
             final String refusal = in.readUTF();
@@ -150,10 +157,12 @@ public final class ControlPort implements AutoCloseable {
         boolean isOperator = false;
         try (socket; DataOutputStream out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()))) {
             try {
-                final Action action = authenticate(socket, out);
+                socket.setSoTimeout(SILENCE_MS_MAX);
+                final DataInputStream in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
+                final Action action = authenticate(socket, in, out);
                 isOperator = handshake.complete(null);
                 if (isOperator) {
-                    final Result result = listener.onCommand(action);
+                    final Content result = listener.onCommand(action, in);
                     out.writeUTF("");
                     result.write(out);
                 }
@@ -167,13 +176,12 @@ public final class ControlPort implements AutoCloseable {
         }
     }
 
-    private Action authenticate(final Socket socket, final DataOutputStream out) throws IOException {
+    private Action authenticate(final Socket socket, final DataInputStream in, final DataOutputStream out) throws IOException {
         final byte[] nonce = new byte[PrincipalKey.CHALLENGE_LENGTH];
         random.nextBytes(nonce);
         final String challenge = HexFormat.of().formatHex(nonce);
         out.writeUTF(challenge);
         out.flush();
-        final DataInputStream in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
         final String name = in.readUTF();
         final String request = in.readUTF();
         final byte[] proof = in.readNBytes(in.readUnsignedByte());

@@ -10,6 +10,8 @@ import io.bourse.deploy.process.Processes;
 import io.bourse.deploy.process.Progress;
 import io.bourse.deploy.process.StartupException;
 import io.bourse.node.recording.RecordingTransfer;
+import io.bourse.service.ApplicationVersion;
+import org.agrona.SemanticVersion;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -42,8 +44,8 @@ public final class RemoteMembers {
     /** The state of a member; empty if it does not answer. */
     public Optional<MemberState> state(final int member) {
         try {
-            return Optional.of(ControlPort.call(
-                endpoints, member, key, ControlPort.Action.STATE, ControlPort.HANDSHAKE_TIMEOUT_MS, MemberState::read));
+            return Optional.of(ControlPort.call(endpoints, member, key, ControlPort.Action.STATE,
+                ControlPort.HANDSHAKE_TIMEOUT_MS, ControlPort.Content.NONE, MemberState::read));
         } catch (final IOException noAnswer) {
             return Optional.empty();
         }
@@ -57,7 +59,33 @@ public final class RemoteMembers {
     }
 
     public void restart(final int member) {
+        final String installed = SemanticVersion.toString(ApplicationVersion.CURRENT);
+        members().mapToObj(this::state).flatMap(Optional::stream).filter(MemberState::isActive).map(MemberState::version)
+            .filter(running -> !installed.startsWith(running.substring(0, running.lastIndexOf('.') + 1))).forEach(running -> {
+                throw new StartupException("the members run version " + running + ", which cannot run beside " + installed
+                    + " of this host; see Upgrade in docs/OPERATIONS.md");
+            });
         maintain(member, ControlPort.Action.RESTART, TIMEOUT_MS);
+    }
+
+    /**
+     * Gives all members the same folder and restarts them. They keep their old folders under another name. No member starts with
+     * the new folder while another runs with its old one, because that one would win the election.
+     */
+    public void restore(final Path folder) {
+        members().forEach(member -> {
+            call(member, ControlPort.Action.RECEIVE_BACKUP, TIMEOUT_MS, out -> RecordingTransfer.sendFolder(folder, out),
+                MemberState::read);
+            progress.step("member " + member + " has received the backup");
+        });
+        try {
+            members().forEach(member -> call(member, ControlPort.Action.STOP, TIMEOUT_MS, MemberState::read));
+            final List<MemberState> before =
+                members().mapToObj(member -> call(member, ControlPort.Action.RESTORE, TIMEOUT_MS, MemberState::read)).toList();
+            members().forEach(member -> awaitRestart(member, before.get(member)));
+        } catch (final StartupException e) {
+            throw new StartupException("the restore is incomplete; repeat it before you start a gateway: " + e.getMessage(), e);
+        }
     }
 
     public void replace(final int member, final int timeoutMs) {
@@ -138,11 +166,17 @@ public final class RemoteMembers {
 
     private <T> T call(
         final int member, final ControlPort.Action action, final int timeoutMs, final ControlPort.ResultReader<T> result) {
+        return call(member, action, timeoutMs, ControlPort.Content.NONE, result);
+    }
+
+    private <T> T call(
+        final int member, final ControlPort.Action action, final int timeoutMs, final ControlPort.Content content,
+        final ControlPort.ResultReader<T> result) {
         if (member < 0 || member >= endpoints.memberCount()) {
             throw new StartupException("there is no member " + member + ": valid ids are 0 to " + (endpoints.memberCount() - 1));
         }
         try {
-            return ControlPort.call(endpoints, member, key, action, timeoutMs, result);
+            return ControlPort.call(endpoints, member, key, action, timeoutMs, content, result);
         } catch (final IOException e) {
             throw new StartupException("no complete answer from member " + member + " at " + endpoints.controlAddress(member)
                 + " (" + e + "); see its log, and check that this TCP port is open", e);

@@ -44,7 +44,7 @@ final class ControlPortTest {
             endpoints = new ClusterEndpoints(List.of(Settings.HOST), free.getLocalPort() - CONTROL_OFFSET);
         }
         key = ClusterKey.readOrCreate(folder.resolve("key"));
-        port = new ControlPort(endpoints, 0, key, action -> {
+        port = new ControlPort(endpoints, 0, key, (action, content) -> {
             executed.add(action);
             return out -> out.writeUTF("done");
         });
@@ -92,7 +92,8 @@ final class ControlPortTest {
     }
 
     private String kill(final PrincipalKey principal) throws IOException {
-        return ControlPort.call(endpoints, 0, principal, ControlPort.Action.KILL, TIMEOUT_MS, in -> in.readUTF());
+        return ControlPort.call(
+            endpoints, 0, principal, ControlPort.Action.KILL, TIMEOUT_MS, ControlPort.Content.NONE, in -> in.readUTF());
     }
 
     private String sendKill(final Function<String, byte[]> signedText) throws IOException {
