@@ -1,9 +1,8 @@
 package io.bourse.benchmarks;
 
 import io.bourse.gateway.http.HttpLimits;
+import io.bourse.gateway.http.ListeningPort;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
 import org.HdrHistogram.Histogram;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -60,7 +59,7 @@ final class WebSocketCommand implements Callable<Integer> {
     }
 
     private double measure(final String name, final Function<EventLoopGroup, Broadcast> starter) throws IOException {
-        final EventLoopGroup loops = new MultiThreadIoEventLoopGroup(EVENT_LOOPS, NioIoHandler.newFactory());
+        final EventLoopGroup loops = ListeningPort.newEventLoops(EVENT_LOOPS, "bench-http");
         final Broadcast server = starter.apply(loops);
         final long bytesBefore = usedHeapBytes();
         try (BroadcastReaders readers = new BroadcastReaders(server, readerCount)) {

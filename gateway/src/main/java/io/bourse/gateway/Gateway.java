@@ -38,10 +38,7 @@ import io.bourse.persistence.History;
 import io.bourse.persistence.SecretFile;
 import io.bourse.persistence.Users;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
 import io.netty.handler.ssl.SslContext;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.ShutdownSignalBarrier;
 import org.slf4j.Logger;
@@ -187,8 +184,7 @@ public final class Gateway implements AutoCloseable {
         final Router router = new Router(Api.routes(services), WebPages.load(options.identity()), authenticator, origins,
             compatibleApi::answer, workers, options.rateLimits());
 
-        final MultiThreadIoEventLoopGroup loops = new MultiThreadIoEventLoopGroup(
-            EVENT_LOOPS, new DefaultThreadFactory("gateway-http", true), NioIoHandler.newFactory());
+        final EventLoopGroup loops = ListeningPort.newEventLoops(EVENT_LOOPS, "gateway-http");
         opened.push(() -> loops.shutdownGracefully(0, STOP_MS, TimeUnit.MILLISECONDS).awaitUninterruptibly());
         final StreamHub hub = new StreamHub(loops);
         final CompatibleStreams streams = open(new CompatibleStreams(services, hub::hasReaders, hub::onUpdate));

@@ -6,6 +6,7 @@ import io.bourse.gateway.testing.TestExchange;
 import io.bourse.trading.BestPricesDecoder;
 import io.bourse.trading.BookDepth;
 import io.bourse.trading.Side;
+import io.netty.channel.epoll.Epoll;
 import io.netty.util.ResourceLeakDetector;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -58,10 +59,7 @@ class BinaryLoadTest {
         ResourceLeakDetector.setLevel(LEAK_DETECTION);
     }
 
-    /**
-     * The smallest object has 16 bytes. On event loops, Netty and the JDK allocate for each read and write of a socket, and the
-     * number of those depends on the machine.
-     */
+    /** The smallest object has 16 bytes. Without epoll, the JDK allocates for each read and write of a socket. */
     @Test
     void shouldAllocateNothingPerMessage() throws Exception {
         final Set<Thread> others = Thread.getAllStackTraces().keySet();
@@ -76,9 +74,13 @@ class BinaryLoadTest {
             System.out.println("figure: bytes per request: " + bytes);
             assertEquals(2L * requests, trader.executedCount());
             assertTrue(bytes.size() >= 4, bytes::toString);
-            bytes.forEach((thread, each) -> assertTrue(each < (thread.startsWith("gateway-http") ? 128 : 16), bytes::toString));
-            System.out.println("figure: bytes per request with a system call for each: " +
-                cost(THREADS::getThreadAllocatedBytes, threads, ORDERS, () -> trader.exchangeOrders(ORDERS, 1)));
+            bytes.values().forEach(each -> assertTrue(each < (Epoll.isAvailable() ? 16 : 128), bytes::toString));
+            trader.exchangeOrders(ORDERS, 1);
+            final Map<String, Double> single =
+                cost(THREADS::getThreadAllocatedBytes, threads, ORDERS, () -> trader.exchangeOrders(ORDERS, 1));
+            System.out.println("figure: bytes per request with a system call for each: " + single);
+            single.forEach((thread, each) ->
+                assertTrue(each < 32 || !thread.startsWith("gateway-http") || !Epoll.isAvailable(), single::toString));
         }
     }
 

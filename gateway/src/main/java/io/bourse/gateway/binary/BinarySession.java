@@ -104,8 +104,7 @@ final class BinarySession extends SimpleChannelInboundHandler<ByteBuf> implement
     @Override
     protected void channelRead0(final ChannelHandlerContext ctx, final ByteBuf bytes) {
         heardNs = System.nanoTime();
-        // Netty allocates a view for each bulk read of a direct buffer, but reuses this one.
-        if (state != State.CLOSED && !decoder.decode(bytes.internalNioBuffer(bytes.readerIndex(), bytes.readableBytes()))) {
+        if (state != State.CLOSED && !decoder.decode(bytes)) {
             logout(SessionCode.MALFORMED_FRAME);
         }
     }

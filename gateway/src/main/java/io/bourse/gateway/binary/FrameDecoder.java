@@ -24,10 +24,11 @@ import io.bourse.trading.RetransmitRequestDecoder;
 import io.bourse.trading.SubscribeDecoder;
 import io.bourse.trading.UnsubscribeDecoder;
 import io.bourse.wire.RepeatingGroup;
+import io.netty.buffer.ByteBuf;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.function.Consumer;
 
@@ -55,7 +56,7 @@ final class FrameDecoder {
     }
 
     /** Reads the bytes and keeps an incomplete frame for the next call. Returns false from the first malformed frame on. */
-    boolean decode(final ByteBuffer input) {
+    boolean decode(final ByteBuf input) {
         while (fill(input, Frame.BODY)) {
             final int length = bytes[0] & 0xFF | (bytes[1] & 0xFF) << Byte.SIZE;
             if (length < BLOCK || length > LENGTH_MAX - Frame.BODY) {
@@ -89,11 +90,14 @@ final class FrameDecoder {
         }
     }
 
-    private boolean fill(final ByteBuffer input, final int length) {
-        final int count = Math.min(length - receivedLength, input.remaining());
-        if (count > 0) {
-            input.get(bytes, receivedLength, count);
-            receivedLength += count;
+    private boolean fill(final ByteBuf input, final int length) {
+        // Netty allocates a view for each bulk read of a direct buffer.
+        while (length - receivedLength >= Long.BYTES && input.isReadable(Long.BYTES)) {
+            frame.putLong(receivedLength, input.readLongLE(), ByteOrder.LITTLE_ENDIAN);
+            receivedLength += Long.BYTES;
+        }
+        while (receivedLength < length && input.isReadable()) {
+            bytes[receivedLength++] = input.readByte();
         }
         return receivedLength >= length;
     }

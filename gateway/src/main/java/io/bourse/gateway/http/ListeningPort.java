@@ -10,8 +10,14 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.WriteBufferWaterMark;
+import io.netty.channel.epoll.Epoll;
+import io.netty.channel.epoll.EpollIoHandler;
+import io.netty.channel.epoll.EpollServerSocketChannel;
+import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.util.concurrent.DefaultThreadFactory;
 
 import java.net.InetSocketAddress;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -25,7 +31,7 @@ public final class ListeningPort implements AutoCloseable {
     /**
      * Starts to listen.
      *
-     * @param group       of event loops
+     * @param group       from {@link #newEventLoops}
      * @param address     port 0 for any
      * @param option      that sets the port, for the error message
      * @param connections sets up each new connection
@@ -35,7 +41,7 @@ public final class ListeningPort implements AutoCloseable {
         final EventLoopGroup group, final InetSocketAddress address, final String option, final ChannelHandler connections) {
         final ChannelFuture bound = new ServerBootstrap()
             .group(group)
-            .channel(NioServerSocketChannel.class)
+            .channel(Epoll.isAvailable() ? EpollServerSocketChannel.class : NioServerSocketChannel.class)
             .option(ChannelOption.SO_BACKLOG, HttpLimits.ACCEPT_BACKLOG)
             .option(ChannelOption.SO_REUSEADDR, true)
             .childOption(ChannelOption.TCP_NODELAY, true)
@@ -50,6 +56,12 @@ public final class ListeningPort implements AutoCloseable {
                 bound.cause());
         }
         channel = bound.channel();
+    }
+
+    /** Creates event loops for ports. They use epoll where possible, because NIO allocates for each read and write. */
+    public static EventLoopGroup newEventLoops(final int count, final String name) {
+        return new MultiThreadIoEventLoopGroup(count, new DefaultThreadFactory(name, true),
+            Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
     }
 
     private static ChannelHandler countConnections(final String option) {

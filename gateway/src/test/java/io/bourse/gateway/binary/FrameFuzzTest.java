@@ -5,11 +5,11 @@ import io.bourse.schema.MarketSnapshotBeginDecoder;
 import io.bourse.schema.MessageHeaderEncoder;
 import io.bourse.trading.BookDepth;
 import io.bourse.trading.MessageHeaderDecoder;
+import io.netty.buffer.Unpooled;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.junit.jupiter.api.Test;
 
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -69,7 +69,7 @@ public final class FrameFuzzTest {
         final FrameDecoder decoder = new FrameDecoder(message -> results.add(read(message)));
         boolean isWellFormed = true;
         for (int i = 0; i < input.length; i += segmentLength) {
-            isWellFormed = decoder.decode(ByteBuffer.wrap(input, i, Math.min(segmentLength, input.length - i)));
+            isWellFormed = decoder.decode(Unpooled.wrappedBuffer(input, i, Math.min(segmentLength, input.length - i)));
         }
         results.add("well-formed: " + isWellFormed);
         return results;

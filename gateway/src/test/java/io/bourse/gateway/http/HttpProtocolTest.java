@@ -4,8 +4,7 @@ import io.bourse.gateway.http.Route.Access;
 import io.bourse.gateway.testing.LeakWatch;
 import io.bourse.gateway.testing.RawClient;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.EventLoopGroup;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -37,12 +36,12 @@ class HttpProtocolTest {
     private static final Queue<CompletableFuture<HttpAnswer>> SLOW = new ConcurrentLinkedQueue<>();
     private static final Semaphore LARGE_ANSWERS = new Semaphore(0);
 
-    private static MultiThreadIoEventLoopGroup loops;
+    private static EventLoopGroup loops;
     private static HttpServer server;
 
     @BeforeAll
     static void start() {
-        loops = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
+        loops = ListeningPort.newEventLoops(1, "test-http");
         server = start(RequestDeadlines.Timing.DEFAULT, 100);
     }
 

@@ -3,8 +3,7 @@ package io.bourse.gateway.http;
 import io.bourse.gateway.http.Route.Access;
 import io.bourse.gateway.testing.RawClient;
 import io.bourse.gateway.testing.TestExchange;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.EventLoopGroup;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.ssl.SslContext;
@@ -43,7 +42,7 @@ class ProxiesTest {
     private static final Proxies PROXIES =
         new Proxies(List.of("10.0.0.0/24", "127.0.0.1", "2001:db8::/32"), "X-Forwarded-For");
 
-    private final MultiThreadIoEventLoopGroup loops = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
+    private final EventLoopGroup loops = ListeningPort.newEventLoops(1, "test-http");
 
     @AfterEach
     void stop() {

@@ -2,8 +2,7 @@ package io.bourse.gateway.http;
 
 import io.bourse.gateway.testing.RawClient;
 import io.bourse.gateway.testing.TestExchange;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.EventLoopGroup;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -74,7 +73,7 @@ class SmugglingTest {
             executed.add(request);
             return CompletableFuture.completedFuture(HttpAnswer.jsonText(request.target()));
         }, null, RateLimits.none());
-        final MultiThreadIoEventLoopGroup loops = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
+        final EventLoopGroup loops = ListeningPort.newEventLoops(1, "test-http");
         try (HttpServer server = HttpServer.start(loops, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), router,
             origins, new HttpProtocolTest.NoUpgrade(), 1_000, Proxies.NONE, null)) {
             final int port = TestExchange.freeTcpPort();

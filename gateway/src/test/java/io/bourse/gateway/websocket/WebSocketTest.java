@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.bourse.gateway.http.Catalogue;
 import io.bourse.gateway.http.HttpServer;
+import io.bourse.gateway.http.ListeningPort;
 import io.bourse.gateway.http.Origins;
 import io.bourse.gateway.http.Proxies;
 import io.bourse.gateway.http.RateLimits;
@@ -19,8 +20,7 @@ import io.bourse.schema.InstrumentDefinedEncoder;
 import io.bourse.schema.InstrumentState;
 import io.bourse.schema.MessageHeaderEncoder;
 import io.bourse.wire.PackedAscii;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.EventLoopGroup;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -56,13 +56,13 @@ public class WebSocketTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String DEPTH = "{\"method\":\"SUBSCRIBE\",\"params\":[\"depth.A_Q\"],\"id\":1}";
 
-    private MultiThreadIoEventLoopGroup loops;
+    private EventLoopGroup loops;
     private StreamHub hub;
     private HttpServer server;
 
     @BeforeEach
     void start() {
-        loops = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
+        loops = ListeningPort.newEventLoops(1, "test-http");
         hub = new StreamHub(loops);
         final Catalogue catalogue = new Catalogue(null, new Workers());
         define(catalogue);
