@@ -20,6 +20,8 @@ final class GatewayConnection {
     private static final long LOGON_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
     /** After a connection that has lasted this long, the client reconnects without a longer delay. */
     private static final long STABLE_NS = TimeUnit.SECONDS.toNanos(5);
+    /** How long after a logon was given up its gateway may still open the session, for example after a pause. */
+    private static final long LATE_LOGON_NS = TimeUnit.MINUTES.toNanos(1);
     private static final int RETRY_MS_MIN = 10;
     private static final int RETRY_DOUBLINGS_MAX = 7;
 
@@ -37,6 +39,9 @@ final class GatewayConnection {
     private int failures;
     /** Number of consecutive gateways that refused the logon for a lasting reason. */
     private int refusals;
+    /** Number of recent logons without an answer, and when the last one was given up. */
+    private int unansweredLogons;
+    private long unansweredNs;
     /** Start time of the current state. */
     private long sinceNs = System.nanoTime();
     private long retryDelayNs;
@@ -162,10 +167,26 @@ final class GatewayConnection {
         retryDelayNs = TimeUnit.MILLISECONDS.toNanos(Math.max(waitMs, (long) RETRY_MS_MIN << failures));
         failures = Math.min(failures + 1, RETRY_DOUBLINGS_MAX);
         gatewayIndex = (gatewayIndex + 1) % configuration.gateways().size();
-        final boolean isFinal = code == SessionCode.SESSION_MOVED.value() || code == SessionCode.MALFORMED_FRAME.value() ||
+        final boolean isFinal = isTakenByAnother(code, nowNs) || code == SessionCode.MALFORMED_FRAME.value() ||
             code == SessionCode.REPORTS_GONE.value();
         enter(isFinal || refusals == configuration.gateways().size() ? State.CLOSED : State.WAITING, nowNs);
         listener.onDisconnected(code, reason);
+    }
+
+    /** Whether another program has taken the session. A logon that this client gave up may also take it, once. */
+    private boolean isTakenByAnother(final int code, final long nowNs) {
+        if (nowNs - unansweredNs > LATE_LOGON_NS) {
+            unansweredLogons = 0;
+        }
+        if (code == SessionCode.SESSION_MOVED.value()) {
+            return unansweredLogons-- == 0;
+        }
+        if (state == State.LOGGING_ON &&
+            (code == 0 || code == SessionCode.LOGON_TIMEOUT.value() || code == SessionCode.NO_LEADER.value())) {
+            unansweredLogons++;
+            unansweredNs = nowNs;
+        }
+        return false;
     }
 
     private void enter(final State next, final long nowNs) {

@@ -294,6 +294,18 @@ class TradingClientTest {
     }
 
     @Test
+    void shouldTakeTheSessionBackFromItsOwnLateLogon() {
+        await(() -> first.poll() == LogonDecoder.TEMPLATE_ID);
+        first.sendLogout(SessionCode.LOGON_TIMEOUT);
+        logOn(second, 1, 0);
+        first.disconnect();
+        second.sendLogout(SessionCode.SESSION_MOVED);
+        logOn(first, 1, 0);
+        first.sendLogout(SessionCode.SESSION_MOVED);
+        await(client::isClosed);
+    }
+
+    @Test
     void shouldLeaveAGatewayThatSaysNothing() {
         try (TradingClient impatient = new TradingClient(new TradingClientConfiguration(
             List.of(second.address(), first.address()), "k".repeat(22), "secret", SESSION, 0, 500, 0, null))) {
