@@ -17,10 +17,11 @@ import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
- * Ten market makers quote through the binary protocol while each gateway, the leader and the whole cluster are killed in turn.
- * The gate runs one round; {@code -Dmakers.seconds=120} repeats rounds for at least that time.
+ * Ten market makers quote through the binary protocol, and a FIX client sends orders, while each gateway, the leader and the
+ * whole cluster are killed in turn. The gate runs one round; {@code -Dmakers.seconds=120} repeats rounds for that time.
  */
 @Timeout(900)
 final class MarketMakersSystemTest {
@@ -39,7 +40,8 @@ final class MarketMakersSystemTest {
             createMakers(exchange);
             final long startNs = System.nanoTime();
             int rounds = 0;
-            try (ExecutorService threads = Executors.newCachedThreadPool()) {
+            try (ExecutorService threads = Executors.newCachedThreadPool();
+                FixTrader desk = new FixTrader(RestClient.anonymous(exchange.url()).newUser(), port(exchange, "fixAddress"))) {
                 makers.forEach(threads::execute);
                 try {
                     awaitQuotes("the start");
@@ -53,6 +55,9 @@ final class MarketMakersSystemTest {
                 } finally {
                     makers.forEach(BinaryTrader::stop);
                 }
+                final int fixOrders = desk.verify(exchange.database(), PATIENCE);
+                assertTrue(fixOrders > 0);
+                Figures.note(fixOrders + " FIX orders through the kills, each executed once");
             }
             final long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs);
             exchange.awaitReady();
@@ -72,9 +77,8 @@ final class MarketMakersSystemTest {
     }
 
     private void createMakers(final ExchangeProcess exchange) throws IOException {
-        final String first =
-            RestClient.JSON.readTree(exchange.data().resolve("run.json").toFile()).path("binaryAddress").asText();
-        final String second = "127.0.0.1:" + (Integer.parseInt(first.substring(first.indexOf(':') + 1)) + 1);
+        final String first = "127.0.0.1:" + port(exchange, "binaryAddress");
+        final String second = "127.0.0.1:" + (port(exchange, "binaryAddress") + 1);
         final Database database = exchange.database();
         for (int i = 0; i < MAKERS; i++) {
             final RestClient user = RestClient.anonymous(exchange.url()).newUser();
@@ -84,6 +88,11 @@ final class MarketMakersSystemTest {
             makers.add(new BinaryTrader(user, i % 2 == 0 ? List.of(first, second) : List.of(second, first),
                 database.accountsByUser().get(user.userId()), 1, seed + i, REQUESTS_PER_SECOND, progress.getLast()));
         }
+    }
+
+    private static int port(final ExchangeProcess exchange, final String address) throws IOException {
+        return Integer.parseInt(
+            RestClient.JSON.readTree(exchange.data().resolve("run.json").toFile()).path(address).asText().split(":")[1]);
     }
 
     /** Kills the roles together. The supervisor of the exchange starts them again. */
