@@ -20,7 +20,7 @@ import java.util.function.Supplier;
  */
 final class PastTrades {
     private static final Logger LOGGER = LoggerFactory.getLogger(PastTrades.class);
-    private static final long RETRY_MS = 250;
+    private static final long RETRY_MS = 1_000;
 
     /** Newest trades and one-minute bars of a market, oldest first. */
     record Past(List<PublicTrade> trades, List<Bar> bars) {
