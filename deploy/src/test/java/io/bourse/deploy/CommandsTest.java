@@ -1,8 +1,12 @@
 package io.bourse.deploy;
 
+import io.bourse.config.ClusterEndpoints;
+import io.bourse.config.ClusterKey;
 import io.bourse.config.PrincipalKey;
 import io.bourse.deploy.config.DataFolder;
 import io.bourse.deploy.process.PidFile;
+import io.bourse.deploy.roles.ControlPort;
+import io.bourse.deploy.roles.MemberState;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -16,6 +20,7 @@ import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -47,6 +52,25 @@ class CommandsTest {
         assertRefused("--leader-timeout must be 250 to 10000 ms, not 20",
             "cluster", "up", "--leader-timeout", "20", "--data", data());
         assertFalse(Files.exists(Path.of(data())));
+    }
+
+    @Test
+    void shouldNotRestartAMemberIntoAVersionThatCannotRunBesideTheOthers() throws IOException {
+        final int portBase;
+        try (ServerSocket free = new ServerSocket(0)) {
+            portBase = free.getLocalPort() - 6;
+        }
+        assertEquals(0, Bourse.execute("cluster", "init", "--members", "127.0.0.1", "--cluster-port-base", "" + portBase,
+            "--postgres-url", "jdbc:postgresql://127.0.0.1:1/none", "--redis-url", "redis://127.0.0.1:1", "--out", data(),
+            "--postgres-password-file", Files.writeString(temporary.resolve("password"), "secret").toString()));
+        final Path host = Path.of(data(), "127.0.0.1");
+        try (ControlPort _ = new ControlPort(new ClusterEndpoints(List.of("127.0.0.1"), portBase), 0,
+            ClusterKey.read(host.resolve("secrets/cluster-key")), (action, content) -> {
+                assertEquals(ControlPort.Action.STATE, action);
+                return new MemberState("0.1.0", 1, true, true, 0, "")::write;
+            })) {
+            assertRefused("run version 0.1.0, which cannot run beside", "cluster", "restart", "--config", host + "/bourse.conf");
+        }
     }
 
     @Test

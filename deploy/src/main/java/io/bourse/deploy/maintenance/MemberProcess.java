@@ -155,7 +155,7 @@ public final class MemberProcess {
     }
 
     private Path received() {
-        return options.dataDir().resolveSibling(options.dataDir().getFileName() + ".backup");
+        return options.dataDir().resolveSibling(options.dataDir().getFileName() + ".incoming");
     }
 
     private static void sync(final Path path) throws IOException {
