@@ -46,23 +46,29 @@ final class PastTrades {
         final long epoch = view.checkpoint().event().epoch();
         final long lastEvent = view.lastMissedEvent();
         final long fromMs = view.openMinuteMs() - MinuteBars.RETENTION_MS;
-        final FutureTask<Map<Integer, Past>> task = new FutureTask<>(() -> {
-            for (;; Thread.sleep(RETRY_MS)) {
-                try (History history = database.get()) {
-                    while (!history.hasEvent(epoch, lastEvent)) {
-                        Thread.sleep(RETRY_MS);
-                    }
-                    final Map<Integer, Past> pasts = new HashMap<>();
-                    firstTradeIds.forEach((id, firstTradeId) -> pasts.put(id,
-                        past(history, id, firstTradeId > 0 ? firstTradeId : history.lastTradeId(id, lastEvent) + 1, fromMs)));
-                    return pasts;
-                } catch (final RuntimeException unavailable) {
-                    LOGGER.info("cannot read earlier trades from PostgreSQL, retrying: {}", unavailable.toString());
-                }
-            }
-        });
+        final FutureTask<Map<Integer, Past>> task = new FutureTask<>(() -> await(firstTradeIds, epoch, lastEvent, fromMs));
         Thread.ofVirtual().name("past-trades").start(task);
         return task;
+    }
+
+    /** Polls, because nothing announces that PostgreSQL is back or that persistence has stored an event. */
+    private Map<Integer, Past> await(
+        final Map<Integer, Long> firstTradeIds, final long epoch, final long lastEvent, final long fromMs)
+        throws InterruptedException {
+        while (true) {
+            try (History history = database.get()) {
+                while (!history.hasEvent(epoch, lastEvent)) {
+                    Thread.sleep(RETRY_MS);
+                }
+                final Map<Integer, Past> pasts = new HashMap<>();
+                firstTradeIds.forEach((id, firstTradeId) -> pasts.put(id,
+                    past(history, id, firstTradeId > 0 ? firstTradeId : history.lastTradeId(id, lastEvent) + 1, fromMs)));
+                return pasts;
+            } catch (final RuntimeException unavailable) {
+                LOGGER.info("cannot read earlier trades from PostgreSQL, retrying: {}", unavailable.toString());
+                Thread.sleep(RETRY_MS);
+            }
+        }
     }
 
     /** What precedes a trade; no bars before {@code fromMs}. */

@@ -2,13 +2,13 @@ package io.bourse.persistence;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import org.jooq.ConnectionProvider;
 import org.jooq.DSLContext;
 import org.jooq.SQLDialect;
 import org.jooq.conf.Settings;
 import org.jooq.exception.DataAccessException;
 import org.jooq.impl.DSL;
-import org.postgresql.PGProperty;
-import org.postgresql.ds.PGSimpleDataSource;
+import org.jooq.tools.jdbc.JDBCUtils;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -31,7 +31,7 @@ import javax.sql.DataSource;
  * @param password null for none
  */
 public record Postgres(String url, String user, String password) {
-    static final String URL_PREFIX = "jdbc:postgresql:";
+    private static final String URL_PREFIX = "jdbc:postgresql:";
     private static final String CONNECT_TIMEOUT_SECONDS = "3";
     private static final String SOCKET_TIMEOUT_SECONDS = "15";
     /** Shorter than the socket time-out, so that the server reports the time-out first. */
@@ -82,14 +82,21 @@ public record Postgres(String url, String user, String password) {
 
     /** For a few statements: each has a connection of its own. */
     DSLContext dsl(final String applicationName) {
-        final PGSimpleDataSource source = new PGSimpleDataSource();
-        source.setUrl(url);
-        properties(applicationName).forEach((name, value) -> {
-            if (!url.contains(name + "=")) {
-                source.setProperty(PGProperty.forName((String) name), (String) value);
+        return DSL.using(new ConnectionProvider() {
+            @Override
+            public Connection acquire() {
+                try {
+                    return open(applicationName);
+                } catch (final SQLException failure) {
+                    throw new DataAccessException("cannot connect to " + Postgres.this, failure);
+                }
             }
-        });
-        return dsl(source);
+
+            @Override
+            public void release(final Connection connection) {
+                JDBCUtils.safeClose(connection);
+            }
+        }, SQLDialect.POSTGRES, settings());
     }
 
     /** Converts a jOOQ exception to a JDBC exception. */

@@ -130,7 +130,7 @@ public final class MemberProcess {
 
     /** Stops the member. The process stays, so that its supervisor starts no other. */
     private void stop() {
-        if (node == null && damage.isEmpty() && !isStopped) {
+        if (isStarting()) {
             throw new StartupException("it is starting; try again later");
         }
         final ClusterNode member = node;
@@ -154,6 +154,10 @@ public final class MemberProcess {
         });
     }
 
+    private boolean isStarting() {
+        return node == null && damage.isEmpty() && !isStopped;
+    }
+
     private Path received() {
         return options.dataDir().resolveSibling(options.dataDir().getFileName() + ".incoming");
     }
@@ -166,7 +170,7 @@ public final class MemberProcess {
 
     /** Stops the member, does the work, and ends the process. Its supervisor then starts the installed version. */
     private void restartAfter(final Runnable work) {
-        if (node == null && damage.isEmpty() && !isStopped || !isEnding.compareAndSet(false, true)) {
+        if (isStarting() || !isEnding.compareAndSet(false, true)) {
             throw new StartupException("it is starting, restarting or being replaced; try again later");
         }
         try {
