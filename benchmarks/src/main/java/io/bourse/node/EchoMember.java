@@ -4,6 +4,7 @@ import io.aeron.Aeron;
 import io.aeron.ExclusivePublication;
 import io.aeron.Image;
 import io.aeron.Publication;
+import io.aeron.archive.Archive;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.codecs.CloseReason;
 import io.aeron.cluster.service.ClientSession;
@@ -37,9 +38,10 @@ public final class EchoMember {
         final MemberContexts contexts = new MemberContexts(
             options, folder, EchoMember::onError, barrier::signalAll, new SecurityCounters());
         final EmbeddedDriver driver = EmbeddedDriver.launch(contexts.driver());
-        final AutoCloseable archive = contexts.launchArchive(driver);
+        final Archive archive = contexts.launchArchive(driver);
         final Aeron consensusClient = Aeron.connect(contexts.client(driver));
-        final ConsensusModule consensusModule = ConsensusModule.launch(contexts.consensusModule(driver, consensusClient));
+        final ConsensusModule consensusModule =
+            ConsensusModule.launch(contexts.consensusModule(driver, archive, consensusClient));
         final Aeron serviceClient = Aeron.connect(contexts.client(driver));
         final ClusteredServiceContainer container = ClusteredServiceContainer.launch(
             contexts.container(driver, serviceClient).clusteredService(new EchoService()));

@@ -1,6 +1,7 @@
 package io.bourse.node;
 
 import io.aeron.Aeron;
+import io.aeron.archive.Archive;
 import io.aeron.archive.client.ArchiveEvent;
 import io.aeron.cluster.ClusterControl;
 import io.aeron.cluster.ClusterTool;
@@ -55,7 +56,7 @@ public final class ClusterNode implements AutoCloseable {
     private final DataFolder folder;
     private final SecurityCounters securityCounters = new SecurityCounters();
     private EmbeddedDriver driver;
-    private AutoCloseable archive;
+    private Archive archive;
     private Aeron consensusClient;
     private Aeron serviceClient;
     private ConsensusModule consensusModule;
@@ -279,7 +280,7 @@ public final class ClusterNode implements AutoCloseable {
         driver = EmbeddedDriver.launch(contexts.driver());
         archive = contexts.launchArchive(driver);
         consensusClient = Aeron.connect(contexts.client(driver));
-        consensusModule = ConsensusModule.launch(contexts.consensusModule(driver, consensusClient));
+        consensusModule = ConsensusModule.launch(contexts.consensusModule(driver, archive, consensusClient));
         serviceClient = Aeron.connect(contexts.client(driver));
         reporter = contexts.stateReporter(driver, this::isFollowing);
         if (options.endpoints().memberCount() > 1) {

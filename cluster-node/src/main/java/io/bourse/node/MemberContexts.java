@@ -22,7 +22,6 @@ import io.bourse.media.MediaDriverSettings;
 import io.bourse.node.SecurityCounters.Refusal;
 import io.bourse.service.ApplicationVersion;
 import io.bourse.service.ExchangeService;
-import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.NoOpLock;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
@@ -87,17 +86,15 @@ final class MemberContexts {
     }
 
     /**
-     * Launches the archive, to be closed after the consensus module. It runs on the driver's thread unless it syncs its files:
-     * packets and heartbeats must not wait for the disk.
+     * Launches the archive, to be closed after the consensus module. It runs on the thread of that module unless it syncs its
+     * files: packets and heartbeats must not wait for the disk.
      */
-    AutoCloseable launchArchive(final EmbeddedDriver driver) {
+    Archive launchArchive(final EmbeddedDriver driver) {
         if (members.durability().fileSyncLevel() > 0) {
             return Archive.launch(archive(driver)
                 .threadingMode(ArchiveThreadingMode.SHARED).idleStrategySupplier(driver.agents()::idleStrategy));
         }
-        final Archive archive = Archive.launch(archive(driver).threadingMode(ArchiveThreadingMode.INVOKER));
-        driver.attach(archive.invoker());
-        return () -> CloseHelper.closeAll(driver::detach, archive);
+        return Archive.launch(archive(driver).threadingMode(ArchiveThreadingMode.INVOKER));
     }
 
     private Archive.Context archive(final EmbeddedDriver driver) {
@@ -153,7 +150,7 @@ final class MemberContexts {
             .errorHandler(errorHandler);
     }
 
-    ConsensusModule.Context consensusModule(final EmbeddedDriver driver, final Aeron aeron) {
+    ConsensusModule.Context consensusModule(final EmbeddedDriver driver, final Archive archive, final Aeron aeron) {
         securityCounters.publish(aeron);
         return new ConsensusModule.Context()
             .aeron(aeron)
@@ -171,7 +168,7 @@ final class MemberContexts {
             .ingressChannel("aeron:udp?term-length=64k")
             .logChannel(LOG_CHANNEL)
             .replicationChannel(replicationChannel())
-            .threadFactory(driver.threadFactory())
+            .threadFactory(driver.threadFactory(archive.invoker()))
             .idleStrategySupplier(driver::idleStrategy)
             .ingressFragmentLimit(FRAGMENT_LIMIT)
             .logFragmentLimit(FRAGMENT_LIMIT)

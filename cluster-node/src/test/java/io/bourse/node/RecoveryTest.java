@@ -1,6 +1,8 @@
 package io.bourse.node;
 
+import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.service.ClusteredServiceContainer;
+import io.bourse.client.PrincipalCredentials;
 import io.bourse.node.exit.MemberExit;
 import io.bourse.node.exit.NodeException;
 import io.bourse.node.recording.RecordedFiles;
@@ -14,6 +16,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
@@ -30,10 +36,40 @@ class RecoveryTest {
     private static final int EVENTS_PER_DEPOSIT = 3;
     /** GatewayLoggedOn, AssetDefined, AccountCreated and two results. */
     private static final int EVENTS_OF_SETUP = 5;
+    private static final int EARLY_READERS = 20;
     private static final int SERVICE_SNAPSHOT = ClusteredServiceContainer.Configuration.SNAPSHOT_STREAM_ID_DEFAULT;
 
     @TempDir
     Path folder;
+
+    /** Consumers retry all the time while a member is down, so some of them arrive before its consensus module runs. */
+    @Test
+    void shouldAnswerReadersThatConnectDuringTheStart() throws Exception {
+        try (TestCluster cluster = new TestCluster(folder, 1)) {
+            final FutureTask<ClusterNode> start = new FutureTask<>(() -> cluster.start(0));
+            final List<AeronArchive.AsyncConnect> connecting = new ArrayList<>();
+            final List<AeronArchive> readers = new ArrayList<>();
+            for (int i = 0; i < EARLY_READERS; i++) {
+                connecting.add(AeronArchive.asyncConnect(new AeronArchive.Context().aeron(cluster.connection.aeron())
+                    .controlRequestChannel(cluster.endpoints.archiveControlChannel(0) + "|term-length=64k")
+                    .controlResponseChannel("aeron:udp?endpoint=localhost:0|term-length=64k")
+                    .messageTimeoutNs(TimeUnit.SECONDS.toNanos(30))
+                    .credentialsSupplier(new PrincipalCredentials(cluster.key("md-1")))));
+                // Aeron repeats the setup of a publication every 100 ms. These attempts are spread over that time.
+                Thread.sleep(100 / EARLY_READERS);
+                connecting.forEach(AeronArchive.AsyncConnect::poll);
+            }
+            Thread.ofPlatform().start(start);
+            TestCluster.await("all readers to connect", () -> {
+                connecting.removeIf(attempt -> Optional.ofNullable(attempt.poll()).map(readers::add).isPresent());
+                return connecting.isEmpty();
+            });
+            start.get();
+            cluster.awaitLeader();
+
+            readers.forEach(reader -> assertEquals(0, reader.getStartPosition(0)));
+        }
+    }
 
     @Test
     void shouldRecordTheSameEventsOnAllMembersWhoeverDies() throws Exception {

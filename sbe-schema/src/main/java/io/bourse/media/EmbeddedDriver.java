@@ -23,9 +23,10 @@ import java.util.concurrent.locks.ReentrantLock;
  * A media driver in this process, and the thread that runs it. The thread sleeps until a packet arrives or an agent of its
  * {@link AgentGroup} has done work.
  *
- * <p>Passing a message to another thread costs more than handling it. So two more agents can share the driver's thread: one
- * that is {@link #attach attached}, and one whose thread {@link #threadFactory takes over} the driver. In a member these are
- * the archive and the consensus module. Both must use {@link #idleStrategy} wherever they wait, or the driver stops with them.
+ * <p>Passing a message to another thread costs more than handling it. So other agents can share the driver's thread. A
+ * client's conductor is {@link #attach attached} to it. In a member, the thread of the consensus module
+ * {@link #threadFactory takes over} the driver and also runs the archive. These agents must use {@link #idleStrategy} wherever
+ * they wait, or the driver stops with them.
  */
 public final class EmbeddedDriver implements AutoCloseable {
     /**
@@ -132,9 +133,24 @@ public final class EmbeddedDriver implements AutoCloseable {
         attach(null);
     }
 
-    /** Makes a thread that takes over the driver until its task ends. The driver then runs inside {@link #idleStrategy}. */
-    public ThreadFactory threadFactory() {
-        return task -> new Thread(() -> runLocked(task));
+    /**
+     * Makes a thread that takes over the driver until its task ends. The driver then runs inside {@link #idleStrategy}.
+     *
+     * @param agent a started agent that only this thread runs and closes; null for none. An archive needs this, because it
+     *              answers a session only on the thread that accepted it.
+     */
+    public ThreadFactory threadFactory(final AgentInvoker agent) {
+        return task -> new Thread(() -> runLocked(() -> {
+            attached = agent;
+            try {
+                task.run();
+            } finally {
+                // Closing waits for the driver, which does not run on an interrupted thread.
+                Thread.interrupted();
+                attached = null;
+                CloseHelper.close(agent);
+            }
+        }));
     }
 
     /**

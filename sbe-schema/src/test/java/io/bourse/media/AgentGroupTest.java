@@ -113,7 +113,7 @@ final class AgentGroupTest {
             .awaitingIdleStrategy(driver.idleStrategy()));
         resources.push(aeron);
         final AtomicReference<Publication> publication = new AtomicReference<>();
-        final Thread thread = driver.threadFactory().newThread(() -> publication.set(aeron.addPublication("aeron:ipc", 1)));
+        final Thread thread = driver.threadFactory(null).newThread(() -> publication.set(aeron.addPublication("aeron:ipc", 1)));
         thread.start();
         thread.join();
         assertEquals(1, publication.get().streamId());

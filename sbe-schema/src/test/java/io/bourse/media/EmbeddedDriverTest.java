@@ -50,7 +50,7 @@ class EmbeddedDriverTest {
                 }
                 return count;
             });
-            receiver.threadFactory().newThread(firstBatch).start();
+            receiver.threadFactory(null).newThread(firstBatch).start();
 
             assertEquals(PACKETS, firstBatch.get());
         }
