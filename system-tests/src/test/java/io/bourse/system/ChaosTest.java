@@ -5,7 +5,9 @@ import org.junit.jupiter.api.Timeout;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -25,10 +27,10 @@ final class ChaosTest {
     private static final String SHORT_KINDS =
         "kill-leader,kill-gateway,kill-in-transaction,torn-tail,redis-flush,kill-in-snapshot";
     /**
-     * Violations of all attempts. Maven retries a failed test in the same process, which is acceptable for a slow machine
+     * Violations by campaign. Maven retries a failed test in the same process, which is acceptable for a slow machine
      * but not for a violated invariant.
      */
-    private static final List<String> VIOLATIONS = new ArrayList<>();
+    private static final Map<String, List<String>> VIOLATIONS = new HashMap<>();
 
     @Test
     void shouldKeepEveryPromiseUnderAFewFaults() throws IOException, InterruptedException {
@@ -58,9 +60,12 @@ final class ChaosTest {
         final List<String> options = new ArrayList<>(List.of("--seed", Long.toString(seed), "--faults",
             Integer.toString(faults), "--rate", "100", "--traders", "6", "--binary-rate", "100"));
         options.addAll(List.of(more));
+        // A second run would replace the logs that explain the violation.
+        assertEquals(List.of(), VIOLATIONS.getOrDefault(name, List.of()));
         final ChaosRun run = ChaosRun.of(name, 7, options.toArray(String[]::new));
-        VIOLATIONS.addAll(run.violations());
-        assertEquals(List.of(), VIOLATIONS, run::progress);
+        VIOLATIONS.put(name, run.violations());
+        // The summary of a build shows only the first line of a message.
+        assertEquals(List.of(), run.violations(), () -> run.violations() + "\n" + run.progress());
         assertEquals(0, run.exitCode(), run::progress);
         assertEquals(faults, run.report().path("faultCount").asInt());
     }
