@@ -20,7 +20,7 @@ final class ViewLoader {
     /**
      * Loads the stored view; null if another process keeps changing it.
      *
-     * @throws MarketDataException if no view is stored, or it is invalid
+     * @throws MarketDataException if no view is stored, or it is invalid or incomplete
      */
     PublicView load() {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
@@ -28,6 +28,9 @@ final class ViewLoader {
             final StoredCheckpoint checkpoint = StoredCheckpoint.parse(before);
             if (checkpoint == null) {
                 throw new MarketDataException(before.isEmpty() ? "Redis is empty" : "no checkpoint in Redis: " + before);
+            }
+            if (store.string(RedisKeys.INCOMPLETE) != null) {
+                throw new MarketDataException("Redis lacks earlier trades");
             }
             final PublicView view = read(checkpoint);
             // Another process may write at the same time; then the data read is not consistent.

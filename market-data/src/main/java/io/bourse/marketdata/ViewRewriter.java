@@ -42,7 +42,10 @@ final class ViewRewriter {
         for (final PublicMarket market : view.markets()) {
             delete(market.symbol());
         }
-        batch.add("DEL", RedisKeys.ASSETS, RedisKeys.INSTRUMENTS, RedisKeys.TICKERS);
+        batch.add("DEL", RedisKeys.ASSETS, RedisKeys.INSTRUMENTS, RedisKeys.TICKERS, RedisKeys.INCOMPLETE);
+        if (view.lastMissedEvent() > 0) {
+            batch.add("SET", RedisKeys.INCOMPLETE, Long.toString(view.lastMissedEvent()));
+        }
         if (!send(marker)) {
             return stored;
         }

@@ -1,11 +1,8 @@
 package io.bourse.marketdata;
 
-import io.bourse.persistence.GeneratedHistory;
 import io.bourse.persistence.History;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import org.junit.jupiter.api.Test;
 
-import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -19,26 +16,11 @@ class PastTradesTest {
     /** The first 2,000 trades are 47 s apart, which is more than a day. The others share one minute and fill several pages. */
     @Test
     void shouldCompleteAMarketWhereverItsEventsBegin() throws Exception {
-        try (EmbeddedPostgres postgres = EmbeddedPostgres.start();
-            Connection connection = postgres.getPostgresDatabase().getConnection();
-            History history = History.connect(postgres.getJdbcUrl("postgres", "postgres"), "postgres", null)) {
-            GeneratedHistory.createTables(postgres.getJdbcUrl("postgres", "postgres"), "postgres", null);
+        try (StoredTrades stored = new StoredTrades(TRADE_COUNT,
+            BEGIN_MS + " + least(n, 2000) * 47000, 100 + mod(n * n, 97), mod(n, 5) + 1, n, mod(n, 3) = 0");
+            History history = stored.connect()) {
             final List<PublicTrade> trades = LongStream.rangeClosed(1, TRADE_COUNT).mapToObj(id -> new PublicTrade(
                 id, BEGIN_MS + Math.min(id, 2_000) * 47_000, id % 3 == 0, 100 + id * id % 97, id % 5 + 1, id)).toList();
-            connection.createStatement().execute("""
-                insert into months values (%d * 1000000);
-                select update_partitions();
-                insert into assets values (1, 'SOL', 9, 0), (2, 'USDC', 6, 0);
-                insert into instruments values (1, 'SOL_USDC', 1, 2, 1, 1, 1, 1, 1, 1, 1, 1, 0, 0, 0, 'TRADING', 0);
-                insert into trades select 1, g, 10 * g, 100 + mod(g * g, 97), mod(g, 5) + 1, g, 1, 2, 1, 2, 0, 0,
-                    case when mod(g, 3) = 0 then 'SELL' else 'BUY' end::order_side, (%1$d + least(g, 2000) * 47000) * 1000000
-                from generate_series(1::bigint, %d) g;
-                insert into klines select 1, '1s', timestamp_ns / 1000000, (array_agg(price_ticks order by trade_id))[1],
-                    max(price_ticks), min(price_ticks), (array_agg(price_ticks order by trade_id desc))[1], sum(quantity_lots),
-                    sum(quote_amount), count(*), sum(quantity_lots * (taker_side = 'BUY')::integer),
-                    sum(quote_amount * (taker_side = 'BUY')::integer), max(trade_id)
-                from trades group by timestamp_ns;
-                select make_bars('1s', '1m')""".formatted(BEGIN_MS, TRADE_COUNT));
             final long minuteMs = MinuteBars.minute(trades.getLast().timestampMs());
             final List<String> expected = contents(market(trades), minuteMs);
 

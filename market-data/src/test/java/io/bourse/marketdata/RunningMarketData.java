@@ -1,6 +1,7 @@
 package io.bourse.marketdata;
 
 import io.bourse.client.EventSource;
+import io.bourse.persistence.History;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.BackoffIdleStrategy;
@@ -8,6 +9,7 @@ import org.agrona.concurrent.SystemNanoClock;
 
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Supplier;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -19,18 +21,24 @@ final class RunningMarketData implements AutoCloseable {
     private final AgentRunner runner;
 
     RunningMarketData(final TestStream stream, final String redisUrl) {
-        this(stream, stream, redisUrl);
+        this(stream, redisUrl, null);
+    }
+
+    /** @param database see {@link PastTrades} */
+    RunningMarketData(final TestStream stream, final String redisUrl, final Supplier<History> database) {
+        this(stream, stream, redisUrl, database);
     }
 
     /** Starts an agent that receives events late, so that another agent writes first and this one enters standby. */
     static RunningMarketData late(final TestStream stream, final String redisUrl) {
-        return new RunningMarketData(stream, (from, handler) -> new LateFeed(stream.open(from, handler)), redisUrl);
+        return new RunningMarketData(stream, (from, handler) -> new LateFeed(stream.open(from, handler)), redisUrl, null);
     }
 
-    private RunningMarketData(final TestStream stream, final EventSource.Opener source, final String redisUrl) {
+    private RunningMarketData(
+        final TestStream stream, final EventSource.Opener source, final String redisUrl, final Supplier<History> database) {
         final RedisWatch watch = new RedisWatch();
         final MarketDataAgent agent = new MarketDataAgent(source,
-            new RedisStore(RedisClient.connect(redisUrl, "test-market-data", watch)), new PastTrades(null), stream::timeMs,
+            new RedisStore(RedisClient.connect(redisUrl, "test-market-data", watch)), new PastTrades(database), stream::timeMs,
             SystemNanoClock.INSTANCE);
         watch.onConnected(agent::onRedisConnected);
         runner = new AgentRunner(new BackoffIdleStrategy(1, 1, 10_000, 1_000_000), errors::add, null, agent);
