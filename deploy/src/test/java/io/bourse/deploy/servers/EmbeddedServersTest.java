@@ -8,6 +8,8 @@ import io.bourse.deploy.process.Processes;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,6 +27,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 class EmbeddedServersTest {
@@ -141,6 +144,23 @@ class EmbeddedServersTest {
             RedisServer.start(program, folder.redis(), folder.log().resolve("redis.log"), folder.pidFile("redis"),
                 Ports.freeTcpPort(0), secrets.redisPasswordFile()).close();
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"micromamba", "apt-get"})
+    void shouldRunADownloadedServer(final String tool) throws Exception {
+        assumeTrue(System.getenv("BOURSE_TEST_REDIS") != null, "SKIPPED downloads: BOURSE_TEST_REDIS is not set, see .ci/run");
+        final Path downloaded = temporary.resolve("a download");
+        final Process download = new ProcessBuilder("bash", "src/download-redis.sh", tool, downloaded.toString())
+            .redirectErrorStream(true).start();
+        final String output = download.inputReader().readAllAsString();
+        assumeFalse(output.contains("Failed to fetch"), "SKIPPED download: the package lists are outdated; run apt-get update");
+        assertEquals(0, download.waitFor(), output);
+
+        final Path program = binaries.redisServer(Map.of("PATH", downloaded.resolve("bin").toString()));
+        assertTrue(program.startsWith(downloaded), program.toString());
+        RedisServer.start(program, folder.redis(), folder.log().resolve("redis.log"), folder.pidFile("redis"),
+            Ports.freeTcpPort(0), secrets.redisPasswordFile()).close();
     }
 
     private PostgresServer startPostgres() {
