@@ -9,6 +9,7 @@ import io.bourse.deploy.metrics.MemberCounters;
 import io.bourse.deploy.process.HealthCheck;
 import io.bourse.deploy.process.Processes;
 import io.bourse.deploy.process.Progress;
+import io.bourse.deploy.process.StartWait;
 import io.bourse.deploy.process.StartupException;
 import io.bourse.deploy.roles.RoleConfiguration;
 import io.bourse.deploy.roles.RoleProcess;
@@ -75,8 +76,9 @@ final class MemberMaintenance {
     }
 
     private void awaitGateways() {
-        final boolean areServing = Processes.await(() -> IntStream.rangeClosed(1, settings.gateways())
-            .allMatch(number -> HealthCheck.of(settings.httpUrl(number)).isServing()), ACTIVE_TIMEOUT_MS);
+        final boolean areServing = StartWait.await(
+            () -> settings.httpUrls().stream().allMatch(url -> HealthCheck.of(url).isServing()),
+            () -> HealthCheck.of(settings.httpUrl()), ACTIVE_TIMEOUT_MS, progress::step);
         if (!areServing) {
             throw new StartupException("not every gateway serves after " + ACTIVE_TIMEOUT_MS / 1000 + " s; the first one says: "
                 + HealthCheck.of(settings.httpUrl()).text() + "; see ./bourse cluster status --data " + folder.root());
