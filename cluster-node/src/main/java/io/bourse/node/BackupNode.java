@@ -13,6 +13,7 @@ import io.aeron.security.CredentialsSupplier;
 import io.bourse.config.ClusterEndpoints;
 import io.bourse.config.ClusterOptions;
 import io.bourse.config.Durability;
+import io.bourse.config.FileSync;
 import io.bourse.config.Principal;
 import io.bourse.config.PrincipalKey;
 import io.bourse.media.EmbeddedDriver;
@@ -158,13 +159,13 @@ public final class BackupNode implements AutoCloseable {
                     for (final Path file : files.filter(BackupNode::isContent).toList()) {
                         Files.copy(file, target.resolve(file.getFileName()));
                         // The member will treat the copied files as its own and as durable.
-                        DataFolder.sync(target.resolve(file.getFileName()));
+                        FileSync.sync(target.resolve(file.getFileName()));
                     }
                 }
-                DataFolder.sync(target);
+                FileSync.sync(target);
             }
             RecordingCut.eventsAtEndOfLog(memberDir);
-            DataFolder.sync(memberDir);
+            FileSync.sync(memberDir);
             backup.markClean();
         } catch (final IOException failure) {
             throw new NodeException("backup " + backupDir + " cannot be copied to " + memberDir + ": " + failure, failure);

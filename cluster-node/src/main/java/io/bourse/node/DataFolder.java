@@ -1,5 +1,6 @@
 package io.bourse.node;
 
+import io.bourse.config.FileSync;
 import io.bourse.node.exit.MemberExit;
 import io.bourse.node.exit.NodeException;
 import io.bourse.node.recording.ArchiveRepair;
@@ -63,8 +64,8 @@ final class DataFolder implements AutoCloseable {
             // Aeron syncs what it creates in these two folders, but not the entries of the folders themselves.
             Files.createDirectories(folder.archive().toPath());
             Files.createDirectories(folder.cluster().toPath());
-            sync(path);
-            sync(path.toAbsolutePath().getParent());
+            FileSync.sync(path);
+            FileSync.sync(path.toAbsolutePath().getParent());
             return folder;
         } catch (final IOException failure) {
             closeQuietly(channel);
@@ -110,17 +111,10 @@ final class DataFolder implements AutoCloseable {
     void refuse(final String reason) {
         try {
             Files.writeString(path.resolve(REFUSED), reason + "\n");
-            sync(path.resolve(REFUSED));
-            sync(path);
+            FileSync.sync(path.resolve(REFUSED));
+            FileSync.sync(path);
         } catch (final IOException failure) {
             throw new UncheckedIOException(failure);
-        }
-    }
-
-    /** Forces a file, or the entries of a folder, to disk. */
-    static void sync(final Path path) throws IOException {
-        try (FileChannel content = FileChannel.open(path, StandardOpenOption.READ)) {
-            content.force(true);
         }
     }
 

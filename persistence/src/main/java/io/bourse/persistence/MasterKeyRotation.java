@@ -1,5 +1,6 @@
 package io.bourse.persistence;
 
+import io.bourse.config.FileSync;
 import io.bourse.persistence.SecretBox.Sealed;
 import org.jooq.Cursor;
 import org.jooq.DSLContext;
@@ -7,7 +8,6 @@ import org.jooq.TableField;
 import org.jooq.UpdatableRecord;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -84,8 +84,6 @@ public final class MasterKeyRotation {
         // The command may run as root, and the gateway does not.
         Files.setOwner(draft, Files.getOwner(secrets.file()));
         Files.move(draft, secrets.file(), StandardCopyOption.ATOMIC_MOVE);
-        try (FileChannel folder = FileChannel.open(draft.getParent())) {
-            folder.force(true);
-        }
+        FileSync.sync(draft.getParent());
     }
 }

@@ -1,7 +1,8 @@
 package io.bourse.persistence;
 
+import io.bourse.config.FileSync;
+
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -58,7 +59,7 @@ public final class Retention {
                     YearMonth.from(Instant.ofEpochSecond(0, Long.parseLong(startNs)).atOffset(ZoneOffset.UTC)).toString());
                 write(statement, startNs, Files.createDirectories(folder), progress);
                 for (final Path parent : List.of(folder, root, archive, archive.resolve(".."))) {
-                    sync(parent);
+                    FileSync.sync(parent);
                 }
                 statement.execute("select archive_month(" + startNs + ")");
                 // Persistence locks the checkpoint before any table. The same order avoids a deadlock.
@@ -83,14 +84,8 @@ public final class Retention {
             final Path file = folder.resolve(table.getKey() + ".parquet");
             final long rowCount = ParquetFile.write(
                 statement.getConnection(), "select * from " + table.getKey() + " where " + table.getValue(), file);
-            sync(file);
+            FileSync.sync(file);
             progress.accept(String.format(Locale.ROOT, "%s: %,d rows", file, rowCount));
-        }
-    }
-
-    private static void sync(final Path path) throws IOException {
-        try (FileChannel channel = FileChannel.open(path)) {
-            channel.force(true);
         }
     }
 }

@@ -1,7 +1,8 @@
 package io.bourse.deploy.backup;
 
+import io.bourse.config.FileSync;
+
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -18,9 +19,9 @@ record FolderObjects(Path root) implements ObjectStore {
             file.getParent(), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         final Path incomplete = Files.createTempFile(root, "incomplete", "");
         try {
-            sync(Files.write(incomplete, content));
+            FileSync.sync(Files.write(incomplete, content));
             Files.move(incomplete, file, StandardCopyOption.ATOMIC_MOVE);
-            sync(file.getParent());
+            FileSync.sync(file.getParent());
         } finally {
             Files.deleteIfExists(incomplete);
         }
@@ -44,11 +45,5 @@ record FolderObjects(Path root) implements ObjectStore {
     @Override
     public void delete(final String key) throws IOException {
         Files.delete(root.resolve(key));
-    }
-
-    private static void sync(final Path path) throws IOException {
-        try (FileChannel channel = FileChannel.open(path)) {
-            channel.force(true);
-        }
     }
 }

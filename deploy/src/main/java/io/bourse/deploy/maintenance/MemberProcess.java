@@ -1,6 +1,7 @@
 package io.bourse.deploy.maintenance;
 
 import io.bourse.config.ClusterKey;
+import io.bourse.config.FileSync;
 import io.bourse.deploy.config.DataFolder;
 import io.bourse.deploy.config.HostFile;
 import io.bourse.deploy.config.HostRole;
@@ -23,7 +24,6 @@ import org.slf4j.LoggerFactory;
 
 import java.io.DataInputStream;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
@@ -123,7 +123,7 @@ public final class MemberProcess {
         // The member will treat these files as durable.
         try (Stream<Path> files = Files.walk(received())) {
             for (final Path file : files.toList()) {
-                sync(file);
+                FileSync.sync(file);
             }
         }
     }
@@ -147,7 +147,7 @@ public final class MemberProcess {
         restartAfter(() -> {
             try {
                 MemberMaintenance.putAside(options.dataDir()).ifPresent(old -> LOGGER.info("kept the old folder as {}", old));
-                sync(Files.move(received(), options.dataDir()).getParent());
+                FileSync.sync(Files.move(received(), options.dataDir()).getParent());
             } catch (final IOException e) {
                 throw new StartupException("cannot replace " + options.dataDir() + ": " + e, e);
             }
@@ -160,12 +160,6 @@ public final class MemberProcess {
 
     private Path received() {
         return options.dataDir().resolveSibling(options.dataDir().getFileName() + ".incoming");
-    }
-
-    private static void sync(final Path path) throws IOException {
-        try (FileChannel content = FileChannel.open(path)) {
-            content.force(true);
-        }
     }
 
     /** Stops the member, does the work, and ends the process. Its supervisor then starts the installed version. */
