@@ -7,14 +7,14 @@ import io.bourse.schema.Side;
  * cancels. The same seed and answers produce the same requests.
  */
 public final class OrderMix {
-    /** Maximum number of resting orders. When it is reached, the next request is a cancel. */
+    /** Number of resting orders from which every request is a cancel. Orders that are in flight then still add to it. */
     static final int RESTING_MAX = 10_000;
     /** Maximum distance of resting orders from the mid price, in ticks. */
     private static final int REACH_TICKS = 100;
     private static final int QUANTITY_MAX = 100;
 
-    private final long[] restingIds = new long[RESTING_MAX];
-    private final int[] restingAccounts = new int[RESTING_MAX];
+    private final long[] restingIds = new long[RESTING_MAX + LoadGenerator.IN_FLIGHT_MAX];
+    private final int[] restingAccounts = new int[restingIds.length];
     private final int restPercent;
     private final int takePercent;
     private final int accounts;
@@ -54,7 +54,7 @@ public final class OrderMix {
     /** Generates the next request. */
     void next(final LoadRequest request) {
         final int dice = below(100);
-        if (restingCount > 0 && (dice >= restPercent + takePercent || restingCount == RESTING_MAX)) {
+        if (restingCount > 0 && (dice >= restPercent + takePercent || restingCount >= RESTING_MAX)) {
             final int place = below(restingCount);
             request.orderId = restingIds[place];
             request.account = restingAccounts[place];
@@ -75,10 +75,8 @@ public final class OrderMix {
 
     /** Records a resting order, which may be cancelled later. */
     void onResting(final int account, final long orderId) {
-        if (restingCount < RESTING_MAX) {
-            restingIds[restingCount] = orderId;
-            restingAccounts[restingCount++] = account;
-        }
+        restingIds[restingCount] = orderId;
+        restingAccounts[restingCount++] = account;
     }
 
     /** Random number from 0 to {@code bound - 1}. SplitMix64 (Steele, Lea, Flood 2014). */

@@ -17,8 +17,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -68,6 +71,23 @@ final class LoadRunTest {
             final AssetTotals totals = requests.assetTotals(quote).join();
             assertTrue(totals.feesCollected() > 0, "nothing has traded");
             assertTrue(node.isRunning());
+        }
+    }
+
+    @Test
+    void shouldKeepTheBookSmallWithManyRequestsInFlight() {
+        final OrderMix mix = new OrderMix(50, 0, 1, 10_000, 1, 1);
+        final LoadRequest request = new LoadRequest();
+        final Set<Long> open = new HashSet<>();
+        long orderId = 0;
+        for (int round = 0; round < 20; round++) {
+            final long answeredId = orderId;
+            for (int i = 0; i < LoadGenerator.IN_FLIGHT_MAX; i++) {
+                mix.next(request);
+                assertTrue(request.orderId == 0 ? open.add(++orderId) : open.remove(request.orderId));
+            }
+            LongStream.rangeClosed(answeredId + 1, orderId).forEach(id -> mix.onResting(0, id));
+            assertTrue(open.size() <= OrderMix.RESTING_MAX + LoadGenerator.IN_FLIGHT_MAX, open.size() + " orders rest");
         }
     }
 
