@@ -22,8 +22,9 @@ tree="$OUT/$name"
 
 rm -rf "$OUT"
 mkdir -p "$tree/lib" "$tree/docs"
-"$JDK/bin/jlink" --add-modules "$MODULES" --strip-debug --no-header-files --no-man-pages --generate-cds-archive \
-  --output "$tree/runtime" > "$OUT/jlink.log" 2>&1 || { cat "$OUT/jlink.log" >&2; exit 1; }
+# Debian's JDK has 600 MB of native symbols in files of their own.
+"$JDK/bin/jlink" --add-modules "$MODULES" --strip-debug --exclude-files='**.debuginfo' --no-header-files --no-man-pages \
+  --generate-cds-archive --output "$tree/runtime" > "$OUT/jlink.log" 2>&1 || { cat "$OUT/jlink.log" >&2; exit 1; }
 cp "$jar" "$ROOT"/deploy/target/lib/*.jar "$tree/lib"
 cp "$ROOT"/{bourse,jvm.options,LICENSE,README.md,CHANGELOG.md} "$tree"
 cp -r "$HERE"/{licences,monitoring,containers,chart} "$tree"
