@@ -3,6 +3,7 @@ package io.bourse.system;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.ReducedMotion;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -73,6 +74,8 @@ final class TraderPage {
 
     /** Checks the present view with axe-core. */
     static void assertAccessible(final Page page) throws IOException {
+        // A notice that is still fading in has too little contrast.
+        page.emulateMedia(new Page.EmulateMediaOptions().setReducedMotion(ReducedMotion.REDUCE));
         try (InputStream axe = TraderPage.class.getResourceAsStream("/axe.min.js")) {
             page.evaluate(new String(axe.readAllBytes(), StandardCharsets.UTF_8) + ";0");
         }
