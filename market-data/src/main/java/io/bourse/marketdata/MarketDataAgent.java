@@ -228,7 +228,7 @@ final class MarketDataAgent implements Agent {
     }
 
     private int rewrite(final long nowNs) {
-        // They may have arrived while this process stood by.
+        // The earlier trades may have arrived while this process stood by.
         addPast();
         final String expected = store.checkpointText();
         final StoredCheckpoint there = StoredCheckpoint.parse(expected);
