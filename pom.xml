@@ -18,6 +18,7 @@
   </licenses>
 
   <modules>
+    <module>testing</module>
     <module>sbe-schema</module>
     <module>client</module>
     <module>engine</module>
@@ -77,15 +78,19 @@
     <playwright.version>1.64.0</playwright.version>
     <snakeyaml.version>2.5</snakeyaml.version>
     <jazzer.version>0.30.0</jazzer.version>
+    <japicmp.version>0.27.0</japicmp.version>
 
     <checkstyle.version>10.26.1</checkstyle.version>
 
     <!-- Options of test JVMs, in addition to those in jvm.options. -->
     <test.jvm.flags>-Xmx1g -Dsbe.enable.precedence.checks=true -Dio.netty.leakDetection.level=paranoid</test.jvm.flags>
+    <!-- The profile slow includes them. -->
+    <test.excluded.tags>slow</test.excluded.tags>
   </properties>
 
   <dependencyManagement>
     <dependencies>
+      <dependency><groupId>io.bourse</groupId><artifactId>bourse-testing</artifactId><version>${project.version}</version><scope>test</scope></dependency>
       <dependency><groupId>io.bourse</groupId><artifactId>bourse-sbe-schema</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.bourse</groupId><artifactId>bourse-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.bourse</groupId><artifactId>bourse-engine</artifactId><version>${project.version}</version></dependency>
@@ -194,6 +199,7 @@
         <groupId>com.deque.html.axe-core</groupId><artifactId>playwright</artifactId><version>${axe-core.version}</version>
         <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
       </dependency>
+      <dependency><groupId>com.github.siom79.japicmp</groupId><artifactId>japicmp</artifactId><version>${japicmp.version}</version></dependency>
       <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId><version>${snakeyaml.version}</version></dependency>
     </dependencies>
   </dependencyManagement>
@@ -256,9 +262,7 @@
           <configuration>
             <argLine>"@${project.basedir}/../jvm.options" ${test.jvm.flags}</argLine>
             <trimStackTrace>false</trimStackTrace>
-            <!-- Failed tests are retried once, because many depend on machine speed. Random tests reuse their seed, so a defect
-                 fails twice. ./bourse test lists the tests that passed only on retry. -->
-            <rerunFailingTestsCount>1</rerunFailingTestsCount>
+            <excludedGroups>${test.excluded.tags}</excludedGroups>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
           </configuration>
         </plugin>
@@ -317,6 +321,10 @@
   </build>
 
   <profiles>
+    <profile>
+      <id>slow</id>
+      <properties><test.excluded.tags>none</test.excluded.tags></properties>
+    </profile>
     <!-- PostgreSQL for the machine that builds. The jar of Redis contains all platforms; ServerBinaries chooses. -->
     <profile>
       <id>linux-arm</id>

@@ -16,6 +16,7 @@
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId></dependency>
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-generator-annprocess</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>io.bourse</groupId><artifactId>bourse-testing</artifactId></dependency>
   </dependencies>
 
   <build>

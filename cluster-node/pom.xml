@@ -17,6 +17,7 @@
     <!-- The reader of the events that this module's tests write; production code never depends on it. -->
     <dependency><groupId>io.bourse</groupId><artifactId>bourse-client</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.bourse</groupId><artifactId>bourse-testing</artifactId></dependency>
   </dependencies>
 
   <build>

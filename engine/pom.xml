@@ -12,6 +12,7 @@
     <!-- Packs the texts of scenarios. -->
     <dependency><groupId>io.bourse</groupId><artifactId>bourse-sbe-schema</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.bourse</groupId><artifactId>bourse-testing</artifactId></dependency>
   </dependencies>
 
   <build>

@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
         LoadCommand.class, SnapshotCommand.class, SqlCommand.class, ReconcileCommand.class, RebuildCommand.class,
         ExportCommand.class, ImportCommand.class, BookCommand.class, RunCommand.class, OperatorCommand.class, ApiCommand.class,
         DemoCommand.class, ArchiveCommand.class, HelpCommand.class},
-    footer = "%nIn the script: ./bourse test builds everything and runs every test.")
+    footer = "%nIn the script: ./bourse test builds and tests everything.")
 public final class Bourse implements Runnable {
     /** System property that selects the Logback configuration; must be set before the first log statement. */
     static final String LOG_CONFIGURATION_PROPERTY = "logback.configurationFile";
