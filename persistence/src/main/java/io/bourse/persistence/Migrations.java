@@ -89,12 +89,12 @@ final class Migrations {
             final MigrationState state = info.getState();
             if (state == MigrationState.FUTURE_SUCCESS || state == MigrationState.FUTURE_FAILED) {
                 throw new IllegalStateException("the database " + postgres + " has tables of version " + info.getVersion() +
-                    ", newer than this program knows: start the newer program, or give this one another database");
+                    ", newer than this program knows: start the newer program, or restore the backup from before the upgrade");
             }
             if (state == MigrationState.FAILED) {
                 throw new IllegalStateException("the migration of the database " + postgres + " to version " +
-                    info.getVersion() + " stopped half-way: restore the backup from before it, or give this program an " +
-                    "empty database, which it fills from the event stream");
+                    info.getVersion() + " stopped half-way: restore the backup from before it. Do not start with an " +
+                    "empty database: users, keys, approvals and the audit log cannot be rebuilt from events");
             }
         }
     }

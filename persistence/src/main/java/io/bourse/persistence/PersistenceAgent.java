@@ -144,7 +144,8 @@ final class PersistenceAgent implements Agent {
             throw new AgentTerminationException(failure);
         } catch (final EventStreamDivergedException failure) {
             LOGGER.error("stopped behind {}: no member has this event, so the database is of another exchange or ahead of this " +
-                "one; restore members and PostgreSQL to the same point in time, or use an empty database", batch.from(), failure);
+                "one; check --postgres-url, or restore members and PostgreSQL to the same point in time. Keep this database: " +
+                "its users and keys cannot be rebuilt from events", batch.from(), failure);
             disconnect();
             throw new AgentTerminationException(failure);
         } catch (final RuntimeException failure) {

@@ -218,7 +218,7 @@ public final class Rebuild {
             } else if (nowNs - eventNs > silenceNsMax) {
                 throw new IllegalStateException("PostgreSQL has seen event " + sequence + ", the members have none after " +
                     reached + ": it is of another exchange, or ahead of this one. Nothing was changed. Restore members and " +
-                    "PostgreSQL to the same point in time, or give persistence an empty database");
+                    "PostgreSQL to the same point in time. Keep this database: its users and keys cannot be rebuilt from events");
             } else {
                 LockSupport.parkNanos(100_000);
             }
