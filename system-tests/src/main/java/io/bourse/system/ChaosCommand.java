@@ -73,7 +73,7 @@ final class ChaosCommand implements Callable<Integer> {
     @Option(names = "--data", paramLabel = "DIR", description = "Where logs and report go. Default: below system-tests/target")
     private Path data;
 
-    @Option(names = "--publish", description = "Add the report to docs/chaos and renew the tables of docs/RELIABILITY.md.")
+    @Option(names = "--publish", description = "Replace the report in docs/chaos and renew the tables of docs/RELIABILITY.md.")
     private boolean isPublished;
 
     @Option(names = "--patch", paramLabel = "HOST=DIR", hidden = true,

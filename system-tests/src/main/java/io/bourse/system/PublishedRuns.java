@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The reports that docs/RELIABILITY.md refers to, and the tables in it that are generated from these reports. */
+/** The newest report of each durability, and the tables of docs/RELIABILITY.md that are generated from these reports. */
 final class PublishedRuns {
     private static final String BEGIN = "<!-- generated from docs/chaos/*.json by ./bourse chaos --publish: begin -->";
     private static final String END = "<!-- generated: end -->";
@@ -29,12 +29,11 @@ final class PublishedRuns {
         this.root = root;
     }
 
-    /** Adds a report and regenerates the tables. */
+    /** Replaces the report of the same durability and leader timeout, and regenerates the tables. */
     void publish(final ChaosReport report) {
         try {
             Files.createDirectories(folder());
-            final String name = "seed-" + report.seed() + "-" + report.durability() + "-" + report.leaderTimeoutMs() + "ms-" +
-                report.commit() + ".json";
+            final String name = report.durability() + "-" + report.leaderTimeoutMs() + "ms.json";
             Files.writeString(folder().resolve(name), report.toJson().toPrettyString() + "\n");
             Files.writeString(document(), renewed());
         } catch (final IOException ex) {
@@ -67,40 +66,27 @@ final class PublishedRuns {
                 runs.add(RestClient.JSON.readTree(file.toFile()));
             }
         }
-        runs.sort(Comparator.comparing(run -> run.path("startedAt").asText()));
+        runs.sort(Comparator.comparing(run -> run.path("durability").asText() + leaderTimeoutMs(run)));
         return runTable(runs) + "\n" + kindTable(runs) + coldStarts(runs);
     }
 
     private static String runTable(final List<JsonNode> runs) {
         final StringBuilder table = new StringBuilder(4096).append(
-            "| started | seed | commit | durability or profile, leader timeout | faults | sent | acknowledged | rejected | " +
-            "unknown | trades | p50 / p99 ms | violations |\n|---|---|---|---|--:|--:|--:|--:|--:|--:|--:|--:|\n");
-        long faults = 0;
-        long acknowledged = 0;
-        long violations = 0;
+            "| durability, leader timeout | seed | commit | faults | sent | acknowledged | rejected | unknown | trades | " +
+            "p50 / p99 ms | violations |\n|---|---|---|--:|--:|--:|--:|--:|--:|--:|--:|\n");
         for (final JsonNode run : runs) {
-            faults += run.path("faultCount").asLong();
-            acknowledged += run.path("acknowledged").asLong();
-            violations += run.path("violations").size();
-            table.append(String.format("| %s | %s | %s | %s | %d | %d | %d | %d | %d | %d | %.1f / %.0f | %d |%n",
-                run.path("startedAt").asText().substring(0, 16).replace('T', ' '), run.path("seed").asText(),
-                run.path("commit").asText(), settings(run), run.path("faultCount").asLong(),
+            table.append(String.format("| %s, %d ms | %s | %s | %d | %d | %d | %d | %d | %d | %.1f / %.0f | %d |%n",
+                run.path("durability").asText(), leaderTimeoutMs(run), run.path("seed").asText(),
+                run.path("commit").asText(), run.path("faultCount").asLong(),
                 run.path("sent").asLong(), run.path("acknowledged").asLong(), run.path("rejected").asLong(),
                 run.path("unknown").asLong(), run.path("trades").asLong(), run.path("p50Ms").asDouble(),
                 run.path("p99Ms").asDouble(), run.path("violations").size()));
         }
-        return table.append(String.format("| **all** | | | | **%d** | | **%d** | | | | | **%d** |%n",
-            faults, acknowledged, violations)).toString();
-    }
-
-    /** Older reports have a profile instead of a durability: dev and fast correspond to process, durable corresponds to power. */
-    private static String settings(final JsonNode run) {
-        return run.path(run.has("profile") ? "profile" : "durability").asText() + ", " + leaderTimeoutMs(run) + " ms";
+        return table.toString();
     }
 
     private static int leaderTimeoutMs(final JsonNode run) {
-        final int told = run.path("leaderTimeoutMs").asInt();
-        return told != 0 ? told : run.path("profile").asText().equals("dev") ? 2 * LEADER_TIMEOUT_MS : LEADER_TIMEOUT_MS;
+        return run.path("leaderTimeoutMs").asInt();
     }
 
     /** Runs with the same leader timeout share a row. Its label includes the timeout unless it is the default. */
@@ -130,14 +116,10 @@ final class PublishedRuns {
         return table.toString();
     }
 
-    /** Excludes cold starts without a kind. Their runs wrongly used stale counters of dead members. */
     private static String coldStarts(final List<JsonNode> runs) {
         final Map<String, List<JsonNode>> byKind = new TreeMap<>();
-        runs.forEach(run -> run.path("coldStarts").forEach(start -> {
-            if (start.has("kind")) {
-                byKind.computeIfAbsent(start.path("kind").asText(), kind -> new ArrayList<>()).add(start);
-            }
-        }));
+        runs.forEach(run -> run.path("coldStarts").forEach(
+            start -> byKind.computeIfAbsent(start.path("kind").asText(), kind -> new ArrayList<>()).add(start)));
         final StringBuilder table = new StringBuilder(byKind.isEmpty() ? "" :
             "\n| cold start by | how often | leader after the last member's start, median, ms | at most, ms |" +
             " all gateways later, median, ms | at most, ms |\n|---|--:|--:|--:|--:|--:|\n");
