@@ -11,6 +11,12 @@
   <module name="RegexpSingleline"><property name="format" value="\b(TODO|FIXME|XXX)\b"/><property name="message" value="finish it, or file an issue: main has no TODO"/></module>
   <module name="RegexpSingleline"><property name="format" value="printStackTrace\("/><property name="message" value="handle or report the error"/></module>
   <module name="RegexpSingleline"><property name="format" value="^\s*//.*;\s*$"/><property name="message" value="commented-out code"/></module>
+  <module name="RegexpSingleline">
+    <property name="id" value="seed"/>
+    <property name="format" value="new (Splittable)?Random\((\)|-?\d|System\.)|Math\.random\(|RandomGenerator\.getDefault|\.shuffle\(\w+\)|(getLong|getInteger|getProperty)\(&quot;seed&quot;|\b(\w*[sS]eed|\w*SEED) = (System|Instant)\."/>
+    <property name="message" value="a random test takes its seed from Seeds.seed()"/>
+  </module>
+  <module name="SuppressionSingleFilter"><property name="id" value="seed"/><property name="files" value="[/\\]src[/\\]main[/\\]"/></module>
   <module name="TreeWalker">
     <!-- Compile-time constants are inlined, so ArchUnit cannot see where they came from: the purity of the engine is
          checked in its imports too. -->

@@ -128,7 +128,8 @@ const tests = {
     assert((await exchange.fetchBalanceWs()).info.balances.length > 0);
   },
   async watchOrderBook() {
-    const changing = setInterval(() => plain.createOrder(SYMBOL, 'limit', 'buy', 0.01, Number((30 + Math.random()).toFixed(2)),
+    let cents = 0;
+    const changing = setInterval(() => plain.createOrder(SYMBOL, 'limit', 'buy', 0.01, (3000 + (cents += 37) % 100) / 100,
       { timeInForce: 'GTC' }).catch(() => {}), 100);
     let nonce = 0;
     for (let i = 0; i < 30; i++) {

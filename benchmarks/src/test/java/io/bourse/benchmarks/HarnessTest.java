@@ -1,6 +1,7 @@
 package io.bourse.benchmarks;
 
 import io.bourse.client.orderflow.OrderFlow;
+import io.bourse.testing.Seeds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,7 +26,7 @@ final class HarnessTest {
     @ParameterizedTest
     @EnumSource(Shape.class)
     void shouldReportTheSameWhateverTheEngine(final Shape shape) {
-        final OrderFlow flow = OrderFlow.of("flow.bin", new StreamGenerator(shape, 7, MESSAGES).generate());
+        final OrderFlow flow = OrderFlow.of("flow.bin", new StreamGenerator(shape, Seeds.seed(), MESSAGES).generate());
         try (Harness harness = new Harness(List.of(BookEngine.values()), 0, 1, 1, line -> { })) {
             final List<Result> results = harness.measure(flow);
             assertEquals(BookEngine.values().length, results.size());

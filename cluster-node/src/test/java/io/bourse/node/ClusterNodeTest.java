@@ -7,6 +7,7 @@ import io.bourse.schema.MessageHeaderDecoder;
 import io.bourse.schema.MessageHeaderEncoder;
 import io.bourse.schema.ResultCode;
 import io.bourse.schema.SequenceReplyDecoder;
+import io.bourse.testing.Seeds;
 import io.bourse.wire.EventFrame;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterAll;
@@ -107,9 +108,8 @@ class ClusterNodeTest {
             gateway.connectAndLogon();
             final long hash = gateway.stateHash();
             final UnsafeBuffer message = new UnsafeBuffer(new byte[1_024]);
-            final long seed = Long.getLong("seed", System.nanoTime());
+            final long seed = Seeds.seed();
             final Random random = new Random(seed);
-            System.out.println("seed=" + seed);
             for (int i = 0; i < 500; i++) {
                 random.nextBytes(message.byteArray());
                 gateway.offer(message, random.nextInt(300));

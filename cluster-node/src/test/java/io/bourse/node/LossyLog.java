@@ -10,6 +10,7 @@ import io.aeron.driver.ext.LossGenerator;
 import io.aeron.driver.media.ReceiveChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
 import io.aeron.protocol.DataHeaderFlyweight;
+import io.bourse.testing.Seeds;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
@@ -53,7 +54,7 @@ public final class LossyLog implements ReceiveChannelEndpointSupplier {
 
     /** Drops data frames at random, so that a retransmission eventually succeeds. */
     private static final class Loss implements LossGenerator {
-        private final Random random = new Random(1);
+        private final Random random = new Random(Seeds.seed());
 
         @Override
         public boolean shouldDropFrame(final InetSocketAddress address, final UnsafeBuffer buffer, final int length) {

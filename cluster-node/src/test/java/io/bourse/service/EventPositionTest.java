@@ -7,6 +7,7 @@ import io.aeron.Subscription;
 import io.aeron.logbuffer.BufferClaim;
 import io.bourse.client.AeronConnection;
 import io.bourse.config.ClusterEndpoints;
+import io.bourse.testing.Seeds;
 import io.bourse.wire.EventFrame;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -24,8 +25,7 @@ class EventPositionTest {
 
     @Test
     void shouldPredictWhereARealPublicationPutsEveryFrame() {
-        final long seed = Long.getLong("seed", System.nanoTime());
-        System.out.println("seed=" + seed);
+        final long seed = Seeds.seed();
         final Random random = new Random(seed);
         try (AeronConnection connection = AeronConnection.connect(null, new ClusterEndpoints(List.of("localhost"), 9000))) {
             for (final long start : new long[]{0, 32, TERM_LENGTH - 32, TERM_LENGTH, 7L * TERM_LENGTH + 4_096}) {

@@ -9,6 +9,7 @@ import io.bourse.schema.MessageHeaderEncoder;
 import io.bourse.schema.QueryBalancesDecoder;
 import io.bourse.schema.ReplaceOrderDecoder;
 import io.bourse.schema.ResultCode;
+import io.bourse.testing.Seeds;
 import io.bourse.wire.PackedAscii;
 import org.junit.jupiter.api.Test;
 
@@ -194,7 +195,7 @@ class SchemaBadInputTest {
     /** Combines extreme values in consecutive commands to produce overflows, reused ids and ids of other accounts. */
     @Test
     void shouldRefuseSeveralExtremesAtOnceAndChangeNothing() {
-        final long base = Long.getLong("seed", System.nanoTime());
+        final long base = Seeds.seed();
         for (int run = 0; run < RUNS; run++) {
             final Random random = new Random(base + run);
             begin();

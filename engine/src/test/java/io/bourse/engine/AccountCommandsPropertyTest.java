@@ -1,5 +1,6 @@
 package io.bourse.engine;
 
+import io.bourse.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
@@ -38,7 +39,7 @@ class AccountCommandsPropertyTest {
 
     @Test
     void shouldRefuseWithoutAnyEffect() {
-        final long seed = Long.getLong("seed", System.nanoTime());
+        final long seed = Seeds.seed();
         random = new Random(seed);
         setUp();
         for (int i = 0; i < COMMANDS; i++) {

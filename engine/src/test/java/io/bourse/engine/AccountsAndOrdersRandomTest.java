@@ -1,5 +1,6 @@
 package io.bourse.engine;
 
+import io.bourse.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
@@ -28,7 +29,7 @@ class AccountsAndOrdersRandomTest {
 
     @Test
     void shouldKeepWhatIsDerivedInStep() {
-        final long base = Long.getLong("seed", System.nanoTime());
+        final long base = Seeds.seed();
         for (int run = 0; run < RUNS; run++) {
             random = new Random(base + run);
             start();

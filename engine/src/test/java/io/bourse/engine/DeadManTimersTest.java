@@ -1,5 +1,6 @@
 package io.bourse.engine;
 
+import io.bourse.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 import java.util.Comparator;
@@ -13,7 +14,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 class DeadManTimersTest {
     private static final int ACCOUNTS = 300;
     private static final int COMMANDS = 200_000;
-    private static final long SEED = Long.getLong("seed", 11);
+    private static final long SEED = Seeds.seed();
 
     private final DeadManTimers timers = new DeadManTimers();
     private final TreeSet<Account> expected = new TreeSet<>(

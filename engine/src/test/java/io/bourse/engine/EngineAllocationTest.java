@@ -1,9 +1,11 @@
 package io.bourse.engine;
 
 import io.bourse.engine.book.Side;
+import io.bourse.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 import java.lang.management.ManagementFactory;
+import java.util.Random;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -27,7 +29,8 @@ class EngineAllocationTest {
     private final EngineLimits limits = new EngineLimits(1_000, 10, 10, 100_000, 2_000, 100_000, 4, 1_000, 100,
         1_000_000, 1_000_000, 100, 100, 100, 100, 100, 20, 100, 1_000, 1, 100, 10);
     private final Engine engine = new Engine(limits, listener);
-    private long random = 42;
+    /** State of a xorshift generator, which must not be 0. */
+    private long random = new Random(Seeds.seed()).nextLong() | 1;
     private long lastId;
 
     private boolean wholeRuleBook;

@@ -1,5 +1,6 @@
 package io.bourse.engine;
 
+import io.bourse.testing.Seeds;
 import io.bourse.wire.PackedAscii;
 import org.junit.jupiter.api.Test;
 
@@ -13,7 +14,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class ExactMathTest {
     private static final BigInteger MAX = BigInteger.valueOf(Long.MAX_VALUE);
 
-    private final long seed = Long.getLong("seed", System.nanoTime());
+    private final long seed = Seeds.seed();
     private final Random random = new Random(seed);
 
     @Test

@@ -1,5 +1,6 @@
 package io.bourse.engine;
 
+import io.bourse.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 import java.math.BigInteger;
@@ -11,7 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class FeesTest {
     private static final BigInteger MILLION = BigInteger.valueOf(1_000_000);
 
-    private final long seed = Long.getLong("seed", System.nanoTime());
+    private final long seed = Seeds.seed();
     private final Random random = new Random(seed);
 
     /** All fills of an order are rounded up once, whatever their sizes and however the rate changes between them. */

@@ -3,6 +3,7 @@ package io.bourse.engine;
 import io.bourse.engine.book.OrderBook;
 import io.bourse.engine.book.OrderBooks;
 import io.bourse.engine.collection.Hashing;
+import io.bourse.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
@@ -17,7 +18,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class OrderIdListTest {
     private static final int STEPS = 50_000;
 
-    private final long seed = Long.getLong("seed", System.nanoTime());
+    private final long seed = Seeds.seed();
     private final Random random = new Random(seed);
 
     @Test

@@ -7,6 +7,7 @@ import io.bourse.gateway.testing.LeakWatch;
 import io.bourse.gateway.testing.PolledClient;
 import io.bourse.gateway.testing.TestExchange;
 import io.bourse.schema.ResultCode;
+import io.bourse.testing.Seeds;
 import io.bourse.trading.BookDepth;
 import io.bourse.trading.LogonEncoder;
 import io.bourse.trading.NewOrderEncoder;
@@ -305,7 +306,7 @@ class BinaryAbuseTest {
     /** Sends corrupted and truncated messages. The connection may close, but other connections must be unaffected. */
     @Test
     void shouldSurviveRandomMessages() throws Exception {
-        final long seed = Long.getLong("seed", System.nanoTime());
+        final long seed = Seeds.seed();
         final Random random = new Random(seed);
         final RestClient user = exchange.trader("BIN", "QUO");
         try (BinaryClient healthy = new BinaryClient(first.binaryPort()).logOn(exchange.trader("BIN", "QUO"), 1, 0, SELDOM)) {

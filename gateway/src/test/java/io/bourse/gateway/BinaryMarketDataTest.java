@@ -8,6 +8,7 @@ import io.bourse.gateway.testing.BinaryClient.Message;
 import io.bourse.gateway.testing.LeakWatch;
 import io.bourse.gateway.testing.PolledClient;
 import io.bourse.gateway.testing.TestExchange;
+import io.bourse.testing.Seeds;
 import io.bourse.trading.AuctionIndicationDecoder;
 import io.bourse.trading.BestPricesDecoder;
 import io.bourse.trading.BookAction;
@@ -70,7 +71,7 @@ class BinaryMarketDataTest {
     /** One snapshot for each reader also shows that the gateways' books never contradicted the totals of the engine. */
     @Test
     void shouldKeepAllDepthsEqualToTheEngineAcrossGateways() throws Exception {
-        final long seed = Long.getLong("seed", System.nanoTime());
+        final long seed = Seeds.seed();
         final Random random = new Random(seed);
         final Gateway leaving = exchange.gateway(3, "--binary-port", "0");
         final List<PolledClient> traders = List.of(new PolledClient(exchange.trader(), gateway.binaryPort()),

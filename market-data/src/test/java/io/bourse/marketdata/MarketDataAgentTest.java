@@ -2,6 +2,7 @@ package io.bourse.marketdata;
 
 import io.bourse.client.EventCheckpoint;
 import io.bourse.schema.Side;
+import io.bourse.testing.Seeds;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -37,7 +38,7 @@ class MarketDataAgentTest {
 
     @TempDir
     private Path directory;
-    private final long seed = Long.getLong("seed", System.nanoTime());
+    private final long seed = Seeds.seed();
     private final Random random = new Random(seed);
     private final Map<Long, String> truth = new ConcurrentHashMap<>();
     private final TestStream stream = TestStream.ofDemoMarkets(7, START_MS);
@@ -48,7 +49,6 @@ class MarketDataAgentTest {
 
     @BeforeEach
     void start() {
-        System.out.println("repeat with -Dseed=" + seed);
         truth.put(0L, BookReplica.text(stream, SOL_USDC));
         redis = new TestRedis(directory);
         reader = MarketDataReader.connect(redis.url());

@@ -1,5 +1,6 @@
 package io.bourse.marketdata;
 
+import io.bourse.testing.Seeds;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -36,7 +37,7 @@ class RedisServersTest {
     private final Map<Long, String> truth = new ConcurrentHashMap<>();
     private final TestStream stream = TestStream.ofDemoMarkets(7, 1_760_000_040_000L);
     private final BookReplica replica = new BookReplica("SOL_USDC", truth);
-    private final Random random = new Random(1);
+    private final Random random = new Random(Seeds.seed());
 
     @BeforeEach
     void requireServers() {

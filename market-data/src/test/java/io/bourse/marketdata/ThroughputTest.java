@@ -1,5 +1,6 @@
 package io.bourse.marketdata;
 
+import io.bourse.testing.Seeds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,7 +18,7 @@ class ThroughputTest {
     @Test
     void shouldCatchUpWithThousandsOfEventsASecond(@TempDir final Path directory) {
         final TestStream stream = TestStream.ofDemoMarkets(7, 1_760_000_040_000L);
-        final Random random = new Random(1);
+        final Random random = new Random(Seeds.seed());
         try (TestRedis redis = new TestRedis(directory);
             MarketDataReader reader = MarketDataReader.connect(redis.url());
             RunningMarketData marketData = new RunningMarketData(stream, redis.url())) {

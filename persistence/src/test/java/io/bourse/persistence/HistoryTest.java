@@ -7,6 +7,7 @@ import io.bourse.schema.CloseReason;
 import io.bourse.schema.OrderStatus;
 import io.bourse.schema.Side;
 import io.bourse.schema.TimeInForce;
+import io.bourse.testing.Seeds;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -163,7 +164,7 @@ class HistoryTest {
     void shouldPageThroughTheLedgerOfAnAccountNewestFirst() throws Exception {
         final Postgres other = TestPostgres.shared().newDatabase();
         final EventLog otherLog = new EventLog();
-        new SimulatedMarket(otherLog, 2, 3).run(500);
+        new SimulatedMarket(otherLog, Seeds.seed(), 3).run(500);
         AgentSteps.apply(other, otherLog);
         try (History otherHistory = new History(other, InstantSource.system())) {
             final List<History.LedgerRow> all = otherHistory.ledger(1, 0, Long.MAX_VALUE, 1_000);
@@ -186,7 +187,7 @@ class HistoryTest {
     void shouldSeeThatTablesDisagree() throws Exception {
         final Postgres other = TestPostgres.shared().newDatabase();
         final EventLog otherLog = new EventLog();
-        new SimulatedMarket(otherLog, 1, 3).run(500);
+        new SimulatedMarket(otherLog, Seeds.seed(), 3).run(500);
         AgentSteps.apply(other, otherLog);
         try (History otherHistory = new History(other, InstantSource.system())) {
             assertTrue(otherHistory.consistency().holds());

@@ -3,6 +3,7 @@ package io.bourse.persistence;
 import io.bourse.persistence.History.BarsRequest;
 import io.bourse.persistence.History.KlineRow;
 import io.bourse.persistence.History.NewBars;
+import io.bourse.testing.Seeds;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -37,7 +38,7 @@ class KlinesTest {
         TestPostgres.execute(database, "insert into assets values (1, 'SOL', 9, 0), (2, 'USDC', 6, 0);" +
             "insert into instruments values (1, 'SOL_USDC', 1, 2, 1, 1, 1, 1, 1, 1, 1, 1, 0, 0, 0, 'TRADING', 0)," +
             "(2, 'BTC_USDC', 1, 2, 1, 1, 1, 1, 1, 1, 1, 1, 0, 0, 0, 'TRADING', 0)");
-        minutes = randomMinutes(new Random(5));
+        minutes = randomMinutes(new Random(Seeds.seed()));
         final KlineRows trades = new KlineRows();
         try (Connection connection = database.open("test")) {
             PastBars.store(connection, INSTRUMENT, minutes);
@@ -102,7 +103,7 @@ class KlinesTest {
     @Test
     void shouldHaveTheDatabaseAgreeOnWhereBarsBegin() throws Exception {
         final Postgres database = TestPostgres.shared().newDatabase();
-        final Random random = new Random(3);
+        final Random random = new Random(Seeds.seed());
         for (final KlineInterval interval : KlineInterval.values()) {
             for (int i = 0; i < 20; i++) {
                 final long timeMs = random.nextLong(NOW_MS);
@@ -130,7 +131,7 @@ class KlinesTest {
     @ValueSource(strings = {"1m", "15m", "1h", "12h", "1d", "3d", "1w", "1M"})
     void shouldTellEachBarOnceToWhoFollows(final String name) {
         final KlineInterval interval = KlineInterval.of(name);
-        final Random random = new Random(9);
+        final Random random = new Random(Seeds.seed());
         final long lengthMs = interval.plusMs(0, 1);
         final long beginMs = Math.max(minutes.getFirst().startMs(), NOW_MS - 600 * lengthMs);
         final List<KlineRow> told = new ArrayList<>();

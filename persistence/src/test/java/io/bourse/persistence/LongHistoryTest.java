@@ -5,6 +5,7 @@ import io.bourse.schema.CloseReason;
 import io.bourse.schema.InstrumentState;
 import io.bourse.schema.Side;
 import io.bourse.schema.TimeInForce;
+import io.bourse.testing.Seeds;
 import org.agrona.concurrent.AgentTerminationException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -44,7 +45,7 @@ class LongHistoryTest {
     @TempDir
     private Path folder;
     private final EventLog log = new EventLog().at(ns("2030-01-31T23:59:55Z"));
-    private final SimulatedMarket market = new SimulatedMarket(log, 3, 5);
+    private final SimulatedMarket market = new SimulatedMarket(log, Seeds.seed(), 5);
     private Postgres database;
 
     @BeforeEach
@@ -238,7 +239,7 @@ class LongHistoryTest {
         final Postgres gateway = new Postgres(url, "venue_gateway", null);
         final Postgres reader = new Postgres(url, "venue_reader", null);
         try (History history = new History(gateway, InstantSource.system())) {
-            HistoryQueries.of(history, GeneratedHistory.of(100), new Random(1)).values().forEach(Runnable::run);
+            HistoryQueries.of(history, GeneratedHistory.of(100), new Random(Seeds.seed())).values().forEach(Runnable::run);
         }
         TestPostgres.execute(gateway, "insert into audit_log (address, action, request) values ('', '', '{}')");
         assertTrue(count(reader, "select count(*) from trades_view") > 0);

@@ -2,6 +2,7 @@ package io.bourse.persistence;
 
 import io.bourse.persistence.History.KlineRow;
 import io.bourse.persistence.PastBars.Bar;
+import io.bourse.testing.Seeds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -50,7 +51,7 @@ class PastBarsTest {
     @Test
     void shouldImportWhatWasExportedNewestFileFirstAndNextToTrades() throws Exception {
         final List<KlineRow> minutes = new ArrayList<>();
-        final Random random = new Random(4);
+        final Random random = new Random(Seeds.seed());
         long startMs = Instant.parse("2025-10-30T20:00:00Z").toEpochMilli();
         for (int i = 0; i < 25_000; i++) {
             final long open = 1_000 + random.nextInt(100);

@@ -6,6 +6,7 @@ import io.bourse.schema.CloseReason;
 import io.bourse.schema.OrderStatus;
 import io.bourse.schema.Side;
 import io.bourse.schema.TimeInForce;
+import io.bourse.testing.Seeds;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.SystemNanoClock;
@@ -29,7 +30,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class PersistenceAgentTest {
     private static final int ACCOUNTS = 7;
-    private static final long SEED = Long.getLong("seed", 42);
+    private static final long SEED = Seeds.seed();
 
     private final EventLog log = new EventLog();
     private Postgres database;

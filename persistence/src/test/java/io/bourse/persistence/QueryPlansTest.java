@@ -1,5 +1,6 @@
 package io.bourse.persistence;
 
+import io.bourse.testing.Seeds;
 import org.jooq.DSLContext;
 import org.jooq.ExecuteContext;
 import org.jooq.ExecuteListener;
@@ -90,7 +91,7 @@ class QueryPlansTest {
             Set.of("orders", "trades_2025_02", "ledger_entries_2025_02", "klines_1s", "klines_1m")),
             largeTables::toString);
         try (History history = new History(database, InstantSource.system())) {
-            final Map<String, Runnable> queries = HistoryQueries.of(history, PAST, new Random(7));
+            final Map<String, Runnable> queries = HistoryQueries.of(history, PAST, new Random(Seeds.seed()));
             assertEquals(apiMethods(), queries.keySet().stream().map(name -> name.replaceAll(":.*", ""))
                 .collect(Collectors.toCollection(TreeSet::new)), "HistoryQueries lacks a query of History, or has one too many");
             assertPlans(dslOf(history), queries);

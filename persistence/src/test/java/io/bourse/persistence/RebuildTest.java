@@ -1,6 +1,7 @@
 package io.bourse.persistence;
 
 import io.bourse.client.EventsRemovedException;
+import io.bourse.testing.Seeds;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -30,7 +31,7 @@ class RebuildTest {
     @BeforeEach
     void fill() throws Exception {
         database = TestPostgres.shared().newDatabase();
-        final SimulatedMarket market = new SimulatedMarket(log, 3, 5);
+        final SimulatedMarket market = new SimulatedMarket(log, Seeds.seed(), 5);
         AgentSteps.apply(database, log);
         final long minuteMs = Instant.ofEpochSecond(0, log.timeNs()).toEpochMilli() / 60_000 * 60_000;
         assertTrue(PastBars.insert(database.url(), database.user(), null, "SOL_USDC", List.of(
@@ -78,7 +79,7 @@ class RebuildTest {
         assertTrue(gone.getMessage().contains("restore a backup"), gone.getMessage());
 
         final EventLog shorter = new EventLog();
-        new SimulatedMarket(shorter, 3, 5);
+        new SimulatedMarket(shorter, Seeds.seed(), 5);
         final IllegalStateException ahead = assertThrows(IllegalStateException.class,
             () -> new Rebuild(database, shorter::open, step -> { }, SILENCE_NS).run(null, true));
         assertTrue(ahead.getMessage().contains("of another exchange, or ahead"), ahead.getMessage());

@@ -1,5 +1,6 @@
 package io.bourse.persistence;
 
+import io.bourse.testing.Seeds;
 import org.agrona.concurrent.SystemNanoClock;
 import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyManager;
@@ -38,7 +39,7 @@ final class WriteRate {
 
     static Result measure(final int events) throws SQLException, IOException {
         final EventLog log = new EventLog();
-        final SimulatedMarket market = new SimulatedMarket(log, 11, ACCOUNTS);
+        final SimulatedMarket market = new SimulatedMarket(log, Seeds.seed(), ACCOUNTS);
         final Postgres database = TestPostgres.shared().newDatabase();
         final PersistenceAgent agent = new PersistenceAgent(
             () -> database.open("rate"), log::open, SystemNanoClock.INSTANCE, BATCH_EVENTS, COMMIT_INTERVAL_NS,

@@ -5,6 +5,7 @@ import io.bourse.Figures;
 import io.bourse.client.rest.RestClient;
 import io.bourse.system.Attempt.Outcome;
 import io.bourse.system.Observed.StoredTrade;
+import io.bourse.testing.Seeds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -87,8 +88,8 @@ final class LeaderKillSystemTest {
         });
         for (final RestClient user : users) {
             fund(exchange, user);
-            final Trader trader = new Trader(List.of(user), "t" + traders.size(), accounts.get(user.userId()), traders.size(),
-                REQUESTS_PER_SECOND, progress);
+            final Trader trader = new Trader(List.of(user), "t" + traders.size(), accounts.get(user.userId()),
+                Seeds.seed() + traders.size(), REQUESTS_PER_SECOND, progress);
             traders.add(trader);
             threads.add(Thread.ofPlatform().daemon().name("trader-" + traders.size()).start(trader));
         }

@@ -2,6 +2,7 @@ package io.bourse.system;
 
 import io.bourse.Figures;
 import io.bourse.client.rest.RestClient;
+import io.bourse.testing.Seeds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -29,7 +30,7 @@ final class MarketMakersSystemTest {
     private static final int REQUESTS_PER_SECOND = 20;
     private static final Duration PATIENCE = Duration.ofSeconds(120);
 
-    private final long seed = Long.getLong("seed", System.nanoTime());
+    private final long seed = Seeds.seed();
     private final List<BinaryTrader> makers = new ArrayList<>();
     private final List<Progress> progress = new ArrayList<>();
 

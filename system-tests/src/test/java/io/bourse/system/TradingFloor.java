@@ -1,6 +1,7 @@
 package io.bourse.system;
 
 import io.bourse.client.rest.RestClient;
+import io.bourse.testing.Seeds;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,8 +38,8 @@ final class TradingFloor implements AutoCloseable {
                 Map.of("asset", "SOL", "quantity", "5000", "idempotency_key", "sol-" + user.userId())).ok();
             user.post("/api/v1/user/deposit",
                 Map.of("asset", "USDC", "quantity", "500000", "idempotency_key", "usdc-" + user.userId())).ok();
-            final Trader trader = new Trader(List.of(user), "t" + traders.size(), accounts.get(user.userId()), traders.size(),
-                requestsPerSecond, progress);
+            final Trader trader = new Trader(List.of(user), "t" + traders.size(), accounts.get(user.userId()),
+                Seeds.seed() + traders.size(), requestsPerSecond, progress);
             traders.add(trader);
             threads.add(Thread.ofPlatform().daemon().name("trader-" + traders.size()).start(trader));
         }

@@ -11,6 +11,7 @@ import io.aeron.driver.ThreadingMode;
 import io.bourse.node.TestCluster;
 import io.bourse.node.exit.MemberExit;
 import io.bourse.node.exit.NodeException;
+import io.bourse.testing.Seeds;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.CountersReader;
 import org.junit.jupiter.api.BeforeAll;
@@ -76,7 +77,7 @@ class ArchiveRepairTest {
                 RecordingPos.findCounterIdBySession(counters, publication.sessionId(), client.archiveId()) >= 0);
             final int counterId =
                 RecordingPos.findCounterIdBySession(counters, publication.sessionId(), client.archiveId());
-            final Random random = new Random(1);
+            final Random random = new Random(Seeds.seed());
             final UnsafeBuffer message = new UnsafeBuffer(new byte[LENGTH_MAX]);
             while (publication.position() < BYTES) {
                 final int length = 1 + random.nextInt(LENGTH_MAX);
@@ -122,7 +123,7 @@ class ArchiveRepairTest {
     /** Flips one bit in each byte of a frame in the first segment, which Aeron's own verification skips. */
     @Test
     void shouldFindAFlippedBitWhereverItIs() throws IOException {
-        final Random random = new Random(2);
+        final Random random = new Random(Seeds.seed());
         int flipped = 0;
         for (final Frame frame : List.of(FRAMES.get(20), FRAMES.get(21), FRAMES.get(22), FRAMES.get(FRAMES.size() - 2))) {
             for (long position = frame.begin(); position < frame.end(); position += position < frame.begin() + 40 ? 1 : 97) {
@@ -142,7 +143,7 @@ class ArchiveRepairTest {
     /** Corruption in an unfinished recording must not be truncated as a torn tail. */
     @Test
     void shouldNotTakeAFlippedBitForATornEnd() throws IOException {
-        final Random random = new Random(3);
+        final Random random = new Random(Seeds.seed());
         for (final int index : new int[]{20, FRAMES.size() - 20}) {
             final Frame frame = FRAMES.get(index);
             for (int offset = 0; offset < 40; offset++) {

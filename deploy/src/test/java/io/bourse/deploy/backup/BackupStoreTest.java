@@ -2,6 +2,7 @@ package io.bourse.deploy.backup;
 
 import com.github.davidmoten.aws.lw.client.Client;
 import com.github.davidmoten.aws.lw.client.HttpMethod;
+import io.bourse.testing.Seeds;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -79,7 +80,7 @@ class BackupStoreTest {
         final Path source = folder.resolve("source");
         final Path file = Files.createDirectories(source.resolve("archive")).resolve("log");
         final byte[] content = new byte[BackupStore.CHUNK_LENGTH + 100];
-        new Random(1).nextBytes(content);
+        new Random(Seeds.seed()).nextBytes(content);
         Files.write(file, content);
         assertTrue(store.add(source, MONDAY, "one") > content.length);
         Files.writeString(file, "more", StandardOpenOption.APPEND);

@@ -1,5 +1,6 @@
 package io.bourse.deploy.demo;
 
+import io.bourse.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 import java.util.Random;
@@ -9,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class RandomWalkTest {
-    private static final long SEED = Long.getLong("seed", 20261123L);
+    private static final long SEED = Seeds.seed();
 
     @Test
     void shouldBeginAtHome() {

@@ -1,6 +1,7 @@
 package io.bourse.deploy.demo;
 
 import io.bourse.persistence.PastBars.Bar;
+import io.bourse.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 import java.time.Instant;
@@ -18,7 +19,7 @@ class SimulatedBarsTest {
     void shouldLeadToThePriceAtWhichTheMarketOpens() {
         final long endMs = Instant.parse("2026-12-17T22:35:20Z").toEpochMilli();
         for (final DemoMarket market : DemoMarket.all()) {
-            final List<Bar> bars = SimulatedBars.of(market, new Random(1), endMs);
+            final List<Bar> bars = SimulatedBars.of(market, new Random(Seeds.seed()), endMs);
             assertEquals(market.startTicks(), bars.getLast().closeTicks());
             assertEquals(Instant.parse("2026-12-17T22:34:00Z").toEpochMilli(), bars.getLast().startMs());
             assertTrue(bars.getFirst().startMs() < endMs - 180 * DAY_MS);

@@ -19,6 +19,7 @@ import io.bourse.schema.MessageHeaderDecoder;
 import io.bourse.schema.OrderAcceptedDecoder;
 import io.bourse.schema.Packed4Decoder;
 import io.bourse.schema.TradeDecoder;
+import io.bourse.testing.Seeds;
 import io.bourse.wire.EventFrame;
 import io.bourse.wire.PackedAscii;
 import org.agrona.DirectBuffer;
@@ -33,7 +34,6 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -135,8 +135,7 @@ final class ReplayTest {
     /** Returns a random flow and, if the data set is available, its edge cases and one full stream. */
     private static List<OrderFlow> flows() throws IOException {
         final List<OrderFlow> flows = new ArrayList<>();
-        final long seed = Long.getLong("seed", Instant.now().toEpochMilli());
-        System.out.println("random order flow: -Dseed=" + seed);
+        final long seed = Seeds.seed();
         flows.add(random(seed, 20_000));
         final Path dataSet = DataSet.folder();
         final String stream = System.getProperty("orderflow.stream", "orders_overlap_s101_n150000");

@@ -1,6 +1,7 @@
 package io.bourse.engine.book;
 
 import io.bourse.engine.collection.Hashing;
+import io.bourse.testing.Seeds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -30,7 +31,7 @@ class BookStructuresTest {
 
     private final com.sun.management.ThreadMXBean threads =
         (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
-    private final long seed = Long.getLong("seed", System.nanoTime());
+    private final long seed = Seeds.seed();
     private final String repeat = "-Dseed=" + seed;
     private final Random random = new Random(seed);
 

@@ -1,5 +1,6 @@
 package io.bourse.engine.collection;
 
+import io.bourse.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
@@ -16,7 +17,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 class IndexedHeapTest {
     private static final int STEPS = 20_000;
     private static final int TIMES = 50;
-    private static final long SEED = Long.getLong("seed", 12);
+    private static final long SEED = Seeds.seed();
 
     private final IndexedHeap<Order> queue = new IndexedHeap<>();
 

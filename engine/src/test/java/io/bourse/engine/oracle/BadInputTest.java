@@ -2,6 +2,7 @@ package io.bourse.engine.oracle;
 
 import io.bourse.engine.RecordKind;
 import io.bourse.engine.RejectReason;
+import io.bourse.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
@@ -18,7 +19,8 @@ class BadInputTest {
     private static final long[] EXTREMES = {0, -1, 1, 2, 3, 255, 256, Long.MAX_VALUE, Long.MIN_VALUE, Integer.MAX_VALUE,
         Integer.MIN_VALUE, 1L << 31, 1L << 32, (1L << 32) + 1, Long.MAX_VALUE / 2, Long.MAX_VALUE / 2 + 1, 3_037_000_500L,
         86_400_000_000_001L, 1_000_000_001L, 10_000, 1_000_001, -100_001};
-    private static final int SEEDS = 24;
+    private static final int SEEDS_MIN = 6;
+    private static final int SEEDS_MAX = 500;
     private static final int WARM_UP = 300;
     private static final int HALT = 3;
     private static final int AUCTION = 6;
@@ -28,10 +30,11 @@ class BadInputTest {
     private final Set<CommandKind> tried = EnumSet.noneOf(CommandKind.class);
     private long lastId = 1L << 40;
 
+    /** Some reasons are rare, so seeds follow each other until all have occurred. */
     @Test
     void shouldRefuseExtremesAndChangeNothing() {
-        for (long seed = 1; seed <= SEEDS; seed++) {
-            final Swarm swarm = new Swarm(seed);
+        for (int run = 0; run < SEEDS_MIN || run < SEEDS_MAX && !isComplete(); run++) {
+            final Swarm swarm = new Swarm(Seeds.seed() + run);
             final Generator generator = new Generator(swarm);
             final NaiveEngine oracle = new NaiveEngine(swarm.limits);
             final EngineDriver driver = new EngineDriver(swarm.limits);
@@ -68,14 +71,22 @@ class BadInputTest {
                 tryEveryField(example, true, oracle, driver);
             }
         }
+        assertEquals(EnumSet.noneOf(RejectReason.class), missing(), "no field of any command was refused with these");
+        assertEquals(EnumSet.allOf(CommandKind.class), tried);
+    }
+
+    private boolean isComplete() {
+        return missing().isEmpty() && tried.size() == CommandKind.values().length;
+    }
+
+    private Set<RejectReason> missing() {
         final Set<RejectReason> missing = EnumSet.allOf(RejectReason.class);
         missing.removeAll(met);
         // Needs a market without a trade, which is in SchemaBadInputTest.
         missing.remove(RejectReason.NO_REFERENCE_PRICE);
         // Applies only to client sessions, which these commands do not use.
         missing.remove(RejectReason.UNKNOWN_SESSION);
-        assertEquals(EnumSet.noneOf(RejectReason.class), missing, "no field of any command was refused with these");
-        assertEquals(EnumSet.allOf(CommandKind.class), tried);
+        return missing;
     }
 
     /** The examples replace orders that have closed, so they never reach the checks on executed quantity. */

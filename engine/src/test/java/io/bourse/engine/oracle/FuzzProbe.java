@@ -6,6 +6,7 @@ import java.lang.management.ThreadMXBean;
 /** Runs consecutive seeds until one fails. {@link MutantLoader} loads this class by name. */
 public final class FuzzProbe implements java.util.function.LongFunction<String> {
     private static final int COMMANDS = 1_000;
+    /** Fixed, because other seeds may need more than the budget to reach a rare defect. */
     private static final long FIRST_SEED = 1_000_000;
 
     /** Describes the first difference, or returns null if none is found within the CPU time budget. */

@@ -1,10 +1,9 @@
 package io.bourse.engine.oracle;
 
 import io.bourse.Figures;
+import io.bourse.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -13,8 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
  * Runs ten million commands on engine and oracle. Events are compared after each command and state periodically, with snapshots
- * and replays in between. The first seed depends on the commit. {@code -Dseed=} overrides it, and {@code -Dfuzz.seeds=} sets the
- * number of seeds.
+ * and replays in between. {@code -Dfuzz.seeds=} sets the number of seeds.
  */
 class FuzzTest {
     private static final int SEEDS = Integer.getInteger("fuzz.seeds", 5_100);
@@ -25,7 +23,7 @@ class FuzzTest {
     @Test
     void shouldDoWhatTheOracleDoes() {
         final long begunNs = System.nanoTime();
-        final long firstSeed = Long.getLong("seed", seedOfCommit());
+        final long firstSeed = Seeds.seed();
         final FuzzRunner runner = new FuzzRunner(firstSeed, SEEDS, COMMANDS_PER_SEED, TIMEOUT_NS);
         final FuzzCase.Failure failure = runner.run(Runtime.getRuntime().availableProcessors());
         final Coverage coverage = runner.coverage();
@@ -46,19 +44,5 @@ class FuzzTest {
         assertTrue(coverage.of(EventKind.TRADE) * 100 > 3 * coverage.commands, "trades: " + coverage);
         assertTrue(coverage.of(EventKind.TRIGGERED) * 1_000 > 3 * coverage.commands, "triggered stops: " + coverage);
         assertTrue(coverage.of(EventKind.PREVENTED) * 1_000 > 2 * coverage.commands, "prevented matches: " + coverage);
-    }
-
-    /** Derives a reproducible seed from the commit hash. */
-    private static long seedOfCommit() {
-        String commit = System.getenv("GITHUB_SHA");
-        try {
-            if (commit == null) {
-                final Process git = new ProcessBuilder("git", "rev-parse", "HEAD").redirectErrorStream(true).start();
-                commit = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8).trim();
-            }
-            return Long.parseLong(commit.substring(0, 12), 16);
-        } catch (final IOException | NumberFormatException | StringIndexOutOfBoundsException noRepository) {
-            return 1;
-        }
     }
 }

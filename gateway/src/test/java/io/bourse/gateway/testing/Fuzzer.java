@@ -1,5 +1,7 @@
 package io.bourse.gateway.testing;
 
+import io.bourse.testing.Seeds;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -39,6 +41,8 @@ public final class Fuzzer {
             "--custom_hook_includes=" + instrumented,
             // This hook fails on the queues of Netty and Agrona.
             "--disabled_hooks=com.code_intelligence.jazzer.sanitizers.UnsafeSanitizer",
+            // libFuzzer reads 32 bits, and takes 0 as the request to choose a seed itself.
+            "-seed=" + (1 + Math.floorMod(Seeds.seed(), Integer.MAX_VALUE)),
             "-max_total_time=" + seconds, "-max_len=2048", corpus.toString())
             .directory(folder.toFile()).redirectErrorStream(true).redirectOutput(log.toFile()).start();
         try {
