@@ -8,6 +8,7 @@ import io.bourse.config.ClusterEndpoints;
 import io.bourse.config.ClusterKey;
 import io.bourse.config.PrincipalKey;
 import io.bourse.node.recording.ClusterAudit;
+import io.bourse.testing.FreePorts;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.Assertions;
@@ -15,7 +16,6 @@ import org.junit.jupiter.api.Assertions;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.DatagramSocket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -41,7 +41,7 @@ public final class TestCluster implements AutoCloseable {
     TestCluster(final Path folder, final int memberCount) {
         this.folder = folder;
         this.nodes = new ClusterNode[memberCount];
-        this.endpoints = new ClusterEndpoints(Collections.nCopies(memberCount, "localhost"), freePortBase(memberCount));
+        this.endpoints = new ClusterEndpoints(Collections.nCopies(memberCount, "localhost"), FreePorts.clusterBlock(memberCount));
         this.clusterKey = newKey(keyFile());
         this.connection = AeronConnection.connect(null, endpoints);
     }
@@ -261,28 +261,5 @@ public final class TestCluster implements AutoCloseable {
         for (int i = 0; i < nodes.length; i++) {
             IoUtil.delete(new File(aeronDir(i)), true);
         }
-    }
-
-    private static int freePortBase(final int memberCount) {
-        // Linux gives ports from 32768 on to any socket that asks for a free one.
-        for (int base = 20_000 + (int) (System.nanoTime() & 0x1FFF); base < 32_000; base += 700) {
-            if (isFree(base, memberCount)) {
-                return base;
-            }
-        }
-        throw new IllegalStateException("no free ports");
-    }
-
-    private static boolean isFree(final int base, final int memberCount) {
-        for (int member = 0; member < memberCount; member++) {
-            for (int offset = 1; offset <= 5; offset++) {
-                try (DatagramSocket socket = new DatagramSocket(base + 100 * member + offset)) {
-                    socket.getLocalPort();
-                } catch (final IOException taken) {
-                    return false;
-                }
-            }
-        }
-        return true;
     }
 }

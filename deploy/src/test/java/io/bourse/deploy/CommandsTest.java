@@ -7,6 +7,7 @@ import io.bourse.deploy.config.DataFolder;
 import io.bourse.deploy.process.PidFile;
 import io.bourse.deploy.roles.ControlPort;
 import io.bourse.deploy.roles.MemberState;
+import io.bourse.testing.FreePorts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -56,10 +57,7 @@ class CommandsTest {
 
     @Test
     void shouldNotRestartAMemberIntoAVersionThatCannotRunBesideTheOthers() throws IOException {
-        final int portBase;
-        try (ServerSocket free = new ServerSocket(0)) {
-            portBase = free.getLocalPort() - 6;
-        }
+        final int portBase = FreePorts.clusterBlock(1);
         assertEquals(0, Bourse.execute("cluster", "init", "--members", "127.0.0.1", "--cluster-port-base", "" + portBase,
             "--postgres-url", "jdbc:postgresql://127.0.0.1:1/none", "--redis-url", "redis://127.0.0.1:1", "--out", data(),
             "--postgres-password-file", Files.writeString(temporary.resolve("password"), "secret").toString()));

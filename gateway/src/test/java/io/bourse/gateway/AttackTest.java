@@ -7,6 +7,7 @@ import io.bourse.gateway.testing.SoftwarePasskey;
 import io.bourse.gateway.testing.TestExchange;
 import io.bourse.gateway.testing.WebSocketClient;
 import io.bourse.persistence.SecondFactors;
+import io.bourse.testing.FreePorts;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -139,7 +140,7 @@ class AttackTest {
     @Test
     void shouldExecuteNothingAndClosePrivateStreamsAtAGatewayWithoutTheCluster() throws Exception {
         final RestClient key = person().key;
-        final String[] options = exchange.gatewayOptions("--cluster-port-base", "" + TestExchange.freePortBase());
+        final String[] options = exchange.gatewayOptions("--cluster-port-base", "" + FreePorts.clusterBlock(1));
         try (Gateway cutOff = Gateway.launch(GatewayOptions.parse(options));
             WebSocketClient own = new WebSocketClient(cutOff.port());
             WebSocketClient market = new WebSocketClient(cutOff.port())) {

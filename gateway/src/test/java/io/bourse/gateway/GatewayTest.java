@@ -11,6 +11,7 @@ import io.bourse.gateway.testing.LeakWatch;
 import io.bourse.gateway.testing.RawClient;
 import io.bourse.gateway.testing.TestExchange;
 import io.bourse.gateway.testing.WebSocketClient;
+import io.bourse.testing.FreePorts;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -491,7 +492,7 @@ class GatewayTest {
         final RestClient user = anybody.newUser();
         try (Gateway lonely = Gateway.launch(GatewayOptions.parse(exchange.gatewayOptions(
             "--gateway-id", "3", "--principal-key-file", exchange.keyFile("gw-3"),
-            "--cluster-port-base", Integer.toString(TestExchange.freePortBase()))))) {
+            "--cluster-port-base", Integer.toString(FreePorts.clusterBlock(1)))))) {
             final RestClient client = TestExchange.client(lonely.port());
             ok(client.get("/api/v1/depth?symbol=" + market));
             final RestClient same = client.signedBy(user.apiKey(), user.apiSecret());
@@ -508,7 +509,7 @@ class GatewayTest {
         final String market = market();
         try (Gateway fresh = Gateway.launch(GatewayOptions.parse(exchange.gatewayOptions(
             "--gateway-id", "3", "--principal-key-file", exchange.keyFile("gw-3"),
-            "--cluster-port-base", Integer.toString(TestExchange.freePortBase()))));
+            "--cluster-port-base", Integer.toString(FreePorts.clusterBlock(1)))));
             WebSocketClient client = new WebSocketClient(fresh.port())) {
             client.send("{\"method\":\"SUBSCRIBE\",\"params\":[\"depth." + market + "\"],\"id\":1}");
             assertEquals("{\"result\":null,\"id\":1}", client.awaitReply().toString());

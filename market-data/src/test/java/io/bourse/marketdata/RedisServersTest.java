@@ -1,5 +1,6 @@
 package io.bourse.marketdata;
 
+import io.bourse.testing.FreePorts;
 import io.bourse.testing.Seeds;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -10,8 +11,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,14 +71,14 @@ class RedisServersTest {
             "sentinel down-after-milliseconds prices 1500\nsentinel failover-timeout prices 2000", "--sentinel");
         await("the replica to be known", () -> "*1".equals(TestRedis.command(sentinel, "SENTINEL REPLICAS prices")));
 
-        assertFollows("redis+sentinel://127.0.0.1:" + freePort() + ",127.0.0.1:" + sentinel + "/prices", () -> kill(master));
+        assertFollows("redis+sentinel://127.0.0.1:" + FreePorts.tcp() + ",127.0.0.1:" + sentinel + "/prices", () -> kill(master));
     }
 
     @Test
     void shouldWorkInACluster() throws IOException {
-        final int bus = freePort();
+        final int bus = FreePorts.tcp();
         final int first = start(NEWEST, "cluster-enabled yes\ncluster-port " + bus);
-        final int second = start(NEWEST, "cluster-enabled yes\ncluster-port " + freePort());
+        final int second = start(NEWEST, "cluster-enabled yes\ncluster-port " + FreePorts.tcp());
         TestRedis.command(first, "CLUSTER ADDSLOTSRANGE 0 8191");
         TestRedis.command(second, "CLUSTER ADDSLOTSRANGE 8192 16383");
         TestRedis.command(second, "CLUSTER MEET 127.0.0.1 " + first + " " + bus);
@@ -95,7 +94,7 @@ class RedisServersTest {
             "-subj /CN=redis -addext subjectAltName=IP:127.0.0.1");
         run(Path.of(System.getProperty("java.home"), "bin/keytool"),
             "-importcert -noprompt -file cert.pem -keystore trusted.p12 -storepass password");
-        final int tlsPort = freePort();
+        final int tlsPort = FreePorts.tcp();
         final int port = start(NEWEST,
             "tls-port " + tlsPort + "\ntls-cert-file ../cert.pem\ntls-key-file ../key.pem\ntls-auth-clients no");
         final String url = "rediss://127.0.0.1:" + tlsPort;
@@ -140,7 +139,7 @@ class RedisServersTest {
     }
 
     private int start(final String server, final String settings, final String... arguments) throws IOException {
-        final int port = freePort();
+        final int port = FreePorts.tcp();
         final Path folder = Files.createDirectory(directory.resolve("server-" + port));
         Files.writeString(folder.resolve("conf"), "bind 127.0.0.1\nport " + port + "\n" + settings + "\n");
         final Path program = Path.of(SERVERS, server, "bin", server.substring(0, server.lastIndexOf('-')));
@@ -165,11 +164,5 @@ class RedisServersTest {
             .toList()).directory(directory.toFile()).redirectErrorStream(true).start();
         final String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertEquals(0, process.waitFor(), output);
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 }

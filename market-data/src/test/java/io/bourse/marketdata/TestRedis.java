@@ -1,5 +1,6 @@
 package io.bourse.marketdata;
 
+import io.bourse.testing.FreePorts;
 import redis.embedded.RedisServer;
 
 import java.io.BufferedReader;
@@ -8,24 +9,18 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
 /** A Redis server of its own, with its data in a directory of the test. */
 final class TestRedis implements AutoCloseable {
-    private final int port;
+    private final int port = FreePorts.tcp();
     private final Path directory;
     private RedisServer server;
 
     TestRedis(final Path directory) {
         this.directory = directory;
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = socket.getLocalPort();
-        } catch (final IOException e) {
-            throw new UncheckedIOException(e);
-        }
         start();
     }
 

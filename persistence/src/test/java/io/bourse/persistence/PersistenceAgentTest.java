@@ -6,6 +6,7 @@ import io.bourse.schema.CloseReason;
 import io.bourse.schema.OrderStatus;
 import io.bourse.schema.Side;
 import io.bourse.schema.TimeInForce;
+import io.bourse.testing.FreePorts;
 import io.bourse.testing.Seeds;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import org.agrona.concurrent.AgentTerminationException;
@@ -84,7 +85,7 @@ class PersistenceAgentTest {
     @Test
     void shouldGoOnWhenPostgresRestarts(@TempDir final Path folder) throws Exception {
         final SimulatedMarket market = new SimulatedMarket(log, SEED, ACCOUNTS).run(3_000);
-        final EmbeddedPostgres first = TestPostgres.start(folder, 0);
+        final EmbeddedPostgres first = TestPostgres.start(folder, FreePorts.tcp());
         final int port = first.getPort();
         database = TestPostgres.of(first);
         Migrations.run(database);

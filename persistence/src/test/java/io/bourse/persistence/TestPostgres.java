@@ -1,5 +1,6 @@
 package io.bourse.persistence;
 
+import io.bourse.testing.FreePorts;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import org.jooq.DSLContext;
 
@@ -20,7 +21,7 @@ final class TestPostgres {
     private final EmbeddedPostgres server;
 
     private TestPostgres() throws IOException {
-        server = builder().start();
+        server = builder().setPort(FreePorts.tcp()).start();
         Migrations.run(of("template1"));
     }
 

@@ -3,6 +3,7 @@ package io.bourse.system;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.Figures;
 import io.bourse.system.ExchangeProcess.CommandResult;
+import io.bourse.testing.FreePorts;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;

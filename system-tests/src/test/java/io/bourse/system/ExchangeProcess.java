@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.Figures;
 import io.bourse.client.rest.RestClient;
 import io.bourse.client.rest.RestClient.Answer;
+import io.bourse.testing.FreePorts;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -49,7 +50,7 @@ final class ExchangeProcess implements AutoCloseable {
     private final String mark = UUID.randomUUID().toString();
     private final Path folder;
     private final Path data;
-    private final int httpPort = FreePorts.tcp();
+    private final int httpPort = FreePorts.http();
     private final int clusterPortBase;
     private final boolean isCluster;
     private final List<String> options;

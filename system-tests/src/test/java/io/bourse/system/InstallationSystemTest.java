@@ -3,6 +3,7 @@ package io.bourse.system;
 import io.bourse.Figures;
 import io.bourse.client.rest.RestClient;
 import io.bourse.deploy.servers.ServerBinaries;
+import io.bourse.testing.FreePorts;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -87,7 +88,7 @@ final class InstallationSystemTest {
         }
         try {
             final String[] start = {"cluster", "up", "--data", data + "/1", "--members", "1", "--no-demo", "--http-port",
-                Integer.toString(FreePorts.tcp()), "--cluster-port-base", Integer.toString(FreePorts.clusterBlock(1))};
+                Integer.toString(FreePorts.http()), "--cluster-port-base", Integer.toString(FreePorts.clusterBlock(1))};
             run("odd-up", data, Map.of(), command(asSomebody, old, start));
             assertEquals(List.of(5L, 0L), List.of(processesOf(old), processesOf(newer)));
             // A rolling upgrade: the restart command uses its own program version.

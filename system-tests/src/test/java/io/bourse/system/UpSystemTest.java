@@ -7,6 +7,7 @@ import io.bourse.client.rest.RestClient.Answer;
 import io.bourse.deploy.config.DataFolder;
 import io.bourse.deploy.servers.RunFile;
 import io.bourse.system.ExchangeProcess.CommandResult;
+import io.bourse.testing.FreePorts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;

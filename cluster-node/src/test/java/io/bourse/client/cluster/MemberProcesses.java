@@ -4,14 +4,13 @@ import io.bourse.config.ClusterEndpoints;
 import io.bourse.config.ClusterKey;
 import io.bourse.config.PrincipalKey;
 import io.bourse.node.ClusterNode;
+import io.bourse.testing.FreePorts;
 
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.DatagramSocket;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -21,8 +20,6 @@ import java.util.function.BooleanSupplier;
 /** Runs members as separate processes on free ports, so that tests can kill them. */
 final class MemberProcesses implements AutoCloseable {
     private static final long AWAIT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
-    private static final int PORT_FIRST = 20_000;
-    private static final int PORT_LAST = 60_000;
 
     private final Path folder;
     private final ClusterEndpoints endpoints;
@@ -37,7 +34,7 @@ final class MemberProcesses implements AutoCloseable {
             throw new UncheckedIOException(e);
         }
         this.processes = new Process[memberCount];
-        this.endpoints = new ClusterEndpoints(Collections.nCopies(memberCount, "localhost"), freePortBase(memberCount));
+        this.endpoints = new ClusterEndpoints(Collections.nCopies(memberCount, "localhost"), FreePorts.clusterBlock(memberCount));
     }
 
     static void await(final String what, final BooleanSupplier condition) {
@@ -125,28 +122,5 @@ final class MemberProcesses implements AutoCloseable {
     /** Surefire may have put the class path into the manifest of one jar, which works for other processes as well. */
     private static String classPath() {
         return System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
-    }
-
-    static int freePortBase(final int memberCount) {
-        for (int base = PORT_FIRST + (int) (System.nanoTime() & 0x3FFF); base < PORT_LAST; base += 700) {
-            if (isFree(base, memberCount)) {
-                return base;
-            }
-        }
-        throw new IllegalStateException("no free ports");
-    }
-
-    private static boolean isFree(final int base, final int memberCount) {
-        final int[] offsets = {1, 2, 3, 4, 5};
-        return Arrays.stream(offsets).allMatch(offset -> {
-            for (int member = 0; member < memberCount; member++) {
-                try (DatagramSocket socket = new DatagramSocket(base + 100 * member + offset)) {
-                    socket.getLocalPort();
-                } catch (final IOException taken) {
-                    return false;
-                }
-            }
-            return true;
-        });
     }
 }

@@ -2,15 +2,14 @@ package io.bourse.deploy.backup;
 
 import com.github.davidmoten.aws.lw.client.Client;
 import com.github.davidmoten.aws.lw.client.HttpMethod;
+import io.bourse.testing.FreePorts;
 import io.bourse.testing.Seeds;
-import org.agrona.CloseHelper;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -114,15 +113,15 @@ class BackupStoreTest {
     private Process startServer(final String program, final Map<String, String> environment) throws IOException {
         final List<String> command = new ArrayList<>(List.of(program, "-logtostderr", "server", "-s3", "-dir=.", "-ip=127.0.0.1",
             "-ip.bind=127.0.0.1", "-master.peers=none", "-master.telemetry=false", "-s3.port.iceberg=0", "-volume.max=32"));
-        final List<ServerSocket> sockets = new ArrayList<>();
-        for (final String part : List.of("s3", "master", "volume", "filer")) {
-            for (final String port : List.of(".port=", ".port.grpc=")) {
-                sockets.add(new ServerSocket(0));
-                command.add("-" + part + port + sockets.getLast().getLocalPort());
-            }
+        final int s3Port = FreePorts.tcp();
+        command.add("-s3.port=" + s3Port);
+        for (final String part : List.of("master", "volume", "filer")) {
+            command.add("-" + part + ".port=" + FreePorts.tcp());
         }
-        CloseHelper.closeAll(sockets);
-        environment.put("AWS_ENDPOINT_URL", "http://127.0.0.1:" + sockets.getFirst().getLocalPort());
+        for (final String part : List.of("s3", "master", "volume", "filer")) {
+            command.add("-" + part + ".port.grpc=" + FreePorts.tcp());
+        }
+        environment.put("AWS_ENDPOINT_URL", "http://127.0.0.1:" + s3Port);
         final ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true)
             .redirectOutput(Path.of("target", "seaweedfs.log").toFile());
         builder.environment().putAll(environment);

@@ -1,6 +1,7 @@
 package io.bourse.deploy.config;
 
 import io.bourse.deploy.process.StartupException;
+import io.bourse.testing.FreePorts;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -47,7 +48,7 @@ class PortsTest {
 
     @Test
     void shouldKeepAWishedPortWhenItIsFree() throws IOException {
-        final int free = Ports.freeTcpPort(0);
+        final int free = FreePorts.tcp();
         assertEquals(free, Ports.freeTcpPort(free));
         try (ServerSocket taken = new ServerSocket(free, 1, InetAddress.getByName("127.0.0.1"))) {
             assertNotEquals(taken.getLocalPort(), Ports.freeTcpPort(free));

@@ -11,6 +11,7 @@ import io.bourse.config.ClusterEndpoints;
 import io.bourse.config.ClusterKey;
 import io.bourse.node.ClusterNode;
 import io.bourse.schema.InstrumentState;
+import io.bourse.testing.FreePorts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,7 +37,7 @@ final class LoadRunTest {
 
     @Test
     void shouldHaveAnAnswerToEveryRequestAndKeepABook(@TempDir final Path folder) throws IOException {
-        final ClusterEndpoints endpoints = new ClusterEndpoints(List.of("localhost"), ReplayTest.freePortBase());
+        final ClusterEndpoints endpoints = new ClusterEndpoints(List.of("localhost"), FreePorts.clusterBlock(1));
         final Path keyFile = folder.resolve("cluster-key");
         final ClusterKey key = ClusterKey.readOrCreate(keyFile);
         try (ClusterNode node = ClusterNode.launch(ClusterNode.parse(

@@ -19,6 +19,7 @@ import io.bourse.schema.MessageHeaderDecoder;
 import io.bourse.schema.OrderAcceptedDecoder;
 import io.bourse.schema.Packed4Decoder;
 import io.bourse.schema.TradeDecoder;
+import io.bourse.testing.FreePorts;
 import io.bourse.testing.Seeds;
 import io.bourse.wire.EventFrame;
 import io.bourse.wire.PackedAscii;
@@ -29,7 +30,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
-import java.net.DatagramSocket;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
@@ -90,7 +90,7 @@ final class ReplayTest {
     void shouldTradeAsTheOracleDoes(@TempDir final Path folder) throws InterruptedException, IOException {
         final Trades trades = new Trades();
         final List<String> hosts = List.of("localhost");
-        final ClusterEndpoints endpoints = new ClusterEndpoints(hosts, freePortBase());
+        final ClusterEndpoints endpoints = new ClusterEndpoints(hosts, FreePorts.clusterBlock(hosts.size()));
         final Path keyFile = folder.resolve("cluster-key");
         final PrincipalKey key = ClusterKey.readOrCreate(keyFile).principal("gw-900");
         try (ClusterNode node = ClusterNode.launch(ClusterNode.parse(
@@ -180,17 +180,5 @@ final class ReplayTest {
             assertTrue(System.nanoTime() - deadlineNs < 0, "the event stream does not come");
             LockSupport.parkNanos(1_000_000);
         }
-    }
-
-    static int freePortBase() throws IOException {
-        for (int base = 20_000 + (int) (System.nanoTime() & 0x1FFF); base < 32_000; base += 100) {
-            try (DatagramSocket ingress = new DatagramSocket(base + 1); DatagramSocket archive = new DatagramSocket(base + 5)) {
-                assertTrue(ingress.isBound() && archive.isBound());
-                return base;
-            } catch (final java.net.SocketException taken) {
-                assertTrue(base > 0);
-            }
-        }
-        throw new IllegalStateException("no free ports");
     }
 }

@@ -5,6 +5,7 @@ import io.bourse.config.ClusterKey;
 import io.bourse.config.PrincipalKey;
 import io.bourse.deploy.config.Settings;
 import io.bourse.deploy.process.StartupException;
+import io.bourse.testing.FreePorts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -14,7 +15,6 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,7 +29,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 @Timeout(60)
 final class ControlPortTest {
     private static final int TIMEOUT_MS = 30_000;
-    private static final int CONTROL_OFFSET = 6;
 
     private final List<ControlPort.Action> executed = new CopyOnWriteArrayList<>();
     private ClusterEndpoints endpoints;
@@ -40,9 +39,7 @@ final class ControlPortTest {
 
     @BeforeEach
     void listen() throws IOException {
-        try (ServerSocket free = new ServerSocket(0)) {
-            endpoints = new ClusterEndpoints(List.of(Settings.HOST), free.getLocalPort() - CONTROL_OFFSET);
-        }
+        endpoints = new ClusterEndpoints(List.of(Settings.HOST), FreePorts.clusterBlock(1));
         key = ClusterKey.readOrCreate(folder.resolve("key"));
         port = new ControlPort(endpoints, 0, key, (action, content) -> {
             executed.add(action);

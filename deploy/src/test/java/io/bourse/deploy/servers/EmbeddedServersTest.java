@@ -1,10 +1,10 @@
 package io.bourse.deploy.servers;
 
 import io.bourse.deploy.config.DataFolder;
-import io.bourse.deploy.config.Ports;
 import io.bourse.deploy.config.Secrets;
 import io.bourse.deploy.process.PidFile;
 import io.bourse.deploy.process.Processes;
+import io.bourse.testing.FreePorts;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -142,7 +142,7 @@ class EmbeddedServersTest {
             final Path program = Path.of(servers, name);
             assertEquals(program, binaries.redisServer(Map.of("PATH", temporary + ":" + program.getParent())));
             RedisServer.start(program, folder.redis(), folder.log().resolve("redis.log"), folder.pidFile("redis"),
-                Ports.freeTcpPort(0), secrets.redisPasswordFile()).close();
+                FreePorts.tcp(), secrets.redisPasswordFile()).close();
         }
     }
 
@@ -160,17 +160,17 @@ class EmbeddedServersTest {
         final Path program = binaries.redisServer(Map.of("PATH", downloaded.resolve("bin").toString()));
         assertTrue(program.startsWith(downloaded), program.toString());
         RedisServer.start(program, folder.redis(), folder.log().resolve("redis.log"), folder.pidFile("redis"),
-            Ports.freeTcpPort(0), secrets.redisPasswordFile()).close();
+            FreePorts.tcp(), secrets.redisPasswordFile()).close();
     }
 
     private PostgresServer startPostgres() {
         return PostgresServer.start(binaries.postgres(), folder.postgres(), folder.log().resolve("postgres.log"),
-            Ports.freeTcpPort(0), secrets);
+            FreePorts.tcp(), secrets);
     }
 
     private RedisServer startRedis(final PidFile pidFile) {
         return RedisServer.start(binaries.redisServer(), folder.redis(), folder.log().resolve("redis.log"), pidFile,
-            Ports.freeTcpPort(0), secrets.redisPasswordFile());
+            FreePorts.tcp(), secrets.redisPasswordFile());
     }
 
     private void execute(final PostgresServer server, final String sql) throws SQLException {

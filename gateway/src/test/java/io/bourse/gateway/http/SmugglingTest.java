@@ -2,6 +2,7 @@ package io.bourse.gateway.http;
 
 import io.bourse.gateway.testing.RawClient;
 import io.bourse.gateway.testing.TestExchange;
+import io.bourse.testing.FreePorts;
 import io.netty.channel.EventLoopGroup;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
@@ -76,7 +77,7 @@ class SmugglingTest {
         final EventLoopGroup loops = ListeningPort.newEventLoops(1, "test-http");
         try (HttpServer server = HttpServer.start(loops, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), router,
             origins, new HttpProtocolTest.NoUpgrade(), 1_000, Proxies.NONE, null)) {
-            final int port = TestExchange.freeTcpPort();
+            final int port = FreePorts.tcp();
             Files.writeString(folder.resolve("nginx.conf"), CONFIGURATION.formatted(server.port(), port));
             final Process nginx = new ProcessBuilder(
                 program.get().toString(), "-p", folder.toString(), "-c", "nginx.conf", "-e", "errors").start();

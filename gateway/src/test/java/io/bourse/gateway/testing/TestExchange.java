@@ -10,16 +10,13 @@ import io.bourse.node.ClusterNode;
 import io.bourse.persistence.Persistence;
 import io.bourse.persistence.PersistenceOptions;
 import io.bourse.persistence.Users;
+import io.bourse.testing.FreePorts;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 import redis.embedded.RedisServer;
 
 import java.io.IOException;
-import java.net.DatagramSocket;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -30,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
@@ -39,7 +35,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** A whole exchange in this JVM: one member, PostgreSQL, Redis, market-data, persistence and a gateway. */
 public final class TestExchange implements AutoCloseable {
-    private static final int PORTS = 100;
     /** The library caches this location for the whole JVM, so the folder must outlive each exchange. */
     private static final Path POSTGRES_BINARIES = Path.of("target", "embedded-postgres").toAbsolutePath();
 
@@ -57,16 +52,16 @@ public final class TestExchange implements AutoCloseable {
 
     private TestExchange(final Path folder, final String... memberOptions) throws Exception {
         this.folder = folder;
-        final EmbeddedPostgres postgres = open(EmbeddedPostgres.builder()
+        final EmbeddedPostgres postgres = open(EmbeddedPostgres.builder().setPort(FreePorts.tcp())
             .setOverrideWorkingDirectory(POSTGRES_BINARIES.toFile()).setDataDirectory(postgresFolder()).start());
         final String postgresUrl = postgres.getJdbcUrl("postgres", "postgres");
-        final int redisPort = freeTcpPort();
+        final int redisPort = FreePorts.tcp();
         final RedisServer redis = RedisServer.newRedisServer().port(redisPort).setting("save \"\"")
             .setting("bind 127.0.0.1").build();
         redis.start();
         opened.push(redis::stop);
         final String redisUrl = "redis://127.0.0.1:" + redisPort;
-        final String portBase = Integer.toString(freePortBase());
+        final String portBase = Integer.toString(FreePorts.clusterBlock(1));
         final List<String> cluster =
             List.of("--cluster-hosts", "localhost", "--cluster-port-base", portBase);
 
@@ -290,32 +285,5 @@ public final class TestExchange implements AutoCloseable {
         final List<String> all = new ArrayList<>(options);
         all.addAll(List.of(more));
         return all.toArray(String[]::new);
-    }
-
-    public static int freeTcpPort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
-    }
-
-    /** Returns the first port of a free block. */
-    public static int freePortBase() {
-        while (true) {
-            final int base = 20_000 + PORTS * ThreadLocalRandom.current().nextInt(100);
-            if (isFree(base)) {
-                return base;
-            }
-        }
-    }
-
-    private static boolean isFree(final int base) {
-        for (int port = base; port < base + 10; port++) {
-            try (DatagramSocket socket = new DatagramSocket(new InetSocketAddress("localhost", port))) {
-                socket.setReuseAddress(false);
-            } catch (final IOException ex) {
-                return false;
-            }
-        }
-        return true;
     }
 }
