@@ -6,4 +6,8 @@
   <parent><groupId>io.bourse</groupId><artifactId>bourse</artifactId><version>0.8.1</version></parent>
   <artifactId>bourse-testing</artifactId>
   <name>Bourse: what the tests of all modules share</name>
+
+  <dependencies>
+    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>compile</scope></dependency>
+  </dependencies>
 </project>
