@@ -1,0 +1,61 @@
+package io.bourse.gateway.testing;
+
+import io.bourse.persistence.Schemas;
+import io.bourse.testing.FreePorts;
+import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The PostgreSQL server of all exchanges in this JVM, with which it ends. Creating a server and its tables is most of the
+ * start of an exchange, so each gets a copy of one migrated database instead.
+ */
+final class SharedPostgres {
+    private static final String USER = "postgres";
+    private static final Path BINARIES = Path.of("target", "embedded-postgres").toAbsolutePath();
+
+    private static SharedPostgres instance;
+
+    private final Path folder = Files.createTempDirectory("bourse-gateway-postgres");
+    private final EmbeddedPostgres server;
+    private int databaseCount;
+
+    private SharedPostgres() throws IOException {
+        server = EmbeddedPostgres.builder().setPort(FreePorts.tcp()).setOverrideWorkingDirectory(BINARIES.toFile())
+            .setDataDirectory(folder).start();
+        Schemas.create(server.getJdbcUrl(USER, "template1"), USER);
+    }
+
+    static synchronized SharedPostgres instance() throws IOException {
+        if (instance == null) {
+            instance = new SharedPostgres();
+        }
+        return instance;
+    }
+
+    /** Creates a database with all tables, empty, and returns its URL. */
+    String newDatabase() throws SQLException {
+        final String name = "exchange" + ++databaseCount;
+        try (Connection connection = server.getPostgresDatabase().getConnection();
+            Statement statement = connection.createStatement()) {
+            statement.execute("create database " + name);
+        }
+        return server.getJdbcUrl(USER, name);
+    }
+
+    /** Sends a signal to all processes of the server. */
+    void signal(final String signal) throws IOException, InterruptedException {
+        final ProcessHandle postmaster = ProcessHandle.of(
+            Long.parseLong(Files.readAllLines(folder.resolve("postmaster.pid")).getFirst().trim())).orElseThrow();
+        final List<String> command = new ArrayList<>(List.of("kill", "-" + signal, Long.toString(postmaster.pid())));
+        postmaster.descendants().forEach(backend -> command.add(Long.toString(backend.pid())));
+        new ProcessBuilder(command).start().waitFor();
+    }
+}
