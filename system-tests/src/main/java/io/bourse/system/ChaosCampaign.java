@@ -21,16 +21,18 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** One chaos run: starts a new exchange and traders, injects faults one after the other, and finally checks every invariant. */
 final class ChaosCampaign {
     /** Parameters of a run. */
     record Plan(
         long seed, int faults, int minutes, List<FaultKind> kinds, String durability, int leaderTimeoutMs, Load load,
-        Path folder, Map<String, Path> patches, String commit) {
+        Path folder, Map<String, Path> patches, String commit, boolean endsAtViolation) {
     }
 
     /** Number and rate of the traders, and the number of orders to be acknowledged between faults. */
@@ -161,7 +163,7 @@ final class ChaosCampaign {
     private void injectAll() {
         final long deadlineNs = System.nanoTime() + TimeUnit.MINUTES.toNanos(plan.minutes());
         final List<FaultKind> deck = new ArrayList<>();
-        while (faults.size() < plan.faults() && System.nanoTime() - deadlineNs < 0) {
+        while (faults.size() < plan.faults() && !isDecided() && System.nanoTime() - deadlineNs < 0) {
             if (deck.isEmpty()) {
                 deck.addAll(plan.kinds());
                 Collections.shuffle(deck, random);
@@ -192,7 +194,10 @@ final class ChaosCampaign {
                 ailment[0] = "no answer";
                 ailment[0] = exchange.ailment();
                 noteAilment(ailment[0], healingNs);
-                return ailment[0].isEmpty() && progress.acknowledgements() > acknowledged + 5;
+                if (plan.endsAtViolation()) {
+                    unexpectedLogLines(kind).forEach(this::violate);
+                }
+                return isDecided() || ailment[0].isEmpty() && progress.acknowledgements() > acknowledged + 5;
             });
         } catch (final AssertionError late) {
             isWell = false;
@@ -216,9 +221,26 @@ final class ChaosCampaign {
                 fault.text() + ": " + (ailment[0].isEmpty() ? "no orders are acknowledged" : ailment[0]));
             return false;
         }
-        invariants.quick().forEach(this::violate);
-        injector.violations().forEach(this::violate);
+        check(invariants::quick);
+        check(injector::violations);
         return true;
+    }
+
+    private boolean isDecided() {
+        return plan.endsAtViolation() && !violations.isEmpty();
+    }
+
+    private void check(final Supplier<List<String>> check) {
+        if (!isDecided()) {
+            check.get().forEach(this::violate);
+        }
+    }
+
+    /** I15: the lines that neither the completed faults nor the current ones explain. */
+    private List<String> unexpectedLogLines(final FaultKind... current) {
+        final Set<FaultKind> kinds =
+            Stream.concat(faults.stream().map(FaultRecord::kind), Stream.of(current)).collect(Collectors.toSet());
+        return LogLines.unexpected(plan.folder().resolve("log"), kinds).stream().map(line -> "I15 " + line).toList();
     }
 
     /** Notes what a slow recovery is waiting for, for the report. */
@@ -250,12 +272,17 @@ final class ChaosCampaign {
     private void end() {
         say("traders have stopped; checking everything");
         exchange.network().heal();
-        if (violations.stream().anyMatch(violation -> violation.startsWith("I14"))) {
+        if (isDecided() || violations.stream().anyMatch(violation -> violation.startsWith("I14"))) {
             return;
         }
         Await.until("all roles to be healthy", PATIENCE, () -> exchange.ailment().isEmpty());
-        invariants.quick().forEach(this::violate);
-        invariants.atRest().forEach(this::violate);
+        check(invariants::quick);
+        final Observed observed = invariants.observe();
+        check(() -> invariants.atRest(observed));
+        check(() -> invariants.publicData(observed));
+        if (isDecided()) {
+            return;
+        }
         final long position = invariants.snapshot();
         notes.add("snapshots of all members at log position " + position);
         watches.forEach(MarketWatch::stop);
@@ -263,8 +290,7 @@ final class ChaosCampaign {
         say("replaying the log through the engine and the oracle; after 300,000 orders this takes tens of minutes");
         invariants.ofMembersAtRest().forEach(this::violate);
         invariants.leaks().forEach(this::violate);
-        LogLines.unexpected(plan.folder().resolve("log"),
-            faults.stream().map(FaultRecord::kind).collect(Collectors.toSet())).forEach(line -> violate("I15 " + line));
+        unexpectedLogLines().forEach(this::violate);
     }
 
     private void stopTraders() {
@@ -303,10 +329,10 @@ final class ChaosCampaign {
         final Map<Outcome, Long> counts = new HashMap<>();
         orders.forEach(order -> counts.merge(order.outcome(), 1L, Long::sum));
         final long acknowledged = counts.getOrDefault(Outcome.ACKNOWLEDGED, 0L);
-        if (faults.size() < plan.faults()) {
+        if (!isDecided() && faults.size() < plan.faults()) {
             violate("only " + faults.size() + " of " + plan.faults() + " faults were injected");
         }
-        if (acknowledged < (long) plan.load().acknowledgedPerFault() * plan.faults()) {
+        if (!isDecided() && acknowledged < (long) plan.load().acknowledgedPerFault() * plan.faults()) {
             violate("only " + acknowledged + " orders were acknowledged: too few for a valid run");
         }
         final long cancels = traders.stream().flatMap(trader -> trader.cancels().stream())

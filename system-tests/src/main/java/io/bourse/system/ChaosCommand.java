@@ -76,6 +76,9 @@ final class ChaosCommand implements Callable<Integer> {
     @Option(names = "--publish", description = "Replace the report in docs/chaos and renew the tables of docs/RELIABILITY.md.")
     private boolean isPublished;
 
+    @Option(names = "--fail-fast", description = "End at the first violation, without the remaining faults and checks.")
+    private boolean endsAtViolation;
+
     @Option(names = "--patch", paramLabel = "HOST=DIR", hidden = true,
         description = "Replacement classes for the process of a host; tests use this to plant defects.")
     private Map<String, Path> patches = new HashMap<>();
@@ -116,7 +119,7 @@ final class ChaosCommand implements Callable<Integer> {
         final ChaosCampaign campaign = new ChaosCampaign(new ChaosCampaign.Plan(drawn, faults, minutes, possible,
             durability.toString(), leaderTimeoutMs,
             new ChaosCampaign.Load(traders, rate, binaryTraders, binaryRate, acknowledgedPerFault), folder, patches,
-            System.getProperty("bourse.commit", "unknown")), progress::println);
+            System.getProperty("bourse.commit", "unknown"), endsAtViolation), progress::println);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> progress.println("chaos: seed " + drawn + " ends")));
         final ChaosReport report = campaign.run();
         tell(campaign, report, progress);

@@ -366,9 +366,9 @@ final class ChaosExchange implements AutoCloseable {
         }
         final String classPath = System.getProperty("java.class.path");
         final List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
-        // Hosts use the AOT cache of this process, if it has one.
+        // Hosts use the AOT cache and the compilers of this process.
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-            .filter(option -> option.matches("-XX:AOTCache=.*|-Xlog:(aot|cds)=off")).forEach(command::add);
+            .filter(option -> option.matches("-XX:(AOTCache|TieredStopAtLevel)=.*|-Xlog:(aot|cds)=off")).forEach(command::add);
         command.addAll(List.of(
             "@" + Path.of(System.getProperty("bourse.root", "."), "jvm.options"), "-XX:+UseSerialGC", "-Xmx256m",
             "-XX:ErrorFile=" + folder.resolve("log/hs_err_" + host + "_%p.log"),

@@ -74,17 +74,19 @@ final class ChaosInvariants {
         return violations;
     }
 
-    /** Checks that need an exchange without pending requests and faults. */
-    List<String> atRest() {
+    /** Reads the data of all traders. The exchange must have no pending requests and faults. */
+    Observed observe() {
+        return new ExchangeObserver(operator, exchange.database()).observe(traders.stream().map(ChaosTrader::client).toList());
+    }
+
+    /** Compares the answers that the traders got with the engine and with PostgreSQL. */
+    List<String> atRest(final Observed observed) {
         final List<String> violations = new ArrayList<>();
-        final Observed observed = new ExchangeObserver(operator, exchange.database())
-            .observe(traders.stream().map(ChaosTrader::client).toList());
         final List<Attempt> orders = traders.stream().flatMap(trader -> trader.orders().stream()).toList();
         final List<Attempt> cancels = traders.stream().flatMap(trader -> trader.cancels().stream()).toList();
         violations.addAll(ExchangeChecker.violations(observed, orders, cancels));
         traders.forEach(trader -> violations.addAll(trader.differences(observed.trades())));
         violations.addAll(disorder(orders));
-        violations.addAll(publicData(observed));
         return violations;
     }
 
@@ -109,7 +111,7 @@ final class ChaosInvariants {
     }
 
     /** I9, I10: checks the depth at every gateway, the books of the readers, the published trades and the bars. */
-    private List<String> publicData(final Observed observed) {
+    List<String> publicData(final Observed observed) {
         final List<String> violations = new ArrayList<>();
         final Map<String, Long> expected = new HashMap<>();
         observed.orders().stream().filter(order -> order.isOpen() && order.instrumentId() == market(observed)).forEach(order ->

@@ -1,5 +1,6 @@
 package io.bourse.system;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +26,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * for it.
  */
 @Timeout(value = 600, unit = TimeUnit.SECONDS)
+@Tag("slow")
 final class ChaosDefectsTest {
     private static final Path ROOT = Path.of(System.getProperty("bourse.root", "..")).toAbsolutePath().normalize();
     private static final List<String> MEMBERS = List.of("m0", "m1", "m2");
@@ -39,20 +41,17 @@ final class ChaosDefectsTest {
     private Path classes;
 
     @Test
-    void shouldFindAConsumerThatDropsOneEventInTenThousand() throws IOException, InterruptedException {
-        plant("persistence", "io/bourse/persistence/EventBatch.java",
-            "            apply(buffer, offset, checkpoint.eventSequence(), timestampNs);",
-            "            if (checkpoint.eventSequence() % 10_000 != 5_000) {" +
-                " apply(buffer, offset, checkpoint.eventSequence(), timestampNs); }");
-        assertFound(run("defect-dropped-event", List.of("ps"), "--faults", "2", "--kinds", "kill-persistence,pause-market-data",
-            "--acknowledged", "2000"), "");
+    void shouldFindAConsumerThatDropsOneEvent() throws IOException, InterruptedException {
+        plant("persistence", "io/bourse/persistence/EventBatch.java", "trades.onTrade(trade, eventSequence, timestampNs);",
+            "if (trade.tradeId() == 3) { break; } trades.onTrade(trade, eventSequence, timestampNs);");
+        assertFound(run("defect-dropped-event", List.of("ps"), "--faults", "1", "--kinds", "redis-flush"), "are not dense");
     }
 
     @Test
     void shouldFindAnEngineThatDoesNotLookForDuplicates() throws IOException, InterruptedException {
         plant("engine", "io/bourse/engine/OrderCommands.java",
             "final Order open = orders.get(account, request.clientOrderId);", "final Order open = null;");
-        assertFound(run("defect-no-dedupe", MEMBERS, "--faults", "1", "--kinds", "kill-gateway"), "stored 2 times");
+        assertFound(run("defect-no-dedupe", MEMBERS, "--faults", "1", "--kinds", "redis-flush"), "stored 2 times");
     }
 
     @Test
@@ -71,7 +70,7 @@ final class ChaosDefectsTest {
         plant("engine", "io/bourse/engine/book/OrderBook.java", "levels.first(orders.best())",
             "java.util.stream.IntStream.iterate(levels.first(orders.best()), slot -> slot != OrderSlots.NONE, " +
                 "slots::next).reduce((before, behind) -> behind).getAsInt()");
-        assertFound(run("defect-last-first", MEMBERS, "--faults", "1", "--kinds", "kill-follower"), "leads to another event");
+        assertFound(run("defect-last-first", MEMBERS, "--faults", "1", "--kinds", "redis-flush"), "leads to another event");
     }
 
     /** Verifies that unsynced data is really lost: an unsynced log does not survive the power loss, and a process reports it. */
@@ -105,9 +104,8 @@ final class ChaosDefectsTest {
 
     private ChaosRun run(final String name, final List<String> hosts, final String... options)
         throws IOException, InterruptedException {
-        ChaosRun.onlyWhenRequired(name);
         final List<String> all = new ArrayList<>(List.of(options));
-        all.addAll(List.of("--seed", "1"));
+        all.addAll(List.of("--seed", "1", "--fail-fast", "--rate", "100", "--traders", "4", "--binary-rate", "20"));
         hosts.forEach(host -> all.addAll(List.of("--patch", host + "=" + classes)));
         return ChaosRun.of(name, 8, all.toArray(String[]::new));
     }

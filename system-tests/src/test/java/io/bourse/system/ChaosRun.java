@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 /** A run of {@code ./bourse chaos --json}: its exit code, report and progress output. */
 record ChaosRun(int exitCode, JsonNode report, String progress) {
     /**
-     * Environment variable that enables all campaigns, which take minutes and two cores. If it is set, a campaign that
+     * Environment variable that adds a long campaign with all kinds of fault. If it is set, a campaign that
      * cannot run is a failure.
      */
     static final String REQUIRED = "BOURSE_CHAOS_REQUIRED";
@@ -47,7 +47,8 @@ record ChaosRun(int exitCode, JsonNode report, String progress) {
         command.addAll(List.of(options));
         final ProcessBuilder builder = new ProcessBuilder(command).directory(ROOT.toFile())
             .redirectInput(Path.of("/dev/null").toFile()).redirectOutput(output.toFile()).redirectError(progress.toFile());
-        builder.environment().put("BOURSE_SKIP_BUILD", "1");
+        QuickStarts.configure(builder.environment());
+        QuickStarts.makeCache();
         final Process process = builder.start();
         final boolean isEnded = process.waitFor(minutesLimit, TimeUnit.MINUTES);
         if (!isEnded) {

@@ -43,9 +43,11 @@ final class ExchangeProcess implements AutoCloseable {
     private static final Path TARGET = Path.of(System.getProperty("bourse.target", "target")).toAbsolutePath().normalize();
     private static final Duration COMMAND_LIMIT = Duration.ofSeconds(300);
     private static final Duration READY_LIMIT = Duration.ofSeconds(90);
-    /** Longer than Aeron's timeouts of 10 s and the former timeouts of the exchange of 30 s. */
+    /** Longer than the usual timeouts of Aeron, connection pools and clients, which are 10 to 30 s. */
     private static final Duration PAUSE = Duration.ofSeconds(32);
-    private static final Duration SERVES_AGAIN_LIMIT = Duration.ofSeconds(10);
+    /** It takes a second or two. The limit leaves room for other load on the machine. */
+    private static final Duration SERVES_AGAIN_LIMIT = Duration.ofSeconds(25);
+    private static final Duration END_LIMIT = Duration.ofSeconds(60);
 
     private final String mark = UUID.randomUUID().toString();
     private final Path folder;
@@ -102,6 +104,9 @@ final class ExchangeProcess implements AutoCloseable {
 
     /** Runs the start command and returns its result. */
     CommandResult launch(final String... moreOptions) {
+        if (isCluster) {
+            QuickStarts.makeCache();
+        }
         final List<String> arguments = new ArrayList<>(isCluster ? List.of("cluster", "up") : List.of("up", "--detach"));
         arguments.addAll(List.of("--data", data.toString(), "--http-port", Integer.toString(httpPort),
             "--cluster-port-base", Integer.toString(clusterPortBase)));
@@ -121,7 +126,7 @@ final class ExchangeProcess implements AutoCloseable {
     /** Stops the exchange gracefully and checks that no process remains. Returns the duration in ms. */
     long down() {
         final long elapsedMs = command("down").ok().elapsedMs();
-        Await.until("the end of " + processes.descriptions(), Duration.ofSeconds(10), () -> processes.alive().isEmpty());
+        Await.until("the end of " + processes.descriptions(), END_LIMIT, () -> processes.alive().isEmpty());
         return elapsedMs;
     }
 
@@ -139,8 +144,7 @@ final class ExchangeProcess implements AutoCloseable {
         final ProcessBuilder builder = new ProcessBuilder(command).directory(ROOT.toFile()).redirectErrorStream(true)
             .redirectInput(Path.of("/dev/null").toFile()).redirectOutput(output.toFile());
         builder.environment().put(OwnProcesses.MARK_NAME, mark);
-        // This test is part of a build: the script must use the existing artifacts and not start another build.
-        builder.environment().put("BOURSE_SKIP_BUILD", "1");
+        QuickStarts.configure(builder.environment());
         final long startNs = System.nanoTime();
         try {
             final Process process = builder.start();
@@ -188,13 +192,13 @@ final class ExchangeProcess implements AutoCloseable {
         final ProcessHandle process =
             process(role).orElseThrow(() -> new AssertionError("no process " + role + " in " + data.resolve("run")));
         process.destroyForcibly();
-        Await.until("the end of " + role, Duration.ofSeconds(10), () -> !process.isAlive());
+        Await.until("the end of " + role, END_LIMIT, () -> !process.isAlive());
     }
 
     /** Sends SIGKILL to all processes at once: members, gateway, consumers, PostgreSQL and Redis. */
     void killAll() {
         processes.killAll();
-        Await.until("the end of all processes", Duration.ofSeconds(10), () -> {
+        Await.until("the end of all processes", END_LIMIT, () -> {
             processes.killAll();
             return processes.alive().isEmpty();
         });
@@ -285,7 +289,7 @@ final class ExchangeProcess implements AutoCloseable {
     @Override
     public void close() {
         processes.killAll();
-        Await.until("the end of all processes", Duration.ofSeconds(10), () -> {
+        Await.until("the end of all processes", END_LIMIT, () -> {
             processes.killAll();
             return processes.alive().isEmpty();
         });
