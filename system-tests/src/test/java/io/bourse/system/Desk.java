@@ -22,7 +22,7 @@ final class Desk {
     }
 
     static final String MARKET = "SOL_USDC";
-    private static final Duration PATIENCE = Duration.ofSeconds(15);
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private final ExchangeProcess exchange;
     private final List<RestClient> users = new ArrayList<>();

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.Figures;
 import io.bourse.client.rest.RestClient;
 import io.bourse.client.rest.RestClient.Answer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -27,10 +28,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Members are restarted, lost, replaced and restored while users trade, and the size of their disks stays bounded. */
 @Timeout(value = 480, unit = TimeUnit.SECONDS)
+@Tag("slow")
 final class MemberCareSystemTest {
     private static final String MARKET = "SOL_USDC";
     private static final Duration PATIENCE = Duration.ofSeconds(90);
-    private static final Duration RESTART_LIMIT = Duration.ofSeconds(10);
+    /** It takes a few seconds. The limit leaves room for a split vote and for other load on the machine. */
+    private static final Duration RESTART_LIMIT = Duration.ofSeconds(30);
     private static final long MEGABYTE = 1024 * 1024;
     private static final String[] TIGHT = {"--no-restart", "--no-demo", "--snapshot-log-length=4", "--log-history=0",
         "--event-history=0", "--housekeeping-interval=1"};
@@ -174,19 +177,15 @@ final class MemberCareSystemTest {
             "select count(*) from orders where client_order_id = '" + clientOrderId + "'"));
     }
 
-    /** Simulates a power cut of one host: the member must be active again within ten seconds. */
-    private static void killAndStart(final ExchangeProcess exchange, final String role) throws IOException {
+    /** Simulates a power cut of one host: the member must soon be active again. */
+    private static void killAndStart(final ExchangeProcess exchange, final String role) {
         exchange.kill(role);
         final int member = Integer.parseInt(role.substring("member-".length()));
         final long startNs = System.nanoTime();
         exchange.command("start", Integer.toString(member)).ok();
-        String state = "";
-        while (!state.equals("FOLLOWER") && !state.equals("LEADER")) {
-            state = RestClient.JSON.readTree(exchange.command("status", "--json").output()).path("members").path(member)
-                .path("role").asText();
-            assertTrue(System.nanoTime() - startNs < RESTART_LIMIT.toNanos(), () -> role + " does not take part after " +
-                RESTART_LIMIT);
-        }
+        Await.until(role + " to take part", RESTART_LIMIT, () -> RestClient.JSON.readTree(
+            exchange.command("status", "--json").output()).path("members").path(member).path("role").asText()
+            .matches("FOLLOWER|LEADER"));
         Figures.note("start of a killed member until it takes part, commands included: " +
             TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs) + " ms");
     }

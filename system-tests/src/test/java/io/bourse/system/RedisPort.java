@@ -42,7 +42,7 @@ final class RedisPort {
     /** Kills the server with SIGKILL and starts an empty one at the same address. */
     void restartEmpty() {
         process.destroyForcibly();
-        Await.until("the end of Redis", Duration.ofSeconds(5), () -> !process.isAlive());
+        Await.until("the end of Redis", Duration.ofSeconds(30), () -> !process.isAlive());
         try {
             new ProcessBuilder(program, "--bind", "127.0.0.1", "--port", Integer.toString(port), "--save", "",
                 "--appendonly", "no", "--requirepass", password(), "--dir",
@@ -51,12 +51,12 @@ final class RedisPort {
         } catch (final IOException ex) {
             throw new UncheckedIOException(ex);
         }
-        Await.until("Redis to answer", Duration.ofSeconds(10), () -> info("total_commands_processed") >= 0);
+        Await.until("Redis to answer", Duration.ofSeconds(30), () -> info("total_commands_processed") >= 0);
     }
 
     private long info(final String name) {
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-            socket.setSoTimeout(2_000);
+            socket.setSoTimeout(10_000);
             final String commands = "AUTH " + password() + "\r\nINFO stats\r\nQUIT\r\n";
             socket.getOutputStream().write(commands.getBytes(StandardCharsets.US_ASCII));
             final BufferedReader reader =

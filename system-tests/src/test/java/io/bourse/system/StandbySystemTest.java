@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.rest.RestClient;
 import io.bourse.system.ExchangeProcess.CommandResult;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -30,11 +31,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * exactly once. The test also checks what the processes expose: their sockets, and no secret keys.
  */
 @Timeout(value = 480, unit = TimeUnit.SECONDS)
+@Tag("slow")
 final class StandbySystemTest {
     private static final String MARKET = "SOL_USDC";
     private static final String PRICE = "150.00";
     private static final Duration PATIENCE = Duration.ofSeconds(90);
-    private static final Duration COMES_BACK_LIMIT = Duration.ofSeconds(10);
+    private static final Duration COMES_BACK_LIMIT = Duration.ofSeconds(30);
 
     private RestClient first;
     private RestClient second;

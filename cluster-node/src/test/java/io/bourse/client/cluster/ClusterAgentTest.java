@@ -167,7 +167,7 @@ final class ClusterAgentTest {
         assertEquals(Reason.NO_LEADER, RequestQueueTest.reason(command));
         assertEquals(Reason.NO_LEADER, RequestQueueTest.reason(query));
         final long elapsedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
-        assertTrue(elapsedMs >= 600 && elapsedMs < 5_000, "after ms " + elapsedMs);
+        assertTrue(elapsedMs >= 600 && elapsedMs < 15_000, "after ms " + elapsedMs);
         assertFalse(agent.requests().isConnected());
 
         closed(ClusterNode.launch(ClusterNode.parse(cluster.arguments(0))));

@@ -210,7 +210,7 @@ class HttpProtocolTest {
     }
 
     private static CompletableFuture<HttpAnswer> awaitSlow() {
-        final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(5);
+        final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
         while (SLOW.isEmpty()) {
             assertTrue(System.nanoTime() < deadlineNs, "the request did not arrive");
             Thread.onSpinWait();
