@@ -2,6 +2,7 @@ package io.bourse.benchmarks;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import picocli.CommandLine;
@@ -17,6 +18,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A smoke test of {@code ./bourse bench cluster}. The build prints the figures but sets no thresholds. */
 @Timeout(300)
+@Tag("slow")
 final class ClusterCommandTest {
     @Test
     void shouldMeasureABareClusterAndTheMembersOfTheExchange() throws IOException {

@@ -2,6 +2,7 @@ package io.bourse.node;
 
 import io.bourse.node.exit.MemberExit;
 import io.bourse.node.recording.ClusterAudit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +29,7 @@ class DivergenceTest {
     Path folder;
 
     @Test
+    @Tag("slow")
     void shouldStopAMemberWhoseEventsAreNotThoseOfTheMajority() throws Exception {
         final Path bent = PatchedClasses.compile(folder, TRANSFERS,
             "ledger.change(account, assetId, amount, 0, BalanceCause.DEPOSIT, 0, 0);",

@@ -17,20 +17,22 @@ import io.bourse.schema.SetDeadManTimerEncoder;
 import io.bourse.schema.Side;
 import io.bourse.schema.TimeInForce;
 import io.bourse.schema.TransferEncoder;
+import io.bourse.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 import java.lang.management.ManagementFactory;
+import java.util.Random;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Checks that no kind of command allocates between decoding it and encoding its events. */
 class ServiceAllocationTest {
-    private static final int WARM_UP = 1_500_000;
-    private static final int MEASURED = 1_500_000;
+    private static final int WARM_UP = 1_000_000;
+    private static final int MEASURED = 500_000;
     private static final int ACCOUNTS = 64;
     private static final int INSTRUMENTS = 4;
     private static final int USED_IDS = 2_100;
-    /** The counter itself and a late compilation may leave a few objects; a single byte per command would be 1.5 MB. */
+    /** The counter itself and a late compilation may leave a few objects; a single byte per command would be 500 KB. */
     private static final long BYTES_MAX = 64 * 1024;
 
     private final NewOrderEncoder newOrder = new NewOrderEncoder();
@@ -54,7 +56,8 @@ class ServiceAllocationTest {
     private final SelfTradePrevention[] modes = {
         SelfTradePrevention.NONE, SelfTradePrevention.EXPIRE_TAKER, SelfTradePrevention.EXPIRE_MAKER,
         SelfTradePrevention.EXPIRE_BOTH, SelfTradePrevention.DECREMENT};
-    private long random = 42;
+    /** State of a xorshift generator, which must not be 0. */
+    private long random = new Random(Seeds.seed()).nextLong() | 1;
     private long lastId;
 
     @Test

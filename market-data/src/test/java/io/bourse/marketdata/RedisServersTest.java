@@ -4,6 +4,7 @@ import io.bourse.testing.FreePorts;
 import io.bourse.testing.Seeds;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** Market data on other versions and topologies of Redis. {@code .ci/run} installs the servers. */
+@Tag("slow")
 class RedisServersTest {
     private static final String SERVERS = System.getenv("BOURSE_TEST_REDIS");
     private static final String NEWEST = "redis-server-8.8";

@@ -7,6 +7,7 @@ import io.bourse.testing.FreePorts;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +33,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * market data, or states why it does not.
  */
 @Timeout(value = 400, unit = TimeUnit.SECONDS)
+@Tag("slow")
 final class ClientLibrariesTest {
     private static final Path RESOURCES = Path.of("src/test/resources/clients").toAbsolutePath();
     private static final String COUNT = "METHODS ";

@@ -1,12 +1,14 @@
 package io.bourse.system;
 
 import io.bourse.Figures;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -18,15 +20,20 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Runs {@code ./bourse demo failover} with the shortest duration. */
 @Timeout(value = 240, unit = TimeUnit.SECONDS)
+@Tag("slow")
 final class FailoverDemoSystemTest {
     private static final Pattern FOLDER = Pattern.compile("exchange in (/\\S+)");
 
     @Test
     void shouldLoseNothingAndLeaveNothing(@TempDir final Path temporary) throws Exception {
         final Path picture = temporary.resolve("failover.svg");
-        final String said = Shell.run("env", "BOURSE_SKIP_BUILD=1", "bash",
-            Path.of(System.getProperty("bourse.root", "..")).resolve("bourse").toString(), "demo", "failover", "--kills", "1",
-            "--interval", "10", "--rate", "200", "--out", picture.toString());
+        QuickStarts.makeCache();
+        final String said;
+        try (ExchangeProcess exchange = ExchangeProcess.cluster("failover-demo")) {
+            said = exchange.bourse("demo", "failover", "--kills", "1", "--interval", "10", "--rate", "200", "--out",
+                picture.toString()).ok().output();
+            assertEquals(List.of(), exchange.processes().descriptions());
+        }
         assertTrue(said.contains(", the leader") && said.contains("orders acknowledged again after") && said.matches(
             "(?s).* [\\d,]{3,} orders acknowledged: 0 lost, 0 doubled.*"), said);
         assertTrue(DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(picture.toFile())

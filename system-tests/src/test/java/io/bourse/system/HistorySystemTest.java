@@ -2,6 +2,7 @@ package io.bourse.system;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.rest.RestClient;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.math.BigDecimal;
@@ -22,6 +23,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Backup, restore, exports and change data of an exchange whose demo trades all the time. */
+@Tag("slow")
 class HistorySystemTest {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
     private static final String BALANCES = "/api/v1/user/balances";

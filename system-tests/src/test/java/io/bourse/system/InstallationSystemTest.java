@@ -6,6 +6,7 @@ import io.bourse.deploy.servers.ServerBinaries;
 import io.bourse.testing.FreePorts;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.yaml.snakeyaml.Yaml;
@@ -31,6 +32,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Tests the packages that {@code ./bourse package} builds under the conditions of other machines. */
 @Timeout(value = 480, unit = TimeUnit.SECONDS)
+@Tag("slow")
 final class InstallationSystemTest {
     private static final Path ROOT = Path.of(System.getProperty("bourse.root", "..")).toAbsolutePath().normalize();
     private static final Path TARGET = Path.of(System.getProperty("bourse.target", "target")).toAbsolutePath().normalize();

@@ -6,6 +6,7 @@ import io.bourse.client.rest.RestClient;
 import io.bourse.system.Attempt.Outcome;
 import io.bourse.system.Observed.StoredTrade;
 import io.bourse.testing.Seeds;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -26,6 +27,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * process. Each is killed with SIGKILL while users trade, and finally all of them at once.
  */
 @Timeout(value = 480, unit = TimeUnit.SECONDS)
+@Tag("slow")
 final class LeaderKillSystemTest {
     private static final String MARKET = "SOL_USDC";
     private static final int TRADERS = 6;

@@ -3,6 +3,7 @@ package io.bourse.system;
 import io.bourse.Figures;
 import io.bourse.client.rest.RestClient;
 import io.bourse.testing.Seeds;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -25,6 +26,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * whole cluster are killed in turn. The gate runs one round; {@code -Dmakers.seconds=120} repeats rounds for that time.
  */
 @Timeout(900)
+@Tag("slow")
 final class MarketMakersSystemTest {
     private static final int MAKERS = 10;
     private static final int REQUESTS_PER_SECOND = 20;

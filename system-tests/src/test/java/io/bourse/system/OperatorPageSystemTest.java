@@ -14,6 +14,7 @@ import io.bourse.persistence.SecondFactors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -35,6 +36,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Tests the operator's page in a real browser, with an exchange that has no play money. */
 @Timeout(value = 240, unit = TimeUnit.SECONDS)
+@Tag("slow")
 final class OperatorPageSystemTest {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final String PASSWORD = "a long password";

@@ -14,6 +14,7 @@ import io.bourse.persistence.SecondFactors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -34,6 +35,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** Tests the account on the web page of a gateway that accepts only authenticated users. */
 @Timeout(value = 240, unit = TimeUnit.SECONDS)
+@Tag("slow")
 final class PageAccountSystemTest {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     /** The browser logs each answer that asks for a second factor. */

@@ -2,6 +2,7 @@ package io.bourse.system;
 
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -20,6 +21,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Tests that a trader on the web page can trade on while processes of the exchange are killed. */
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
+@Tag("slow")
 final class PageFailoverSystemTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 

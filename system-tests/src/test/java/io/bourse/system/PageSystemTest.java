@@ -11,6 +11,7 @@ import io.bourse.client.rest.RestClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -37,6 +38,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Tests the web page in a real browser with a real exchange, including misuse. */
 @Timeout(value = 240, unit = TimeUnit.SECONDS)
+@Tag("slow")
 final class PageSystemTest {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final String MARKET = "SOL_USDC";
