@@ -54,11 +54,12 @@ final class ChaosDefectsTest {
         assertFound(run("defect-no-dedupe", MEMBERS, "--faults", "1", "--kinds", "redis-flush"), "stored 2 times");
     }
 
+    /** The first fault usually shows it. The others are for a member that is killed before its snapshot is complete. */
     @Test
     void shouldFindASnapshotWithoutTheSequencesOfGateways() throws IOException, InterruptedException {
         plant("engine", "io/bourse/engine/EngineState.java",
             "visitor.field(\"lastInSequence\", gateways.lastInSequence(i));", "visitor.field(\"lastInSequence\", 0);");
-        assertFound(run("defect-lost-sequence", MEMBERS, "--faults", "3", "--kinds", "kill-after-snapshot"), "");
+        assertFound(run("defect-lost-sequence", MEMBERS, "--faults", "6", "--kinds", "kill-after-snapshot"), "");
     }
 
     /**
