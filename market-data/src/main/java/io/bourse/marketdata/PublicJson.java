@@ -84,6 +84,7 @@ final class PublicJson {
             .append(",\"symbol\":").append(quoted(instrument.symbol()))
             .append(",\"price\":\"").append(price)
             .append("\",\"quantity\":\"").append(quantity).append("\",\"qty\":\"").append(quantity)
+            .append("\",\"quote_quantity\":\"").append(quote)
             .append("\",\"quoteQuantity\":\"").append(quote).append("\",\"quoteQty\":\"").append(quote)
             .append("\",\"isBuyerMaker\":").append(trade.buyerIsMaker())
             .append(",\"is_buyer_maker\":").append(trade.buyerIsMaker())

@@ -101,7 +101,8 @@ class MarketDataAgentTest {
         await("ticker", () -> "2".equals(PublicJson.object(reader.ticker("SOL_USDC")).get("volume").textValue()));
         final String trades = reader.trades("SOL_USDC", 10, Long.MAX_VALUE);
         assertEquals("[{\"trade_id\":2,\"id\":2,\"symbol\":\"SOL_USDC\",\"price\":\"101\",\"quantity\":\"0.5\"," +
-            "\"qty\":\"0.5\",\"quoteQuantity\":\"50.5\",\"quoteQty\":\"50.5\",\"isBuyerMaker\":false," +
+            "\"qty\":\"0.5\",\"quote_quantity\":\"50.5\",\"quoteQuantity\":\"50.5\",\"quoteQty\":\"50.5\"," +
+            "\"isBuyerMaker\":false," +
             "\"is_buyer_maker\":false,\"timestamp\":1760000100000,\"time\":1760000100000}",
             trades.substring(0, trades.indexOf('}') + 1));
         assertEquals(reader.trades("SOL_USDC", 10, 2), "[" + trades.substring(trades.indexOf(",{") + 1));

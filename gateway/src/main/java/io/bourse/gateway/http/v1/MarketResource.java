@@ -44,7 +44,7 @@ final class MarketResource {
                 .with("depth", AnswerSchema.of("bids", "asks", "lastUpdateId"))),
             Route.get("/api/v1/trades", PUBLIC, this::trades, Field.text("symbol"), Field.integer("limit"),
                 Field.integer("before")).answering(AnswerSchema.listOf("trade_id", "id", "symbol", "price", "quantity", "qty",
-                "quoteQuantity", "quoteQty", "isBuyerMaker", "is_buyer_maker", "timestamp", "time")),
+                "quote_quantity", "quoteQuantity", "quoteQty", "isBuyerMaker", "is_buyer_maker", "timestamp", "time")),
             Route.get("/api/v1/klines", PUBLIC, this::klines, Field.text("symbol"), Field.text("interval"),
                 Field.integer("startTime"), Field.integer("endTime"), Field.integer("limit"))
                 .answering(AnswerSchema.listOf("open", "high", "low", "close", "volume", "quote_volume", "quoteVolume", "trades",
@@ -120,7 +120,7 @@ final class MarketResource {
             "symbol", instrument.symbol(),
             "price", instrument.priceText(trade.priceTicks()),
             "quantity", quantity, "qty", quantity,
-            "quoteQuantity", quote, "quoteQty", quote,
+            "quote_quantity", quote, "quoteQuantity", quote, "quoteQty", quote,
             "isBuyerMaker", trade.buyerIsMaker(), "is_buyer_maker", trade.buyerIsMaker(),
             "timestamp", timestampMs, "time", timestampMs);
     }

@@ -127,10 +127,13 @@ final class BarStreams {
                 "h", instrument.priceText(bar.highTicks()), "l", instrument.priceText(bar.lowTicks()),
                 "v", instrument.quantityText(bar.volumeLots()), "q", instrument.quoteText(bar.quoteVolume()),
                 "n", bar.tradeCount(), "x", isClosed);
+            final boolean hasTrades = bar.lastTradeId() != 0;
+            final long noTradeId = isCompatible ? -1 : 0;
+            fields.putAll(Json.object(
+                "f", hasTrades ? bar.firstTradeId() : noTradeId, "L", hasTrades ? bar.lastTradeId() : noTradeId,
+                "V", instrument.quantityText(bar.takerBuyLots()), "Q", instrument.quoteText(bar.takerBuyQuote())));
             if (isCompatible) {
-                final boolean hasTrades = bar.lastTradeId() != 0;
-                fields.putAll(Json.object("f", hasTrades ? bar.firstTradeId() : -1, "L", hasTrades ? bar.lastTradeId() : -1,
-                    "V", instrument.quantityText(bar.takerBuyLots()), "Q", instrument.quoteText(bar.takerBuyQuote()), "B", "0"));
+                fields.put("B", "0");
             }
             publisher.accept(stream,
                 Json.text(Json.object("e", "kline", "E", System.currentTimeMillis(), "s", symbol, "k", fields)));
