@@ -45,6 +45,7 @@
     <module name="UpperEll"/>
     <module name="ArrayTypeStyle"/>
     <module name="MethodLength"><property name="max" value="70"/><property name="countEmpty" value="false"/></module>
-    <module name="ParameterNumber"><property name="max" value="12"/></module>
+    <!-- A signature that is kept for programs of an earlier release cannot be shortened. -->
+    <module name="ParameterNumber"><property name="max" value="12"/><property name="ignoreAnnotatedBy" value="Deprecated"/></module>
   </module>
 </module>

@@ -23,6 +23,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
@@ -72,6 +73,10 @@ public final class AeronConnection implements AutoCloseable {
      * @throws io.aeron.exceptions.AeronException if no media driver answers in the directory
      */
     public static AeronConnection connect(final String aeronDirectory, final ClusterEndpoints endpoints) {
+        return connect(aeronDirectory, () -> endpoints.isOnLoopback());
+    }
+
+    private static AeronConnection connect(final String aeronDirectory, final BooleanSupplier isOnLoopback) {
         if (aeronDirectory != null && !aeronDirectory.isBlank()) {
             final Aeron.Context context = new Aeron.Context()
                 .aeronDirectoryName(aeronDirectory)
@@ -80,7 +85,7 @@ public final class AeronConnection implements AutoCloseable {
                 .errorHandler(AeronConnection::onError);
             return new AeronConnection(null, Aeron.connect(context), aeronDirectory);
         }
-        final EmbeddedDriver driver = EmbeddedDriver.launch(driverContext(endpoints));
+        final EmbeddedDriver driver = EmbeddedDriver.launch(driverContext(isOnLoopback.getAsBoolean()));
         try {
             final Aeron aeron = Aeron.connect(new Aeron.Context()
                 .aeronDirectoryName(driver.aeronDirectoryName())
@@ -94,6 +99,16 @@ public final class AeronConnection implements AutoCloseable {
             CloseHelper.quietClose(driver);
             throw failure;
         }
+    }
+
+    /**
+     * Connects to a media driver, with packets that fit any network.
+     *
+     * @deprecated use {@link #connect(String, ClusterEndpoints)}; all profiles wait for work in the same way
+     */
+    @Deprecated(since = "0.8.0")
+    public static AeronConnection connect(final String aeronDirectory, final io.bourse.wire.Profile profile) {
+        return connect(aeronDirectory, () -> false);
     }
 
     /** Creates an idle strategy for an agent that sends or receives through this connection. */
@@ -144,11 +159,11 @@ public final class AeronConnection implements AutoCloseable {
         CloseHelper.closeAll(AeronConnection::onError, driver == null ? null : driver::detach, aeron, driver);
     }
 
-    private static MediaDriver.Context driverContext(final ClusterEndpoints endpoints) {
+    private static MediaDriver.Context driverContext(final boolean isOnLoopback) {
         final String name = DIRECTORY_PREFIX + UUID.randomUUID();
         final Path directory = MediaDriverSettings.directory(name, Path.of(System.getProperty("java.io.tmpdir"), name));
         deleteAbandoned(directory.getParent().toFile());
-        return MediaDriverSettings.context(directory.toString(), endpoints)
+        return MediaDriverSettings.context(directory.toString(), isOnLoopback)
             .asyncExecutorEnabled(false)
             .errorHandler(AeronConnection::onError);
     }

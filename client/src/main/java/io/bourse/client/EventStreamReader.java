@@ -85,6 +85,18 @@ public final class EventStreamReader implements AutoCloseable {
         this(aeron, endpoints, key, from, handler, DIVERGED_AFTER_NS);
     }
 
+    /**
+     * The same with the types of release 0.4.0.
+     *
+     * @deprecated use the types of {@code io.bourse.config}
+     */
+    @Deprecated(since = "0.8.0")
+    public EventStreamReader(
+        final Aeron aeron, final io.bourse.wire.ClusterEndpoints endpoints, final io.bourse.wire.PrincipalKey key,
+        final EventCheckpoint from, final EventHandler handler) {
+        this(aeron, endpoints.current(), key.current(), from, handler);
+    }
+
     EventStreamReader(
         final Aeron aeron, final ClusterEndpoints endpoints, final PrincipalKey key, final EventCheckpoint from,
         final EventHandler handler, final long divergedAfterNs) {
@@ -118,6 +130,18 @@ public final class EventStreamReader implements AutoCloseable {
     }
 
     /**
+     * The same with the types of release 0.4.0.
+     *
+     * @deprecated use the types of {@code io.bourse.config}
+     */
+    @Deprecated(since = "0.8.0")
+    public static EventStreamReader fromLiveEnd(
+        final Aeron aeron, final io.bourse.wire.ClusterEndpoints endpoints, final io.bourse.wire.PrincipalKey key,
+        final EventHandler handler) {
+        return fromLiveEnd(aeron, endpoints.current(), key.current(), handler);
+    }
+
+    /**
      * Creates a reader that begins shortly before the live end: with the last {@code recentLength} bytes of events and up to
      * one term more, or with as many as there are. {@link #isPast()} distinguishes them from new events.
      */
@@ -137,6 +161,18 @@ public final class EventStreamReader implements AutoCloseable {
         final Aeron aeron, final ClusterEndpoints endpoints, final PrincipalKey key, final EventCheckpoint from,
         final EventHandler handler) {
         return new EventStreamReader(aeron, endpoints, key, from, handler, DIVERGED_AFTER_NS, REMOVED_AFTER_NS_MIN);
+    }
+
+    /**
+     * The same with the types of release 0.4.0.
+     *
+     * @deprecated use the types of {@code io.bourse.config}
+     */
+    @Deprecated(since = "0.8.0")
+    public static EventStreamReader impatient(
+        final Aeron aeron, final io.bourse.wire.ClusterEndpoints endpoints, final io.bourse.wire.PrincipalKey key,
+        final EventCheckpoint from, final EventHandler handler) {
+        return impatient(aeron, endpoints.current(), key.current(), from, handler);
     }
 
     /**

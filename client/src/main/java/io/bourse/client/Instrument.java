@@ -64,6 +64,24 @@ public record Instrument(
         rules = Collections.unmodifiableMap(all);
     }
 
+    /**
+     * An instrument with the rules of release 0.4.0.
+     *
+     * @deprecated pass a map of {@link InstrumentRule}
+     */
+    @Deprecated(since = "0.8.0")
+    public Instrument(
+        final int instrumentId, final String symbol, final Asset base, final Asset quote, final long tickQuoteUnits,
+        final long lotBaseUnits, final long quoteUnitsPerTickLot, final long minQuantityLots, final long maxQuantityLots,
+        final long maxPriceTicks, final long minNotional, final long maxNotional, final int makerFeePpm, final int takerFeePpm,
+        final int priceRangeBasisPoints, final InstrumentState state) {
+        this(instrumentId, symbol, base, quote, tickQuoteUnits, lotBaseUnits, quoteUnitsPerTickLot, maxPriceTicks, state,
+            Map.of(InstrumentRule.MIN_QUANTITY_LOTS, minQuantityLots, InstrumentRule.MAX_QUANTITY_LOTS, maxQuantityLots,
+                InstrumentRule.MIN_NOTIONAL, minNotional, InstrumentRule.MAX_NOTIONAL, maxNotional,
+                InstrumentRule.MAKER_FEE_PPM, (long) makerFeePpm, InstrumentRule.TAKER_FEE_PPM, (long) takerFeePpm,
+                InstrumentRule.PRICE_RANGE_BASIS_POINTS, (long) priceRangeBasisPoints), null, null);
+    }
+
     /** The instrument that an event defines. */
     public static Instrument of(final InstrumentDefinedDecoder event, final Asset base, final Asset quote) {
         final Map<InstrumentRule, Long> rules = new EnumMap<>(InstrumentRule.class);
@@ -124,6 +142,11 @@ public record Instrument(
     /** See {@link InstrumentRule#TAKER_FEE_PPM}. */
     public int takerFeePpm() {
         return rules.get(InstrumentRule.TAKER_FEE_PPM).intValue();
+    }
+
+    /** See {@link InstrumentRule#PRICE_RANGE_BASIS_POINTS}. */
+    public int priceRangeBasisPoints() {
+        return rules.get(InstrumentRule.PRICE_RANGE_BASIS_POINTS).intValue();
     }
 
     /** The asset of a fee. Trades from before schema version 2 have no id above 0: their fee is in the asset received. */

@@ -82,8 +82,13 @@ public final class MediaDriverSettings {
      * @param endpoints          of the cluster members, the only processes with which the driver exchanges packets
      */
     public static MediaDriver.Context context(final String aeronDirectoryName, final ClusterEndpoints endpoints) {
+        return context(aeronDirectoryName, endpoints.isOnLoopback());
+    }
+
+    /** Like {@link #context(String, ClusterEndpoints)}, for a caller that knows only whether all members are on loopback. */
+    public static MediaDriver.Context context(final String aeronDirectoryName, final boolean isOnLoopback) {
         final int bufferLength = socketBufferLength();
-        final int mtuLength = endpoints.isOnLoopback() ? LOOPBACK_MTU_LENGTH : NETWORK_MTU_LENGTH;
+        final int mtuLength = isOnLoopback ? LOOPBACK_MTU_LENGTH : NETWORK_MTU_LENGTH;
         return new MediaDriver.Context()
             .aeronDirectoryName(aeronDirectoryName)
             .dirDeleteOnStart(true)
