@@ -176,7 +176,8 @@ public final class Gateway implements AutoCloseable {
         final Services services = new Services(cluster.requests(), reader, history, users, catalogue, workers,
             authenticator, new Audit(users.auditLog()), new LoginDelays(clockMs),
             new SignUpLimit(options.signUpsPerHour(), clockMs), freshness, isDemo, options.isAutoSettle(),
-            options.addressDelay(), options.isMonth1m());
+            options.addressDelay(), options.compatibility().isMonth1m(),
+            options.compatibility().isClientOrderIdUsedOnce() ? open(history.clientIdLocks()) : null);
         final PrivateStreams privateStreams = new PrivateStreams(catalogue);
         final AccountEvents accountEvents = new AccountEvents(services);
         List.of(catalogue, privateStreams, accountEvents, freshness).forEach(cluster::addEventListener);

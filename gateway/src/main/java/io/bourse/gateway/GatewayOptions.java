@@ -5,6 +5,7 @@ import io.bourse.gateway.http.Proxies;
 import io.bourse.gateway.http.RateLimits;
 import io.bourse.gateway.http.identity.Identity;
 import picocli.CommandLine;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import java.net.InetSocketAddress;
@@ -133,10 +134,8 @@ public final class GatewayOptions extends ClientOptions {
             "instance 10000")
     private int signUpsPerHour;
 
-    @Option(names = "--month-interval", defaultValue = "1M", paramLabel = "1M|1m",
-        description = "Name of the monthly interval in /api/v1/klines. 1m, normally a minute, is for front ends written for " +
-            "the original API. Default: ${DEFAULT-VALUE}")
-    private String monthInterval;
+    @Mixin
+    private CompatibilityOptions compatibility = new CompatibilityOptions();
 
     @Option(names = "--master-key-file", required = true, paramLabel = "FILE",
         description = "File with the key that encrypts API secrets in PostgreSQL, readable by its owner only.")
@@ -197,9 +196,7 @@ public final class GatewayOptions extends ClientOptions {
         if (custodyWebhook != null && custodyWebhookSecretFile == null) {
             throw new IllegalArgumentException("--custody-webhook needs --custody-webhook-secret-file");
         }
-        if (!"1M".equals(monthInterval) && !"1m".equals(monthInterval)) {
-            throw new IllegalArgumentException("--month-interval must be 1M or 1m, not " + monthInterval);
-        }
+        compatibility.validate();
     }
 
     int gatewayId() {
@@ -297,9 +294,8 @@ public final class GatewayOptions extends ClientOptions {
         return signUpsPerHour > 0 ? signUpsPerHour : identity == Identity.DEMO ? DEMO_SIGN_UPS : SIGN_UPS;
     }
 
-    /** Whether the bar interval 1m is a month. */
-    boolean isMonth1m() {
-        return "1m".equals(monthInterval);
+    CompatibilityOptions compatibility() {
+        return compatibility;
     }
 
     Path masterKeyFile() {

@@ -366,7 +366,7 @@ class AccountsTest {
         RestClient otherSession = null;
         RestClient otherKey = null;
         for (final Route route : Api.routes(
-            new Services(null, null, null, null, null, null, null, null, null, null, null, false, false, null, false))) {
+            new Services(null, null, null, null, null, null, null, null, null, null, null, false, false, null, false, null))) {
             if (route.access() == Route.Access.PUBLIC) {
                 continue;
             }

@@ -202,12 +202,14 @@ public final class History implements AutoCloseable {
         long takerPreventedLots, String selfTradePrevention, long timestampNs) {
     }
 
+    private final Postgres postgres;
     private final HikariDataSource pool;
     private final DSLContext dsl;
     private final Klines klines;
     private final OwnTrades ownTrades;
 
     History(final Postgres postgres, final InstantSource clock) {
+        this.postgres = postgres;
         pool = postgres.pool("bourse-history", CONNECTIONS_MAX);
         dsl = Postgres.dsl(pool);
         klines = new Klines(dsl, clock);
@@ -250,6 +252,11 @@ public final class History implements AutoCloseable {
     /** Orders and order lists. */
     public OrderHistory orders() {
         return new OrderHistory(dsl);
+    }
+
+    /** Creates the locks of one gateway, which the caller closes. Does not connect yet. */
+    public ClientIdLocks clientIdLocks() {
+        return new ClientIdLocks(postgres);
     }
 
     /** Id of the first trade of an instrument at or after a time; if there is none, the id after the last trade. */

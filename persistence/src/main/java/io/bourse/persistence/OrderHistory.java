@@ -4,10 +4,13 @@ import io.bourse.persistence.History.OrderListRow;
 import io.bourse.persistence.History.OrderRow;
 import io.bourse.persistence.History.OrderTerms;
 import io.bourse.persistence.jooq.Routines;
+import io.bourse.persistence.jooq.enums.CloseReason;
 import io.bourse.persistence.jooq.tables.records.OrderListsRecord;
 import io.bourse.persistence.jooq.tables.records.OrdersRecord;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
+import org.jooq.Field;
+import org.jooq.Record2;
 import org.jooq.impl.DSL;
 
 import java.util.Collection;
@@ -20,12 +23,19 @@ import java.util.stream.LongStream;
 import static io.bourse.persistence.History.bounded;
 import static io.bourse.persistence.jooq.Tables.ORDERS;
 import static io.bourse.persistence.jooq.Tables.ORDER_LISTS;
+import static io.bourse.persistence.jooq.Tables.PREVENTED_MATCHES;
+import static io.bourse.persistence.jooq.Tables.TRADES;
 
 /** Reads orders and order lists. Calls block and fail like those of {@link History}. */
 public final class OrderHistory {
     private static final int ORDERS_OF_LIST_MAX = 3;
 
     private final DSLContext dsl;
+
+    /** An order with its limit and quantity before any amendment, and what the command that entered it did to it. */
+    public record Entry(
+        OrderRow order, long priceTicks, long quantityLots, long executedLots, long executedQuote, long preventedLots) {
+    }
 
     OrderHistory(final DSLContext dsl) {
         this.dsl = dsl;
@@ -43,6 +53,34 @@ public final class OrderHistory {
             .orderBy(ORDERS.ORDER_ID.desc())
             .limit(1)
             .fetchOptional(OrderHistory::orderRow);
+    }
+
+    /** Reads how an order was entered. All events of a command have its timestamp. */
+    public Entry entry(final OrderRow order) {
+        final Record2<Long, Long> terms = dsl.select(DSL.coalesce(ORDERS.ENTRY_PRICE_TICKS, ORDERS.PRICE_TICKS),
+            DSL.coalesce(ORDERS.ENTRY_QUANTITY_LOTS, ORDERS.QUANTITY_LOTS))
+            .from(ORDERS).where(ORDERS.ORDER_ID.eq(order.orderId())).fetchSingle();
+        final Record2<Long, Long> executed = dsl.select(sum(TRADES.QUANTITY_LOTS), sum(TRADES.QUOTE_AMOUNT)).from(TRADES)
+            .where(TRADES.TAKER_ORDER_ID.eq(order.orderId())).and(TRADES.TIMESTAMP_NS.eq(order.timestampNs())).fetchSingle();
+        final long preventedLots = order.terms().preventedLots() == 0 ? 0 :
+            dsl.select(sum(PREVENTED_MATCHES.TAKER_PREVENTED_LOTS)).from(PREVENTED_MATCHES)
+                .where(PREVENTED_MATCHES.TAKER_ACCOUNT_ID.eq(order.accountId()))
+                .and(PREVENTED_MATCHES.INSTRUMENT_ID.eq(order.instrumentId()))
+                .and(PREVENTED_MATCHES.TAKER_ORDER_ID.eq(order.orderId()))
+                .and(PREVENTED_MATCHES.TIMESTAMP_NS.eq(order.timestampNs())).fetchSingle().value1();
+        return new Entry(order, terms.value1(), terms.value2(), executed.value1(), executed.value2(), preventedLots);
+    }
+
+    /** Whether an order was entered in place of the one with this id or, if {@code orderId} is 0, this client order id. */
+    public boolean hasReplaced(final OrderRow order, final long orderId, final String clientOrderId) {
+        return dsl.fetchExists(ORDERS,
+            orderId != 0 ? ORDERS.ORDER_ID.eq(orderId) : ORDERS.CLIENT_ORDER_ID.eq(clientOrderId),
+            ORDERS.ACCOUNT_ID.eq(order.accountId()), ORDERS.CLOSE_REASON.eq(CloseReason.REPLACED),
+            ORDERS.UPDATED_NS.eq(order.timestampNs()));
+    }
+
+    private static Field<Long> sum(final Field<Long> field) {
+        return DSL.coalesce(DSL.sum(field).cast(Long.class), 0L);
     }
 
     /**

@@ -81,7 +81,7 @@ public class WebSocketTest {
 
     private CompatibleStreams streams(final Catalogue catalogue) {
         return new CompatibleStreams(new Services(null, null, null, null, catalogue, null, null, null, null, null, null,
-            false, false, null, false), hub::hasReaders, hub::onUpdate);
+            false, false, null, false, null), hub::hasReaders, hub::onUpdate);
     }
 
     /** Defines the market A_Q. */

@@ -87,6 +87,14 @@ public record OrderForm(Instrument instrument, Side side, NewOrder order) {
             selfTradePrevention(parameters, isByAmount), 0, false, clientOrderId == null ? "" : clientOrderId, entry));
     }
 
+    /** The same order with another client order id. */
+    OrderForm named(final String clientOrderId) {
+        return new OrderForm(instrument, side, new NewOrder(order.type(), order.timeInForce(), order.priceTicks(),
+            order.quantityLots(), order.quoteAmount(), order.stopPriceTicks(), order.trailingDeltaBasisPoints(),
+            order.displayLots(), order.expireTimeNs(), order.selfTradePrevention(), order.sessionId(), order.cancelOnDisconnect(),
+            clientOrderId, order.entry()));
+    }
+
     /** This order as part of a list; 400 if it has terms that lists do not support. */
     public ClusterRequests.ListedOrder listed() {
         if (!order.entry().equals(NewOrder.Entry.NONE)) {

@@ -7,6 +7,7 @@ import io.bourse.gateway.http.Field;
 import io.bourse.gateway.http.HttpAnswer;
 import io.bourse.gateway.http.HttpCall;
 import io.bourse.gateway.http.HttpError;
+import io.bourse.gateway.http.HttpErrors;
 import io.bourse.gateway.http.Json;
 import io.bourse.gateway.http.Parameters;
 import io.bourse.gateway.http.Route;
@@ -54,10 +55,10 @@ final class OrderListResource {
         }
         final Instrument instrument = services.catalogue().instrument(parameters.required("market"));
         final List<OrderForm> forms = orders.stream().map(order -> OrderForm.of(order, instrument)).toList();
-        final Outcome outcome =
-            awaitOk(services.cluster().newOrderList(call.principal().accountId(), instrument.instrumentId(), type,
-                clientListId, forms.stream().map(OrderForm::listed).toList()));
-        return HttpAnswer.ok(entered(type, clientListId, forms, outcome));
+        final OrderEntry.EnteredList list =
+            new OrderEntry(services, call.principal().accountId()).list(type, clientListId, forms);
+        HttpErrors.requireOk(list.outcome().code());
+        return HttpAnswer.ok(entered(type, list.clientListId(), list.forms(), list.outcome()));
     }
 
     private static OrderListType type(final String text) {

@@ -74,8 +74,7 @@ final class OrderResource {
     /** Sends a new order. */
     static Sent enter(final Services services, final HttpCall call, final Instrument instrument, final Parameters parameters) {
         final OrderForm form = OrderForm.of(parameters, instrument);
-        final CompletableFuture<Outcome> command =
-            services.cluster().newOrder(call.principal().accountId(), instrument.instrumentId(), form.side(), form.order());
+        final CompletableFuture<Outcome> command = new OrderEntry(services, call.principal().accountId()).order(form);
         return () -> entered("Created Order", call, form, awaitOk(command));
     }
 
@@ -113,8 +112,8 @@ final class OrderResource {
         final Original original = original(call, id);
         final OrderForm form =
             OrderForm.of(parameters, original.instrument, original.side, parameters.text("new_client_order_id"));
-        final Outcome outcome = services.cluster().replaceOrder(
-            call.principal().accountId(), id.orderId(), id.clientOrderId(), mode, form.order()).join();
+        final Outcome outcome = new OrderEntry(services, call.principal().accountId())
+            .replace(id.orderId(), id.clientOrderId(), original.orderId, mode, form);
         return replaced(call, original, form, outcome);
     }
 

@@ -91,7 +91,7 @@ final class OrderTexts {
         texts.put("filled_quote_quantity", instrument.quoteText(executedQuote));
     }
 
-    private static boolean isOpen(final History.OrderRow order) {
+    static boolean isOpen(final History.OrderRow order) {
         return "NEW".equals(order.status()) || "PARTIALLY_FILLED".equals(order.status());
     }
 

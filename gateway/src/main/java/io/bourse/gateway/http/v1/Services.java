@@ -8,6 +8,7 @@ import io.bourse.gateway.http.identity.Authenticator;
 import io.bourse.gateway.http.identity.LoginDelays;
 import io.bourse.gateway.http.identity.SignUpLimit;
 import io.bourse.marketdata.MarketDataReader;
+import io.bourse.persistence.ClientIdLocks;
 import io.bourse.persistence.History;
 import io.bourse.persistence.Users;
 
@@ -31,9 +32,10 @@ import java.time.Duration;
  * @param isAutoSettle  whether withdrawals are settled at once
  * @param addressDelay  until money may go to a new address
  * @param isMonth1m     whether the interval 1m is a month, as in the original API
+ * @param clientIdLocks null if a client order id may be used again after its order has ended, see {@link OrderEntry}
  */
 public record Services(
     ClusterRequests cluster, MarketDataReader reader, History history, Users users, Catalogue catalogue, Workers workers,
     Authenticator authenticator, Audit audit, LoginDelays loginDelays, SignUpLimit signUpLimit, Freshness freshness,
-    boolean isDemo, boolean isAutoSettle, Duration addressDelay, boolean isMonth1m) {
+    boolean isDemo, boolean isAutoSettle, Duration addressDelay, boolean isMonth1m, ClientIdLocks clientIdLocks) {
 }

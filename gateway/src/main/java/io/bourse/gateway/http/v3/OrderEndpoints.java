@@ -13,6 +13,7 @@ import io.bourse.gateway.http.Json;
 import io.bourse.gateway.http.OrderCounts;
 import io.bourse.gateway.http.Parameters;
 import io.bourse.gateway.http.v1.InstrumentLookup;
+import io.bourse.gateway.http.v1.OrderEntry;
 import io.bourse.gateway.http.v1.OrderForm;
 import io.bourse.gateway.http.v1.ReadYourWrites;
 import io.bourse.gateway.http.v1.Services;
@@ -101,8 +102,7 @@ final class OrderEndpoints {
 
     private HttpAnswer create(final Call call, final OrderForm form) {
         counts.add(call.principal().user().masterAccountId(), 1);
-        final Outcome outcome =
-            awaitOk(services.cluster().newOrder(call.accountId(), form.instrument().instrumentId(), form.side(), form.order()));
+        final Outcome outcome = awaitOk(new OrderEntry(services, call.accountId()).order(form));
         return counts.tell(HttpAnswer.ok(
             OrderTexts.created(call.form().text("newOrderRespType"), form, outcome)), call.principal().user().masterAccountId());
     }
@@ -176,8 +176,8 @@ final class OrderEndpoints {
     /** One command, so that no fill can come between the check and the cancel. */
     private HttpAnswer replaceUnfilled(final Call call, final OpenOrder order, final OrderForm form) {
         counts.add(call.principal().user().masterAccountId(), 1);
-        final Outcome outcome = services.cluster().replaceOrder(call.accountId(), order.orderId(), "",
-            ClusterRequests.REPLACE_CANCEL_REGARDLESS | ClusterRequests.REPLACE_ONLY_UNFILLED, form.order()).join();
+        final Outcome outcome = new OrderEntry(services, call.accountId()).replace(order.orderId(), "", order.orderId(),
+            ClusterRequests.REPLACE_CANCEL_REGARDLESS | ClusterRequests.REPLACE_ONLY_UNFILLED, form);
         if (!outcome.isOk() && outcome.count() == 0) {
             return replaced(CompatibleApi.errorAnswer(
                 outcome.code() == ResultCode.ORDER_ALREADY_TRADED ? restricted() : HttpErrors.of(outcome.code())), null);

@@ -6,10 +6,12 @@ import io.bourse.client.cluster.ClusterRequests.OrderPage;
 import io.bourse.client.cluster.Outcome;
 import io.bourse.gateway.http.Field;
 import io.bourse.gateway.http.HttpAnswer;
+import io.bourse.gateway.http.HttpErrors;
 import io.bourse.gateway.http.Json;
 import io.bourse.gateway.http.OrderCounts;
 import io.bourse.gateway.http.Parameters;
 import io.bourse.gateway.http.v1.InstrumentLookup;
+import io.bourse.gateway.http.v1.OrderEntry;
 import io.bourse.gateway.http.v1.OrderForm;
 import io.bourse.gateway.http.v1.ReadYourWrites;
 import io.bourse.gateway.http.v1.Services;
@@ -123,11 +125,10 @@ final class OrderListEndpoints {
         OrderForm.checkClientOrderId(given);
         final String clientListId = given == null ? OrderEndpoints.generatedId() : given;
         counts.add(call.principal().user().masterAccountId(), forms.size());
-        final Outcome outcome = awaitOk(services.cluster().newOrderList(
-            call.accountId(), forms.getFirst().instrument().instrumentId(), type, clientListId,
-            forms.stream().map(OrderForm::listed).toList()));
-        return counts.tell(HttpAnswer.ok(created(call.form().text("newOrderRespType"), type, clientListId, forms,
-            outcome)), call.principal().user().masterAccountId());
+        final OrderEntry.EnteredList list = new OrderEntry(services, call.accountId()).list(type, clientListId, forms);
+        HttpErrors.requireOk(list.outcome().code());
+        return counts.tell(HttpAnswer.ok(created(call.form().text("newOrderRespType"), type, list.clientListId(), list.forms(),
+            list.outcome())), call.principal().user().masterAccountId());
     }
 
     /** The answer to a new list: the first order in its present state, the others as they were entered. */

@@ -49,7 +49,7 @@ class AuthorisationTest {
                 "reader", anybody.signedBy(key.text("api_key"), key.text("api_secret")), "operator", exchange.operator());
 
             final Map<String, Endpoint> endpoints = new CompatibleApi(
-                new Services(null, null, null, null, null, null, null, null, null, null, null, false, false, null, false))
+                new Services(null, null, null, null, null, null, null, null, null, null, null, false, false, null, false, null))
                 .endpoints();
             for (final String caller : callers.keySet()) {
                 final RestClient client = callers.get(caller);
