@@ -1,6 +1,7 @@
 package io.bourse.node;
 
 import io.bourse.config.Durability;
+import io.bourse.config.ProfileOption;
 import io.bourse.service.SnapshotSchedule;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -26,6 +27,9 @@ public final class MemberOptions {
             "power; process: when a majority has it in memory, and survives a crash of all processes (default: " +
             "${DEFAULT-VALUE}).")
     private Durability durability;
+
+    @Mixin
+    private ProfileOption profile = new ProfileOption();
 
     @Option(
         names = "--leader-timeout", defaultValue = "1000", paramLabel = "MS",
@@ -60,16 +64,17 @@ public final class MemberOptions {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec command;
 
-    /** The options of this class that were given on the command line, as arguments. */
+    /** The options of this class that were given on the command line, as arguments with their present names. */
     public List<String> given() {
         return command.commandLine().getParseResult().matchedOptions().stream()
             .filter(option -> own.optionsMap().containsKey(option.longestName()))
-            .map(option -> option.longestName() + "=" + option.originalStringValues().getLast()).toList();
+            .map(option -> option.longestName().matches("--profile|--durability") ? "--durability=" + durability() :
+                option.longestName() + "=" + option.originalStringValues().getLast()).distinct().toList();
     }
 
     /** Durability of the log. */
     Durability durability() {
-        return durability;
+        return profile.durability(durability);
     }
 
     /** Interval of the leader's heartbeats, in ns. */
@@ -105,9 +110,10 @@ public final class MemberOptions {
     /**
      * Checks the ranges of the options.
      *
-     * @throws IllegalArgumentException if an option is out of range; the message names it
+     * @throws IllegalArgumentException if an option is out of range or contradicts another; the message names it
      */
     public void validate() {
+        durability();
         requireRange("--leader-timeout", leaderTimeoutMs, 250, 10_000, " ms");
         if (snapshotIntervalSeconds != 0) {
             requireRange("--snapshot-interval", snapshotIntervalSeconds, 10, 604_800, " seconds, or 0 for never");

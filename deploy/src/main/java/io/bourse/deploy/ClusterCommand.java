@@ -92,6 +92,10 @@ public final class ClusterCommand implements Runnable {
                 throw new StartupException("the members run with other options: stop them first with ./bourse cluster down "
                     + "--data " + folder.root());
             }
+            if (!options.gatewayOptions().isEmpty() && !options.gatewayOptions().equals(running.gatewayOptions())) {
+                throw new StartupException("the gateways run with other options: stop them first with ./bourse cluster down "
+                    + "--data " + folder.root());
+            }
             cluster.up(running);
             return 0;
         }

@@ -74,6 +74,7 @@ final class Detached {
             "--members", Integer.toString(options.membersFor(folder)),
             "--cluster-port-base", Integer.toString(options.clusterPortBase())));
         command.add("--identity=" + options.identity());
+        command.addAll(options.gatewayOptions());
         if (!options.demoBot()) {
             command.add("--no-demo");
         }

@@ -1,8 +1,10 @@
 package io.bourse.system;
 
 import io.bourse.config.Durability;
+import io.bourse.config.ProfileOption;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import java.io.IOException;
@@ -42,6 +44,9 @@ final class ChaosCommand implements Callable<Integer> {
     @Option(names = "--durability", paramLabel = "power|process", defaultValue = "process",
         description = "Durability mode of the members' log. Default: ${DEFAULT-VALUE}")
     private Durability durability;
+
+    @Mixin
+    private ProfileOption profile = new ProfileOption();
 
     @Option(names = "--kinds", split = ",", paramLabel = "KIND",
         description = "Fault kinds to inject, such as kill-leader; an unknown kind prints the list. Default: all")
@@ -95,6 +100,7 @@ final class ChaosCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        durability = profile.durability(durability);
         ChaosNetwork.requireOwnNamespaces();
         final PrintStream progress = isJson ? System.err : System.out;
         final long drawn = seed == null ? System.currentTimeMillis() : seed;

@@ -1,10 +1,13 @@
 package io.bourse.deploy.config;
 
 import io.bourse.deploy.process.StartupException;
+import io.bourse.gateway.CompatibilityOptions;
 import io.bourse.gateway.http.identity.Identity;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /** Options of all commands that start an exchange. */
@@ -51,6 +54,14 @@ public final class ExchangeOptions {
             "allocated as needed. Default: ${DEFAULT-VALUE}")
     private String heap;
 
+    @Mixin
+    private CompatibilityOptions compatibility = new CompatibilityOptions();
+
+    /** Additional options of each gateway, as arguments. */
+    public List<String> gatewayOptions() {
+        return compatibility.arguments();
+    }
+
     public DataFolder folder() {
         return DataFolder.at(data);
     }
@@ -86,6 +97,11 @@ public final class ExchangeOptions {
     /** Checks the ranges of the options. Does not access files or ports. */
     public void requireSane() {
         Ports.metricsPort();
+        try {
+            compatibility.validate();
+        } catch (final IllegalArgumentException wrong) {
+            throw new StartupException(wrong.getMessage(), wrong);
+        }
         if (members != 0 && members != 1 && members != 3 && members != 5) {
             throw new StartupException("--members must be 1, 3 or 5, not " + members);
         }
@@ -113,6 +129,6 @@ public final class ExchangeOptions {
     public Settings settings(final DataFolder folder) {
         final int count = membersFor(folder);
         return new Settings(folder, count, httpPort, Ports.binaryPort(binaryPort, httpPort),
-            Ports.clusterPortBase(clusterPortBase, count), !noDemo).with(identity);
+            Ports.clusterPortBase(clusterPortBase, count), !noDemo).with(identity).withGatewayOptions(gatewayOptions());
     }
 }

@@ -1,7 +1,10 @@
 package io.bourse.deploy.config;
 
 import io.bourse.config.ClusterEndpoints;
+import io.bourse.config.Durability;
+import io.bourse.config.ProfileOption;
 import io.bourse.deploy.process.StartupException;
+import io.bourse.gateway.CompatibilityOptions;
 import io.bourse.gateway.http.identity.Identity;
 
 import java.io.IOException;
@@ -11,6 +14,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -28,10 +33,12 @@ import java.util.stream.IntStream;
  * @param identity       how users authenticate
  * @param heap           maximum heap of a member, in the format of the JVM
  * @param memberOptions   additional options of each member, one argument per element
+ * @param gatewayOptions  additional options of each gateway, see {@link CompatibilityOptions}
  */
 public record Settings(
     DataFolder folder, int members, int httpPort, int binaryPort, int clusterPortBase, boolean demoBot, int gateways,
-    boolean hasStandby, boolean isRestarting, Identity identity, String heap, List<String> memberOptions) {
+    boolean hasStandby, boolean isRestarting, Identity identity, String heap, List<String> memberOptions,
+    List<String> gatewayOptions) {
     /** All processes of this launcher run on this machine. */
     public static final String HOST = "127.0.0.1";
     /** The maximum of two million open orders needs at most 1.7 GiB. The JVM allocates only what it uses. */
@@ -44,6 +51,7 @@ public record Settings(
 
     public Settings {
         memberOptions = List.copyOf(memberOptions);
+        gatewayOptions = List.copyOf(gatewayOptions);
     }
 
     /** Settings for an exchange in one process, with one gateway and one process of each other role. */
@@ -51,7 +59,7 @@ public record Settings(
         final DataFolder folder, final int members, final int httpPort, final int binaryPort, final int clusterPortBase,
         final boolean demoBot) {
         this(folder, members, httpPort, binaryPort, clusterPortBase, demoBot, 1, false, true, Identity.DEMO, DEFAULT_HEAP,
-            ONE_PROCESS);
+            ONE_PROCESS, List.of());
     }
 
     /** Copy with another number of gateways, standbys, restart policy, heap and member options. */
@@ -60,13 +68,24 @@ public record Settings(
         final List<String> options) {
         return new Settings(
             folder, members, httpPort, binaryPort, clusterPortBase, demoBot, gatewayCount, standby, restarting, identity,
-            memberHeap, options);
+            memberHeap, options, gatewayOptions);
     }
 
     /** Copy with another authentication method. */
     public Settings with(final Identity newIdentity) {
         return new Settings(folder, members, httpPort, binaryPort, clusterPortBase, demoBot, gateways, hasStandby, isRestarting,
-            newIdentity, heap, memberOptions);
+            newIdentity, heap, memberOptions, gatewayOptions);
+    }
+
+    /** Copy with other additional options of the gateways. */
+    public Settings withGatewayOptions(final List<String> options) {
+        return new Settings(folder, members, httpPort, binaryPort, clusterPortBase, demoBot, gateways, hasStandby, isRestarting,
+            identity, heap, memberOptions, options);
+    }
+
+    /** Durability of the members' log. */
+    public Durability durability() {
+        return memberOptions.contains("--durability=" + Durability.PROCESS) ? Durability.PROCESS : Durability.POWER;
     }
 
     /** Hosts of the members, by member id. */
@@ -142,6 +161,7 @@ public record Settings(
                 lines.add(each.toString());
             }
             lines.addAll(memberOptions);
+            lines.addAll(gatewayOptions);
             DataFolder.writeAtomically(file(folder), String.join("\n", lines) + "\n", "rw-r--r--");
         } catch (final IOException e) {
             throw new StartupException("cannot write " + file(folder) + ": " + e, e);
@@ -151,15 +171,30 @@ public record Settings(
     /** The settings of the running processes of a local cluster. */
     public static Settings ofRunningCluster(final DataFolder folder) {
         try {
-            final List<String> lines = Files.readAllLines(file(folder));
+            final List<String> lines = inPresentFormat(Files.readAllLines(file(folder)));
+            final Map<Boolean, List<String>> options =
+                lines.subList(10, lines.size()).stream().collect(Collectors.partitioningBy(CompatibilityOptions::isOption));
             return new Settings(folder, Integer.parseInt(lines.get(0)), Integer.parseInt(lines.get(1)),
                 Integer.parseInt(lines.get(2)), Integer.parseInt(lines.get(3)), Boolean.parseBoolean(lines.get(4)),
                 Integer.parseInt(lines.get(5)), Boolean.parseBoolean(lines.get(6)), Boolean.parseBoolean(lines.get(7)),
-                Identity.valueOf(lines.get(8)), lines.get(9), lines.subList(10, lines.size()));
+                Identity.valueOf(lines.get(8)), lines.get(9), options.get(false), options.get(true));
         } catch (final IOException | IllegalArgumentException | IndexOutOfBoundsException e) {
             throw new StartupException("cannot read " + file(folder) + ": " + e
                 + "; stop what runs with ./bourse cluster down --data " + folder.root(), e);
         }
+    }
+
+    /** Release 0.4.0 wrote no binary port, restart policy, identity and heap, and had a profile in its seventh line. */
+    private static List<String> inPresentFormat(final List<String> lines) {
+        if (!lines.get(6).matches("DEV|FAST|DURABLE")) {
+            return lines;
+        }
+        final List<String> present = new ArrayList<>(lines.subList(0, 6));
+        present.add(2, Integer.toString(Ports.binaryPort(0, Integer.parseInt(lines.get(1)))));
+        present.addAll(List.of("true", Identity.DEMO.name(), DEFAULT_HEAP,
+            "--durability=" + ProfileOption.durabilityOf(lines.get(6))));
+        present.addAll(lines.subList(7, lines.size()));
+        return present;
     }
 
     private static Path file(final DataFolder folder) {

@@ -68,7 +68,7 @@ public final class AllInOne implements AutoCloseable {
             launchAll();
             awaitServing();
             demo = Demo.start(settings, addresses(), progress);
-            RunFile.write(settings, addresses(), "all-in-one");
+            RunFile.write(settings, addresses(), "all-in-one", "dev");
         } catch (final CompletionException e) {
             LOGGER.error("start", e.getCause());
             throw e.getCause() instanceof StartupException known ? known

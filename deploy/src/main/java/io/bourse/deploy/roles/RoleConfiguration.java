@@ -50,18 +50,15 @@ public record RoleConfiguration(String name, List<String> jvmOptions, String mai
     /** Configuration of a cluster member. */
     public static RoleConfiguration member(final Settings settings, final int memberId) {
         final String name = Principal.MEMBER.named(memberId);
-        final Builder builder = new Builder(name, "io.bourse.node.ClusterNode")
+        return new Builder(name, "io.bourse.node.ClusterNode")
             .jvmOptions(JvmCommand.member(settings.heap()))
             .set("which member of the cluster this is, from 0", "--member-id", memberId)
             .cluster(settings)
             .set("file with the key that members share", "--cluster-key-file", secrets(settings).clusterKeyFile())
             .set("log, snapshots and event recording of this member", "--data-dir", settings.folder().member(memberId))
-            .set("buffers of its media driver, best in memory", "--aeron-dir", settings.folder().aeron(name));
-        for (final String each : settings.memberOptions()) {
-            final int end = each.indexOf('=');
-            builder.set("as passed to ./bourse cluster up", each.substring(0, end), each.substring(end + 1));
-        }
-        return builder.build();
+            .set("buffers of its media driver, best in memory", "--aeron-dir", settings.folder().aeron(name))
+            .passed(settings.memberOptions())
+            .build();
     }
 
     /** Name of a process by its number, from 1. The first process has the name of its role. */
@@ -85,7 +82,7 @@ public record RoleConfiguration(String name, List<String> jvmOptions, String mai
                 settings.identity().name().toLowerCase(Locale.ROOT))
             .set("withdrawals are settled at once, without an operator", "--auto-settle", settings.identity() == Identity.DEMO)
             .set("file with the key that encrypts API secrets", "--master-key-file", secrets(settings).masterKeyFile())
-            .playWallet(settings)
+            .playWallet(settings).passed(settings.gatewayOptions())
             .cluster(settings).aeron(aeronDir).redis(settings, servers)
             .postgres(servers, PostgresServer.USER + PostgresServer.GATEWAY_SUFFIX, secrets(settings).gatewayPasswordFile())
             .build();
@@ -175,6 +172,14 @@ public record RoleConfiguration(String name, List<String> jvmOptions, String mai
 
         private Builder set(final String comment, final String option, final Object value) {
             settings.add(new Setting(comment, option, value.toString()));
+            return this;
+        }
+
+        private Builder passed(final List<String> arguments) {
+            for (final String each : arguments) {
+                final int end = each.indexOf('=');
+                set("as passed to ./bourse", each.substring(0, end), each.substring(end + 1));
+            }
             return this;
         }
 
