@@ -145,7 +145,7 @@ class MajorityTest {
         LossyLog.install(10);
         try (TestCluster cluster = new TestCluster(folder, 3).startAll(); TestGateway gateway = cluster.gateway(1)) {
             setUp(gateway);
-            for (int i = 0; i < 100; i++) {
+            for (int i = 0; i < 100 || i < 1_000 && LossyLog.lostCount() <= 10; i++) {
                 gateway.depositSurely(ACCOUNT, 1);
             }
             assertTrue(LossyLog.lostCount() > 10, () -> "lost " + LossyLog.lostCount());

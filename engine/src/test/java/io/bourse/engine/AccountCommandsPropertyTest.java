@@ -26,6 +26,19 @@ class AccountCommandsPropertyTest {
     private static final int[] RATES = {0, 1, -1, 1_000, -100_000, -100_001, 1_000_000, 1_000_001, Integer.MAX_VALUE,
         Integer.MIN_VALUE};
     private static final int[] CODES = {0, 1, 2, -1, 7, 8, 254, 255, 256, Integer.MAX_VALUE, Integer.MIN_VALUE};
+    /** Some are rare, so the test goes on until all have occurred. */
+    private static final List<String> EXPECTED = List.of(
+        "block OK", "block INVALID_SETTING", "block NOT_AUTHORISED", "block UNKNOWN_ACCOUNT", "block-session OK",
+        "block-session NOT_AUTHORISED", "block-session MALFORMED", "block-session UNKNOWN_ACCOUNT",
+        "block-session INVALID_SETTING", "block-session LIMIT_REACHED", "settings OK", "settings NOT_AUTHORISED",
+        "settings UNKNOWN_ACCOUNT", "settings INVALID_SETTING", "fee-rates OK", "fee-rates NOT_AUTHORISED",
+        "fee-rates UNKNOWN_INSTRUMENT", "fee-rates INVALID_SETTING", "transfer OK", "transfer MALFORMED",
+        "transfer UNKNOWN_ACCOUNT", "transfer UNKNOWN_ASSET", "transfer INVALID_AMOUNT", "transfer IDEMPOTENCY_MISMATCH",
+        "transfer INSUFFICIENT_BALANCE", "end-session OK", "end-session MALFORMED", "end-session UNKNOWN_ACCOUNT", "timer OK",
+        "timer UNKNOWN_ACCOUNT", "timer INVALID_TIMEOUT", "cancel-all OK", "define OK", "define INVALID_DEFINITION",
+        "define INVALID_STATE", "define UNKNOWN_ASSET", "define DUPLICATE_SYMBOL", "define LIMIT_REACHED",
+        "cancel-all UNKNOWN_INSTRUMENT", "cancel-all INVALID_SIDE", "cancel-all UNKNOWN_ACCOUNT", "order ACCOUNT_BLOCKED",
+        "order SESSION_BLOCKED", "order TOO_MANY_OPEN_ORDERS", "order OPEN_NOTIONAL_ABOVE_LIMIT", "order OK");
 
     private final CommandHeader header = new CommandHeader();
     private final OrderRequest request = new OrderRequest();
@@ -42,7 +55,7 @@ class AccountCommandsPropertyTest {
         final long seed = Seeds.seed();
         random = new Random(seed);
         setUp();
-        for (int i = 0; i < COMMANDS; i++) {
+        for (int i = 0; i < COMMANDS || i < 20 * COMMANDS && !outcomes.containsAll(EXPECTED); i++) {
             try {
                 header.timestampNs += random.nextInt(40);
                 // These commands drain the due work, two timers each, so that only the command under test has an effect.
@@ -54,23 +67,11 @@ class AccountCommandsPropertyTest {
                 }
                 Invariants.check(engine);
             } catch (final RuntimeException | AssertionError failure) {
-                throw new AssertionError("seed=" + seed + " command=" + i + " " + kind + ", repeat: mvn -pl cluster-node -am " +
+                throw new AssertionError("seed=" + seed + " command=" + i + " " + kind + ", repeat: mvn -pl engine -am " +
                     "test -Dtest=AccountCommandsPropertyTest -Dsurefire.failIfNoSpecifiedTests=false -Dseed=" + seed, failure);
             }
         }
-        final List<String> expected = List.of("block OK", "block INVALID_SETTING", "block NOT_AUTHORISED",
-            "block UNKNOWN_ACCOUNT", "block-session OK", "block-session NOT_AUTHORISED", "block-session MALFORMED",
-            "block-session UNKNOWN_ACCOUNT", "block-session INVALID_SETTING", "block-session LIMIT_REACHED", "settings OK",
-            "settings NOT_AUTHORISED", "settings UNKNOWN_ACCOUNT", "settings INVALID_SETTING", "fee-rates OK",
-            "fee-rates NOT_AUTHORISED", "fee-rates UNKNOWN_INSTRUMENT", "fee-rates INVALID_SETTING", "transfer OK",
-            "transfer MALFORMED", "transfer UNKNOWN_ACCOUNT", "transfer UNKNOWN_ASSET", "transfer INVALID_AMOUNT",
-            "transfer IDEMPOTENCY_MISMATCH", "transfer INSUFFICIENT_BALANCE", "end-session OK", "end-session MALFORMED",
-            "end-session UNKNOWN_ACCOUNT", "timer OK", "timer UNKNOWN_ACCOUNT", "timer INVALID_TIMEOUT", "cancel-all OK",
-            "define OK", "define INVALID_DEFINITION", "define INVALID_STATE", "define UNKNOWN_ASSET", "define DUPLICATE_SYMBOL",
-            "define LIMIT_REACHED", "cancel-all UNKNOWN_INSTRUMENT", "cancel-all INVALID_SIDE", "cancel-all UNKNOWN_ACCOUNT",
-            "order ACCOUNT_BLOCKED",
-            "order SESSION_BLOCKED", "order TOO_MANY_OPEN_ORDERS", "order OPEN_NOTIONAL_ABOVE_LIMIT", "order OK");
-        assertTrue(outcomes.containsAll(expected), "seed=" + seed + " met only " + outcomes);
+        assertTrue(outcomes.containsAll(EXPECTED), "seed=" + seed + " met only " + outcomes);
     }
 
     private static EngineLimits limits() {

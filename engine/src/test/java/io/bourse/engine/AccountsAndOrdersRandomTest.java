@@ -20,6 +20,11 @@ class AccountsAndOrdersRandomTest {
     private static final int COMMANDS = 1_000;
     private static final List<String> NAMES = List.of("alice", "bob", "carol");
     private static final List<String> MARKETS = List.of("SOL_USD", "BTC_USD");
+    /** Some are rare, so the test goes on until all have occurred. */
+    private static final List<String> EXPECTED = List.of(
+        "OPEN_NOTIONAL_ABOVE_LIMIT", "TOO_MANY_OPEN_ORDERS", "SESSION_BLOCKED", "ACCOUNT_BLOCKED", "KILL_SWITCH", "DISCONNECT",
+        "DEAD_MAN_TIMER", "CANCEL_ALL", "AMENDED", "REPLACED", "EXPIRY_TIME", "SESSION_END", "SELF_TRADE_PREVENTION",
+        "FEE_COLLECTED", "REBATE_PAID", "TRANSFER_IN", "triggered", "prevented", "trade", "amended");
 
     private final Set<String> met = new TreeSet<>();
     private ScenarioDriver driver;
@@ -30,7 +35,7 @@ class AccountsAndOrdersRandomTest {
     @Test
     void shouldKeepWhatIsDerivedInStep() {
         final long base = Seeds.seed();
-        for (int run = 0; run < RUNS; run++) {
+        for (int run = 0; run < RUNS || RUNS >= 10 && run < 20 * RUNS && !met.containsAll(EXPECTED); run++) {
             random = new Random(base + run);
             start();
             for (int i = 0; i < COMMANDS; i++) {
@@ -39,16 +44,12 @@ class AccountsAndOrdersRandomTest {
                     step(command);
                 } catch (final RuntimeException | AssertionError failure) {
                     throw new AssertionError("seed=" + (base + run) + " command=" + i + " " + command + ", repeat: mvn -pl " +
-                        "cluster-node -am test -Dtest=AccountsAndOrdersRandomTest -Dsurefire.failIfNoSpecifiedTests=false " +
+                        "engine -am test -Dtest=AccountsAndOrdersRandomTest -Dsurefire.failIfNoSpecifiedTests=false " +
                         "-Dengine.runs=1 -Dseed=" + (base + run), failure);
                 }
             }
         }
-        final List<String> expected = List.of("OPEN_NOTIONAL_ABOVE_LIMIT", "TOO_MANY_OPEN_ORDERS", "SESSION_BLOCKED",
-            "ACCOUNT_BLOCKED", "KILL_SWITCH", "DISCONNECT", "DEAD_MAN_TIMER", "CANCEL_ALL", "AMENDED", "REPLACED",
-            "EXPIRY_TIME", "SESSION_END", "SELF_TRADE_PREVENTION", "FEE_COLLECTED", "REBATE_PAID", "TRANSFER_IN", "triggered",
-            "prevented", "trade", "amended");
-        assertTrue(RUNS < 10 || met.containsAll(expected), "seed=" + base + " met only " + met);
+        assertTrue(RUNS < 10 || met.containsAll(EXPECTED), "seed=" + base + " met only " + met);
     }
 
     private void start() {

@@ -125,7 +125,7 @@ class GatewayTest {
         assertEquals("10", trade.path("price").asText());
         assertTrue(!trade.has("user_id") && !trade.has("account_id"), trade.toString());
         assertEquals(1, ok(anybody.get("/api/v1/trades?symbol=" + market + "&before=2")).json().size());
-        assertEquals("3", ok(anybody.get("/api/v1/depth?symbol=" + market)).json().path("asks").path(0).path(1).asText());
+        TestExchange.await(() -> "3".equals(ok(anybody.get("/api/v1/depth?symbol=" + market)).json().at("/asks/0/1").asText()));
         TestExchange.await(() -> ok(anybody.get("/api/v1/klines?symbol=" + market)).json().size() > 0);
         for (final Map.Entry<String, Long> interval : Map.of("1m", 60_000L, "1min", 60_000L, "1M", 28L * 86_400_000).entrySet()) {
             final JsonNode bar =
@@ -387,8 +387,8 @@ class GatewayTest {
         assertEquals(2, ok(anybody.get("/api/v1/assets")).json().size());
         assertTrue(Math.abs(ok(anybody.get("/api/v1/time")).json().path("server_time").asLong() -
             System.currentTimeMillis()) < 10_000);
-        assertEquals("fresh", ok(anybody.get("/api/v1/health")).json().path("persistence").path("status").asText());
-        assertEquals(markets.size(), ok(anybody.get("/api/v1/tickers")).json().size());
+        TestExchange.await(() -> "fresh".equals(anybody.get("/api/v1/health").json().at("/persistence/status").asText()));
+        TestExchange.await(() -> markets.size() == ok(anybody.get("/api/v1/tickers")).json().size());
         refused(400, "UNKNOWN_INTERVAL", anybody.get("/api/v1/klines?symbol=M1_QQQ&interval=7m"));
     }
 

@@ -203,7 +203,7 @@ class KlinesTest {
             final long volume = 1 + random.nextInt(1_000);
             bars.add(new KlineRow(
                 startMs, startMs + 60_000, open, high, low, close, volume, volume * close, 1 + random.nextInt(9)));
-            final int gapMinutes = random.nextInt(50) == 0 ? random.nextInt(12_000) : 1 + random.nextInt(90);
+            final int gapMinutes = random.nextInt(50) == 0 ? 1 + random.nextInt(12_000) : 1 + random.nextInt(90);
             startMs += 60_000L * gapMinutes;
         }
         return bars;
