@@ -2,5 +2,6 @@ apiVersion: v2
 name: bourse
 description: An exchange with a replicated matching engine. PostgreSQL and Redis are not included.
 type: application
-version: 0.1.0
+version: 0.8.1
+appVersion: 0.8.1
 kubeVersion: '>= 1.27.0-0'

@@ -12,6 +12,7 @@ import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.exceptions.AeronException;
 import io.bourse.config.ClusterKey;
 import io.bourse.config.ClusterOptions;
+import io.bourse.config.Version;
 import io.bourse.engine.EngineLimits;
 import io.bourse.media.EmbeddedDriver;
 import io.bourse.node.exit.MemberExit;
@@ -269,7 +270,7 @@ public final class ClusterNode implements AutoCloseable {
         synchronized (lifecycle) {
             startParts(options);
         }
-        LOGGER.info("member {} started in {}", memberId, folder.path());
+        LOGGER.info("member {} started in {}, version {}", memberId, folder.path(), Version.TEXT);
     }
 
     private void startParts(final NodeOptions options) {

@@ -1,5 +1,6 @@
 package io.bourse.service;
 
+import io.bourse.config.Version;
 import org.agrona.SemanticVersion;
 
 /**
@@ -10,9 +11,21 @@ import org.agrona.SemanticVersion;
  */
 public final class ApplicationVersion {
     /** Version of this program. */
-    public static final int CURRENT = SemanticVersion.compose(0, 8, 0);
+    public static final int CURRENT = parse(Version.TEXT);
+
+    private static final int FIRST_WITH_PACKETS = SemanticVersion.compose(0, 5, 0);
 
     private ApplicationVersion() {
+    }
+
+    private static int parse(final String text) {
+        final String[] numbers = text.split("[.-]");
+        return SemanticVersion.compose(Integer.parseInt(numbers[0]), Integer.parseInt(numbers[1]), Integer.parseInt(numbers[2]));
+    }
+
+    /** Whether a version recorded {@link io.bourse.wire.UnpackedEvent}s, at positions that no replay of its log leads to. */
+    static boolean hasUnpackedEvents(final int version) {
+        return version < FIRST_WITH_PACKETS;
     }
 
     /** Whether this program can execute a log that was written by a version. */

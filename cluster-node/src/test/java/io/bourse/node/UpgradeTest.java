@@ -1,5 +1,6 @@
 package io.bourse.node;
 
+import io.bourse.config.Version;
 import io.bourse.service.ApplicationVersion;
 import org.agrona.SemanticVersion;
 import org.junit.jupiter.api.Test;
@@ -25,6 +26,7 @@ class UpgradeTest {
     private static final int DEPOSITS = 20;
     private static final int MAJOR = SemanticVersion.major(ApplicationVersion.CURRENT);
     private static final int MINOR = SemanticVersion.minor(ApplicationVersion.CURRENT);
+    private static final String OLDER = MAJOR + "." + (MINOR - 1) + ".0";
 
     @TempDir
     Path folder;
@@ -32,8 +34,8 @@ class UpgradeTest {
 
     @Test
     void shouldLoseAndDoubleNothingAndEndAnOlderMemberThatMeetsANewerLeader() throws Exception {
-        final Path olderClasses = PatchedClasses.compile(folder, "io/bourse/service/ApplicationVersion.java",
-            "compose(" + MAJOR + ", " + MINOR + ", ", "compose(" + MAJOR + ", " + (MINOR - 1) + ", ");
+        final Path olderClasses = folder.resolve("classes");
+        Files.writeString(Files.createDirectories(olderClasses.resolve("io/bourse/config")).resolve("version.txt"), OLDER);
         try (TestCluster cluster = new TestCluster(folder, 3); TestGateway gateway = cluster.gateway(1)) {
             for (int member = 0; member < 3; member++) {
                 older.put(member, cluster.startProcess(member, olderClasses));
@@ -54,7 +56,7 @@ class UpgradeTest {
             assertTrue(older.get(follower).waitFor(60, TimeUnit.SECONDS), "it executes what it does not know");
             assertNotEquals(0, older.get(follower).exitValue());
             assertTrue(Files.readString(cluster.output(follower)).contains(
-                "is of version " + MAJOR + "." + MINOR + ".0, this member of " + MAJOR + "." + (MINOR - 1) + ".0"));
+                "is of version " + Version.TEXT + ", this member of " + OLDER));
             cluster.start(follower);
             cluster.awaitLeader();
             deposit(gateway);

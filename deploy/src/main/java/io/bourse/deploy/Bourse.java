@@ -1,5 +1,6 @@
 package io.bourse.deploy;
 
+import io.bourse.config.Version;
 import io.bourse.deploy.history.ArchiveCommand;
 import io.bourse.deploy.history.BookCommand;
 import io.bourse.deploy.history.ExportCommand;
@@ -49,11 +50,18 @@ public final class Bourse implements Runnable {
 
     /** Runs a command and returns its exit code. */
     static int execute(final String... args) {
-        return new CommandLine(new Bourse())
+        return withVersion(new CommandLine(new Bourse()))
             .setCaseInsensitiveEnumValuesAllowed(true)
             .setExecutionStrategy(new CommandAudit())
             .setExecutionExceptionHandler((failure, command, result) -> report(failure, command))
             .execute(args);
+    }
+
+    /** Every command has the option {@code --version}. */
+    private static CommandLine withVersion(final CommandLine command) {
+        command.getCommandSpec().version("Bourse " + Version.TEXT);
+        command.getSubcommands().values().forEach(Bourse::withVersion);
+        return command;
     }
 
     @Override

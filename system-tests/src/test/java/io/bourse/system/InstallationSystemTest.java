@@ -2,6 +2,7 @@ package io.bourse.system;
 
 import io.bourse.Figures;
 import io.bourse.client.rest.RestClient;
+import io.bourse.config.Version;
 import io.bourse.deploy.servers.ServerBinaries;
 import io.bourse.testing.FreePorts;
 import org.junit.jupiter.api.Assumptions;
@@ -149,7 +150,7 @@ final class InstallationSystemTest {
         final StringBuilder script = new StringBuilder();
         final Map<String, Map<String, Map<String, Object>>> compose = new Yaml().load(Files.readString(COMPOSE));
         compose.get("services").forEach((name, service) -> {
-            if (service.get("image").equals("bourse")) {
+            if (service.get("image").equals("bourse:" + Version.TEXT)) {
                 script.append("service_").append(name).append("() {\n  container ").append(name).append(" '")
                     .append(String.join(" ", words(service, "volumes"))).append('\'');
                 final List<String> program = service.containsKey("entrypoint") ? words(service, "entrypoint") : List.of("bourse");

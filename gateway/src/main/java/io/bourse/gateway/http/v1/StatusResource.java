@@ -1,5 +1,6 @@
 package io.bourse.gateway.http.v1;
 
+import io.bourse.config.Version;
 import io.bourse.gateway.http.AnswerSchema;
 import io.bourse.gateway.http.Catalogue;
 import io.bourse.gateway.http.HttpAnswer;
@@ -35,8 +36,9 @@ final class StatusResource {
 
     List<Route> routes() {
         return List.of(
-            Route.get("/api/v1/health", PUBLIC, this::health).answering(AnswerSchema.of("status", "cluster", "event_sequence")
-                .with("market_data", PROJECTION).with("persistence", PROJECTION)),
+            Route.get("/api/v1/health", PUBLIC, this::health)
+                .answering(AnswerSchema.of("status", "version", "cluster", "event_sequence")
+                    .with("market_data", PROJECTION).with("persistence", PROJECTION)),
             Route.get("/api/v1/time", PUBLIC, this::time).answering(AnswerSchema.of("server_time", "serverTime")));
     }
 
@@ -49,6 +51,7 @@ final class StatusResource {
         final boolean isWell = isConnected && isFresh(marketData) && isFresh(history) && areMarketsRead();
         final Map<String, Object> answer = Json.object(
             "status", isWell ? "ok" : "unavailable",
+            "version", Version.TEXT,
             "cluster", isConnected ? "connected" : "no leader",
             "event_sequence", services.freshness().eventSequence(),
             "market_data", marketData,
