@@ -401,7 +401,7 @@ public final class EventStreamReader implements AutoCloseable {
         if (isFirstFrameKnown || next.startPosition() == 0) {
             final boolean isSuccessor = next.eventSequence() == taken.eventSequence() + 1 &&
                 (taken.isBeginning() || next.epoch() == taken.epoch());
-            if (!isSuccessor || packet.previousChainHash() != taken.chainHash()) {
+            if (!isSuccessor || !packet.follows(taken.chainHash())) {
                 mismatch = "it continues with " + next + " after " + taken;
                 return false;
             }

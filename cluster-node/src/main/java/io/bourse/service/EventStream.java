@@ -44,6 +44,11 @@ class EventStream implements AutoCloseable {
         return position;
     }
 
+    /** Whether neither the state nor the recording has an event. */
+    boolean isEmpty() {
+        return position == 0 && recordedPosition == 0;
+    }
+
     /**
      * Opens the stream and its recording. Waits for the local archive, so it may be called from {@code onStart} only.
      *

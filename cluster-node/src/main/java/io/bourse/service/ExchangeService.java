@@ -178,6 +178,10 @@ public final class ExchangeService implements ClusteredService, StateAuditListen
                     " on, is of version " + ApplicationVersion.text(appVersion) + ", this member of " +
                     ApplicationVersion.text(ApplicationVersion.CURRENT) + ": start the newer version here, too");
             }
+            if (ApplicationVersion.hasUnpackedEvents(appVersion) && stream.isEmpty()) {
+                throw new DivergedException("it has no snapshot, and the log begins with the rules of version " +
+                    ApplicationVersion.text(appVersion));
+            }
             if (timeUnit != TimeUnit.NANOSECONDS) {
                 throw new IllegalStateException("log is stamped in " + timeUnit + ", must be NANOSECONDS");
             }

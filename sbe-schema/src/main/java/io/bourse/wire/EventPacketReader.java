@@ -10,7 +10,8 @@ import java.nio.ByteOrder;
 
 /**
  * Decodes the events of a packet of the recorded stream, see {@link EventPacketWriter}. Each event is returned as a frame,
- * see {@link EventFrame}, with a recalculated chain hash. One instance per thread.
+ * see {@link EventFrame}, with a recalculated chain hash. An {@link UnpackedEvent} is read as a packet of one event.
+ * One instance per thread.
  */
 public final class EventPacketReader {
     private static final int BLOCK = MessageHeaderDecoder.ENCODED_LENGTH;
@@ -30,10 +31,13 @@ public final class EventPacketReader {
     private int chainHash;
     private long eventSequence;
     private int indexInCommand;
+    private boolean isUnpacked;
 
     /** Sequence of the last event of the packet at {@code offset}. */
     public static long lastEventSequence(final DirectBuffer buffer, final int offset) {
-        return EventFrame.eventSequence(buffer, offset) + buffer.getInt(offset + EVENT_COUNT, ByteOrder.LITTLE_ENDIAN) - 1;
+        final boolean isPacket = EventFrame.templateId(buffer, offset) == EventPacketDecoder.TEMPLATE_ID;
+        final int eventCount = isPacket ? buffer.getInt(offset + EVENT_COUNT, ByteOrder.LITTLE_ENDIAN) : 1;
+        return EventFrame.eventSequence(buffer, offset) + eventCount - 1;
     }
 
     /** Chain hash of the last event of the packet at {@code offset}, an unsigned 32-bit number. */
@@ -47,6 +51,14 @@ public final class EventPacketReader {
      * @return false if the bytes are not a packet
      */
     public boolean wrap(final DirectBuffer buffer, final int offset, final int packetLength) {
+        isUnpacked = UnpackedEvent.isAt(buffer, offset, packetLength);
+        if (isUnpacked) {
+            packet = buffer;
+            next = offset;
+            end = offset + packetLength - EventFrame.TRAILER_LENGTH;
+            remaining = 1;
+            return true;
+        }
         if (packetLength <= EventPacketWriter.FIRST_EVENT + EventFrame.TRAILER_LENGTH ||
             packetLength > EventPacketWriter.MAX_LENGTH ||
             EventFrame.templateId(buffer, offset) != EventPacketDecoder.TEMPLATE_ID ||
@@ -73,6 +85,13 @@ public final class EventPacketReader {
     public boolean next() {
         if (remaining == 0) {
             return false;
+        }
+        if (isUnpacked) {
+            length = UnpackedEvent.copy(packet, next, frame);
+            eventSequence = EventFrame.eventSequence(frame, 0);
+            chainHash = EventFrame.chainHash(frame, 0);
+            remaining = 0;
+            return true;
         }
         final int blockLength = next + EventPacketWriter.PREFIX_LENGTH > end ? 0 : EventFrame.blockLength(packet, next);
         final int bodyLength = blockLength - EventPacketWriter.EVENT_HEADER_LENGTH;
@@ -117,9 +136,9 @@ public final class EventPacketReader {
         return chainHash;
     }
 
-    /** Chain hash of the previous event. */
-    public int previousChainHash() {
-        return previousChainHash;
+    /** Whether the event follows the one with this chain hash. */
+    public boolean follows(final int hash) {
+        return isUnpacked ? chain.next(hash, packet, next, end - next) == chainHash : hash == previousChainHash;
     }
 
     /** Whether the event is the last of the packet. */
