@@ -265,13 +265,8 @@ public final class ClusterAudit {
             return member.snapshots().stream().filter(each -> each.logPosition() >= start && isEverywhere(each))
                 .reduce((older, newer) -> newer);
         }
-        // After an upgrade, only the log after the last snapshot of the previous version follows the present rules.
-        for (final Snapshot each : member.snapshots().reversed()) {
-            if (each.logPosition() >= start && member.hasEarlierRules(each.recording())) {
-                return Optional.of(each);
-            }
-        }
-        return start == 0 && !member.hasEarlierRules(member.log().recording()) ? Optional.empty() :
+        final Optional<Snapshot> ofUpgrade = member.snapshotOfUpgrade();
+        return ofUpgrade.isPresent() || member.hasReplayableBeginning() ? ofUpgrade :
             member.snapshots().stream().filter(each -> each.logPosition() >= start).findFirst();
     }
 

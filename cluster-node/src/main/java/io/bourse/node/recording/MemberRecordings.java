@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** The events, log and snapshots in a member's data folder. The member may be running. */
 final class MemberRecordings {
@@ -137,8 +138,23 @@ final class MemberRecordings {
         }
     }
 
+    /** The last snapshot of a version with earlier rules. Only the log after it follows the present ones. */
+    Optional<Snapshot> snapshotOfUpgrade() throws IOException {
+        for (final Snapshot each : snapshots.reversed()) {
+            if (each.logPosition() >= log.start() && hasEarlierRules(each.recording())) {
+                return Optional.of(each);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Whether the log can be replayed from the empty state: it is complete, and was begun with the present rules. */
+    boolean hasReplayableBeginning() throws IOException {
+        return log.start() == 0 && !hasEarlierRules(log.recording());
+    }
+
     /** Whether a snapshot, or a log that begins with a leadership term, was begun by a version with earlier rules. */
-    boolean hasEarlierRules(final Recording recording) throws IOException {
+    private boolean hasEarlierRules(final Recording recording) throws IOException {
         final MessageHeaderDecoder header = new MessageHeaderDecoder();
         final int[] version = {ApplicationVersion.CURRENT};
         try (RecordingReader reader = reader(recording)) {

@@ -120,6 +120,7 @@ public final class StateAtEvent {
 
     /** Loads the newest snapshot that is not newer than the next event. Returns the log position at which the replay begins. */
     private long load(final MemberRecordings member, final LogReplay replay) throws IOException {
+        final Snapshot ofUpgrade = member.snapshotOfUpgrade().orElse(null);
         for (final Snapshot snapshot : member.snapshots().reversed()) {
             final List<DirectBuffer> messages = member.messages(snapshot);
             if (LogReplay.eventSequence(messages) <= eventSequences.get(next) &&
@@ -127,9 +128,13 @@ public final class StateAtEvent {
                 replay.load(messages);
                 return snapshot.logPosition();
             }
+            if (snapshot.equals(ofUpgrade)) {
+                throw new IOException("its log before event " + LogReplay.eventSequence(messages) + " follows the rules of an " +
+                    "earlier release");
+            }
         }
-        if (member.log().start() > 0) {
-            throw new IOException("it has neither an older snapshot nor the complete log");
+        if (!member.hasReplayableBeginning()) {
+            throw new IOException("it has neither an older snapshot nor the complete log of this release's rules");
         }
         return 0;
     }
