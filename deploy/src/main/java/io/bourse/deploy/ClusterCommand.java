@@ -81,7 +81,7 @@ public final class ClusterCommand implements Runnable {
         final boolean isRunning = RoleProcess.all(folder).stream().anyMatch(role -> role.process().isPresent());
         final LocalCluster cluster = new LocalCluster(folder, progress);
         if (isRunning) {
-            folder.requireOurs();
+            folder.requireMigrated();
             if (options.isReset()) {
                 throw new StartupException("cannot use --reset while the exchange runs: stop it first with ./bourse cluster " +
                     "down --data "
@@ -174,7 +174,7 @@ public final class ClusterCommand implements Runnable {
 
     @Command(name = "down", mixinStandardHelpOptions = true, description = "Stops every process.")
     int down(@Mixin final DataOption data) {
-        final DataFolder folder = data.folder();
+        final DataFolder folder = data.folderOfAnyRelease();
         refuseAllInOne(folder);
         if (Files.exists(folder.run())) {
             new LocalCluster(folder, new Progress(System.out)).down();

@@ -27,7 +27,7 @@ final class DownCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        final DataFolder folder = data.folder();
+        final DataFolder folder = data.folderOfAnyRelease();
         final Progress progress = new Progress(System.out);
         final Optional<ProcessHandle> process = folder.pidFile(PidFile.ALL_IN_ONE).process();
         if (process.isPresent()) {

@@ -10,6 +10,7 @@ import io.bourse.deploy.demo.DemoMarket;
 import io.bourse.deploy.demo.DemoSetup;
 import io.bourse.deploy.local.AllInOne;
 import io.bourse.deploy.local.OperatorAccount;
+import io.bourse.deploy.maintenance.Format2;
 import io.bourse.deploy.metrics.LocalMetrics;
 import io.bourse.deploy.process.PidFile;
 import io.bourse.deploy.process.Progress;
@@ -68,7 +69,7 @@ final class UpCommand implements Callable<Integer> {
         return 0;
     }
 
-    /** Checks the data folder and the HTTP port, and locks the folder. */
+    /** Checks the data folder and the HTTP port, and locks and migrates the folder. */
     static AutoCloseable prepare(final DataFolder folder, final ExchangeOptions options, final Progress progress) {
         if (options.isReset()) {
             folder.requireResettable();
@@ -82,6 +83,7 @@ final class UpCommand implements Callable<Integer> {
         final AutoCloseable lock = folder.lock();
         try {
             Ports.requireFreeHttpPort(options.httpPort());
+            Format2.migrate(folder, progress);
         } catch (final StartupException e) {
             release(lock);
             throw e;

@@ -1,5 +1,6 @@
 package io.bourse.deploy.config;
 
+import io.bourse.config.FileSync;
 import io.bourse.deploy.process.PidFile;
 import io.bourse.deploy.process.Processes;
 import io.bourse.deploy.process.Progress;
@@ -30,9 +31,10 @@ import java.util.stream.Stream;
  * Only a folder with this file is ever emptied.
  */
 public final class DataFolder {
-    /** Format version that this release reads and writes. */
-    static final int FORMAT = 3;
+    /** Format version that this release writes. */
+    public static final int FORMAT = 3;
 
+    private static final int OLDEST_FORMAT = 2;
     private static final String MARK = "bourse-data ";
     private static final String MEMBERS = "members ";
 
@@ -123,17 +125,22 @@ public final class DataFolder {
     }
 
     /**
-     * Creates the folder, or checks that an existing one is a Bourse data folder with this format, user and number of
-     * members.
+     * Creates the folder, or checks that an existing one is a Bourse data folder with a known format, this user and this number
+     * of members.
      *
      * @throws StartupException otherwise
      */
     public void prepare(final int members) {
+        prepare(members, FORMAT);
+    }
+
+    /** Like {@link #prepare(int)}, with the format that a new folder gets. */
+    public void prepare(final int members, final int format) {
         try {
             if (isEmpty()) {
                 Files.createDirectories(root);
                 restrict(root, "rwx------");
-                writeAtomically(root.resolve("VERSION"), MARK + FORMAT + "\n" + MEMBERS + members + "\n", "rw-r--r--");
+                mark(format, members);
             }
             requireOurs();
             final int present = members().orElse(members);
@@ -151,23 +158,47 @@ public final class DataFolder {
         }
     }
 
+    /** Writes the {@code VERSION} file. */
+    public void mark(final int format, final int members) {
+        try {
+            writeAtomically(root.resolve("VERSION"), MARK + format + "\n" + MEMBERS + members + "\n", "rw-r--r--");
+            FileSync.sync(root);
+        } catch (final IOException e) {
+            throw new StartupException("cannot write into " + root + ": " + e, e);
+        }
+    }
+
     /**
-     * Checks the {@code VERSION} file of the folder.
+     * The format in the {@code VERSION} file.
      *
-     * @throws StartupException if the file is missing or is not from Bourse, or if the format or the owner differs
+     * @throws StartupException if the file is missing or is not from Bourse, or if this release does not know the format
      */
-    public void requireOurs() {
+    public int format() {
         final List<String> lines = markLines();
-        final String expected = MARK + FORMAT;
         if (lines.isEmpty() || !lines.getFirst().startsWith(MARK)) {
             throw new StartupException(root + " is not a Bourse data folder (no Bourse VERSION file); choose another folder " +
                 "with --data DIR");
         }
-        if (!lines.getFirst().trim().equals(expected)) {
-            throw new StartupException(root + " has the data format '" + lines.getFirst().trim() + "', this Bourse works with '"
-                + expected + "'; start it with the Bourse that wrote it, or choose another folder with --data DIR");
-        }
+        final String mark = lines.getFirst().trim();
+        return IntStream.rangeClosed(OLDEST_FORMAT, FORMAT).filter(format -> mark.equals(MARK + format)).findFirst()
+            .orElseThrow(() -> new StartupException(root + " has the data format '" + mark + "', this Bourse opens formats " +
+                OLDEST_FORMAT + " to " + FORMAT + "; start it with the Bourse that wrote it, or choose another folder with " +
+                "--data DIR"));
+    }
+
+    /** Throws {@link StartupException} unless the folder has a known format and belongs to this user. */
+    public void requireOurs() {
+        format();
         requireOwner();
+    }
+
+    /** Like {@link #requireOurs}, and refuses a folder that has yet to be migrated. */
+    public void requireMigrated() {
+        requireOurs();
+        if (format() != FORMAT) {
+            throw new StartupException(root + " has the earlier data format " + format() + "; stop what runs on it, then " +
+                "./bourse up or ./bourse cluster up migrates it");
+        }
     }
 
     /**

@@ -20,8 +20,19 @@ public final class DataOption {
         return existing(data);
     }
 
-    /** Checks that a path is a Bourse data folder. */
+    /** Like {@link #folder}, but it may have an earlier format. */
+    public DataFolder folderOfAnyRelease() {
+        return ofAnyRelease(data);
+    }
+
+    /** Checks that a path is a Bourse data folder of the present format. */
     static DataFolder existing(final Path path) {
+        final DataFolder folder = ofAnyRelease(path);
+        folder.requireMigrated();
+        return folder;
+    }
+
+    private static DataFolder ofAnyRelease(final Path path) {
         final DataFolder folder = DataFolder.at(path);
         if (!Files.exists(folder.root())) {
             throw new StartupException("there is no exchange in " + folder.root()

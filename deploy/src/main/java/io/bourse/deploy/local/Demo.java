@@ -41,6 +41,7 @@ final class Demo implements AutoCloseable {
                 }
                 progress.step("markets, operator and demo users made; their keys: " + settings.folder().credentials());
             }
+            OperatorAccount.ensureCustodian(credentials, settings, servers);
             OperatorAccount.ensureLogIn(settings, servers);
             final PlayWallet wallet = !settings.hasPlayWallet() ? null : new PlayWallet(settings.playWalletUrl(),
                 Secrets.read(new Secrets(settings.folder().secrets()).webhookSecretFile()), setup.client(DemoSetup.CUSTODIAN));

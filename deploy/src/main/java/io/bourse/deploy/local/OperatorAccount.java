@@ -47,6 +47,16 @@ public final class OperatorAccount {
         }
     }
 
+    /** Creates the key of a custodian if the credentials have none, as those of data format 2. */
+    static void ensureCustodian(final DemoCredentials credentials, final Settings settings, final ServerAddresses servers)
+        throws IOException {
+        if (credentials.of(DemoSetup.CUSTODIAN).isEmpty()) {
+            try (Users users = connect(settings.folder(), servers.postgresUrl())) {
+                credentials.put(DemoSetup.CUSTODIAN, credential(newKey(users, CUSTODIAN)));
+            }
+        }
+    }
+
     /** Creates a log-in for the operator's page, or replaces it, if the file with its password is missing. */
     static void ensureLogIn(final Settings settings, final ServerAddresses servers) throws IOException {
         if (!Files.exists(passwordFile(settings))) {

@@ -75,6 +75,10 @@ public final class RestoreCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         final Path temporary = Files.createTempDirectory(workDir.toAbsolutePath(), "bourse-restore");
         try {
+            if (!BackupStore.isStore(source) && Format2.isBackup(sourceFolder())) {
+                restoreFormat2(sourceFolder());
+                return 0;
+            }
             prepare(temporary);
             if (target.host().isPresent()) {
                 restoreInstallation(target.host().get(), temporary.resolve("member"));
@@ -89,13 +93,33 @@ public final class RestoreCommand implements Callable<Integer> {
         return 0;
     }
 
+    private BackupFolder sourceFolder() {
+        return new BackupFolder(Path.of(source).toAbsolutePath().normalize());
+    }
+
+    private void restoreFormat2(final BackupFolder saved) throws Exception {
+        if (only == Part.POSTGRES || until != null || target.host().isPresent()) {
+            throw new IOException("a backup of Bourse 0.4.0 holds only the members of a data folder: restore it with --data, " +
+                "and without --until and --only postgres");
+        }
+        final DataFolder folder = DataFolder.at(target.path());
+        RoleProcess.requireNoneRunning(folder);
+        folder.prepare(folder.members().orElse(Format2.MEMBERS_OF_NEW_FOLDER), Format2.FORMAT);
+        try (AutoCloseable _ = folder.lock()) {
+            Format2.requireContinuable(folder, saved);
+            restoreMembers(saved, folder);
+        }
+        progress.say("A backup of Bourse 0.4.0 has no users and keys; " + (Files.exists(folder.postgres()) ?
+            "those of the folder were kept" : "the new folder has none of them") + ". ./bourse up migrates the folder.");
+    }
+
     /** Fetches, cuts and verifies the backup before anything is replaced. */
     private void prepare(final Path temporary) throws IOException {
         final boolean isStore = BackupStore.isStore(source);
         if (isStore) {
             fetch(new BackupStore(source, System.getenv()), temporary);
         }
-        backup = new BackupFolder(isStore ? temporary : Path.of(source).toAbsolutePath().normalize());
+        backup = isStore ? new BackupFolder(temporary) : sourceFolder();
         final boolean isFolder = Files.isDirectory(backup.root().resolve("cluster"));
         if (!isFolder && (only != Part.POSTGRES || until != null)) {
             throw new StartupException(source + " is not a folder of ./bourse cluster backup; nothing was changed");
@@ -162,11 +186,7 @@ public final class RestoreCommand implements Callable<Integer> {
         RoleProcess.requireNoneRunning(folder);
         try (AutoCloseable _ = folder.lock(); Servers servers = new Servers(folder)) {
             if (only != Part.POSTGRES) {
-                for (final Path member : target.memberFolders()) {
-                    putAside(member);
-                    BackupNode.restore(members.root(), member);
-                    progress.step("made " + member);
-                }
+                restoreMembers(members, folder);
             }
             if (only != Part.MEMBERS) {
                 Servers.endOrphans(folder);
@@ -178,6 +198,14 @@ public final class RestoreCommand implements Callable<Integer> {
                     restoreFile(saved.root().resolve(key), folder.root().resolve(key));
                 }
             }
+        }
+    }
+
+    private void restoreMembers(final BackupFolder saved, final DataFolder folder) throws IOException {
+        for (int member = 0; member < folder.members().orElseThrow(); member++) {
+            putAside(folder.member(member));
+            BackupNode.restore(saved.root(), folder.member(member));
+            progress.step("made " + folder.member(member));
         }
     }
 

@@ -28,10 +28,16 @@ public record PidFile(Path path) {
             final String[] words = Files.readString(path).trim().split(" ", 2);
             final long pid = Long.parseLong(words[0]);
             final String identity = words[1];
-            return Processes.identity(pid).filter(identity::equals).flatMap(same -> ProcessHandle.of(pid));
+            return Processes.identity(pid).flatMap(present -> ProcessHandle.of(pid)
+                .filter(process -> identity.equals(present) || identity.equals(startMs(process))));
         } catch (final IOException | NumberFormatException | ArrayIndexOutOfBoundsException e) {
             return Optional.empty();
         }
+    }
+
+    /** The identity of a process in a folder of data format 2. */
+    private static String startMs(final ProcessHandle process) {
+        return process.info().startInstant().map(start -> Long.toString(start.toEpochMilli())).orElse("");
     }
 
     /** Removes the file. */

@@ -1,0 +1,200 @@
+package io.bourse.system;
+
+import io.bourse.Figures;
+import io.bourse.client.rest.RestClient;
+import io.bourse.config.Version;
+import io.bourse.system.ExchangeProcess.CommandResult;
+import io.bourse.system.StoredExchange.State;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** The folders and backups that earlier releases stored open in this one. */
+@Tag("slow")
+@Timeout(value = 15, unit = TimeUnit.MINUTES)
+final class EarlierDataSystemTest {
+    private static final String MIGRATIONS = "select count(*) from flyway_schema_history";
+    private static final int MIGRATIONS_OF_FORMAT_2 = 5;
+
+    private Release release;
+    private StoredExchange stored;
+
+    @Test
+    void shouldOpenDataFormat2() throws IOException {
+        release = Release.V0_4_0;
+        try (ExchangeProcess clean = exchange("clean"); ExchangeProcess killed = exchange("killed");
+            ExchangeProcess restored = exchange("restored"); ExchangeProcess empty = exchange("empty")) {
+            final State atSnapshot = fill(clean);
+            final Path firstBackup = backUp(clean);
+            clean.bourse("cluster", "down", "--data", clean.data().toString()).ok();
+            final State atKill = goOnAndKill(clean, killed);
+            final Path backup = backup(killed);
+            copy(killed, restored);
+
+            interruptMigration(clean);
+            assertOpens(clean, atSnapshot);
+            assertRefused("follows the rules of an earlier release", present(clean, "book", "SOL_USDC", "--event", "100"));
+            present(clean, "cluster", "audit").ok();
+            final List<String> ledger = clean.database().texts("select l::text from ledger_view l order by 1");
+            present(clean, "rebuild", "postgres").ok();
+            assertEquals(ledger, clean.database().texts("select l::text from ledger_view l order by 1"));
+            clean.down();
+            assertRefused("of a later release", present(clean, "cluster", "restore", "--from", backup.toString()));
+
+            followSteps(killed);
+            assertOpens(killed, atKill);
+            killed.down();
+
+            assertRefused("has events that the backup lacks",
+                present(restored, "cluster", "restore", "--from", firstBackup.toString()));
+            Shell.run("sh", "-c", "rm -r \"$1\"/member-*", "-", restored.data().toString());
+            present(restored, "cluster", "restore", "--from", backup.toString()).ok();
+            followSteps(restored);
+            assertOpens(restored, atKill);
+            restored.down();
+
+            present(empty, "cluster", "restore", "--from", firstBackup.toString()).ok();
+            empty.up();
+            stored.assertHistory(empty, atSnapshot);
+            present(empty, "reconcile").ok();
+        }
+    }
+
+    @Test
+    void shouldOpenDataFormat3AndRunBesideItsRelease() throws IOException {
+        release = Release.V0_8_0;
+        try (ExchangeProcess running = exchange("running"); ExchangeProcess clean = exchange("clean");
+            ExchangeProcess killed = exchange("killed"); ExchangeProcess restored = exchange("restored")) {
+            final State atSnapshot = fill(running);
+            earlier(running, "cluster", "down");
+            copy(running, clean);
+            final State atKill = goOnAndKill(clean, killed);
+
+            assertOpens(clean, atSnapshot);
+            clean.down();
+            assertOpens(killed, atKill);
+            killed.down();
+            present(restored, "cluster", "restore", "--from", backup(killed).toString()).ok();
+            assertOpens(restored, atKill);
+            restored.down();
+
+            startEarlier(running);
+            present(running, "cluster", "restart", "--all").ok();
+            running.awaitReady();
+            assertEquals(Version.TEXT, RestClient.anonymous(running.url()).get("/api/v1/health").text("version"));
+            stored.assertWhole(running, atSnapshot);
+            stored.assertTradesOn(running);
+            present(running, "cluster", "audit").ok();
+        }
+    }
+
+    private ExchangeProcess exchange(final String name) {
+        return ExchangeProcess.allInOne("release-" + release + "-" + name, "--no-demo");
+    }
+
+    /** Leaves a cluster of the earlier release running, with a snapshot of everything. */
+    private State fill(final ExchangeProcess exchange) throws IOException {
+        startEarlier(exchange);
+        // Only a gateway that does not settle them leaves withdrawals pending.
+        final Path options = exchange.data().resolve("conf/gateway.conf");
+        Files.writeString(options, Files.readString(options).replaceAll("(--auto-settle\\W+)true", "$1false"));
+        earlier(exchange, "cluster", "kill", "gateway");
+        earlier(exchange, "cluster", "start", "gateway");
+        exchange.awaitReady();
+        stored = new StoredExchange(release, exchange);
+        final State state = stored.read(exchange);
+        earlier(exchange, "snapshot");
+        return state;
+    }
+
+    /** Trades on in a copy with the earlier release, so that commands follow the snapshot, takes a backup and kills it. */
+    private State goOnAndKill(final ExchangeProcess stopped, final ExchangeProcess exchange) {
+        copy(stopped, exchange);
+        startEarlier(exchange);
+        stored.trade(exchange);
+        final State state = stored.read(exchange);
+        backUp(exchange);
+        exchange.killAll();
+        return state;
+    }
+
+    private void assertOpens(final ExchangeProcess exchange, final State before) {
+        exchange.up();
+        stored.assertWhole(exchange, before);
+        stored.assertTradesOn(exchange);
+    }
+
+    /** Kills everything as soon as the first new table has been committed. */
+    private static void interruptMigration(final ExchangeProcess exchange) {
+        final CompletableFuture<CommandResult> start = CompletableFuture.supplyAsync(exchange::launch);
+        final long[] count = new long[1];
+        Await.until("the first migration", Duration.ofSeconds(90), () -> {
+            count[0] = exchange.database().number(MIGRATIONS);
+            return count[0] > MIGRATIONS_OF_FORMAT_2;
+        });
+        exchange.killAll();
+        assertTrue(start.join().exitCode() != 0, "the start was not interrupted");
+        Figures.note("data format 2: killed after migration " + count[0] + " of PostgreSQL, and started again");
+    }
+
+    /** Executes the commands in the refusal of the present release, which must have left the folder to the earlier one. */
+    private static void followSteps(final ExchangeProcess exchange) {
+        final CommandResult refusal = exchange.launch();
+        assertRefused("has commands after its newest snapshot", refusal);
+        final String steps = refusal.output().lines().filter(line -> line.matches("  (mkdir|target/).*"))
+            .collect(Collectors.joining("\n"));
+        exchange.run(List.of("bash", "-e", "-o", "pipefail", "-c", steps)).ok();
+    }
+
+    private static void assertRefused(final String reason, final CommandResult result) {
+        assertEquals(1, result.exitCode(), result.output());
+        assertTrue(result.output().contains(reason), result.output());
+    }
+
+    private Path backUp(final ExchangeProcess exchange) {
+        earlier(exchange, "cluster", "backup", "--once", "--to", backup(exchange).toString());
+        return backup(exchange);
+    }
+
+    private static Path backup(final ExchangeProcess exchange) {
+        return exchange.data().resolveSibling("backup");
+    }
+
+    private static void copy(final ExchangeProcess from, final ExchangeProcess to) {
+        Shell.run("cp", "-a", from.data().toString(), to.data().toString());
+    }
+
+    private void startEarlier(final ExchangeProcess exchange) {
+        earlier(exchange, "cluster", "up", "--no-demo", "--http-port", Integer.toString(exchange.httpPort()),
+            "--cluster-port-base", Integer.toString(exchange.clusterPortBase()));
+        exchange.awaitReady();
+    }
+
+    private void earlier(final ExchangeProcess exchange, final String... words) {
+        run(release.tree().resolve("bourse").toString(), exchange, words).ok();
+    }
+
+    private static CommandResult present(final ExchangeProcess exchange, final String... words) {
+        return run("./bourse", exchange, words);
+    }
+
+    private static CommandResult run(final String script, final ExchangeProcess exchange, final String... words) {
+        final List<String> command = new ArrayList<>(List.of("bash", script));
+        command.addAll(List.of(words));
+        command.addAll(List.of("--data", exchange.data().toString()));
+        return exchange.run(command);
+    }
+}
