@@ -80,12 +80,15 @@
     <jazzer.version>0.30.0</jazzer.version>
     <japicmp.version>0.27.0</japicmp.version>
 
+    <cyclonedx.version>12.2.0</cyclonedx.version>
     <checkstyle.version>10.26.1</checkstyle.version>
 
     <!-- Options of test JVMs, in addition to those in jvm.options. -->
     <test.jvm.flags>-Xmx1g -Dsbe.enable.precedence.checks=true -Dio.netty.leakDetection.level=paranoid</test.jvm.flags>
     <!-- The profile slow includes them. -->
     <test.excluded.tags>slow</test.excluded.tags>
+    <!-- False in the modules that other programs depend on. -->
+    <is.internal>true</is.internal>
   </properties>
 
   <dependencyManagement>
@@ -238,7 +241,7 @@
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-deploy-plugin</artifactId><version>3.1.4</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-site-plugin</artifactId><version>3.21.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.9.0</version></plugin>
-        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>license-maven-plugin</artifactId><version>2.7.1</version></plugin>
+        <plugin><groupId>org.cyclonedx</groupId><artifactId>cyclonedx-maven-plugin</artifactId><version>2.9.3</version></plugin>
         <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.5.1</version></plugin>
         <plugin>
           <groupId>org.pitest</groupId><artifactId>pitest-maven</artifactId><version>1.30.2</version>
@@ -324,6 +327,29 @@
     <profile>
       <id>slow</id>
       <properties><test.excluded.tags>none</test.excluded.tags></properties>
+    </profile>
+    <profile>
+      <!-- Sources and Javadoc of the libraries, for ./bourse package. -->
+      <id>publish</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-source-plugin</artifactId><version>3.4.0</version>
+            <configuration><skipSource>${is.internal}</skipSource></configuration>
+            <executions><execution><id>sources</id><goals><goal>jar-no-fork</goal></goals></execution></executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-javadoc-plugin</artifactId><version>3.12.0</version>
+            <configuration>
+              <skip>${is.internal}</skip>
+              <doclint>none</doclint>
+              <quiet>true</quiet>
+              <detectOfflineLinks>false</detectOfflineLinks>
+            </configuration>
+            <executions><execution><id>javadoc</id><goals><goal>jar</goal></goals></execution></executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <!-- PostgreSQL for the machine that builds. The jar of Redis contains all platforms; ServerBinaries chooses. -->
     <profile>

@@ -6,6 +6,7 @@
   <parent><groupId>io.bourse</groupId><artifactId>bourse</artifactId><version>0.8.1</version></parent>
   <artifactId>bourse-client</artifactId>
   <name>Bourse: clients of the cluster and of the binary protocol</name>
+  <properties><is.internal>false</is.internal></properties>
 
   <dependencies>
     <dependency><groupId>io.bourse</groupId><artifactId>bourse-sbe-schema</artifactId></dependency>

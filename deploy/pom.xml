@@ -45,23 +45,51 @@
           </execution>
         </executions>
       </plugin>
-      <plugin>
-        <!-- The licence of every library, for ./bourse package. -->
-        <groupId>org.codehaus.mojo</groupId><artifactId>license-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>licences</id>
-            <phase>package</phase>
-            <goals><goal>add-third-party</goal></goals>
-            <configuration>
-              <outputDirectory>${project.build.directory}</outputDirectory>
-              <thirdPartyFilename>LIBRARIES.txt</thirdPartyFilename>
-              <includedScopes>compile,runtime</includedScopes>
-              <excludedGroups>io\.bourse</excludedGroups>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- The list of components and the texts of their licences, for ./bourse package. -->
+      <id>publish</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.cyclonedx</groupId><artifactId>cyclonedx-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>components</id>
+                <goals><goal>makeBom</goal></goals>
+                <configuration>
+                  <projectType>application</projectType>
+                  <outputFormat>json</outputFormat>
+                  <includeProvidedScope>false</includeProvidedScope>
+                  <skipAttach>true</skipAttach>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>spdx-texts</id>
+                <phase>package</phase>
+                <goals><goal>unpack</goal></goals>
+                <configuration>
+                  <artifactItems>
+                    <artifactItem>
+                      <groupId>org.cyclonedx</groupId><artifactId>cyclonedx-core-java</artifactId><version>${cyclonedx.version}</version>
+                    </artifactItem>
+                  </artifactItems>
+                  <includes>licenses/*.txt</includes>
+                  <outputDirectory>${project.build.directory}/spdx</outputDirectory>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

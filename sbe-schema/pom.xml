@@ -6,6 +6,7 @@
   <parent><groupId>io.bourse</groupId><artifactId>bourse</artifactId><version>0.8.1</version></parent>
   <artifactId>bourse-sbe-schema</artifactId>
   <name>Bourse: message schemas and shared configuration</name>
+  <properties><is.internal>false</is.internal></properties>
 
   <dependencies>
     <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId></dependency>

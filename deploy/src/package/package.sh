@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Packages the build output as an archive that runs from any folder, and as a Debian package.
+# Packages the build output as an archive that runs from any folder, as a Debian package, and as Maven artifacts of the libraries.
 # ./bourse package calls it with ROOT, the source tree, and JDK, a JDK 25.
 set -euo pipefail
 
@@ -26,15 +26,24 @@ mkdir -p "$tree/lib" "$tree/docs"
 "$JDK/bin/jlink" --add-modules "$MODULES" --strip-debug --exclude-files='**.debuginfo' --no-header-files --no-man-pages \
   --generate-cds-archive --output "$tree/runtime" > "$OUT/jlink.log" 2>&1 || { cat "$OUT/jlink.log" >&2; exit 1; }
 cp "$jar" "$ROOT"/deploy/target/lib/*.jar "$tree/lib"
-cp "$ROOT"/{bourse,jvm.options,LICENSE,README.md,CHANGELOG.md} "$tree"
+cp "$ROOT"/{bourse,jvm.options,LICENSE,README.md,CHANGELOG.md,ARCHITECTURE.md,CONTRIBUTING.md,CONVENTIONS.md} "$tree"
 cp -r "$HERE"/{licences,monitoring,containers,chart} "$tree"
-cp "$ROOT/deploy/target/LIBRARIES.txt" "$tree/licences"
-cp "$ROOT"/docs/*.md "$tree/docs"
+"$tree/runtime/bin/java" -cp "$tree/lib/*" io.bourse.deploy.release.Notices \
+  "$ROOT/deploy/target/bom.json" "$HERE/components.json" "$ROOT/deploy/target/spdx/licenses" "$tree"
+cp -r "$ROOT"/docs/{*.md,images} "$tree/docs"
 mkdir "$tree/systemd"
 cp "$HERE"/bourse@* "$tree/systemd"
 chmod -R u+w,go-w,a+rX "$tree"
 tar -C "$OUT" --owner=0 --group=0 --numeric-owner -I 'gzip -3' -cf "$OUT/$archive" "$name"
-made=("$archive")
+cp "$tree/bom.cdx.json" "$OUT/$name.cdx.json"
+cp "$ROOT/pom.xml" "$OUT/$name.pom"
+made=("$archive" "$name.cdx.json" "$name.pom")
+for library in sbe-schema engine client; do
+  artifact="bourse-$library-$version"
+  cp "$ROOT/$library/target/$artifact"{,-sources,-javadoc}.jar "$OUT"
+  cp "$ROOT/$library/pom.xml" "$OUT/$artifact.pom"
+  made+=("$artifact"{.jar,-sources.jar,-javadoc.jar,.pom})
+done
 
 if command -v dpkg-deb > /dev/null; then
   root="$OUT/debian"
@@ -43,7 +52,7 @@ if command -v dpkg-deb > /dev/null; then
   cp -al "$tree" "$root/usr/lib/bourse"
   ln -s ../lib/bourse/bourse "$root/usr/bin/bourse"
   ln -s ../../../lib/bourse/docs "$root/usr/share/doc/bourse/docs"
-  cp "$tree/LICENSE" "$root/usr/share/doc/bourse/copyright"
+  cat "$tree"/{NOTICE,LICENSE} > "$root/usr/share/doc/bourse/copyright"
   mv "$root/usr/lib/bourse/systemd/bourse@.service" "$root/usr/lib/systemd/system"
   rmdir "$root/usr/lib/bourse/systemd"
   sed -e "s/@ARCHITECTURE@/$architecture/" \
@@ -55,9 +64,9 @@ if command -v dpkg-deb > /dev/null; then
 else
   echo "no Debian package: there is no dpkg-deb here"
 fi
-rm -r "$tree"
 cd "$OUT"
+rm -rf "$tree" ./*.log
 sha256sum "${made[@]}" > SHA256SUMS
-for each in "${made[@]}"; do
-  printf '%6d MB  %s\n' $(($(stat -c %s "$each") / 1000000)) "$OUT/$each"
+for each in "${made[@]}" SHA256SUMS; do
+  printf '%8d kB  %s\n' $(($(stat -c %s "$each") / 1000)) "$OUT/$each"
 done
