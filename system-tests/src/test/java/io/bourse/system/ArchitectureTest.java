@@ -39,6 +39,7 @@ final class ArchitectureTest {
     static void readTheClassesOfAllModules() {
         exchange = new ClassFileImporter().withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
             .withImportOption(location -> !location.contains("/test-classes/") && !location.contains("-tests.jar"))
+            .withImportOption(location -> !location.contains("/testing/target/"))
             // This module checks the exchange from outside. It is not part of the exchange and may depend on everything.
             .withImportOption(location -> !location.contains("/io/bourse/system/")).importPackages("io.bourse");
         for (final String name : List.of("engine", "service", "node", "wire", "client", "gateway", "marketdata", "persistence",
@@ -126,7 +127,7 @@ final class ArchitectureTest {
             JavaClass.Predicates.resideInAnyPackage(
                     "org.jooq..", "java.sql..", "javax.sql..", "com.zaxxer..", "org.postgresql..", "org.flywaydb..")
                 .and(DescribedPredicate.not(JavaClass.Predicates.equivalentTo(SQLException.class))))
-            .because("only persistence writes PostgreSQL"));
+            .because("all SQL is in the module persistence"));
         check(noClasses().that().resideInAPackage(DEPLOY).and().doNotHaveSimpleName("SqlCommand").should()
             .dependOnClassesThat().resideInAnyPackage("org.jooq..", "com.zaxxer..", "org.flywaydb..")
             .because("the launcher makes the database and verifies what is in it, by plain SQL; ./bourse sql only shows it"));

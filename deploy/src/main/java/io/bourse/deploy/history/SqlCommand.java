@@ -15,7 +15,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.concurrent.Callable;
 
-/** Runs queries in PostgreSQL for users without a client. Read-only: only persistence may write. */
+/** Runs queries in PostgreSQL for users without a client. Read-only: history must follow from events. */
 @Command(
     name = "sql", mixinStandardHelpOptions = true,
     description = {"Query the database of the running exchange, read only, for example:",
