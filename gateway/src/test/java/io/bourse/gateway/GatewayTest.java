@@ -26,6 +26,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -496,11 +499,16 @@ class GatewayTest {
             final RestClient client = TestExchange.client(lonely.port());
             ok(client.get("/api/v1/depth?symbol=" + market));
             final RestClient same = client.signedBy(user.apiKey(), user.apiSecret());
-            refused(503, "NO_LEADER", order(same, market, "BUY", "1", "1"));
-            refused(503, "NO_LEADER", same.get("/api/v1/user/balances"));
-            final Answer health = client.get("/api/v1/health");
-            assertEquals(503, health.status());
-            assertEquals("no leader", health.text("cluster"));
+            // Each request waits seconds for a leader, so they wait together.
+            try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+                final Future<Answer> command = threads.submit(() -> order(same, market, "BUY", "1", "1"));
+                final Future<Answer> query = threads.submit(() -> same.get("/api/v1/user/balances"));
+                final Answer health = client.get("/api/v1/health");
+                assertEquals(503, health.status());
+                assertEquals("no leader", health.text("cluster"));
+                refused(503, "NO_LEADER", command.get());
+                refused(503, "NO_LEADER", query.get());
+            }
         }
     }
 

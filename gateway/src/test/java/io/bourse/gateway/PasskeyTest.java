@@ -308,7 +308,7 @@ class PasskeyTest {
     void shouldForgetAChallengeAfterFiveMinutes(@TempDir final Path folder) throws Exception {
         final AtomicLong clock = new AtomicLong(1_000);
         Users.createMasterKey(folder.resolve("key"));
-        try (Users users = Users.connect("jdbc:postgresql://127.0.0.1:1/none", "nobody", null, folder.resolve("key"))) {
+        try (Users users = Users.connect(exchange.option("--postgres-url"), "postgres", null, folder.resolve("key"))) {
             final PasskeyVerifier verifier = new PasskeyVerifier(users, clock::get);
             final Users.User user = new Users.User(UUID.randomUUID(), "late", 1, Users.Role.USER, false);
             final Map<String, String> answer = new SoftwarePasskey(origin)
@@ -317,6 +317,7 @@ class PasskeyTest {
             final byte[] attestation = Base64.getUrlDecoder().decode(answer.get("attestation"));
             final String host = origin.substring("http://".length());
             clock.addAndGet(300_000);
+            // The challenge is accepted. Only storing the passkey fails, because the user does not exist.
             assertFalse(assertThrows(RuntimeException.class, () ->
                 verifier.create(user, "", host, clientData, attestation)) instanceof HttpError);
             clock.addAndGet(1);
