@@ -54,6 +54,7 @@ final class LeaderKillSystemTest {
                 exchange.url(), this::onFrame, "depth." + MARKET, "trade." + MARKET, "kline_1s." + MARKET)) {
                 joinBook(exchange);
                 tradeThroughFaults(exchange);
+                Await.until("enough trades", PATIENCE, () -> publicTrades.size() >= MIN_TRADES);
                 stopTrading();
                 assertEquals(List.of(), stream.faults());
                 before = check(exchange, "after the faults");
