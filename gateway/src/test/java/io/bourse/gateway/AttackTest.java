@@ -10,6 +10,7 @@ import io.bourse.persistence.SecondFactors;
 import io.bourse.testing.FreePorts;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
@@ -138,6 +139,7 @@ class AttackTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldExecuteNothingAndClosePrivateStreamsAtAGatewayWithoutTheCluster() throws Exception {
         final RestClient key = person().key;
         final String[] options = exchange.gatewayOptions("--cluster-port-base", "" + FreePorts.clusterBlock(1));

@@ -10,6 +10,7 @@ import io.netty.channel.epoll.Epoll;
 import io.netty.util.ResourceLeakDetector;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -125,6 +126,7 @@ class BinaryLoadTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldServeAllSessionsBesideANoisyNeighbour() throws Exception {
         final List<PolledClient> sessions = new ArrayList<>();
         try (Gateway gateway = exchange.gateway(

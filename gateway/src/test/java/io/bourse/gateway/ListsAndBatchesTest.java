@@ -17,6 +17,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
@@ -214,6 +215,7 @@ class ListsAndBatchesTest {
 
     @Test
     @Order(Integer.MAX_VALUE)
+    @Tag("slow")
     void shouldSendClientsAwayWithoutTheClusterAndKeepTheirOrders() throws Exception {
         try (FixClient desk = fix(); PolledClient maker = new PolledClient(user, gateway.binaryPort())) {
             maker.awaitAnswers();

@@ -6,6 +6,7 @@ import io.bourse.gateway.testing.TestExchange;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -71,6 +72,7 @@ class OutageTest {
 
     /** The order expires in the gateway, which then logs the client out and forgets its requests. */
     @Test
+    @Tag("slow")
     void shouldAnswerEveryFixOrderThatWaitedForALeader(@TempDir final Path store) throws Exception {
         final RestClient user = exchange.trader("OUT", "QUO");
         final String order = " 55=OUT_QUO 54=1 38=1 40=2 44=1 59=1";

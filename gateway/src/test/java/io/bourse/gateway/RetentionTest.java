@@ -4,6 +4,7 @@ import io.bourse.client.rest.RestClient;
 import io.bourse.gateway.testing.PolledClient;
 import io.bourse.gateway.testing.TestExchange;
 import io.bourse.marketdata.RebuildRequest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
@@ -13,6 +14,7 @@ import static io.bourse.gateway.testing.TestExchange.ok;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** Market data after the members have removed their first events. */
+@Tag("slow")
 class RetentionTest {
     private static final List<String> PATHS = List.of("tickers", "trades?symbol=OLD_QUO", "trades?symbol=BIN_QUO",
         "depth?symbol=BIN_QUO");

@@ -5,6 +5,7 @@ import io.bourse.schema.Side;
 import io.bourse.testing.Seeds;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -390,6 +391,7 @@ class MarketDataAgentTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldTakeOverByTimeWithoutAnyEvent() {
         awaitApplied();
         commands(100);

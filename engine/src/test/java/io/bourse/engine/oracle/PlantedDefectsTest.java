@@ -1,6 +1,7 @@
 package io.bourse.engine.oracle;
 
 import io.bourse.Figures;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -15,6 +16,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Checks that the fuzzer finds every planted defect within seconds and reports none in the unmodified engine. */
+@Tag("slow")
 class PlantedDefectsTest {
     private static final long BUDGET_NS = TimeUnit.SECONDS.toNanos(10);
     private static final int DEFECTS_MIN = 24;
