@@ -17,7 +17,6 @@ import io.bourse.engine.EngineLimits;
 import io.bourse.media.EmbeddedDriver;
 import io.bourse.node.exit.MemberExit;
 import io.bourse.node.exit.NodeException;
-import io.bourse.node.recording.ArchiveCatalog;
 import io.bourse.node.recording.ArchiveRepair;
 import io.bourse.service.DamagedSnapshotException;
 import io.bourse.service.DivergedException;
@@ -162,16 +161,6 @@ public final class ClusterNode implements AutoCloseable {
     /** Reason why the data of a member must not be used again; empty if it may be used. */
     public static Optional<String> refusal(final Path dataDir) {
         return DataFolder.refusal(dataDir);
-    }
-
-    /**
-     * Start position of the log in a member's data folder; 0 unless the log was purged. The member may be running.
-     *
-     * @throws NodeException if there is no log
-     */
-    public static long logStart(final Path dataDir) {
-        return ArchiveCatalog.newest(dataDir.resolve("archive"), ConsensusModule.Configuration.LOG_STREAM_ID_DEFAULT)
-            .startPosition();
     }
 
     /** Id of this member. */

@@ -35,8 +35,9 @@ final class EarlierDataSystemTest {
     @Test
     void shouldOpenDataFormat2() throws IOException {
         release = Release.V0_4_0;
-        try (ExchangeProcess clean = exchange("clean"); ExchangeProcess killed = exchange("killed");
-            ExchangeProcess restored = exchange("restored"); ExchangeProcess empty = exchange("empty")) {
+        try (ExchangeProcess clean = exchange("clean"); ExchangeProcess restored = exchange("restored");
+            ExchangeProcess killed = ExchangeProcess.patientCluster("release-0.4.0-killed", "--no-demo");
+            ExchangeProcess empty = exchange("empty")) {
             final State atSnapshot = fill(clean);
             final Path firstBackup = backUp(clean);
             clean.bourse("cluster", "down", "--data", clean.data().toString()).ok();
@@ -56,6 +57,8 @@ final class EarlierDataSystemTest {
 
             followSteps(killed);
             assertOpens(killed, atKill);
+            killed.command("kill", "2").ok();
+            killed.command("repair", "2").ok();
             killed.down();
 
             assertRefused("has events that the backup lacks",

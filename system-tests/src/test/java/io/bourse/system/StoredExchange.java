@@ -165,12 +165,9 @@ final class StoredExchange {
     }
 
     private static void awaitStored(final ExchangeProcess exchange) {
-        Await.until("PostgreSQL and Redis to have all events", Duration.ofSeconds(60), () -> {
-            final JsonNode health = RestClient.anonymous(exchange.url()).get(API + "/health").json();
-            final long newest = health.path("event_sequence").asLong();
-            return health.path("status").asText().equals("ok") && Stream.of("persistence", "market_data")
-                .allMatch(store -> health.path(store).path("event_sequence").asLong() == newest);
-        });
+        final long newest = exchange.operator().get(API + "/admin/state").ok().json().path("event_sequence").asLong();
+        Await.until("event " + newest + " in PostgreSQL and Redis", Duration.ofSeconds(60), () -> exchange.operator()
+            .get(API + "/health").ok().json().findValues("event_sequence").stream().allMatch(at -> at.asLong() >= newest));
     }
 
     private static void assertContains(final String path, final JsonNode before, final JsonNode now) {

@@ -12,8 +12,7 @@ import io.bourse.deploy.process.Progress;
 import io.bourse.deploy.process.StartupException;
 import io.bourse.deploy.roles.RemoteMembers;
 import io.bourse.deploy.roles.RoleProcess;
-import io.bourse.node.ClusterNode;
-import io.bourse.node.exit.NodeException;
+import io.bourse.node.recording.StateAtEvent;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -29,7 +28,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.stream.IntStream;
 
 /**
  * Repairs a member that has refused its own data. Its data is moved aside, and the member copies everything from the others.
@@ -64,8 +62,9 @@ public final class RepairCommand implements Callable<Integer> {
         requireRepairable(folder, cluster);
         final long position = requireHealthyOthers(folder, cluster);
         progress.step("all other members are healthy, the log is at position " + position);
-        if (isLogPurged(folder)) {
-            progress.step("their logs do not reach back to the beginning: a snapshot is copied, too");
+        if (needsSnapshot(folder)) {
+            progress.step("their logs do not reach back to the beginning, or begin with the rules of an earlier release: a " +
+                "snapshot is copied, too");
             new MemberMaintenance(folder, progress).replace(memberId, COPY_TIMEOUT_MS);
             return 0;
         }
@@ -119,11 +118,15 @@ public final class RepairCommand implements Callable<Integer> {
         return counters(folder, others.getFirst()).map(MemberCounters::commitPosition).orElse(0L);
     }
 
-    private boolean isLogPurged(final DataFolder folder) {
+    private boolean needsSnapshot(final DataFolder folder) {
         try {
-            return IntStream.range(0, folder.members().orElse(0)).filter(other -> other != memberId)
-                .anyMatch(other -> ClusterNode.logStart(folder.member(other)) > 0);
-        } catch (final NodeException e) {
+            for (int other = 0; other < folder.members().orElse(0); other++) {
+                if (other != memberId && !StateAtEvent.needsNoSnapshot(folder.member(other))) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (final IOException e) {
             throw new StartupException("nothing was changed: " + e.getMessage(), e);
         }
     }
