@@ -4,6 +4,7 @@ import com.github.davidmoten.aws.lw.client.Client;
 import com.github.davidmoten.aws.lw.client.HttpMethod;
 import io.bourse.testing.FreePorts;
 import io.bourse.testing.Seeds;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
@@ -45,6 +46,7 @@ class BackupStoreTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldKeepBackupsInABucket() throws Exception {
         final String program = System.getenv("BOURSE_TEST_S3");
         assumeTrue(program != null, "SKIPPED backups in S3: BOURSE_TEST_S3 is not set, see .ci/run");
