@@ -28,6 +28,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 /** Two gateways with {@code --client-order-ids once}. Each test has a market of its own, with an offer of 5 at 100. */
 final class SafeRetryTest {
+    /** Defined before the gateways start, which take up to a second to learn of a later market. */
+    private static final int EARLY_MARKETS = 30;
     private static final AtomicLong TIMESTAMP_MS = new AtomicLong();
     private static final String BUY = "'side':'BUY','price':'100','quantity':'1','client_order_id':'a'";
     private static TestExchange exchange;
@@ -43,8 +45,16 @@ final class SafeRetryTest {
     static void start() throws Exception {
         exchange = TestExchange.start();
         exchange.defineAssets("Q");
+        for (int i = 1; i <= EARLY_MARKETS; i++) {
+            defineMarket("B" + i);
+        }
         first = "http://localhost:" + exchange.gateway(2, "--client-order-ids", "once").port();
         second = "http://localhost:" + exchange.gateway(3, "--client-order-ids", "once").port();
+    }
+
+    private static void defineMarket(final String base) throws Exception {
+        exchange.defineAssets(base);
+        exchange.defineMarket(base, "Q");
     }
 
     @AfterAll
@@ -55,8 +65,9 @@ final class SafeRetryTest {
     @BeforeEach
     void offer() throws Exception {
         base = "B" + ++marketCount;
-        exchange.defineAssets(base);
-        exchange.defineMarket(base, "Q");
+        if (marketCount > EARLY_MARKETS) {
+            defineMarket(base);
+        }
         seller = exchange.trader(base, "Q");
         buyer = exchange.trader(base, "Q").at(first);
         ok(post(seller, "order", "'side':'SELL','price':'100','quantity':'5'"));
