@@ -305,7 +305,7 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- Maven may run on JDK 17 or later. Compilation, code generation and tests use JDK 25 or later. -->
+        <!-- Compilation, code generation and tests use JDK 25 or later. ./bourse also runs Maven itself on it. -->
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-toolchains-plugin</artifactId><version>3.3.0</version>
         <executions>
           <execution>

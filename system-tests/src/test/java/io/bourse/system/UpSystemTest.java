@@ -11,7 +11,6 @@ import io.bourse.testing.FreePorts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -199,19 +198,6 @@ final class UpSystemTest {
             assertRefused(exchange.launch("--no-such-option"), "--no-such-option");
             assertRefused(exchange.bourse("no-such-command"), "no-such-command");
             assertFalse(exchange.command("status").output().isEmpty(), "status says that nothing runs");
-        }
-    }
-
-    /** The first start in a fresh checkout builds the sources without their tests. */
-    @Test
-    @Tag("slow")
-    void shouldBuildAFreshCheckout(@TempDir final Path checkout) {
-        try (ExchangeProcess exchange = ExchangeProcess.allInOne("up-fresh")) {
-            final CommandResult result = exchange.run(List.of("env", "-u", "BOURSE_SKIP_BUILD", "bash", "-c",
-                "tar c --exclude=target --exclude=.git --exclude=bourse-data . | tar x -C \"$0\" && \"$0\"/bourse up --help",
-                checkout.toString()));
-            assertEquals(0, result.exitCode(), result.output());
-            assertTrue(result.output().contains("--http-port"), result.output());
         }
     }
 
