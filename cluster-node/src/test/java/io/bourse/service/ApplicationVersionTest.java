@@ -1,5 +1,6 @@
 package io.bourse.service;
 
+import io.bourse.config.Version;
 import io.bourse.engine.EngineLimits;
 import org.agrona.SemanticVersion;
 import org.agrona.concurrent.AgentTerminationException;
@@ -36,6 +37,6 @@ class ApplicationVersionTest {
         assertThrows(AgentTerminationException.class, () -> service.onNewLeadershipTermEvent(
             3, 4_096, 1, 4_096, 2, 77, TimeUnit.NANOSECONDS, SemanticVersion.compose(MAJOR, MINOR + 1, 0)));
         assertEquals("member 2, which leads from log position=4096 on, is of version " + MAJOR + '.' + (MINOR + 1) +
-            ".0, this member of " + MAJOR + '.' + MINOR + ".0: start the newer version here, too", told.getFirst().getMessage());
+            ".0, this member of " + Version.TEXT + ": start the newer version here, too", told.getFirst().getMessage());
     }
 }

@@ -66,6 +66,10 @@ public final class HistoryQueries {
     private void addOrders() {
         queries.put("orders.find: by id", () -> history.orders().find(account(), id(), null));
         queries.put("orders.find: by client order id", () -> history.orders().find(account(), 0, "order-" + id() / 2 * 2));
+        queries.put("orders.entry", () -> anOrder().forEach(history.orders()::entry));
+        queries.put("orders.hasReplaced: by id", () -> anOrder().forEach(order -> history.orders().hasReplaced(order, id(), "")));
+        queries.put("orders.hasReplaced: by client order id",
+            () -> anOrder().forEach(order -> history.orders().hasReplaced(order, 0, "order-" + id() / 2 * 2)));
         queries.put("orders.newest: newest", () -> history.orders().newest(account(), 0, Long.MAX_VALUE, PAGE_ROWS));
         queries.put("orders.newest: a page", () -> history.orders().newest(account(), 0, id(), PAGE_ROWS));
         queries.put("orders.newest: of a market", () -> history.orders().newest(account(), instrument(), id(), PAGE_ROWS));
@@ -102,6 +106,11 @@ public final class HistoryQueries {
             queries.put("klines: a year of " + interval.text(), () -> history.klines(instrument(), interval.text(),
                 past.timeNs(0) / 1_000_000, past.timeNs(past.trades()) / 1_000_000, History.LIMIT_MAX));
         }
+    }
+
+    /** A random order, unless its account has none. */
+    private List<History.OrderRow> anOrder() {
+        return history.orders().newest(account(), 0, id(), 1);
     }
 
     private long account() {

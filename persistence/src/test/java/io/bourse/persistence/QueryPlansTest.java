@@ -42,8 +42,9 @@ class QueryPlansTest {
     private static final int ROWS_LARGE = 5_000;
     private static final int RUNS = 5;
     private static final Pattern SEQUENTIAL = Pattern.compile("Seq Scan on (\\w+)");
-    /** Methods used only by the load tool, by market-data or for database-wide checks. */
-    private static final Set<String> NOT_OF_THE_API = Set.of("runTrades", "hasEvent", "lastTradeId", "consistency", "close");
+    /** Methods used only by the load tool, by market-data or for database-wide checks, and those that read no table. */
+    private static final Set<String> NOT_OF_THE_API =
+        Set.of("runTrades", "hasEvent", "lastTradeId", "consistency", "clientIdLocks", "close");
 
     private static final GeneratedHistory PAST = GeneratedHistory.of(TRADE_COUNT);
     private static Postgres database;
