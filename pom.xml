@@ -263,7 +263,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>3.5.4</version>
           <configuration>
-            <argLine>"@${project.basedir}/../jvm.options" ${test.jvm.flags}</argLine>
+            <argLine>"@${project.basedir}/../jvm.options" ${test.jvm.flags} -Dbourse.fork=${surefire.forkNumber}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <excludedGroups>${test.excluded.tags}</excludedGroups>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
