@@ -147,11 +147,9 @@ assert_stored() { # file of orders
 offer_next_version() { # builds a package whose application version has 99 as its third number
   local next="$WORK/next" host
   dpkg-deb --raw-extract "$PACKAGE" "$next"
-  sed -E 's/(compose\([0-9]+, [0-9]+), [0-9]+\)/\1, 99)/' \
-    "$ROOT/cluster-node/src/main/java/io/bourse/service/ApplicationVersion.java" > "$WORK/ApplicationVersion.java"
-  "$JDK/bin/javac" -J-XX:TieredStopAtLevel=1 -cp "$(echo "$next"/usr/lib/bourse/lib/agrona-*.jar)" -d "$WORK/classes" \
-    "$WORK/ApplicationVersion.java"
-  "$JDK/bin/jar" --update --file "$next"/usr/lib/bourse/lib/bourse-cluster-node-*.jar -C "$WORK/classes" io
+  mkdir -p "$WORK/classes/io/bourse/config"
+  dpkg-deb --field "$PACKAGE" Version | sed 's/[0-9]*$/99/' > "$WORK/classes/io/bourse/config/version.txt"
+  "$JDK/bin/jar" --update --file "$next"/usr/lib/bourse/lib/bourse-sbe-schema-*.jar -C "$WORK/classes" io/bourse/config/version.txt
   sed -i 's/^Version: .*/&.99/' "$next/DEBIAN/control"
   mkdir "$WORK/new"
   dpkg-deb -Znone --build "$next" "$WORK/new"
