@@ -1,5 +1,5 @@
 # The faults and checks that the comments "test:" in docs/OPERATIONS.md call. It follows three-hosts.sh.
-# Environment: ROOT, the source tree; JDK; CLIENT_CLASS_PATH, with GuideClients; SPANS, a file for the received spans.
+# Environment: JDK; CLIENT_CLASS_PATH, with GuideClients; SPANS, a file for the received spans.
 ADMIN="$WORK/10.0.0.11/root/home/admin"
 MONITORING="$WORK/10.0.0.11/root/usr/lib/bourse/monitoring"
 GATEWAY=http://10.0.0.11:8080/api/v1

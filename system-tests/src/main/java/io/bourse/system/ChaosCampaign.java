@@ -185,7 +185,7 @@ final class ChaosCampaign {
         }
         final long healingNs = injected.holdMs() > 0 ? System.nanoTime() : beganNs;
         injected.healing().run();
-        final FaultRecord.ColdStart coldStart = kind.isColdStart() ? awaitColdStart(beganNs) : null;
+        final FaultRecord.ColdStart coldStart = kind.isColdStart() ? awaitColdStart(kind, beganNs) : null;
         final long acknowledged = progress.acknowledgements();
         final String[] ailment = {""};
         boolean isWell = true;
@@ -194,10 +194,7 @@ final class ChaosCampaign {
                 ailment[0] = "no answer";
                 ailment[0] = exchange.ailment();
                 noteAilment(ailment[0], healingNs);
-                if (plan.endsAtViolation()) {
-                    unexpectedLogLines(kind).forEach(this::violate);
-                }
-                return isDecided() || ailment[0].isEmpty() && progress.acknowledgements() > acknowledged + 5;
+                return isDecidedByLogs(kind) || ailment[0].isEmpty() && progress.acknowledgements() > acknowledged + 5;
             });
         } catch (final AssertionError late) {
             isWell = false;
@@ -230,6 +227,13 @@ final class ChaosCampaign {
         return plan.endsAtViolation() && !violations.isEmpty();
     }
 
+    private boolean isDecidedByLogs(final FaultKind current) {
+        if (plan.endsAtViolation() && violations.isEmpty()) {
+            unexpectedLogLines(current).forEach(this::violate);
+        }
+        return isDecided();
+    }
+
     private void check(final Supplier<List<String>> check) {
         if (!isDecided()) {
             check.get().forEach(this::violate);
@@ -254,13 +258,16 @@ final class ChaosCampaign {
     }
 
     /** Returns null if the cold start does not complete. The subsequent checks report the cause. */
-    private FaultRecord.ColdStart awaitColdStart(final long beganNs) {
+    private FaultRecord.ColdStart awaitColdStart(final FaultKind kind, final long beganNs) {
         try {
             Await.until("all members started again", wellWithin, () -> ChaosExchange.MEMBERS.stream().allMatch(
                 member -> exchange.process(member).startedNs() - beganNs > 0));
             final long startedNs = ChaosExchange.MEMBERS.stream().mapToLong(
                 member -> exchange.process(member).startedNs()).max().orElseThrow();
-            Await.until("a leader", wellWithin, () -> exchange.leader().isPresent());
+            Await.until("a leader", wellWithin, () -> exchange.leader().isPresent() || isDecidedByLogs(kind));
+            if (isDecided()) {
+                return null;
+            }
             final long leaderNs = System.nanoTime();
             Await.until("all gateways", wellWithin, () -> ChaosExchange.GATEWAYS.stream().allMatch(exchange::isServing));
             return new FaultRecord.ColdStart(ms(leaderNs - startedNs), ms(System.nanoTime() - leaderNs));

@@ -126,7 +126,7 @@ final class InstallationSystemTest {
         final Map<String, String> environment = Map.of(
             "WORK", Files.createDirectories(folder.resolve("work")).toString(), "SPANS", spans.toString(),
             "PACKAGE", made(".deb").toString(), "POSTGRES", binaries.postgres().toString(),
-            "REDIS", binaries.redisServer().toString(), "ROOT", ROOT.toString(), "JDK", System.getProperty("java.home"),
+            "REDIS", binaries.redisServer().toString(), "JDK", System.getProperty("java.home"),
             "CLIENT_CLASS_PATH", resources + ":" + ROOT.resolve("deploy/target/lib/*"));
         final String said = run("three-hosts", folder, environment, "unshare", "--net", "--mount", "--pid", "--fork",
             "--kill-child=KILL", "--mount-proc", "bash", script.toString());
