@@ -95,8 +95,8 @@ final class TestPostgres {
 
     private static EmbeddedPostgres.Builder builder() {
         return EmbeddedPostgres.builder()
-            .setOverrideWorkingDirectory(new File(
-                System.getProperty("java.io.tmpdir"), "bourse-embedded-postgres-" + System.getProperty("user.name")))
+            .setOverrideWorkingDirectory(new File(System.getProperty("java.io.tmpdir"),
+                "bourse-embedded-postgres-" + System.getProperty("user.name") + "-" + System.getProperty("bourse.fork", "1")))
             // A test that kills it must leave nothing in /dev/shm.
             .setServerConfig("dynamic_shared_memory_type", "mmap")
             .setServerConfig("fsync", "on")
