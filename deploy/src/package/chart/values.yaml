@@ -1,6 +1,6 @@
 # The folder "hosts" of this chart defines the number and the options of members, gateways and consumers.
 # Create it with bourse cluster init, see docs/OPERATIONS.md, Kubernetes.
-image: bourse:0.8.1
+image: bourse:0.9.0
 # The volume of each member. Use the storage class with the lowest latency.
 storage: {size: 100Gi, storageClassName: null}
 # Heap sizes are set in "hosts". A member also needs up to 1 GiB of shared memory.

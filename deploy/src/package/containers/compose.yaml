@@ -4,7 +4,7 @@
 name: bourse
 
 x-role: &role
-  image: bourse:0.8.1
+  image: bourse:0.9.0
   build: {context: .., dockerfile: containers/Containerfile}
   restart: on-failure
   stop_grace_period: 30s

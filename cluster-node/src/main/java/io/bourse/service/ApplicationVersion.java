@@ -14,6 +14,7 @@ public final class ApplicationVersion {
     public static final int CURRENT = parse(Version.TEXT);
 
     private static final int FIRST_WITH_PACKETS = SemanticVersion.compose(0, 5, 0);
+    private static final int FIRST_WITH_KEPT_RULES = SemanticVersion.compose(0, 8, 0);
 
     private ApplicationVersion() {
     }
@@ -36,7 +37,7 @@ public final class ApplicationVersion {
 
     /** Whether a version executed its log by earlier rules, so that this program cannot reproduce its events. */
     public static boolean hasEarlierRules(final int version) {
-        return version < SemanticVersion.compose(SemanticVersion.major(CURRENT), SemanticVersion.minor(CURRENT), 0);
+        return version < FIRST_WITH_KEPT_RULES;
     }
 
     /** Formats a version as text. */

@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 
 /** The version of this release, which the build takes from the pom. */
 public final class Version {
-    /** Three numbers, such as {@code 0.8.1}. */
+    /** Three numbers, such as {@code 0.9.0}. */
     public static final String TEXT = read();
 
     private Version() {
