@@ -1,13 +1,14 @@
 package io.bourse.service;
 
 import io.bourse.config.Version;
+import io.bourse.engine.RuleLevel;
 import org.agrona.SemanticVersion;
 
 /**
  * Version of the rules by which a member executes the log. The leader writes its version into the log with each term. A
- * change of the major or minor number changes the effect of old or new entries. Such versions do not run side by side: a
- * member terminates when the leader is newer than itself, instead of executing entries that it does not know. The third
- * number is for changes that no other member can notice.
+ * term is executed by the rules of that version, so a newer member can follow an older leader and replay its log. A member
+ * terminates when the major or minor number of the leader is higher than its own, instead of executing entries by rules that it
+ * does not know: the leader is upgraded last. The third number is for changes that no other member can notice.
  */
 public final class ApplicationVersion {
     /** Version of this program. */
@@ -15,11 +16,13 @@ public final class ApplicationVersion {
 
     private static final int FIRST_WITH_PACKETS = SemanticVersion.compose(0, 5, 0);
     private static final int FIRST_WITH_KEPT_RULES = SemanticVersion.compose(0, 8, 0);
+    private static final int FIRST_OF_0_9 = SemanticVersion.compose(0, 9, 0);
 
     private ApplicationVersion() {
     }
 
-    private static int parse(final String text) {
+    /** The version of a text such as 0.9.0. */
+    public static int parse(final String text) {
         final String[] numbers = text.split("[.-]");
         return SemanticVersion.compose(Integer.parseInt(numbers[0]), Integer.parseInt(numbers[1]), Integer.parseInt(numbers[2]));
     }
@@ -38,6 +41,21 @@ public final class ApplicationVersion {
     /** Whether a version executed its log by earlier rules, so that this program cannot reproduce its events. */
     public static boolean hasEarlierRules(final int version) {
         return version < FIRST_WITH_KEPT_RULES;
+    }
+
+    /** The rules by which the terms of a known version are executed. */
+    static RuleLevel ruleLevel(final int version) {
+        return version < FIRST_OF_0_9 ? RuleLevel.V0_8 : RuleLevel.V0_9;
+    }
+
+    /** Whether a member of this program can follow a leader of a version. */
+    public static boolean canFollow(final int version) {
+        return isKnown(version) && !hasEarlierRules(version);
+    }
+
+    /** Whether a member of a version would terminate under a leader of this program. */
+    public static boolean isBehind(final int version) {
+        return version < SemanticVersion.compose(SemanticVersion.major(CURRENT), SemanticVersion.minor(CURRENT), 0);
     }
 
     /** Formats a version as text. */

@@ -9,6 +9,7 @@ import io.aeron.cluster.service.ClusteredService;
 import io.aeron.logbuffer.Header;
 import io.bourse.engine.Engine;
 import io.bourse.engine.EngineLimits;
+import io.bourse.engine.RuleLevel;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.ErrorHandler;
@@ -82,7 +83,7 @@ public final class ExchangeService implements ClusteredService, StateAuditListen
             stream = new EventStream(counters);
             final Egress egress = new Egress(counters.droppedReplies);
             events = new EventPublisher(stream, egress);
-            engine = new Engine(limits, events);
+            engine = new Engine(limits, events, RuleLevel.oldest());
             events.engine(engine);
             ingress = new IngressAdapter(
                 engine, events, new ReplyPublisher(engine, events, stream, egress), egress, counters, view);
@@ -185,6 +186,7 @@ public final class ExchangeService implements ClusteredService, StateAuditListen
             if (timeUnit != TimeUnit.NANOSECONDS) {
                 throw new IllegalStateException("log is stamped in " + timeUnit + ", must be NANOSECONDS");
             }
+            engine.raiseRuleLevel(ApplicationVersion.ruleLevel(appVersion));
             events.onLogEntry(timestamp);
         } catch (final Throwable failure) {
             throw failStop(failure);

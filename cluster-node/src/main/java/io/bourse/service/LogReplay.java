@@ -12,6 +12,7 @@ import io.aeron.cluster.codecs.SessionOpenEventDecoder;
 import io.aeron.cluster.codecs.TimerEventDecoder;
 import io.bourse.engine.Engine;
 import io.bourse.engine.EngineLimits;
+import io.bourse.engine.RuleLevel;
 import io.bourse.wire.EventFrame;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
@@ -72,7 +73,7 @@ public final class LogReplay implements StateAuditListener {
         final ServiceCounters counters = ServiceCounters.unpublished();
         final Egress egress = new Egress(counters.droppedReplies);
         events = new EventPublisher(stream, egress);
-        engine = new Engine(EngineLimits.defaults(), events);
+        engine = new Engine(EngineLimits.defaults(), events, RuleLevel.oldest());
         events.engine(engine);
         ingress = new IngressAdapter(engine, events, new ReplyPublisher(engine, events, stream, egress), egress, counters,
             new HousekeepingView());
@@ -184,6 +185,7 @@ public final class LogReplay implements StateAuditListener {
             }
             case NewLeadershipTermEventDecoder.TEMPLATE_ID -> {
                 newTerm.wrap(buffer, body, blockLength, version);
+                engine.raiseRuleLevel(ApplicationVersion.ruleLevel(newTerm.appVersion()));
                 events.onLogEntry(newTerm.timestamp());
             }
             case ClusterActionRequestDecoder.TEMPLATE_ID -> {

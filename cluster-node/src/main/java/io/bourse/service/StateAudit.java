@@ -25,7 +25,8 @@ final class StateAudit {
     static final int SNAPSHOT = 1;
     /**
      * Version of the hashes. It must be incremented when a new version of this program computes another hash for the same
-     * state, or publishes other events for the same effect. Members with different hash versions do not compare their hashes.
+     * state, or publishes other events for the same effect, at the same level of rules.
+     * Members with different hash versions do not compare their hashes.
      */
     static final int HASH_VERSION = 6;
 

@@ -46,6 +46,7 @@ class UpgradeTest {
             final int leader = gateway.leaderMemberId();
             TestCluster.await("snapshot", () -> ClusterNode.snapshot(cluster.dataDir(leader)));
             upgrade(cluster, gateway, (leader + 1) % 3);
+            TestCluster.await("snapshot of both versions", () -> ClusterNode.snapshot(cluster.dataDir(leader)));
             upgrade(cluster, gateway, (leader + 2) % 3);
             assertEquals(leader, gateway.leaderMemberId(), "nothing happened to it");
             upgrade(cluster, gateway, leader);
@@ -72,7 +73,7 @@ class UpgradeTest {
             }
             cluster.stopAll();
             final List<String> steps = cluster.assertAudited();
-            assertTrue(steps.toString().contains("from the snapshot at"), () -> "the older log was replayed: " + steps);
+            assertTrue(steps.toString().contains("from its beginning"), () -> "the older log was not replayed: " + steps);
         } finally {
             for (final Process process : older.values()) {
                 process.destroyForcibly().waitFor();

@@ -2,6 +2,7 @@ package io.bourse.service;
 
 import io.bourse.config.Version;
 import io.bourse.engine.EngineLimits;
+import io.bourse.engine.RuleLevel;
 import org.agrona.SemanticVersion;
 import org.agrona.concurrent.AgentTerminationException;
 import org.junit.jupiter.api.Test;
@@ -26,6 +27,17 @@ class ApplicationVersionTest {
         assertTrue(ApplicationVersion.isKnown(SemanticVersion.compose(0, 0, 1)), "before there were versions");
         assertFalse(ApplicationVersion.isKnown(SemanticVersion.compose(MAJOR, MINOR + 1, 0)));
         assertFalse(ApplicationVersion.isKnown(SemanticVersion.compose(MAJOR + 1, 0, 0)));
+    }
+
+    @Test
+    void shouldFollowLeadersWhoseRulesItHas() {
+        assertEquals(RuleLevel.V0_8, ApplicationVersion.ruleLevel(ApplicationVersion.parse("0.8.7")));
+        assertEquals(RuleLevel.newest(), ApplicationVersion.ruleLevel(ApplicationVersion.CURRENT));
+        assertTrue(ApplicationVersion.canFollow(ApplicationVersion.parse("0.8.0")));
+        assertFalse(ApplicationVersion.canFollow(ApplicationVersion.parse("0.4.0")));
+        assertFalse(ApplicationVersion.canFollow(SemanticVersion.compose(MAJOR, MINOR + 1, 0)));
+        assertTrue(ApplicationVersion.isBehind(SemanticVersion.compose(MAJOR, MINOR - 1, 255)));
+        assertFalse(ApplicationVersion.isBehind(SemanticVersion.compose(MAJOR, MINOR, 0)));
     }
 
     @Test

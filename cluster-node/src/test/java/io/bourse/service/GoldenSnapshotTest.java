@@ -10,6 +10,7 @@ import io.bourse.config.ClusterEndpoints;
 import io.bourse.engine.Engine;
 import io.bourse.engine.GoldenState;
 import io.bourse.engine.RecordKind;
+import io.bourse.engine.RuleLevel;
 import io.bourse.engine.StateDump;
 import io.bourse.engine.StateVisitor;
 import org.agrona.concurrent.IdleStrategy;
@@ -44,7 +45,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  */
 @Timeout(120)
 class GoldenSnapshotTest {
-    private static final Path FILE = Path.of("src/test/resources/snapshots/golden-8.bin");
+    private static final Path FILE = Path.of("src/test/resources/snapshots/golden-9.bin");
+    /** Written by release 0.8.0. */
+    private static final Path FILE_OF_0_8 = Path.of("src/test/resources/snapshots/golden-8.bin");
     /** A snapshot without a checksum, in an older record format. */
     private static final Path OLDER_FILE = Path.of("src/test/resources/snapshots/golden-2.bin");
     /** Current messages with an older record format. The older formats can no longer be written. */
@@ -95,6 +98,17 @@ class GoldenSnapshotTest {
         final byte[] written = join(write(GoldenState.engine()));
         assertTrue(golden().size() > 3, "records are cut within a message");
         assertArrayEquals(Files.readAllBytes(FILE), written, "the format has changed: see docs/SNAPSHOT.md");
+    }
+
+    @Test
+    void shouldWriteAndLoadTheBytesOfAnEarlierReleaseByItsRules() throws IOException {
+        assertArrayEquals(Files.readAllBytes(FILE_OF_0_8), join(write(GoldenState.engine(RuleLevel.V0_8))));
+
+        final Engine engine = GoldenState.emptyEngine();
+        load(read(FILE_OF_0_8), engine);
+
+        assertEquals(RuleLevel.V0_8, engine.ruleLevel());
+        assertArrayEquals(Files.readAllBytes(FILE_OF_0_8), join(write(engine)));
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.bourse.service;
 
 import io.aeron.cluster.client.AeronCluster;
+import io.aeron.cluster.codecs.NewLeadershipTermEventDecoder;
 import io.aeron.cluster.codecs.SessionCloseEventDecoder;
 import io.aeron.cluster.codecs.SessionMessageHeaderDecoder;
 import io.aeron.cluster.codecs.SessionOpenEventDecoder;
@@ -90,6 +91,12 @@ public final class OracleReplay {
             case TimerEventDecoder.TEMPLATE_ID -> execute(0, new Command(CommandKind.TIMER, new TimerEventDecoder()
                 .wrap(buffer, offset + CLUSTER_BODY, clusterHeader.blockLength(), clusterHeader.version()).timestamp(), 0,
                 new long[0]));
+            case NewLeadershipTermEventDecoder.TEMPLATE_ID -> {
+                final NewLeadershipTermEventDecoder term = new NewLeadershipTermEventDecoder()
+                    .wrap(buffer, offset + CLUSTER_BODY, clusterHeader.blockLength(), clusterHeader.version());
+                lockstep.execute(0, new Command(CommandKind.RULES, term.timestamp(), 0,
+                    new long[] {ApplicationVersion.ruleLevel(term.appVersion()).code()}));
+            }
             case SessionMessageHeaderDecoder.TEMPLATE_ID -> {
                 final SessionMessageHeaderDecoder session = new SessionMessageHeaderDecoder();
                 session.wrap(buffer, offset + CLUSTER_BODY, clusterHeader.blockLength(), clusterHeader.version());
@@ -97,7 +104,7 @@ public final class OracleReplay {
                 onMessage(principals.get(session.clusterSessionId()), session.timestamp());
             }
             default -> {
-                // Term and snapshot entries contain no command.
+                // Snapshot entries contain no command.
             }
         }
     }

@@ -2,6 +2,7 @@ package io.bourse.service;
 
 import io.bourse.engine.Engine;
 import io.bourse.engine.EngineLimits;
+import io.bourse.engine.RuleLevel;
 import io.bourse.schema.MessageHeaderEncoder;
 import io.bourse.schema.StateReportEncoder;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -95,11 +96,11 @@ class StateAuditTest implements StateAuditListener {
         assertEquals(List.of(), differences);
     }
 
-    /** Two program versions can compare state hashes only if these numbers are equal. */
+    /** Two program versions can compare state hashes only if these numbers are equal at the same level of rules. */
     @Test
     void shouldRaiseTheVersionOfHashesWithTheFormatOfTheState() {
         final long[] engineFormat = new long[1];
-        engine.accept(new io.bourse.engine.StateVisitor() {
+        new Engine(EngineLimits.defaults(), events, RuleLevel.V0_8).accept(new io.bourse.engine.StateVisitor() {
             @Override
             public void record(final io.bourse.engine.RecordKind kind) {
                 // Only the first field is looked at.

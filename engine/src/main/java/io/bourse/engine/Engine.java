@@ -24,6 +24,7 @@ public final class Engine {
     public static final int REPLACE_ONLY_UNFILLED = 4;
 
     private final EngineListener listener;
+    private final Rules rules;
     private final Hashing hashing = new Hashing();
     private final OpenOrders orders = new OpenOrders(hashing);
     private final InstrumentTable instruments;
@@ -55,9 +56,15 @@ public final class Engine {
     /** Hash of the loaded records if they were of an older format; else 0. */
     private long olderFormatHash;
 
-    /** Creates an engine without state. All members of a cluster must use the same limits. */
+    /** Creates an engine without state, with the newest rules. All members of a cluster must use the same limits. */
     public Engine(final EngineLimits limits, final EngineListener listener) {
+        this(limits, listener, RuleLevel.newest());
+    }
+
+    /** Creates an engine without state, to replay commands that were executed by the rules of a level. */
+    public Engine(final EngineLimits limits, final EngineListener listener, final RuleLevel level) {
         this.listener = listener;
+        rules = new Rules(level);
         instruments = new InstrumentTable(limits.instruments(), orders, listener, expiries);
         gateways = new Gateways(limits.gateways());
         ledger = new Ledger(limits, listener, hashing);
@@ -98,7 +105,19 @@ public final class Engine {
         accounts = new AccountOperations(cycle, ledger, accountCommands, transfers);
         markets = new MarketOperations(cycle, new Definitions(listener, ledger, instruments), instrumentCommands);
         state = new EngineState(ledger, instruments, orders, matcher, transfers, gateways,
-            blockedSessions, clientSessions, storage, nonces);
+            blockedSessions, clientSessions, storage, nonces, rules);
+    }
+
+    /** The rules by which commands are executed. */
+    public RuleLevel ruleLevel() {
+        return rules.level;
+    }
+
+    /** Executes all later commands by the rules of a level, unless newer ones are in force. There is no event. */
+    public void raiseRuleLevel(final RuleLevel level) {
+        if (!rules.since(level)) {
+            rules.level = level;
+        }
     }
 
     /** The commands for accounts and money. */
@@ -440,14 +459,18 @@ public final class Engine {
         state.accept(cycle.timestampNs, visitor);
     }
 
-    /** Loads the state into a new engine. Throws IllegalStateException if the records are invalid. */
+    /**
+     * Loads the state into a new engine, including its {@link #ruleLevel}. Throws IllegalStateException if the records are
+     * invalid.
+     */
     public void load(final StateSource source) {
         final EngineLoader loader = new EngineLoader(
             ledger, instruments, new OrderLoader(ledger, instruments, orders, expiries, triggered, matcher),
             matcher, transfers, gateways, blockedSessions, clientSessions, deadManTimers, hashing, storage, nonces);
         final HashedRecords records = new HashedRecords(source);
         cycle.timestampNs = loader.load(records);
-        olderFormatHash = loader.formatVersion() == EngineState.FORMAT_VERSION ? 0 : records.hash();
+        rules.level = loader.ruleLevel();
+        olderFormatHash = loader.formatVersion() == state.formatVersion() ? 0 : records.hash();
         expiries.nowNs = cycle.timestampNs;
     }
 

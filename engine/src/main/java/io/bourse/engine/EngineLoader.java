@@ -27,6 +27,7 @@ final class EngineLoader extends RecordReader {
     private long[] held = new long[1];
     private long timestampNs;
     private long formatVersion;
+    private RuleLevel ruleLevel = RuleLevel.V0_8;
     private long usedTransferIdCount;
 
     EngineLoader(
@@ -90,6 +91,11 @@ final class EngineLoader extends RecordReader {
         return formatVersion;
     }
 
+    /** Rules of the loaded state. */
+    RuleLevel ruleLevel() {
+        return ruleLevel;
+    }
+
     private void read(final RecordKind kind) {
         switch (kind) {
             case ENGINE -> engine();
@@ -151,6 +157,10 @@ final class EngineLoader extends RecordReader {
         if (formatVersion >= EngineState.NONCES_SINCE) {
             expected[RecordKind.NONCE.code()] = next();
             nonces.operators.floorMs = next();
+        }
+        if (formatVersion >= EngineState.RULES_SINCE) {
+            ruleLevel = RuleLevel.of(nextInt());
+            require(ruleLevel != null && ruleLevel != RuleLevel.V0_8, "the level of rules is not one of this format");
         }
     }
 

@@ -2,7 +2,7 @@ package io.bourse.engine;
 
 /** Writes the state, record by record in the order of {@link RecordKind}. {@link EngineLoader} reads the same records. */
 final class EngineState {
-    static final long FORMAT_VERSION = 8;
+    static final long FORMAT_VERSION = 9;
     /** The oldest format that is still read. */
     static final long OLDEST_FORMAT_VERSION = 2;
     /** First format with disk space reports. */
@@ -15,6 +15,8 @@ final class EngineState {
     static final long AUCTIONS_SINCE = 7;
     /** First format with nonces. */
     static final long NONCES_SINCE = 8;
+    /** First format with the level of rules. */
+    static final long RULES_SINCE = 9;
     /** Last format with answers to orders and with ended orders. */
     static final long ANSWERS_UNTIL = 3;
 
@@ -31,13 +33,14 @@ final class EngineState {
     private final ClientSessions clientSessions;
     private final DiskSpaceReports storage;
     private final Nonces nonces;
+    private final Rules rules;
 
     EngineState(
         final Ledger ledger, final InstrumentTable instruments,
         final OpenOrders orders, final Matcher matcher, final Transfers transfers,
         final Gateways gateways, final BlockedSessions blockedSessions,
         final ClientSessions clientSessions, final DiskSpaceReports storage,
-        final Nonces nonces) {
+        final Nonces nonces, final Rules rules) {
         this.ledger = ledger;
         this.instruments = instruments;
         this.orders = orders;
@@ -48,11 +51,20 @@ final class EngineState {
         this.clientSessions = clientSessions;
         this.storage = storage;
         this.nonces = nonces;
+        this.rules = rules;
+    }
+
+    /**
+     * The format that is written. By the rules of 0.8 it is that of release 0.8, so that members of both releases have the same
+     * snapshots and hashes during an upgrade.
+     */
+    long formatVersion() {
+        return rules.since(RuleLevel.V0_9) ? FORMAT_VERSION : NONCES_SINCE;
     }
 
     void accept(final long timestampNs, final StateVisitor visitor) {
         visitor.record(RecordKind.ENGINE);
-        visitor.field("formatVersion", FORMAT_VERSION);
+        visitor.field("formatVersion", formatVersion());
         visitor.field("timestampNs", timestampNs);
         visitor.field("lastOrderId", matcher.lastOrderId);
         visitor.field("lastWithdrawalId", transfers.lastWithdrawalId);
@@ -72,6 +84,9 @@ final class EngineState {
         visitor.field("instrumentChangeCount", instrumentChangeCount());
         visitor.field("nonceCount", nonces.count());
         visitor.field("operatorNonceFloorMs", nonces.operators.floorMs);
+        if (rules.since(RuleLevel.V0_9)) {
+            visitor.field("ruleLevel", rules.level.code());
+        }
         gateways(visitor);
         assets(visitor);
         for (int i = 1; i <= instruments.count(); i++) {

@@ -55,6 +55,7 @@ class EngineEnumsTest {
         assertLookup(RecordKind.values(), RecordKind::code, RecordKind::of);
         assertLookup(OrderLocation.values(), OrderLocation::code, OrderLocation::of);
         assertLookup(Pricing.values(), Pricing::code, Pricing::of);
+        assertLookup(RuleLevel.values(), RuleLevel::code, RuleLevel::of);
         assertLookup(AccountBlock.values(), AccountBlock::code, AccountBlock::of);
     }
 

@@ -42,6 +42,17 @@ class EngineLoaderTest {
     }
 
     @Test
+    void shouldKeepTheLevelOfRulesAndNeverLowerIt() throws IOException {
+        final Engine loaded = load(Snapshot.of(GoldenState.engine(RuleLevel.V0_8)));
+        assertEquals(RuleLevel.V0_8, loaded.ruleLevel());
+
+        loaded.raiseRuleLevel(RuleLevel.V0_9);
+        loaded.raiseRuleLevel(RuleLevel.V0_8);
+
+        assertEquals(RuleLevel.V0_9, load(Snapshot.of(loaded)).ruleLevel());
+    }
+
+    @Test
     void shouldHashEveryField() {
         final long hash = engine.stateHash();
         final Snapshot snapshot = Snapshot.of(engine);
@@ -150,7 +161,9 @@ class EngineLoaderTest {
     @Test
     void shouldRefuseSettingsThatNobodyCanHaveMade() {
         refuses("the first record is kind=3", snapshot -> snapshot.records.subList(0, 3).clear());
-        refuses("format version=9", RecordKind.ENGINE, "formatVersion", 9);
+        refuses("format version=10", RecordKind.ENGINE, "formatVersion", 10);
+        refuses("the level of rules", RecordKind.ENGINE, "ruleLevel", 8);
+        refuses("the level of rules", RecordKind.ENGINE, "ruleLevel", 10);
         refuses("gatewayId=9 is there twice", RecordKind.GATEWAY, "gatewayId", 9);
         refuses("assetId=2 follows 0", RecordKind.ASSET, "assetId", 2);
         refuses("is not an int", RecordKind.ASSET, "decimals", 1L << 32);

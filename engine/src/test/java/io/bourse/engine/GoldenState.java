@@ -11,7 +11,13 @@ public final class GoldenState {
 
     /** An engine that has executed the commands. */
     public static Engine engine() throws IOException {
+        return engine(RuleLevel.newest());
+    }
+
+    /** An engine that has executed the commands by the rules of a level. */
+    public static Engine engine(final RuleLevel level) throws IOException {
         final ScenarioDriver driver = new ScenarioDriver();
+        driver.ruleLevel = level;
         try (InputStream commands = GoldenState.class.getResourceAsStream("/golden-state.txt")) {
             new String(commands.readAllBytes(), StandardCharsets.US_ASCII).lines().filter(line -> !line.startsWith("#"))
                 .forEach(driver::execute);

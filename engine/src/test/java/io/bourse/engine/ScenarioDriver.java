@@ -18,6 +18,8 @@ final class ScenarioDriver {
     Engine engine;
     private final Map<String, Long> accountIds = new TreeMap<>(Map.of("operator", 0L));
     private EngineLimits limits;
+    /** Rules of a new engine, unless its limits name others. */
+    RuleLevel ruleLevel = RuleLevel.newest();
     private String[] words;
 
     ScenarioDriver() {
@@ -25,7 +27,7 @@ final class ScenarioDriver {
     }
 
     ScenarioDriver(final EngineLimits limits) {
-        start(limits);
+        start(limits, ruleLevel);
     }
 
     /** Executes a command and returns its events, one per line. */
@@ -39,6 +41,7 @@ final class ScenarioDriver {
             case "limits" -> limits();
             case "given" -> given(words[1]);
             case "logon" -> logon();
+            case "rules" -> engine.raiseRuleLevel(RuleLevel.of(Integer.parseInt(words[1])));
             case "snapshot" -> snapshot();
             case "dump" -> dump();
             case "gateway-closed" -> engine.gatewayClosed(Integer.parseInt(words[1]), header.timestampNs);
@@ -57,9 +60,9 @@ final class ScenarioDriver {
         return List.copyOf(listener.lines);
     }
 
-    private void start(final EngineLimits newLimits) {
+    private void start(final EngineLimits newLimits, final RuleLevel level) {
         limits = newLimits;
-        engine = new Engine(newLimits, listener);
+        engine = new Engine(newLimits, listener, level);
         header.gatewayId = GATEWAY_ID;
         engine.gatewayLogon(header, 1);
         listener.lines.clear();
@@ -168,7 +171,8 @@ final class ScenarioDriver {
             integer("expiries", all.expiriesPerCommand()), integer("triggers", all.triggersPerCommand()),
             integer("sub-accounts", all.subAccounts()), integer("withdrawals-per-account", all.pendingWithdrawalsPerAccount()),
             integer("trailing-per-account", all.trailingOrdersPerAccount()), integer("supply-shares", all.supplyShares()),
-            integer("nonces", all.nonces()), integer("nonces-per-account", all.noncesPerAccount())));
+            integer("nonces", all.nonces()), integer("nonces-per-account", all.noncesPerAccount())),
+            RuleLevel.of(integer("rules", ruleLevel.code())));
     }
 
     private void logon() {

@@ -1,5 +1,7 @@
 package io.bourse.node.recording;
 
+import io.aeron.cluster.codecs.MessageHeaderDecoder;
+import io.aeron.cluster.codecs.SnapshotMarkerDecoder;
 import io.bourse.node.exit.NodeException;
 import io.bourse.node.recording.MemberRecordings.Range;
 import io.bourse.node.recording.MemberRecordings.Snapshot;
@@ -191,7 +193,7 @@ public final class ClusterAudit {
         for (final Snapshot mine : one.snapshots()) {
             for (final Snapshot theirs : other.snapshots()) {
                 if (mine.logPosition() == theirs.logPosition()) {
-                    final boolean isSame = one.messages(mine).equals(other.messages(theirs));
+                    final boolean isSame = withoutMarkers(one.messages(mine)).equals(withoutMarkers(other.messages(theirs)));
                     final String pair = "snapshots of members " + one.memberId() + " and " + other.memberId() +
                         " at log position " + mine.logPosition();
                     if (isSame) {
@@ -202,6 +204,13 @@ public final class ClusterAudit {
                 }
             }
         }
+    }
+
+    /** Aeron's markers hold the version of the member, and that differs between members during an upgrade. */
+    private static List<DirectBuffer> withoutMarkers(final List<DirectBuffer> messages) {
+        final MessageHeaderDecoder header = new MessageHeaderDecoder();
+        return messages.stream().filter(message -> header.wrap(message, 0).schemaId() != MessageHeaderDecoder.SCHEMA_ID ||
+            header.templateId() != SnapshotMarkerDecoder.TEMPLATE_ID).toList();
     }
 
     /** The member with the most events. Its log contains the commands that caused them. */

@@ -15,6 +15,7 @@ import org.agrona.SemanticVersion;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -53,18 +54,28 @@ public final class RemoteMembers {
 
     /** Restarts every member, the leader last. */
     public void restartAll() {
-        final int leader = awaitLeader(member -> true);
-        members().filter(member -> member != leader).forEach(this::restart);
-        restart(leader);
+        final List<Integer> waiting = new ArrayList<>(members().boxed().toList());
+        while (!waiting.isEmpty()) {
+            final int leader = awaitLeader(member -> true);
+            final Integer next = waiting.stream().filter(member -> member != leader).findFirst().orElse(leader);
+            restart(next);
+            waiting.remove(next);
+        }
     }
 
+    /** Restarts a member, which may upgrade it. Older members end under a newer leader, so the leader must be the last. */
     public void restart(final int member) {
-        final String installed = SemanticVersion.toString(ApplicationVersion.CURRENT);
-        members().mapToObj(this::state).flatMap(Optional::stream).filter(MemberState::isActive).map(MemberState::version)
-            .filter(running -> !installed.startsWith(running.substring(0, running.lastIndexOf('.') + 1))).forEach(running -> {
-                throw new StartupException("the members run version " + running + ", which cannot run beside " + installed
-                    + " of this host; see Upgrade in docs/OPERATIONS.md");
-            });
+        final boolean isLeader = members().anyMatch(id -> id == member && state(id).filter(MemberState::isLeader).isPresent());
+        members().forEach(other -> state(other).filter(MemberState::isActive).map(MemberState::version).ifPresent(running -> {
+            if (!ApplicationVersion.canFollow(ApplicationVersion.parse(running))) {
+                throw new StartupException("the members run version " + running + ", which cannot run beside "
+                    + SemanticVersion.toString(ApplicationVersion.CURRENT) + " of this host; see Upgrade in docs/OPERATIONS.md");
+            }
+            if (isLeader && other != member && ApplicationVersion.isBehind(ApplicationVersion.parse(running))) {
+                throw new StartupException("member " + member + " leads and is upgraded last: member " + other
+                    + " still runs version " + running + "; install the new version on its host and restart it first");
+            }
+        }));
         maintain(member, ControlPort.Action.RESTART, TIMEOUT_MS);
     }
 

@@ -130,7 +130,8 @@ class BadInputTest {
     }
 
     private void check(final Command command, final NaiveEngine oracle, final EngineDriver driver) {
-        if (command.kind() == CommandKind.LOGON || command.kind() == CommandKind.GATEWAY_CLOSED) {
+        if (command.kind() == CommandKind.LOGON || command.kind() == CommandKind.GATEWAY_CLOSED ||
+            command.kind() == CommandKind.RULES) {
             return;
         }
         if (command.kind() == CommandKind.STORAGE) {

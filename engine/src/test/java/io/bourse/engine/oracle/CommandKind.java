@@ -46,7 +46,8 @@ public enum CommandKind {
         "maker", "taker", "range", "band", "band-mode", "window", "interruption"),
     REFERENCE_PRICE("#instrument", "price"),
     INSTRUMENT_STATE("#instrument", "#state"),
-    STORAGE("#member", "#members", "?low");
+    STORAGE("#member", "#members", "?low"),
+    RULES("#level");
 
     static final CommandKind[] VALUES = values();
 

@@ -10,6 +10,9 @@ import io.bourse.engine.InstrumentRule;
 import io.bourse.engine.MassQuoteRequest;
 import io.bourse.engine.OrderListRequest;
 import io.bourse.engine.OrderRequest;
+import io.bourse.engine.RuleLevel;
+
+import java.util.Objects;
 
 /** Executes commands on the real engine and records its events. */
 final class EngineDriver {
@@ -26,7 +29,7 @@ final class EngineDriver {
     private final InstrumentChange change = new InstrumentChange();
 
     EngineDriver(final EngineLimits limits) {
-        engine = new Engine(limits, recorder);
+        engine = new Engine(limits, recorder, RuleLevel.oldest());
     }
 
     /** Executes a command and leaves its events in the recorder's log. */
@@ -49,6 +52,8 @@ final class EngineDriver {
             if (!engine.gatewayLogon(header, it[1])) {
                 recorder.log.add(EventKind.LOGON_REFUSED, it[0], it[1]);
             }
+        } else if (command.kind() == CommandKind.RULES) {
+            engine.raiseRuleLevel(Objects.requireNonNullElse(RuleLevel.of((int) it[0]), RuleLevel.oldest()));
         } else if (command.kind() == CommandKind.STORAGE) {
             if (!engine.storage((int) it[0], (int) it[1], it[2] != 0)) {
                 recorder.log.add(EventKind.STORAGE_REFUSED, it[0], it[1]);

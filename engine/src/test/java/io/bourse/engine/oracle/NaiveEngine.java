@@ -57,6 +57,8 @@ final class NaiveEngine {
         state.log.clear();
         if (command.kind() == CommandKind.LOGON) {
             logon(command);
+        } else if (command.kind() == CommandKind.RULES) {
+            raiseRules(command.intField(0));
         } else if (command.kind() == CommandKind.STORAGE) {
             storage(command.intField(0), command.intField(1), command.field(2) != 0);
         } else if (command.kind() == CommandKind.GATEWAY_CLOSED) {
@@ -89,6 +91,12 @@ final class NaiveEngine {
             result.report = ++state.account(command.accountId()).reports;
         }
         result.write(state.log, reason);
+    }
+
+    private void raiseRules(final int level) {
+        if (level == 9 && !state.hasRulesOf9()) {
+            state.rules = level;
+        }
     }
 
     /** Handles a storage report. It has no account or gateway and does not run due work. */

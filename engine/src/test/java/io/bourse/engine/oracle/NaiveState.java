@@ -35,6 +35,8 @@ final class NaiveState {
     /** Cluster members that are low on disk space. */
     final Set<Integer> lowMembers = new TreeSet<>();
     int members;
+    /** Code of the level of rules. */
+    int rules = 8;
     long nowNs;
     long lastOrderId;
     long lastTurn;
@@ -42,6 +44,10 @@ final class NaiveState {
     /** Returns whether fewer than a majority of members have enough disk space. */
     boolean isStorageLow() {
         return members > 0 && members - lowMembers.size() < members / 2 + 1;
+    }
+
+    boolean hasRulesOf9() {
+        return rules >= 9;
     }
 
     NaiveState(final EngineLimits limits) {

@@ -22,7 +22,7 @@ final class ScenarioText {
     /** Commands without their events: {@code -Dscenarios.rewrite=true} fills them in. */
     static String of(final EngineLimits limits, final List<Command> commands) {
         final StringBuilder text = new StringBuilder();
-        text.append("limits accounts=").append(limits.accounts()).append(" assets=").append(limits.assets())
+        text.append("limits rules=8 accounts=").append(limits.accounts()).append(" assets=").append(limits.assets())
             .append(" instruments=").append(limits.instruments()).append(" orders=").append(limits.openOrders())
             .append(" orders-per-account=").append(limits.openOrdersPerAccount()).append(" levels=").append(limits.levels())
             .append(" gateways=").append(limits.gateways()).append(" transfers-in-total=").append(limits.rememberedTransfers())
@@ -53,6 +53,7 @@ final class ScenarioText {
             case LOGON -> "logon " + it[0] + " epoch=" + it[1];
             case MALFORMED -> "malformed " + account;
             case TIMER -> "timer";
+            case RULES -> it[0] == 9 ? "rules 9" : null;
             case STORAGE -> "storage " + it[0] + " " + (it[2] != 0 ? "low" : "ok") + " of=" + it[1];
             case NEW_ORDER, REPLACE, CANCEL, AMEND -> orderLine(command);
             case NEW_ORDER_LIST -> listLine(command);

@@ -1,0 +1,45 @@
+package io.bourse.engine;
+
+/**
+ * The rules of a release. A log must be replayed by the rules with which it was first executed, so the engine keeps those of
+ * earlier releases. The differences are in docs/ENGINE.md section 23.
+ */
+public enum RuleLevel {
+    /** Release 0.8. */
+    V0_8(8),
+    /** Release 0.9. */
+    V0_9(9);
+
+    private static final RuleLevel[] ALL = values();
+
+    private final int code;
+
+    RuleLevel(final int code) {
+        this.code = code;
+    }
+
+    /** The level at which an exchange without a snapshot begins to replay its log. */
+    public static RuleLevel oldest() {
+        return ALL[0];
+    }
+
+    /** The rules of this release. */
+    public static RuleLevel newest() {
+        return ALL[ALL.length - 1];
+    }
+
+    /** Stable code, as in snapshots; it rises with the level. */
+    public int code() {
+        return code;
+    }
+
+    /** The value of a code; null when there is none. */
+    public static RuleLevel of(final int code) {
+        for (final RuleLevel level : ALL) {
+            if (level.code == code) {
+                return level;
+            }
+        }
+        return null;
+    }
+}
