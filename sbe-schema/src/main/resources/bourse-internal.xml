@@ -187,6 +187,11 @@
       <validValue name="SETTLED">1</validValue>
       <validValue name="REJECTED">2</validValue>
     </enum>
+    <enum name="ExchangeKind" encodingType="uint8" description="Whether the money of the exchange is real">
+      <validValue name="UNDECIDED">0</validValue>
+      <validValue name="DEMO">1</validValue>
+      <validValue name="REAL">2</validValue>
+    </enum>
     <enum name="ResultCode" encodingType="uint16" description="0 or the reject reason; codes never change">
       <validValue name="OK">0</validValue>
       <validValue name="MALFORMED">1</validValue>
@@ -244,6 +249,7 @@
       <validValue name="ORDER_ALREADY_TRADED">70</validValue>
       <validValue name="PRICE_OFF_STEP">71</validValue>
       <validValue name="QUANTITY_OFF_STEP">72</validValue>
+      <validValue name="WRONG_EXCHANGE_KIND">73</validValue>
     </enum>
   </types>
 
@@ -470,6 +476,19 @@
     <field name="timestampMs" id="3" type="int64" description="Time that the client gave the request"/>
   </sbe:message>
 
+  <!-- Commands from id 60 on exist only by the rules of 0.9. They are dropped while a member of 0.8 leads. -->
+
+  <sbe:message name="DeclareExchangeKind" id="60" description="Operator only. The first declaration holds for ever">
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="kind" id="2" type="ExchangeKind" description="DEMO or REAL"/>
+  </sbe:message>
+  <sbe:message name="DepositPlayMoney" id="61" description="A Deposit that a real exchange rejects">
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="idempotencyId" id="2" type="id128"/>
+    <field name="amount" id="3" type="int64"/>
+    <field name="assetId" id="4" type="int32"/>
+  </sbe:message>
+
   <!-- ======== queries: through the log, so that they see everything acknowledged before; change nothing ======== -->
 
   <sbe:message name="QueryBalances" id="30">
@@ -490,6 +509,9 @@
     <field name="assetId" id="2" type="int32"/>
   </sbe:message>
   <sbe:message name="QueryStateHash" id="34" description="Operator only">
+    <field name="header" id="1" type="commandHeader"/>
+  </sbe:message>
+  <sbe:message name="QueryExchangeKind" id="35" description="Not answered while a member of 0.8 leads">
     <field name="header" id="1" type="commandHeader"/>
   </sbe:message>
 
@@ -588,6 +610,10 @@
     <field name="logPosition" id="4" type="int64"/>
     <field name="openOrderCount" id="5" type="int64"/>
     <field name="accountCount" id="6" type="int64"/>
+  </sbe:message>
+  <sbe:message name="ExchangeKindReply" id="56">
+    <field name="correlationId" id="1" type="int64"/>
+    <field name="kind" id="2" type="ExchangeKind"/>
   </sbe:message>
 
   <!-- ======== events: recorded in packets, one or more for a command; each by itself in the egress answer ======== -->

@@ -8,9 +8,11 @@ import io.bourse.schema.BlockAccountDecoder;
 import io.bourse.schema.BlockSessionDecoder;
 import io.bourse.schema.ChangeInstrumentDecoder;
 import io.bourse.schema.CreateAccountDecoder;
+import io.bourse.schema.DeclareExchangeKindDecoder;
 import io.bourse.schema.DefineAssetDecoder;
 import io.bourse.schema.DefineInstrumentDecoder;
 import io.bourse.schema.DepositDecoder;
+import io.bourse.schema.DepositPlayMoneyDecoder;
 import io.bourse.schema.FinishWithdrawalDecoder;
 import io.bourse.schema.Id128Decoder;
 import io.bourse.schema.MessageHeaderDecoder;
@@ -36,6 +38,8 @@ final class AccountCommandAdapter {
     private static final int HEADER_LENGTH = MessageHeaderDecoder.ENCODED_LENGTH;
 
     private final DepositDecoder deposit = new DepositDecoder();
+    private final DepositPlayMoneyDecoder playMoney = new DepositPlayMoneyDecoder();
+    private final DeclareExchangeKindDecoder declareKind = new DeclareExchangeKindDecoder();
     private final RequestWithdrawalDecoder requestWithdrawal = new RequestWithdrawalDecoder();
     private final FinishWithdrawalDecoder finishWithdrawal = new FinishWithdrawalDecoder();
     private final TransferDecoder transfer = new TransferDecoder();
@@ -63,7 +67,8 @@ final class AccountCommandAdapter {
     boolean execute(final CommandHeader header, final DirectBuffer message, final int blockLength, final int version) {
         return switch (header.commandTemplateId) {
             case DepositDecoder.TEMPLATE_ID, RequestWithdrawalDecoder.TEMPLATE_ID, FinishWithdrawalDecoder.TEMPLATE_ID,
-                TransferDecoder.TEMPLATE_ID -> executeMoney(header, message, blockLength, version);
+                TransferDecoder.TEMPLATE_ID, DepositPlayMoneyDecoder.TEMPLATE_ID, DeclareExchangeKindDecoder.TEMPLATE_ID ->
+                executeMoney(header, message, blockLength, version);
             case CreateAccountDecoder.TEMPLATE_ID, BlockAccountDecoder.TEMPLATE_ID, BlockSessionDecoder.TEMPLATE_ID,
                 SetAccountSettingsDecoder.TEMPLATE_ID, SetFeeAssetDecoder.TEMPLATE_ID, UseNonceDecoder.TEMPLATE_ID ->
                 executeAccount(header, message, blockLength, version);
@@ -79,6 +84,12 @@ final class AccountCommandAdapter {
                 final Id128Decoder id = deposit.idempotencyId();
                 engine.accounts().deposit(header, deposit.assetId(), deposit.amount(), id.high(), id.low());
             }
+            case DepositPlayMoneyDecoder.TEMPLATE_ID -> {
+                final Id128Decoder id = playMoney.wrap(message, HEADER_LENGTH, blockLength, version).idempotencyId();
+                engine.accounts().depositPlayMoney(header, playMoney.assetId(), playMoney.amount(), id.high(), id.low());
+            }
+            case DeclareExchangeKindDecoder.TEMPLATE_ID -> engine.accounts().declareExchangeKind(
+                header, declareKind.wrap(message, HEADER_LENGTH, blockLength, version).kindRaw());
             case RequestWithdrawalDecoder.TEMPLATE_ID -> {
                 requestWithdrawal.wrap(message, HEADER_LENGTH, blockLength, version);
                 final Id128Decoder id = requestWithdrawal.idempotencyId();

@@ -11,6 +11,7 @@ import io.bourse.schema.MassQuoteDecoder;
 import io.bourse.schema.MessageHeaderDecoder;
 import io.bourse.schema.QueryAssetTotalsDecoder;
 import io.bourse.schema.QueryBalancesDecoder;
+import io.bourse.schema.QueryExchangeKindDecoder;
 import io.bourse.schema.QueryOpenOrdersDecoder;
 import io.bourse.schema.QueryOrderDecoder;
 import io.bourse.schema.QueryStateHashDecoder;
@@ -88,7 +89,7 @@ final class IngressAdapter {
             } else {
                 counters.droppedMessages.increment();
             }
-        } else if (templateId >= QueryBalancesDecoder.TEMPLATE_ID) {
+        } else if (SchemaVersions.isQuery(templateId)) {
             if (isWhole) {
                 onQuery(session, templateId);
             } else {
@@ -146,7 +147,8 @@ final class IngressAdapter {
         version = messageHeader.version();
         final int templateId = messageHeader.templateId();
         if (messageHeader.schemaId() != MessageHeaderDecoder.SCHEMA_ID || blockLength < COMMAND_HEADER_LENGTH ||
-            SchemaVersions.blockLength(templateId, version) == SchemaVersions.UNKNOWN) {
+            SchemaVersions.blockLength(templateId, version) == SchemaVersions.UNKNOWN ||
+            !SchemaVersions.exists(templateId, engine.ruleLevel())) {
             return false;
         }
         commandHeader.wrap(message, HEADER_LENGTH);
@@ -222,6 +224,7 @@ final class IngressAdapter {
                 replies.assetTotals(session, header, queryAssetTotals.assetId());
             }
             case QueryStateHashDecoder.TEMPLATE_ID -> replies.stateHash(session, header);
+            case QueryExchangeKindDecoder.TEMPLATE_ID -> replies.exchangeKind(session, header);
             default -> throw new IllegalStateException("templateId=" + templateId);
         }
     }

@@ -9,6 +9,8 @@ import io.bourse.engine.Engine;
 import io.bourse.engine.Order;
 import io.bourse.schema.AssetTotalsReplyEncoder;
 import io.bourse.schema.BalancesReplyEncoder;
+import io.bourse.schema.ExchangeKind;
+import io.bourse.schema.ExchangeKindReplyEncoder;
 import io.bourse.schema.GatewayLogonReplyEncoder;
 import io.bourse.schema.MessageHeaderEncoder;
 import io.bourse.schema.OrderType;
@@ -39,6 +41,7 @@ final class ReplyPublisher {
     private final OrdersReplyEncoder ordersReply = new OrdersReplyEncoder();
     private final AssetTotalsReplyEncoder assetTotalsReply = new AssetTotalsReplyEncoder();
     private final StateHashReplyEncoder stateHashReply = new StateHashReplyEncoder();
+    private final ExchangeKindReplyEncoder kindReply = new ExchangeKindReplyEncoder();
     private final AssetTotals totals = new AssetTotals();
     private final Engine engine;
     private final EventPublisher events;
@@ -163,6 +166,13 @@ final class ReplyPublisher {
             .openOrderCount(engine.openOrderCount())
             .accountCount(engine.accountCount());
         egress.send(session, buffer, HEADER_LENGTH + stateHashReply.encodedLength());
+    }
+
+    void exchangeKind(final ClientSession session, final CommandHeader header) {
+        kindReply.wrapAndApplyHeader(buffer, 0, messageHeader)
+            .correlationId(header.correlationId)
+            .kind(ExchangeKind.get((short) engine.exchangeKind().code()));
+        egress.send(session, buffer, HEADER_LENGTH + kindReply.encodedLength());
     }
 
     private boolean hasBalance(final long accountId, final int assetId) {

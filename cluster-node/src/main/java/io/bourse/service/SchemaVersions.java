@@ -1,6 +1,7 @@
 package io.bourse.service;
 
 import io.bourse.engine.Engine;
+import io.bourse.engine.RuleLevel;
 import io.bourse.schema.AmendOrderDecoder;
 import io.bourse.schema.BlockAccountDecoder;
 import io.bourse.schema.BlockSessionDecoder;
@@ -9,9 +10,11 @@ import io.bourse.schema.CancelOrderDecoder;
 import io.bourse.schema.CancelOrderListDecoder;
 import io.bourse.schema.ChangeInstrumentDecoder;
 import io.bourse.schema.CreateAccountDecoder;
+import io.bourse.schema.DeclareExchangeKindDecoder;
 import io.bourse.schema.DefineAssetDecoder;
 import io.bourse.schema.DefineInstrumentDecoder;
 import io.bourse.schema.DepositDecoder;
+import io.bourse.schema.DepositPlayMoneyDecoder;
 import io.bourse.schema.EndSessionDecoder;
 import io.bourse.schema.FinishWithdrawalDecoder;
 import io.bourse.schema.GatewayLogonDecoder;
@@ -21,6 +24,7 @@ import io.bourse.schema.NewOrderListDecoder;
 import io.bourse.schema.OpenSessionDecoder;
 import io.bourse.schema.QueryAssetTotalsDecoder;
 import io.bourse.schema.QueryBalancesDecoder;
+import io.bourse.schema.QueryExchangeKindDecoder;
 import io.bourse.schema.QueryOpenOrdersDecoder;
 import io.bourse.schema.QueryOrderDecoder;
 import io.bourse.schema.QueryStateHashDecoder;
@@ -72,6 +76,16 @@ final class SchemaVersions {
         };
     }
 
+    /** Whether a message of a gateway is a query. All others but the logon are sequenced. */
+    static boolean isQuery(final int templateId) {
+        return templateId >= QueryBalancesDecoder.TEMPLATE_ID && templateId <= QueryExchangeKindDecoder.TEMPLATE_ID;
+    }
+
+    /** Whether a message of a gateway exists at a level of rules. Members of 0.8 drop the others, so all members must. */
+    static boolean exists(final int templateId, final RuleLevel level) {
+        return templateId <= QueryStateHashDecoder.TEMPLATE_ID || level != RuleLevel.V0_8;
+    }
+
     private static int rareBlockLength(final int templateId) {
         return switch (templateId) {
             case GatewayLogonDecoder.TEMPLATE_ID -> GatewayLogonDecoder.BLOCK_LENGTH;
@@ -98,6 +112,9 @@ final class SchemaVersions {
             case QueryOpenOrdersDecoder.TEMPLATE_ID -> QueryOpenOrdersDecoder.BLOCK_LENGTH;
             case QueryAssetTotalsDecoder.TEMPLATE_ID -> QueryAssetTotalsDecoder.BLOCK_LENGTH;
             case QueryStateHashDecoder.TEMPLATE_ID -> QueryStateHashDecoder.BLOCK_LENGTH;
+            case QueryExchangeKindDecoder.TEMPLATE_ID -> QueryExchangeKindDecoder.BLOCK_LENGTH;
+            case DeclareExchangeKindDecoder.TEMPLATE_ID -> DeclareExchangeKindDecoder.BLOCK_LENGTH;
+            case DepositPlayMoneyDecoder.TEMPLATE_ID -> DepositPlayMoneyDecoder.BLOCK_LENGTH;
             default -> UNKNOWN;
         };
     }

@@ -10,8 +10,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** Checks that the fuzz and bad input tests cover every command and field of the schema. */
 class CommandKindTest {
-    /** Template ids from this one on are not commands. */
-    private static final int FIRST_QUERY = 30;
     /** In the schema a replacement has no instrument and no side: they are those of its original. */
     private static final int NOT_IN_A_REPLACE = 2;
     /** The two fields of the quote group's header are read only by the adapter. */
@@ -30,7 +28,8 @@ class CommandKindTest {
         Map.entry("DefineInstrument", CommandKind.DEFINE_INSTRUMENT),
         Map.entry("SetInstrumentState", CommandKind.INSTRUMENT_STATE), Map.entry("Transfer", CommandKind.TRANSFER),
         Map.entry("BlockAccount", CommandKind.BLOCK_ACCOUNT), Map.entry("BlockSession", CommandKind.BLOCK_SESSION),
-        Map.entry("UseNonce", CommandKind.USE_NONCE),
+        Map.entry("UseNonce", CommandKind.USE_NONCE), Map.entry("DepositPlayMoney", CommandKind.PLAY_MONEY),
+        Map.entry("DeclareExchangeKind", CommandKind.DECLARE_KIND),
         Map.entry("SetFeeAsset", CommandKind.FEE_ASSET), Map.entry("SetReferencePrice", CommandKind.REFERENCE_PRICE),
         Map.entry("ChangeInstrument", CommandKind.CHANGE_INSTRUMENT),
         Map.entry("SetAccountSettings", CommandKind.ACCOUNT_SETTINGS), Map.entry("SetFeeRates", CommandKind.FEE_RATES));
@@ -39,7 +38,7 @@ class CommandKindTest {
     void shouldHaveEveryFieldOfEveryCommandOfTheSchema() {
         final Map<String, Integer> schema = new TreeMap<>();
         for (final CommandSchema.Message message : CommandSchema.messages()) {
-            if (message.templateId() < FIRST_QUERY && !"GatewayLogon".equals(message.name())) {
+            if (!SchemaVersions.isQuery(message.templateId()) && !"GatewayLogon".equals(message.name())) {
                 schema.put(message.name(), message.fields().size() - message.headerFields());
             }
         }

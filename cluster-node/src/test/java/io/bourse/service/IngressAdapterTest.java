@@ -2,7 +2,10 @@ package io.bourse.service;
 
 import io.bourse.engine.EngineLimits;
 import io.bourse.engine.Order;
+import io.bourse.engine.RuleLevel;
 import io.bourse.schema.CancelAllEncoder;
+import io.bourse.schema.DeclareExchangeKindEncoder;
+import io.bourse.schema.ExchangeKind;
 import io.bourse.schema.MessageHeaderEncoder;
 import io.bourse.schema.NewOrderEncoder;
 import io.bourse.schema.OrderType;
@@ -87,6 +90,23 @@ class IngressAdapterTest {
         downgrade(BLOCK_OF_CANCEL_ALL_0);
         assertEquals(1, bench.result().count());
         assertNull(bench.engine.nextOpenOrder(1, 0, 0));
+    }
+
+    @Test
+    void shouldDropNewCommandsAsTheOlderLeaderDoes() {
+        final ServiceBench older = new ServiceBench(EngineLimits.defaults(), RuleLevel.V0_8);
+        final var declare = new DeclareExchangeKindEncoder().wrapAndApplyHeader(older.message, 0, older.messageHeader);
+        older.header(declare.kind(ExchangeKind.REAL).header(), 0);
+        final long hash = older.engine.stateHash();
+        final long eventCount = older.eventCount;
+
+        older.deliver(ServiceBench.HEADER_LENGTH + DeclareExchangeKindEncoder.BLOCK_LENGTH);
+        assertEquals(hash, older.engine.stateHash());
+        assertEquals(eventCount, older.eventCount);
+
+        older.engine.raiseRuleLevel(RuleLevel.V0_9);
+        older.deliver(ServiceBench.HEADER_LENGTH + DeclareExchangeKindEncoder.BLOCK_LENGTH);
+        assertEquals(io.bourse.engine.ExchangeKind.REAL, older.engine.exchangeKind());
     }
 
     @Test

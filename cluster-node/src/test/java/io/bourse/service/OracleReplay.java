@@ -8,6 +8,7 @@ import io.aeron.cluster.codecs.SessionOpenEventDecoder;
 import io.aeron.cluster.codecs.TimerEventDecoder;
 import io.bourse.config.Principal;
 import io.bourse.engine.EngineLimits;
+import io.bourse.engine.RuleLevel;
 import io.bourse.engine.oracle.Command;
 import io.bourse.engine.oracle.CommandKind;
 import io.bourse.engine.oracle.Lockstep;
@@ -20,9 +21,11 @@ import io.bourse.schema.CancelOrderListDecoder;
 import io.bourse.schema.ChangeInstrumentDecoder;
 import io.bourse.schema.CommandHeaderDecoder;
 import io.bourse.schema.CreateAccountDecoder;
+import io.bourse.schema.DeclareExchangeKindDecoder;
 import io.bourse.schema.DefineAssetDecoder;
 import io.bourse.schema.DefineInstrumentDecoder;
 import io.bourse.schema.DepositDecoder;
+import io.bourse.schema.DepositPlayMoneyDecoder;
 import io.bourse.schema.EndSessionDecoder;
 import io.bourse.schema.FinishWithdrawalDecoder;
 import io.bourse.schema.GatewayLogonDecoder;
@@ -32,7 +35,6 @@ import io.bourse.schema.MessageHeaderDecoder;
 import io.bourse.schema.NewOrderDecoder;
 import io.bourse.schema.NewOrderListDecoder;
 import io.bourse.schema.OpenSessionDecoder;
-import io.bourse.schema.QueryBalancesDecoder;
 import io.bourse.schema.ReplaceOrderDecoder;
 import io.bourse.schema.RequestWithdrawalDecoder;
 import io.bourse.schema.ResetProtectionDecoder;
@@ -70,6 +72,7 @@ public final class OracleReplay {
     private final Lockstep lockstep = new Lockstep(EngineLimits.defaults());
     private String difference = "";
     private long commandCount;
+    private RuleLevel ruleLevel = RuleLevel.oldest();
 
     /** Replays one log entry. Entries after the first difference are ignored. */
     public void onEntry(final DirectBuffer buffer, final int offset, final int length) {
@@ -94,8 +97,8 @@ public final class OracleReplay {
             case NewLeadershipTermEventDecoder.TEMPLATE_ID -> {
                 final NewLeadershipTermEventDecoder term = new NewLeadershipTermEventDecoder()
                     .wrap(buffer, offset + CLUSTER_BODY, clusterHeader.blockLength(), clusterHeader.version());
-                lockstep.execute(0, new Command(CommandKind.RULES, term.timestamp(), 0,
-                    new long[] {ApplicationVersion.ruleLevel(term.appVersion()).code()}));
+                ruleLevel = ApplicationVersion.ruleLevel(term.appVersion());
+                lockstep.execute(0, new Command(CommandKind.RULES, term.timestamp(), 0, new long[] {ruleLevel.code()}));
             }
             case SessionMessageHeaderDecoder.TEMPLATE_ID -> {
                 final SessionMessageHeaderDecoder session = new SessionMessageHeaderDecoder();
@@ -146,7 +149,8 @@ public final class OracleReplay {
             report.wrap(message, BODY, messageHeader.blockLength(), messageHeader.version());
             execute(0, new Command(CommandKind.STORAGE, timestampNs, 0,
                 new long[] {Principal.numberOf(principal), report.memberCount(), report.isLow()}));
-        } else if (Principal.kindOf(principal) == Principal.GATEWAY && templateId < QueryBalancesDecoder.TEMPLATE_ID) {
+        } else if (Principal.kindOf(principal) == Principal.GATEWAY && !SchemaVersions.isQuery(templateId) &&
+            SchemaVersions.exists(templateId, ruleLevel)) {
             onCommand(Principal.numberOf(principal), templateId, timestampNs);
         }
     }
@@ -237,6 +241,13 @@ public final class OracleReplay {
                     rules.makerFeePpm(), rules.takerFeePpm(), rules.priceRangeBasisPoints(), rules.priceBandBasisPoints(),
                     rules.priceBandMode(), rules.referenceWindowMs(), rules.interruptionMs()});
             }
+            case DepositPlayMoneyDecoder.TEMPLATE_ID -> {
+                final var it = new DepositPlayMoneyDecoder().wrapAndApplyHeader(message, 0, messageHeader);
+                yield new Command(CommandKind.PLAY_MONEY, timestampNs, accountId,
+                    new long[] {it.assetId(), it.amount(), it.idempotencyId().high(), it.idempotencyId().low()});
+            }
+            case DeclareExchangeKindDecoder.TEMPLATE_ID -> new Command(CommandKind.DECLARE_KIND, timestampNs, accountId,
+                new long[] {new DeclareExchangeKindDecoder().wrapAndApplyHeader(message, 0, messageHeader).kindRaw()});
             default -> rareCommand(templateId, timestampNs, accountId);
         };
     }

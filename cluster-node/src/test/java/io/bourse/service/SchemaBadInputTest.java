@@ -6,7 +6,6 @@ import io.bourse.engine.StateVisitor;
 import io.bourse.schema.GatewayLogonDecoder;
 import io.bourse.schema.MessageHeaderDecoder;
 import io.bourse.schema.MessageHeaderEncoder;
-import io.bourse.schema.QueryBalancesDecoder;
 import io.bourse.schema.ReplaceOrderDecoder;
 import io.bourse.schema.ResultCode;
 import io.bourse.testing.Seeds;
@@ -73,6 +72,7 @@ class SchemaBadInputTest {
         "RequestWithdrawal account=1 idempotencyId.low=7 amount=6 assetId=1",
         "BlockSession targetAccountId=1 sessionId=7 blocked=1",
         "BlockAccount targetAccountId=4 blocked=1",
+        "DeclareExchangeKind kind=1",
         "SetAccountSettings targetAccountId=2 tradeGroup=3 feeTier=1 maxOpenNotional=2000000",
         "SetAccountSettings targetAccountId=3 maxOpenOrders=1");
 
@@ -132,6 +132,9 @@ class SchemaBadInputTest {
         "CreateAccount externalId.high=6 masterAccountId=1",
         "NewOrder account=1 quantityLots=3 instrumentId=1 orderType=1 timeInForce=1 pricing=1 pegOffsetLevels=1",
         "NewOrder account=1 priceTicks=101001 quantityLots=4 minimumLots=2 instrumentId=1 orderType=1 timeInForce=2",
+        "DeclareExchangeKind kind=1",
+        "DepositPlayMoney account=1 idempotencyId.low=81 amount=5 assetId=1",
+        "QueryExchangeKind",
         "QueryBalances account=1",
         "QueryOrder account=1 orderId=1",
         "QueryOpenOrders account=1 instrumentId=1",
@@ -321,7 +324,8 @@ class SchemaBadInputTest {
     }
 
     private static boolean isSequenced(final int templateId) {
-        return templateId != GatewayLogonDecoder.TEMPLATE_ID && templateId < QueryBalancesDecoder.TEMPLATE_ID;
+        return templateId != GatewayLogonDecoder.TEMPLATE_ID && !SchemaVersions.isQuery(templateId) &&
+            SchemaVersions.blockLength(templateId, VERSION) != SchemaVersions.UNKNOWN;
     }
 
     private static String instrument(final int symbol, final int state, final int rangeBasisPoints) {

@@ -5,6 +5,7 @@ import io.aeron.cluster.service.ClientSession;
 import io.aeron.logbuffer.BufferClaim;
 import io.bourse.engine.Engine;
 import io.bourse.engine.EngineLimits;
+import io.bourse.engine.RuleLevel;
 import io.bourse.schema.CommandHeaderEncoder;
 import io.bourse.schema.CommandResultDecoder;
 import io.bourse.schema.GatewayLogonEncoder;
@@ -36,6 +37,10 @@ final class ServiceBench implements ClientSession {
     private long logPosition;
 
     ServiceBench(final EngineLimits limits) {
+        this(limits, RuleLevel.newest());
+    }
+
+    ServiceBench(final EngineLimits limits, final RuleLevel level) {
         final EventStream sink = new EventStream(null) {
             @Override
             void append(
@@ -50,7 +55,7 @@ final class ServiceBench implements ClientSession {
         final Egress egress =
             new Egress(new AtomicCounter(new UnsafeBuffer(new byte[CountersReader.COUNTER_LENGTH]), 0));
         final EventPublisher events = new EventPublisher(sink, egress);
-        engine = new Engine(limits, events);
+        engine = new Engine(limits, events, level);
         events.engine(engine);
         events.onLogEntry(1);
         ingress = new IngressAdapter(engine, events, new ReplyPublisher(engine, events, sink, egress), egress,

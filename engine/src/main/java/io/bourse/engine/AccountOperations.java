@@ -6,14 +6,17 @@ public final class AccountOperations {
     private final Ledger ledger;
     private final AccountCommands accountCommands;
     private final Transfers transfers;
+    private final Rules rules;
     private final CommandResult result;
 
     AccountOperations(
-        final CommandCycle cycle, final Ledger ledger, final AccountCommands accountCommands, final Transfers transfers) {
+        final CommandCycle cycle, final Ledger ledger, final AccountCommands accountCommands, final Transfers transfers,
+        final Rules rules) {
         this.cycle = cycle;
         this.ledger = ledger;
         this.accountCommands = accountCommands;
         this.transfers = transfers;
+        this.rules = rules;
         result = cycle.result;
     }
 
@@ -71,7 +74,30 @@ public final class AccountOperations {
         final long idempotencyHigh, final long idempotencyLow) {
         cycle.begin(header);
         cycle.end(header, transfers.deposit(
-            ledger.account(header.accountId), assetId, amount, idempotencyHigh, idempotencyLow, result));
+            ledger.account(header.accountId), assetId, amount, idempotencyHigh, idempotencyLow, false, result));
+    }
+
+    /**
+     * A {@link #deposit} that a user makes for itself. Further outcomes: WRONG_EXCHANGE_KIND (the exchange is real); MALFORMED by
+     * the rules of 0.8.
+     */
+    public void depositPlayMoney(
+        final CommandHeader header, final int assetId, final long amount,
+        final long idempotencyHigh, final long idempotencyLow) {
+        cycle.begin(header);
+        cycle.end(header, !rules.since(RuleLevel.V0_9) ? RejectReason.MALFORMED : transfers.deposit(
+            ledger.account(header.accountId), assetId, amount, idempotencyHigh, idempotencyLow, true, result));
+    }
+
+    /**
+     * Declares the {@link ExchangeKind} by its code, for ever; for the operator. The same kind may be declared again. Outcomes:
+     * subject the code of the kind; NOT_AUTHORISED, INVALID_SETTING (neither demo nor real), WRONG_EXCHANGE_KIND (subject: the
+     * kind that it has); MALFORMED by the rules of 0.8.
+     */
+    public void declareExchangeKind(final CommandHeader header, final int kind) {
+        cycle.begin(header);
+        cycle.end(header, !rules.since(RuleLevel.V0_9) ? RejectReason.MALFORMED
+            : header.accountId != 0 ? RejectReason.NOT_AUTHORISED : transfers.declareKind(kind, result));
     }
 
     /**

@@ -102,7 +102,7 @@ public final class Engine {
         nonces = new Nonces(limits, ledger, hashing);
         cycle = new CommandCycle(listener, gateways, expiries, dueWork, triggered, activations, matcher);
         result = cycle.result;
-        accounts = new AccountOperations(cycle, ledger, accountCommands, transfers);
+        accounts = new AccountOperations(cycle, ledger, accountCommands, transfers, rules);
         markets = new MarketOperations(cycle, new Definitions(listener, ledger, instruments), instrumentCommands);
         state = new EngineState(ledger, instruments, orders, matcher, transfers, gateways,
             blockedSessions, clientSessions, storage, nonces, rules);
@@ -118,6 +118,11 @@ public final class Engine {
         if (!rules.since(level)) {
             rules.level = level;
         }
+    }
+
+    /** What {@link AccountOperations#declareExchangeKind} has declared. */
+    public ExchangeKind exchangeKind() {
+        return transfers.exchangeKind;
     }
 
     /** The commands for accounts and money. */

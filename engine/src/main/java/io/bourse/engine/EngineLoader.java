@@ -161,6 +161,8 @@ final class EngineLoader extends RecordReader {
         if (formatVersion >= EngineState.RULES_SINCE) {
             ruleLevel = RuleLevel.of(nextInt());
             require(ruleLevel != null && ruleLevel != RuleLevel.V0_8, "the level of rules is not one of this format");
+            transfers.exchangeKind = ExchangeKind.of(nextInt());
+            require(transfers.exchangeKind != null, "the kind of the exchange is not known");
         }
     }
 

@@ -86,6 +86,7 @@ final class EngineState {
         visitor.field("operatorNonceFloorMs", nonces.operators.floorMs);
         if (rules.since(RuleLevel.V0_9)) {
             visitor.field("ruleLevel", rules.level.code());
+            visitor.field("exchangeKind", transfers.exchangeKind.code());
         }
         gateways(visitor);
         assets(visitor);

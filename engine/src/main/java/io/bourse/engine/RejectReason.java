@@ -114,9 +114,11 @@ public enum RejectReason {
     /** The limit is not a multiple of the price step of the instrument. */
     PRICE_OFF_STEP(71),
     /** The quantity is not a multiple of the quantity step of the instrument. */
-    QUANTITY_OFF_STEP(72);
+    QUANTITY_OFF_STEP(72),
+    /** The exchange was declared to be of the other kind, or it is real and the deposit is play money. */
+    WRONG_EXCHANGE_KIND(73);
 
-    private static final RejectReason[] BY_CODE = new RejectReason[73];
+    private static final RejectReason[] BY_CODE = new RejectReason[74];
 
     static {
         for (final RejectReason value : values()) {

@@ -15,6 +15,7 @@ final class Transfers {
     private final IntrusiveList<Withdrawal> pending = new IntrusiveList<>();
     private Withdrawal free;
     long lastWithdrawalId;
+    ExchangeKind exchangeKind = ExchangeKind.UNDECIDED;
 
     Transfers(final EngineLimits limits, final EngineListener listener, final Ledger ledger, final Hashing hashing) {
         this.listener = listener;
@@ -35,8 +36,20 @@ final class Transfers {
         return pendingById.size();
     }
 
+    RejectReason declareKind(final int kindCode, final CommandResult result) {
+        final ExchangeKind kind = ExchangeKind.of(kindCode);
+        if (kind == null || kind == ExchangeKind.UNDECIDED) {
+            return RejectReason.INVALID_SETTING;
+        }
+        if (exchangeKind == ExchangeKind.UNDECIDED) {
+            exchangeKind = kind;
+        }
+        result.subjectId = exchangeKind.code();
+        return exchangeKind == kind ? null : RejectReason.WRONG_EXCHANGE_KIND;
+    }
+
     RejectReason deposit(
-        final Account account, final int assetId, final long amount, final long high, final long low,
+        final Account account, final int assetId, final long amount, final long high, final long low, final boolean isPlayMoney,
         final CommandResult result) {
         final RejectReason malformed = check(account, assetId, amount, high, low);
         if (malformed != null) {
@@ -45,6 +58,9 @@ final class Transfers {
         final Transfer known = window.find(account, high, low);
         if (known != null) {
             return repeat(known, known.isSameDeposit(assetId, amount), result);
+        }
+        if (isPlayMoney && exchangeKind == ExchangeKind.REAL) {
+            return RejectReason.WRONG_EXCHANGE_KIND;
         }
         final RejectReason reason = window.check(account, high, low);
         if (reason != null) {

@@ -164,6 +164,7 @@ class EngineLoaderTest {
         refuses("format version=10", RecordKind.ENGINE, "formatVersion", 10);
         refuses("the level of rules", RecordKind.ENGINE, "ruleLevel", 8);
         refuses("the level of rules", RecordKind.ENGINE, "ruleLevel", 10);
+        refuses("the kind of the exchange", RecordKind.ENGINE, "exchangeKind", 3);
         refuses("gatewayId=9 is there twice", RecordKind.GATEWAY, "gatewayId", 9);
         refuses("assetId=2 follows 0", RecordKind.ASSET, "assetId", 2);
         refuses("is not an int", RecordKind.ASSET, "decimals", 1L << 32);

@@ -93,6 +93,10 @@ final class ScenarioDriver {
                 header(option("as")), instrumentId(words[1]), code(words[2], InstrumentState.values(), InstrumentState::code));
             case "deposit" -> engine.accounts().deposit(
                 header(words[1]), assetId(words[2]), Long.parseLong(words[3]), 0, number("id", 0));
+            case "play-money" -> engine.accounts().depositPlayMoney(
+                header(words[1]), assetId(words[2]), Long.parseLong(words[3]), 0, number("id", 0));
+            case "kind" -> engine.accounts().declareExchangeKind(
+                header(option("as")), code(words[1], ExchangeKind.values(), ExchangeKind::code));
             case "withdraw" -> engine.accounts().requestWithdrawal(header(words[1]), assetId(words[2]), Long.parseLong(words[3]),
                 0, number("id", 0), flag("settle"));
             case "finish" -> engine.accounts().finishWithdrawal(header(option("as")), Long.parseLong(words[1]),

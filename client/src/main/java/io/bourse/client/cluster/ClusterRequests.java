@@ -7,13 +7,16 @@ import io.bourse.schema.CancelOrderListEncoder;
 import io.bourse.schema.CommandHeaderEncoder;
 import io.bourse.schema.CreateAccountEncoder;
 import io.bourse.schema.DepositEncoder;
+import io.bourse.schema.DepositPlayMoneyEncoder;
 import io.bourse.schema.EndSessionEncoder;
+import io.bourse.schema.ExchangeKind;
 import io.bourse.schema.MessageHeaderEncoder;
 import io.bourse.schema.NewOrderEncoder;
 import io.bourse.schema.NewOrderListEncoder;
 import io.bourse.schema.OrderListType;
 import io.bourse.schema.QueryAssetTotalsEncoder;
 import io.bourse.schema.QueryBalancesEncoder;
+import io.bourse.schema.QueryExchangeKindEncoder;
 import io.bourse.schema.QueryOpenOrdersEncoder;
 import io.bourse.schema.QueryOrderEncoder;
 import io.bourse.schema.QueryStateHashEncoder;
@@ -224,6 +227,23 @@ public final class ClusterRequests {
         });
     }
 
+    /**
+     * Deposits play money; a real exchange answers WRONG_EXCHANGE_KIND. Call it only after {@link #exchangeKind} or
+     * {@link OperatorRequests#declareExchangeKind} has been answered: a leader of release 0.8 does not know this command, and all
+     * later commands would wait behind it.
+     */
+    public CompletableFuture<Outcome> depositPlayMoney(
+        final long accountId, final int assetId, final long amount, final UUID idempotencyId) {
+        return command(DepositPlayMoneyEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
+            final DepositPlayMoneyEncoder message =
+                new DepositPlayMoneyEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
+            header(message.header(), correlationId, accountId);
+            message.idempotencyId().high(idempotencyId.getMostSignificantBits())
+                .low(idempotencyId.getLeastSignificantBits());
+            message.amount(amount).assetId(assetId);
+        });
+    }
+
     /** Locks an amount for a withdrawal. With {@code settleAtOnce} the withdrawal is also settled. */
     public CompletableFuture<Outcome> requestWithdrawal(
         final long accountId, final int assetId, final long amount, final UUID idempotencyId, final boolean settleAtOnce) {
@@ -315,6 +335,13 @@ public final class ClusterRequests {
             header(message.header(), correlationId, OPERATOR);
             message.assetId(assetId);
         });
+    }
+
+    /** Queries the kind of the exchange. A leader of release 0.8 does not answer, so the future fails at its deadline. */
+    public CompletableFuture<ExchangeKind> exchangeKind() {
+        return query(ExchangeKind.class, QueryExchangeKindEncoder.BLOCK_LENGTH, (buffer, correlationId) ->
+            header(new QueryExchangeKindEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder()).header(),
+                correlationId, OPERATOR));
     }
 
     /** Operator: queries a hash of the engine's state. */

@@ -4,8 +4,10 @@ import io.bourse.client.InstrumentRule;
 import io.bourse.schema.BlockAccountEncoder;
 import io.bourse.schema.BlockSessionEncoder;
 import io.bourse.schema.ChangeInstrumentEncoder;
+import io.bourse.schema.DeclareExchangeKindEncoder;
 import io.bourse.schema.DefineAssetEncoder;
 import io.bourse.schema.DefineInstrumentEncoder;
+import io.bourse.schema.ExchangeKind;
 import io.bourse.schema.FinishWithdrawalEncoder;
 import io.bourse.schema.InstrumentState;
 import io.bourse.schema.MessageHeaderEncoder;
@@ -25,6 +27,22 @@ public final class OperatorRequests {
 
     OperatorRequests(final ClusterRequests requests) {
         this.requests = requests;
+    }
+
+    /**
+     * Declares the exchange to be DEMO or REAL, for ever. The same kind again is OK, the other one WRONG_EXCHANGE_KIND; either
+     * way the subject is the code of the kind that it has. Under a leader of release 0.8 nothing is declared, and the future
+     * fails like that of {@link ClusterRequests#exchangeKind}.
+     */
+    public CompletableFuture<Outcome> declareExchangeKind(final ExchangeKind kind) {
+        // The answer to the query shows that the leader knows the command.
+        return requests.exchangeKind().thenCompose(_ -> requests.command(DeclareExchangeKindEncoder.BLOCK_LENGTH,
+            (buffer, correlationId) -> {
+                final DeclareExchangeKindEncoder message =
+                    new DeclareExchangeKindEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
+                requests.header(message.header(), correlationId, ClusterRequests.OPERATOR);
+                message.kind(kind);
+            }));
     }
 
     /** Settles or rejects a requested withdrawal. */

@@ -8,6 +8,7 @@ import io.bourse.client.cluster.ClusterRequests.OrderPage;
 import io.bourse.client.cluster.ClusterRequests.StateHash;
 import io.bourse.schema.AssetTotalsReplyDecoder;
 import io.bourse.schema.BalancesReplyDecoder;
+import io.bourse.schema.ExchangeKindReplyDecoder;
 import io.bourse.schema.GatewayLogonReplyDecoder;
 import io.bourse.schema.MessageHeaderDecoder;
 import io.bourse.schema.OrdersReplyDecoder;
@@ -33,7 +34,7 @@ final class ReplyAdapter {
 
     /** Whether a message is a reply; other messages contain event frames. */
     static boolean isReply(final int templateId) {
-        return templateId >= GatewayLogonReplyDecoder.TEMPLATE_ID && templateId <= StateHashReplyDecoder.TEMPLATE_ID;
+        return templateId >= GatewayLogonReplyDecoder.TEMPLATE_ID && templateId <= ExchangeKindReplyDecoder.TEMPLATE_ID;
     }
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -43,6 +44,7 @@ final class ReplyAdapter {
     private final OrdersReplyDecoder ordersReply = new OrdersReplyDecoder();
     private final AssetTotalsReplyDecoder assetTotalsReply = new AssetTotalsReplyDecoder();
     private final StateHashReplyDecoder stateHashReply = new StateHashReplyDecoder();
+    private final ExchangeKindReplyDecoder kindReply = new ExchangeKindReplyDecoder();
     private final Listener listener;
 
     ReplyAdapter(final Listener listener) {
@@ -62,6 +64,8 @@ final class ReplyAdapter {
                 onAssetTotals(assetTotalsReply.wrapAndApplyHeader(buffer, offset, header));
             case StateHashReplyDecoder.TEMPLATE_ID ->
                 onStateHash(stateHashReply.wrapAndApplyHeader(buffer, offset, header));
+            case ExchangeKindReplyDecoder.TEMPLATE_ID ->
+                listener.onAnswer(kindReply.wrapAndApplyHeader(buffer, offset, header).correlationId(), kindReply.kind());
             default -> throw new IllegalArgumentException("no reply has templateId=" + templateId);
         }
     }

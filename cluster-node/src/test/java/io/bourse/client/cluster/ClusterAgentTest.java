@@ -4,6 +4,7 @@ import io.bourse.client.AeronConnection;
 import io.bourse.client.cluster.ClusterUnavailableException.Reason;
 import io.bourse.node.ClusterNode;
 import io.bourse.schema.CommandResultDecoder;
+import io.bourse.schema.ExchangeKind;
 import io.bourse.schema.OrderStatus;
 import io.bourse.schema.ResultCode;
 import io.bourse.schema.TimeInForce;
@@ -153,6 +154,15 @@ final class ClusterAgentTest {
         assertEquals(TestMarket.AMOUNT - 7, totals.accountsTotal());
         assertEquals(7, totals.withdrawalsTotal());
         assertEquals(2, TestMarket.get(requests.stateHash()).accountCount());
+
+        assertEquals(ExchangeKind.UNDECIDED, TestMarket.get(requests.exchangeKind()));
+        TestMarket.ok(requests.depositPlayMoney(market.buyer, market.quoteAssetId, 7, UUID.randomUUID()));
+        TestMarket.ok(requests.operator().declareExchangeKind(ExchangeKind.REAL));
+        assertEquals(ExchangeKind.REAL, TestMarket.get(requests.exchangeKind()));
+        assertEquals(ResultCode.WRONG_EXCHANGE_KIND,
+            TestMarket.get(requests.operator().declareExchangeKind(ExchangeKind.DEMO)).code());
+        assertEquals(ResultCode.WRONG_EXCHANGE_KIND,
+            TestMarket.get(requests.depositPlayMoney(market.buyer, market.quoteAssetId, 7, UUID.randomUUID())).code());
     }
 
     @Test

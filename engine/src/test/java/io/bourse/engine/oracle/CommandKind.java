@@ -34,6 +34,8 @@ public enum CommandKind {
     TRANSFER("to", "#asset", "amount", "high", "low"),
     TIMER(),
     DEPOSIT("#asset", "amount", "high", "low"),
+    PLAY_MONEY("#asset", "amount", "high", "low"),
+    DECLARE_KIND("#kind"),
     WITHDRAW("#asset", "amount", "high", "low", "?settle"),
     FINISH_WITHDRAWAL("withdrawal", "#outcome"),
     CREATE_ACCOUNT("high", "low", "master"),

@@ -165,6 +165,7 @@ record Defect(String name, String file, String original, String replacement) {
             "account.master.openOrderCount", "account.openOrderCount"),
         new Defect("a buyer cannot pay in the quote asset", "Fees", "order.account.paysFeesInQuote", "false"),
         new Defect("the first trade pays no rebate", "Fees", " - takerFee)", ")"),
+        new Defect("a real exchange takes play money", "Transfers", "exchangeKind == ExchangeKind.REAL", "false"),
         new Defect("a dropped nonce is accepted again", "Nonces", "timestampMs <= window.floorMs || ", ""),
         new Defect("a snapshot forgets what prevention took", "OrderRecords",
             "visitor.field(\"preventedLots\", order.preventedLots);", "visitor.field(\"preventedLots\", 0);"));

@@ -96,6 +96,8 @@ final class EngineDriver {
             case FEE_RATES -> engine.markets().setFeeRates(header, (int) it[0], (int) it[1], (int) it[2], (int) it[3]);
             case TRANSFER -> engine.accounts().transfer(header, it[0], (int) it[1], it[2], it[3], it[4]);
             case DEPOSIT -> engine.accounts().deposit(header, (int) it[0], it[1], it[2], it[3]);
+            case PLAY_MONEY -> engine.accounts().depositPlayMoney(header, (int) it[0], it[1], it[2], it[3]);
+            case DECLARE_KIND -> engine.accounts().declareExchangeKind(header, (int) it[0]);
             case WITHDRAW -> engine.accounts().requestWithdrawal(header, (int) it[0], it[1], it[2], it[3], it[4] != 0);
             case FINISH_WITHDRAWAL -> engine.accounts().finishWithdrawal(header, it[0], (int) it[1]);
             case CREATE_ACCOUNT -> engine.accounts().createAccount(header, it[0], it[1], it[2]);

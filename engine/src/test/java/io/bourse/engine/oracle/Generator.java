@@ -203,7 +203,7 @@ final class Generator {
                 swarm.pick(0, 0, 3, 8) * (1L + swarm.random.nextInt(swarm.quantityMax)), swarm.pick(0, 1, 2, 3, 5),
                 1 + swarm.random.nextInt(swarm.pick(2, 2, 40)));
             case DEAD_MAN_TIMER -> set(it, swarm.pick(0, 1 + swarm.random.nextInt(swarm.horizonNs)));
-            case TRANSFER, DEPOSIT, WITHDRAW -> {
+            case TRANSFER, DEPOSIT, PLAY_MONEY, WITHDRAW -> {
                 // Account 0 pays out collected fees.
                 final long payer = kind == CommandKind.TRANSFER && swarm.oneIn(5) ? 0 : account;
                 fillTransfer(kind, it, state, payer);
@@ -225,7 +225,7 @@ final class Generator {
         final long id = swarm.oneIn(8) ? lastTransferId - swarm.random.nextInt(4) : ++lastTransferId;
         if (kind == CommandKind.TRANSFER) {
             set(it, 1 + swarm.random.nextInt(state.accounts.size() - 1), asset, amount, 0, id);
-        } else if (kind == CommandKind.DEPOSIT) {
+        } else if (kind != CommandKind.WITHDRAW) {
             set(it, asset, swarm.random.nextLong(swarm.quantityMax * (asset == ASSETS ? swarm.basePrice * 20 : 3_000)), 0, id);
         } else {
             set(it, asset, amount, 0, id, swarm.random.nextInt(2));
@@ -254,6 +254,7 @@ final class Generator {
                 : oracle.transfers.pending.get(swarm.random.nextInt(oracle.transfers.pending.size())).id(), swarm.pick(1, 2));
             case CREATE_ACCOUNT -> set(it, 1 + swarm.random.nextInt(9), 7, swarm.pick(0, 0, 1, 4));
             case REFERENCE_PRICE -> set(it, instrument, swarm.basePrice + swarm.random.nextInt(swarm.spread));
+            case DECLARE_KIND -> set(it, swarm.pick(1, 2));
             case CHANGE_INSTRUMENT -> fillChange(it, instrument);
             case DEFINE_ASSET -> set(it, 'A' + swarm.random.nextInt(8), 0, swarm.random.nextInt(19));
             case DEFINE_INSTRUMENT -> {
@@ -316,7 +317,7 @@ final class Generator {
         final boolean hasId = switch (command.kind()) {
             case NEW_ORDER, REPLACE -> command.field(Command.ID) != 0;
             case NEW_ORDER_LIST -> command.field(Command.LIST_ORDERS) != 0;
-            case TRANSFER, DEPOSIT, WITHDRAW, CREATE_ACCOUNT -> true;
+            case TRANSFER, DEPOSIT, PLAY_MONEY, WITHDRAW, CREATE_ACCOUNT -> true;
             default -> false;
         };
         if (hasId) {

@@ -211,6 +211,8 @@ final class NaiveEngine {
             case FEE_RATES -> accounts.feeRates(command, result);
             case TRANSFER -> transfers.transfer(command, assetCount(), result);
             case DEPOSIT -> transfers.deposit(command, assetCount(), result);
+            case PLAY_MONEY -> state.hasRulesOf9() ? transfers.deposit(command, assetCount(), result) : RejectReason.MALFORMED;
+            case DECLARE_KIND -> state.hasRulesOf9() ? transfers.declare(command, result) : RejectReason.MALFORMED;
             case WITHDRAW -> transfers.withdraw(command, assetCount(), result);
             case FINISH_WITHDRAWAL -> transfers.finish(command, result);
             case CREATE_ACCOUNT -> definitions.account(command, result);

@@ -11,6 +11,8 @@ import java.util.Set;
 
 /** Deposits, withdrawals and transfers between accounts. */
 final class NaiveTransfers {
+    private static final int DEMO = 1;
+    private static final int REAL = 2;
     private static final BigInteger SUPPLY_MAX = BigInteger.valueOf(Long.MAX_VALUE / 2);
     private static final BigInteger LONG_MAX = BigInteger.valueOf(Long.MAX_VALUE);
 
@@ -24,6 +26,7 @@ final class NaiveTransfers {
     final BigInteger[] deposited = new BigInteger[NaiveAccount.ASSETS_MAX];
     final BigInteger[] withdrawn = new BigInteger[NaiveAccount.ASSETS_MAX];
     private long lastWithdrawalId;
+    private int kind;
 
     /** A command and its answer. */
     private record Known(Command command, long subject, long available, long locked) {
@@ -35,7 +38,7 @@ final class NaiveTransfers {
         }
 
         boolean isSame(final Command other) {
-            return command.kind() == other.kind() && command.accountId() == other.accountId() &&
+            return effect(command) == effect(other) && command.accountId() == other.accountId() &&
                 java.util.Arrays.equals(command.fields(), other.fields());
         }
     }
@@ -51,6 +54,23 @@ final class NaiveTransfers {
         java.util.Arrays.fill(withdrawn, BigInteger.ZERO);
     }
 
+    RejectReason declare(final Command command, final NaiveResult result) {
+        final int wanted = command.intField(0);
+        if (command.accountId() != 0) {
+            return RejectReason.NOT_AUTHORISED;
+        }
+        if (wanted != DEMO && wanted != REAL) {
+            return RejectReason.INVALID_SETTING;
+        }
+        kind = kind == 0 ? wanted : kind;
+        result.subject = kind;
+        return kind == wanted ? null : RejectReason.WRONG_EXCHANGE_KIND;
+    }
+
+    private static CommandKind effect(final Command command) {
+        return command.kind() == CommandKind.PLAY_MONEY ? CommandKind.DEPOSIT : command.kind();
+    }
+
     RejectReason deposit(final Command command, final int assets, final NaiveResult result) {
         final NaiveAccount account = state.account(command.accountId());
         final int asset = command.intField(0);
@@ -59,6 +79,9 @@ final class NaiveTransfers {
             return reason;
         }
         reason = rejectId(command);
+        if (reason != RejectReason.IDEMPOTENCY_MISMATCH && command.kind() == CommandKind.PLAY_MONEY && kind == REAL) {
+            return RejectReason.WRONG_EXCHANGE_KIND;
+        }
         if (reason != null) {
             return reason;
         }

@@ -73,6 +73,8 @@ final class ScenarioText {
             case FEE_RATES -> "fee-rates " + it[0] + " " + it[1] + " maker=" + it[2] + " taker=" + it[3] + operator;
             case TRANSFER -> it[3] != 0 ? null : "transfer " + account + " " + it[0] + " " + it[1] + " " + it[2] + " id=" + it[4];
             case DEPOSIT -> it[2] != 0 ? null : "deposit " + account + " " + it[0] + " " + it[1] + " id=" + it[3];
+            case PLAY_MONEY -> it[2] != 0 ? null : "play-money " + account + " " + it[0] + " " + it[1] + " id=" + it[3];
+            case DECLARE_KIND -> "kind " + it[0] + operator;
             case WITHDRAW -> it[2] != 0 ? null : "withdraw " + account + " " + it[0] + " " + it[1] + " id=" + it[3] +
                 (it[4] != 0 ? " settle" : "");
             case FINISH_WITHDRAWAL -> "finish " + it[0] + " " + it[1] + operator;

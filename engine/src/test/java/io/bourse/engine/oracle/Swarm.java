@@ -89,7 +89,7 @@ final class Swarm {
                 case DEPOSIT -> 25;
                 case CANCEL_ALL, FINISH_WITHDRAWAL, END_SESSION, DEAD_MAN_TIMER, INSTRUMENT_STATE,
                     OPEN_SESSION, CANCEL_ORDER_LIST -> 8;
-                case ACCOUNT_SETTINGS, FEE_RATES, BLOCK_ACCOUNT, BLOCK_SESSION, FEE_ASSET, CHANGE_INSTRUMENT -> 5;
+                case PLAY_MONEY, ACCOUNT_SETTINGS, FEE_RATES, BLOCK_ACCOUNT, BLOCK_SESSION, FEE_ASSET, CHANGE_INSTRUMENT -> 5;
                 default -> 2;
             };
         }

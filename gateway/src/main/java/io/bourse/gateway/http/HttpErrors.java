@@ -96,7 +96,8 @@ public final class HttpErrors {
             case NOT_AUTHORISED, UNKNOWN_ACCOUNT, ACCOUNT_BLOCKED, SESSION_BLOCKED -> 403;
             case UNKNOWN_ORDER, UNKNOWN_WITHDRAWAL -> 404;
             case INSTRUMENT_NOT_TRADING, DUPLICATE_CLIENT_ORDER_ID, IDEMPOTENCY_MISMATCH, ALREADY_EXECUTED, DUPLICATE_SYMBOL,
-                INVALID_STATE, ORDER_NOT_AMENDABLE, NOT_ALLOWED_IN_AUCTION, ORDER_ALREADY_TRADED, QUOTE_SET_DISABLED -> 409;
+                INVALID_STATE, ORDER_NOT_AMENDABLE, NOT_ALLOWED_IN_AUCTION, ORDER_ALREADY_TRADED, QUOTE_SET_DISABLED,
+                WRONG_EXCHANGE_KIND -> 409;
             case INSUFFICIENT_BALANCE, TOO_MANY_OPEN_ORDERS, LIMIT_REACHED, NO_REFERENCE_PRICE, WOULD_TRIGGER_IMMEDIATELY,
                 POST_ONLY_WOULD_CROSS, PRICE_OUTSIDE_BAND, OPEN_NOTIONAL_ABOVE_LIMIT -> 422;
             default -> 400;
@@ -158,6 +159,7 @@ public final class HttpErrors {
             case PRICE_OFF_STEP -> "A price is not a multiple of the tick_size.";
             case QUANTITY_OFF_STEP -> "A quantity is not a multiple of the step_size.";
             case QUOTE_SET_DISABLED -> "The quote_set is disabled: set its protection first.";
+            case WRONG_EXCHANGE_KIND -> "This exchange holds real money: only an operator can credit a deposit.";
             case QUOTE_CROSSED -> "The bid_price is not below the ask_price.";
             case INVALID_SETTING -> "A setting is out of its range.";
             case STORAGE_LOW -> "The exchange is short of storage and takes no new orders now; cancels go on.";
