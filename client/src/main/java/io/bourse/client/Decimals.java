@@ -78,11 +78,9 @@ public final class Decimals {
     }
 
     private static long appendDigit(final long units, final int digit, final String text) {
-        final long high = Math.multiplyHigh(units, 10L);
-        final long next = units * 10 + digit;
-        if (high != 0 || next < 0) {
+        if (units > (Long.MAX_VALUE - digit) / 10) {
             throw new NumberFormatException("number is too large: " + text);
         }
-        return next;
+        return units * 10 + digit;
     }
 }

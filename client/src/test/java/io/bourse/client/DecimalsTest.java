@@ -5,6 +5,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.math.BigDecimal;
+import java.math.BigInteger;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -34,6 +37,20 @@ class DecimalsTest {
     })
     void shouldFormatWithoutTrailingZeros(final long units, final int decimals, final String text) {
         assertEquals(text, Decimals.format(units, decimals));
+    }
+
+    @Test
+    void shouldRefuseEveryNumberAroundAMultipleOfTheRange() {
+        for (int multiple = 1; multiple <= 40; multiple++) {
+            for (int offset = multiple == 1 ? 0 : -20; offset <= 20; offset++) {
+                final BigInteger units = BigInteger.valueOf(multiple).shiftLeft(63).add(BigInteger.valueOf(offset));
+                for (final int decimals : new int[]{0, 8, 18}) {
+                    final String text = new BigDecimal(units, decimals).toPlainString();
+                    assertThrows(NumberFormatException.class, () -> Decimals.parse(text, decimals), text);
+                    assertThrows(NumberFormatException.class, () -> Decimals.parse("-" + text, decimals), text);
+                }
+            }
+        }
     }
 
     @Test

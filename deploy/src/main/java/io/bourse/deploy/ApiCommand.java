@@ -1,9 +1,9 @@
 package io.bourse.deploy;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.bourse.client.rest.RestClient;
 import io.bourse.deploy.config.ConfigOption;
 import io.bourse.deploy.config.HostFile;
@@ -18,7 +18,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
 
 /** Sends one signed request to the REST interface, for interactive use and scripts. */
@@ -85,7 +84,11 @@ final class ApiCommand implements Callable<Integer> {
         return switch (method) {
             case "GET" -> client.get(path);
             case "DELETE" -> client.delete(path);
-            case "POST" -> client.post(path, JSON.readValue(body, new TypeReference<Map<String, Object>>() { }));
+            case "POST" -> {
+                // The body is only checked and is sent as typed: a parser would round its decimal numbers.
+                JSON.readValue(body, ObjectNode.class);
+                yield client.send(method, path, body);
+            }
             default -> throw new StartupException("METHOD must be GET, POST or DELETE, not " + method);
         };
     }

@@ -1,5 +1,6 @@
 package io.bourse.deploy;
 
+import com.sun.net.httpserver.HttpServer;
 import io.bourse.config.ClusterEndpoints;
 import io.bourse.config.ClusterKey;
 import io.bourse.config.PrincipalKey;
@@ -17,11 +18,13 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -83,6 +86,26 @@ class CommandsTest {
         }
         assertRefused("--gateways must be 1 to 9", "cluster", "up", "--gateways", "10", "--data", data());
         assertFalse(Files.exists(Path.of(data())));
+    }
+
+    @Test
+    void shouldSendTheNumbersOfARequestAsTyped() throws IOException {
+        final String body = "{\"quantity\":184467440737.09551617,\"price\":0.00000001}";
+        final List<String> received = new CopyOnWriteArrayList<>();
+        final HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0, "/", request -> {
+            received.add(new String(request.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
+            request.sendResponseHeaders(200, -1);
+            request.close();
+        });
+        server.start();
+        try {
+            final String url = "http://127.0.0.1:" + server.getAddress().getPort();
+            assertEquals(0, Bourse.execute("api", "POST", "/api/v1/order", body, "--url", url), errorText());
+            assertRefused("not a JSON object", "api", "POST", "/api/v1/order", "[1]", "--url", url);
+        } finally {
+            server.stop(0);
+        }
+        assertEquals(List.of(body), received);
     }
 
     @Test

@@ -135,6 +135,21 @@ class CustodyTest {
     }
 
     @Test
+    void shouldRefuseAQuantityThatWouldWrapToOneUnit() throws Exception {
+        final String wrapping = "18446744073709.551617";
+        final String desk = ok(user.post("/api/v1/sub-accounts", Map.of("name", "desk"))).text("user_id");
+        for (final String path : List.of("transfer?to_user_id=" + desk, "withdraw?address_id=" + addressId)) {
+            refused(400, "INVALID_AMOUNT",
+                user.post("/api/v1/user/" + path, Map.of("asset", "BIG", "quantity", wrapping, "idempotency_key", "wraps")));
+        }
+        refused(400, "INVALID_AMOUNT", operator.post("/api/v1/admin/users/" + userId + "/deposit",
+            Map.of("asset", "BIG", "quantity", wrapping, "reference", "wraps")));
+        for (final String limit : List.of(wrapping, "-1")) {
+            refused(400, "INVALID_AMOUNT", operator.post("/api/v1/admin/assets/BIG/withdrawal-limit", Map.of("per_day", limit)));
+        }
+    }
+
+    @Test
     void shouldHoldThePendingWithdrawalsOfABlockedUser() throws Exception {
         final String id = withdraw("1", "before the block");
         ok(operator.post("/api/v1/admin/users/" + userId + "/block", Map.of("blocked", true)));

@@ -262,6 +262,7 @@ class FixTest {
     @CsvSource(delimiter = '|', textBlock = """
         34=1 | MsgSeqNum too low, expecting 2 but received 1
         49=8 | CompID problem
+        34=4294967298 | field 34 is not a number, or is too large
         """)
     void shouldEndASessionThatBreaksTheRules(final String change, final String reason) throws Exception {
         final Map<String, String> fields = new LinkedHashMap<>(Map.of("34", "2", "49", "10", "56", "BOURSE"));

@@ -13,6 +13,7 @@ import quickfix.ApplicationAdapter;
 import quickfix.ConfigError;
 import quickfix.DefaultMessageFactory;
 import quickfix.DefaultSessionFactory;
+import quickfix.FieldException;
 import quickfix.FieldNotFound;
 import quickfix.IncorrectDataFormat;
 import quickfix.IncorrectTagValue;
@@ -307,7 +308,7 @@ final class FixSession extends ApplicationAdapter implements Responder {
                 return;
             }
             if (message.getHeader().isSetField(MsgSeqNum.FIELD)) {
-                countIfEarly(number(message.getHeader()));
+                countIfEarly(message.getHeader().getInt(MsgSeqNum.FIELD));
             }
             if (earlyMessageCount > EARLY_MESSAGES_MAX) {
                 end("Messages from " + session.getExpectedTargetNum() + " on are missing");
@@ -319,6 +320,8 @@ final class FixSession extends ApplicationAdapter implements Responder {
         } catch (final InvalidMessage | FieldNotFound | IncorrectDataFormat | IncorrectTagValue | RejectLogon
             | UnsupportedMessageType malformed) {
             end("Malformed message: " + malformed.getMessage());
+        } catch (final FieldException unfit) {
+            end("Malformed message: field " + unfit.getField() + " is not a number, or is too large");
         } catch (final IOException impossible) {
             throw new IllegalStateException(impossible);
         }

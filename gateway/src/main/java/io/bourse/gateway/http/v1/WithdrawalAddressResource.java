@@ -108,6 +108,9 @@ final class WithdrawalAddressResource {
     /** The amount in minor units; null if the field is missing. */
     private static Long amount(final HttpCall call, final Asset asset, final String name) {
         final String text = call.parameters().text(name);
+        if (text != null && text.startsWith("-")) {
+            throw HttpError.badRequest("INVALID_AMOUNT", "The " + name + " must not be negative.");
+        }
         try {
             return text == null ? null : (Long) asset.parseAmount(text);
         } catch (final NumberFormatException ex) {
