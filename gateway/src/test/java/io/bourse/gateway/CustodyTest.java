@@ -150,6 +150,22 @@ class CustodyTest {
     }
 
     @Test
+    void shouldCreditAReferenceOnceHoweverItIsSpelled() throws Exception {
+        final RestClient payee = TestExchange.client(gateway.port()).newUser();
+        final String path = "/api/v1/admin/users/" + payee.userId() + "/deposit?asset=BIG&quantity=10";
+        ok(operator.post(path, Map.of("reference", "bank-1")));
+        for (final String spelling : List.of("bank-1 ", "\tbank-1\r\n", "bank - 1", "bank-1\u00a0", "\ufeffbank\u200b-1",
+            "BANK-1", "bank\u20131", "bank-\uff11")) {
+            refused(409, "IDEMPOTENCY_MISMATCH", operator.post(path, Map.of("reference", spelling)));
+        }
+        refused(400, "BAD_IDEMPOTENCY_KEY", operator.post(path, Map.of("reference", " ")));
+        ok(operator.post(path, Map.of("reference", "bank-1")));
+        ok(operator.post(path, Map.of("reference", "bank-11")));
+
+        assertEquals(List.of("20"), ok(payee.get("/api/v1/user/balances")).json().findValuesAsText("available"));
+    }
+
+    @Test
     void shouldHoldThePendingWithdrawalsOfABlockedUser() throws Exception {
         final String id = withdraw("1", "before the block");
         ok(operator.post("/api/v1/admin/users/" + userId + "/block", Map.of("blocked", true)));

@@ -1,11 +1,14 @@
 package io.bourse.persistence;
 
+import io.bourse.persistence.jooq.Routines;
 import org.jooq.DSLContext;
+import org.jooq.Field;
 import org.jooq.impl.DSL;
 
 import java.util.UUID;
 
 import static io.bourse.persistence.jooq.Tables.PAYMENT_REFERENCES;
+import static io.bourse.persistence.jooq.Tables.PAYMENT_SPELLINGS;
 import static io.bourse.persistence.jooq.Tables.TRANSFERS;
 
 /**
@@ -17,6 +20,28 @@ public final class PaymentReferences {
 
     PaymentReferences(final DSLContext dsl) {
         this.dsl = dsl;
+    }
+
+    /**
+     * The spelling in which a reference is accepted. Of all references that differ only in blanks, invisible characters, dashes,
+     * width or capitals, that is the first one. The choice is permanent, like that of {@link #claim}.
+     *
+     * @param idempotencyId of the reference as it is spelled here
+     */
+    public String spelling(final String kind, final String asset, final String reference, final UUID idempotencyId) {
+        final Field<String> plain = Routines.plainReference(DSL.val(reference));
+        dsl.insertInto(PAYMENT_SPELLINGS)
+            .set(PAYMENT_SPELLINGS.KIND, kind)
+            .set(PAYMENT_SPELLINGS.ASSET, asset)
+            .set(PAYMENT_SPELLINGS.PLAIN, plain)
+            .set(PAYMENT_SPELLINGS.REFERENCE, reference)
+            .onConflictDoNothing().execute();
+        final String first = dsl.select(PAYMENT_SPELLINGS.REFERENCE).from(PAYMENT_SPELLINGS)
+            .where(PAYMENT_SPELLINGS.KIND.eq(kind), PAYMENT_SPELLINGS.ASSET.eq(asset), PAYMENT_SPELLINGS.PLAIN.eq(plain))
+            .fetchSingle(PAYMENT_SPELLINGS.REFERENCE);
+        // Release 0.8.0 paid every spelling. Each of these payments can still be repeated.
+        return first.equals(reference) || dsl.fetchExists(TRANSFERS, TRANSFERS.IDEMPOTENCY_ID.eq(idempotencyId))
+            ? reference : first;
     }
 
     /**

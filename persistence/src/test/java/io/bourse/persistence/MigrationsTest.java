@@ -1,6 +1,10 @@
 package io.bourse.persistence;
 
+import org.jooq.impl.DSL;
 import org.junit.jupiter.api.Test;
+
+import java.sql.Connection;
+import java.util.UUID;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -46,6 +50,30 @@ class MigrationsTest {
 
         assertEquals(KlineInterval.values().length, TestPostgres.count(database,
             "select count(*) from klines where (taker_buy_lots, taker_buy_quote, last_trade_id) = (2, 20, 2)"));
+    }
+
+    @Test
+    void shouldKnowTheReferencesOfEarlierPaymentsInEverySpelling() throws Exception {
+        final Postgres database = TestPostgres.shared().newEmptyDatabase();
+        final UUID paidTwice = new UUID(0, 2);
+        Migrations.migrate(database, "470");
+        TestPostgres.execute(database, """
+            insert into audit_log (address, action, request)
+                select '', 'POST /api/v1/admin/users/{id}/deposit', jsonb_build_object('asset', 'usdc', 'reference', each)
+                from unnest(array['BANK-1', 'bank-1 ', ' bank-1', null]) each;
+            insert into audit_outcomes (entry_id, outcome) values (1, 'INVALID_AMOUNT'), (2, 'OK'), (3, 'OK');
+            set session_replication_role = replica;
+            insert into transfers (event_sequence, kind, idempotency_id, account_id, asset_id, amount, status, requested_ns,
+                finished_ns) values (1, 'DEPOSIT', '%s', 1, 1, 5, 'SETTLED', 1, 1)""".formatted(paidTwice));
+
+        Migrations.run(database);
+
+        try (Connection connection = database.open("test")) {
+            final PaymentReferences references = new PaymentReferences(DSL.using(connection));
+            assertEquals("bank-1 ", references.spelling("custody", "USDC", "bank-1", new UUID(0, 1)));
+            assertEquals(" bank-1", references.spelling("custody", "USDC", " bank-1", paidTwice));
+            assertEquals("bank-1", references.spelling("fees", "USDC", "bank-1", new UUID(0, 3)));
+        }
     }
 
     @Test

@@ -71,11 +71,19 @@ final class CustodyResource {
 
     private HttpAnswer pay(final HttpCall call, final String kind, final String status, final Payment payment) {
         final String reference = IdempotencyIds.checked("reference", call.parameters().required("reference"));
+        if (reference.isBlank()) {
+            throw HttpError.badRequest("BAD_IDEMPOTENCY_KEY", "The reference has only blanks.");
+        }
         call.parameters().required("quantity");
         final Asset asset = services.catalogue().asset(call.parameters().required("asset"));
         final Users.User user = UserLookup.byId(services, UserLookup.id(call.parameters().required("id")));
         final long amount = FundsResource.amount(call, asset);
         final UUID id = IdempotencyIds.of(kind, asset.symbol(), reference);
+        final String spelling = services.users().paymentReferences().spelling(kind, asset.symbol(), reference, id);
+        if (!spelling.equals(reference)) {
+            throw HttpError.conflict("IDEMPOTENCY_MISMATCH", "This reference was already sent as '" + spelling +
+                "'. Repeat that payment in the same spelling, or give another payment another reference.");
+        }
         if (!services.users().paymentReferences().claim(id, user.accountId())) {
             throw HttpError.conflict("IDEMPOTENCY_MISMATCH", "This reference was used for another user.");
         }
