@@ -40,6 +40,7 @@ class CustodyTest {
     private static RestClient user;
     private static String userId;
     private static String addressId;
+    private static RestClient session;
 
     @BeforeAll
     static void start() throws Exception {
@@ -51,7 +52,7 @@ class CustodyTest {
         final Answer created = ok(anybody.post("/api/v1/users", Map.of("username", "owner", "password", PASSWORD)));
         userId = created.text("user_id");
         user = anybody.signedBy(created.text("api_key"), created.text("api_secret"));
-        final RestClient session = anybody.withToken(
+        session = anybody.withToken(
             ok(anybody.post("/api/v1/session", Map.of("username", "owner", "password", PASSWORD))).text("token"));
         addressId = ok(session.post("/api/v1/user/addresses", Map.of("asset", "BIG", "address", "bc1q"))).text("address_id");
         ok(operator.post("/api/v1/admin/users/" + userId + "/deposit",
@@ -163,6 +164,27 @@ class CustodyTest {
         ok(operator.post(path, Map.of("reference", "bank-11")));
 
         assertEquals(List.of("20"), ok(payee.get("/api/v1/user/balances")).json().findValuesAsText("available"));
+    }
+
+    @Test
+    void shouldCompareARepeatedWithdrawalInEveryField() throws Exception {
+        final String other =
+            ok(session.post("/api/v1/user/addresses", Map.of("asset", "BIG", "address", "other"))).text("address_id");
+        final String path = "/api/v1/user/withdraw?asset=BIG&idempotency_key=";
+        final RestClient atDemoGateway = TestExchange.client(exchange.port()).signedBy(user.apiKey(), user.apiSecret());
+        final String id = withdraw("3", "repeated");
+        TestExchange.await(() -> ids("/api/v1/admin/withdrawals").contains(id));
+
+        refused(409, "IDEMPOTENCY_MISMATCH", user.post(path + "repeated", Map.of("quantity", "3", "address_id", other)));
+        refused(409, "IDEMPOTENCY_MISMATCH", user.post(path + "repeated", Map.of("quantity", "4", "address_id", addressId)));
+        refused(409, "IDEMPOTENCY_MISMATCH", atDemoGateway.post(path + "repeated", Map.of("quantity", "3")));
+        assertEquals(id, withdraw("3", "repeated"));
+
+        final String nowhere = ok(atDemoGateway.post(path + "nowhere", Map.of("quantity", "3"))).text("withdrawal_id");
+        refused(409, "IDEMPOTENCY_MISMATCH", atDemoGateway.post(path + "nowhere", Map.of("quantity", "3", "address_id", other)));
+        for (final String each : List.of(id, nowhere)) {
+            ok(operator.post("/api/v1/admin/withdrawals/" + each, Map.of("outcome", "reject")));
+        }
     }
 
     @Test

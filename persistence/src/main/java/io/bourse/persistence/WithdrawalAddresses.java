@@ -121,6 +121,12 @@ public final class WithdrawalAddresses {
             .onConflict(WITHDRAWAL_LIMITS.ASSET).doUpdate().set(changes).execute();
     }
 
+    /** The id of the address that {@link #reserve} has recorded for a withdrawal. */
+    public Optional<Long> addressOf(final UUID idempotencyId) {
+        return dsl.select(WITHDRAWAL_TARGETS.ADDRESS_ID).from(WITHDRAWAL_TARGETS)
+            .where(WITHDRAWAL_TARGETS.IDEMPOTENCY_ID.eq(idempotencyId)).fetchOptional(WITHDRAWAL_TARGETS.ADDRESS_ID);
+    }
+
     /**
      * Checks a withdrawal and records its address. An idempotency id counts once towards the limit. It is checked again when it
      * is repeated, because the first request may never have been executed.

@@ -18,6 +18,7 @@ import io.bourse.gateway.http.Route;
 import io.bourse.gateway.http.v1.IdempotentTransfers.Result;
 import io.bourse.gateway.http.v1.IdempotentTransfers.Transfer;
 import io.bourse.persistence.History;
+import io.bourse.schema.ResultCode;
 
 import java.util.List;
 import java.util.Map;
@@ -92,6 +93,7 @@ final class FundsResource {
         // On a demo instance an address chooses the way of real money, through the play wallet.
         final AtomicBoolean isSettled = new AtomicBoolean(services.isAutoSettle() && !(services.isDemo() && addressId != null));
         final Transfer withdrawal = read("withdrawal", call, 0);
+        requireSameAddress(withdrawal, addressId);
         final Result result = transfers.once(withdrawal, () -> {
             if (addressId != null && reserve(services, call, withdrawal, external(services, call, addressId))) {
                 isSettled.set(false);
@@ -104,6 +106,20 @@ final class FundsResource {
             answer(isSettled.get() ? "Withdrawn" : "Requested Withdrawal", call, withdrawal, result);
         answer.put("withdrawal_id", Long.toString(result.withdrawalId()));
         return HttpAnswer.ok(answer);
+    }
+
+    /** The engine knows no addresses, so it cannot compare this field of a repeated withdrawal. */
+    private void requireSameAddress(final Transfer withdrawal, final String addressId) {
+        if (services.isDemo() && addressId != null) {
+            // Only the history shows an earlier withdrawal without an address.
+            ReadYourWrites.awaitAccount(services, withdrawal.accountId());
+        }
+        // In this order, because an address is recorded before its withdrawal is executed.
+        final boolean isExecuted = services.history().transfer(withdrawal.id()).isPresent();
+        final String first = services.users().withdrawalAddresses().addressOf(withdrawal.id()).map(String::valueOf).orElse(null);
+        if ((isExecuted || first != null) && !Objects.equals(first, addressId)) {
+            throw HttpErrors.of(ResultCode.IDEMPOTENCY_MISMATCH);
+        }
     }
 
     private HttpAnswer transfer(final HttpCall call) {
