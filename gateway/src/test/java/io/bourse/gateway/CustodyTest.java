@@ -45,7 +45,7 @@ class CustodyTest {
     @BeforeAll
     static void start() throws Exception {
         exchange = TestExchange.start();
-        exchange.defineAssets("BIG");
+        exchange.defineAssets("BIG", "DAY");
         gateway = exchange.gateway(2, "--identity", "signed", "--address-delay", "0");
         final RestClient anybody = TestExchange.client(gateway.port());
         operator = anybody.signedBy(exchange.operator().apiKey(), exchange.operator().apiSecret());
@@ -86,7 +86,7 @@ class CustodyTest {
         ok(operator.post("/api/v1/admin/assets/BIG/withdrawal-limit", Map.of("per_day", "900")));
         ok(operator.post("/api/v1/admin/assets/BIG/withdrawal-limit", Map.of("approval_above", "100")));
         final JsonNode limits = ok(operator.get("/api/v1/admin/withdrawal-limits")).json();
-        assertEquals("[{\"asset\":\"BIG\",\"per_day\":\"900\",\"approval_above\":\"100\"}]", limits.toString());
+        assertEquals("{\"asset\":\"BIG\",\"per_day\":\"900\",\"approval_above\":\"100\"}", limits.path(0).toString());
 
         final String small = withdraw("100", "small");
         final String large = withdraw("100.000001", "large");
@@ -185,6 +185,25 @@ class CustodyTest {
         for (final String each : List.of(id, nowhere)) {
             ok(operator.post("/api/v1/admin/withdrawals/" + each, Map.of("outcome", "reject")));
         }
+    }
+
+    @Test
+    void shouldNotCountARejectedWithdrawalTowardsTheDailyLimit() throws Exception {
+        final String path = "/api/v1/user/withdraw?asset=DAY&address_id=" +
+            ok(session.post("/api/v1/user/addresses", Map.of("asset", "DAY", "address", "mine"))).text("address_id");
+        ok(operator.post("/api/v1/admin/users/" + userId + "/deposit", Map.of("asset", "DAY", "quantity", 5, "reference", "a")));
+        ok(operator.post("/api/v1/admin/assets/DAY/withdrawal-limit", Map.of("per_day", "1")));
+        final Map<String, String> part = Map.of("quantity", "0.4", "idempotency_key", "part");
+        final Map<String, String> whole = Map.of("quantity", "1", "idempotency_key", "whole");
+        final String rejected = ok(user.post(path, part)).text("withdrawal_id");
+        refused(422, "DAILY_LIMIT", user.post(path, whole));
+
+        ok(operator.post("/api/v1/admin/withdrawals/" + rejected, Map.of("outcome", "reject")));
+
+        final String settled = ok(user.post(path, whole)).text("withdrawal_id");
+        ok(operator.post("/api/v1/admin/withdrawals/" + settled, Map.of("outcome", "settle")));
+        assertEquals(rejected, ok(user.post(path, part)).text("withdrawal_id"));
+        refused(422, "DAILY_LIMIT", user.post(path, Map.of("quantity", "0.000001", "idempotency_key", "more")));
     }
 
     @Test

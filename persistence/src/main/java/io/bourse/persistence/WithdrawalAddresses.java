@@ -1,5 +1,6 @@
 package io.bourse.persistence;
 
+import io.bourse.persistence.jooq.enums.TransferStatus;
 import io.bourse.persistence.jooq.tables.records.WithdrawalAddressesRecord;
 import io.bourse.persistence.jooq.tables.records.WithdrawalTargetsRecord;
 import org.jooq.Condition;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
+import static io.bourse.persistence.jooq.Tables.TRANSFERS;
 import static io.bourse.persistence.jooq.Tables.USERS;
 import static io.bourse.persistence.jooq.Tables.WITHDRAWAL_ADDRESSES;
 import static io.bourse.persistence.jooq.Tables.WITHDRAWAL_LIMITS;
@@ -129,7 +131,8 @@ public final class WithdrawalAddresses {
 
     /**
      * Checks a withdrawal and records its address. An idempotency id counts once towards the limit. It is checked again when it
-     * is repeated, because the first request may never have been executed.
+     * is repeated, because the first request may never have been executed. A withdrawal stops counting when the history
+     * shows it as rejected.
      */
     public Verdict reserve(
         final UUID idempotencyId, final UUID userId, final long addressId, final String asset, final long amount) {
@@ -155,6 +158,8 @@ public final class WithdrawalAddresses {
             final BigDecimal before = transaction.dsl().select(DSL.sum(WITHDRAWAL_TARGETS.AMOUNT)).from(WITHDRAWAL_TARGETS)
                 .where(WITHDRAWAL_TARGETS.USER_ID.eq(userId)).and(WITHDRAWAL_TARGETS.ASSET.eq(asset))
                 .and(WITHDRAWAL_TARGETS.REQUESTED.gt(now.minus(DAY))).and(WITHDRAWAL_TARGETS.IDEMPOTENCY_ID.ne(idempotencyId))
+                .andNotExists(DSL.selectOne().from(TRANSFERS).where(
+                    TRANSFERS.IDEMPOTENCY_ID.eq(WITHDRAWAL_TARGETS.IDEMPOTENCY_ID), TRANSFERS.STATUS.eq(TransferStatus.REJECTED)))
                 .fetchSingle().value1();
             final BigDecimal sum = BigDecimal.valueOf(amount).add(before == null ? BigDecimal.ZERO : before);
             final Limit limit = limit(transaction.dsl(), asset);

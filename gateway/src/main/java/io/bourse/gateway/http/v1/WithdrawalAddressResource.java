@@ -13,11 +13,13 @@ import io.bourse.gateway.http.v1.IdempotentTransfers.Transfer;
 import io.bourse.persistence.WithdrawalAddresses;
 import io.bourse.persistence.WithdrawalAddresses.Address;
 import io.bourse.persistence.WithdrawalAddresses.Limit;
+import io.bourse.persistence.WithdrawalAddresses.Verdict;
 import io.bourse.schema.ResultCode;
 
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Supplier;
 
 import static io.bourse.gateway.http.Route.Access.INSPECT;
 import static io.bourse.gateway.http.Route.Access.LOGIN;
@@ -141,8 +143,15 @@ final class WithdrawalAddressResource {
      * @throws HttpError if the address is unknown or too new, or the daily limit is exceeded
      */
     static boolean reserve(final Services services, final HttpCall call, final Transfer transfer, final Address address) {
-        return switch (services.users().withdrawalAddresses().reserve(
-            transfer.id(), call.principal().user().userId(), address.addressId(), transfer.asset().symbol(), transfer.amount())) {
+        final Supplier<Verdict> check = () -> services.users().withdrawalAddresses().reserve(
+            transfer.id(), call.principal().user().userId(), address.addressId(), transfer.asset().symbol(), transfer.amount());
+        Verdict verdict = check.get();
+        if (verdict == Verdict.DAILY_LIMIT) {
+            // The history may not yet show that an earlier withdrawal was rejected.
+            ReadYourWrites.awaitAccount(services, transfer.accountId());
+            verdict = check.get();
+        }
+        return switch (verdict) {
             case OK -> false;
             case APPROVAL_NEEDED -> true;
             case IDEMPOTENCY_MISMATCH -> throw HttpErrors.of(ResultCode.IDEMPOTENCY_MISMATCH);
