@@ -109,6 +109,13 @@ groups:
         annotations:
           summary: 'No reconciliation has completed on {{ $labels.instance }} for three hours'
           description: 'Run bourse reconcile on that host to see why. Runbook: Reconcile.'
+      - alert: BourseWithdrawalUnreported
+        expr: max(bourse_gateway_unreported_withdrawal_seconds > 600)
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: 'The wallet service has not confirmed a withdrawal that is more than ten minutes old'
+          description: 'The logs of the gateways have the reason. Runbook: Stuck withdrawal.'
       - alert: BourseErrorsLogged
         # increase() misses errors that a process logs before its first scrape.
         expr: >

@@ -26,10 +26,21 @@ tests:
       - {series: 'logback_events_total{instance="a:9401",level="error"}', values: '0+1x90'}
       - {series: 'bourse_reconcile_differences{instance="a:9100"}', values: '2x90'}
       - {series: 'bourse_reconcile_timestamp_seconds{instance="a:9100"}', values: '-20000x90'}
+      - {series: 'bourse_gateway_unreported_withdrawal_seconds{instance="a:9402"}', values: '0+10x90'}
     promql_expr_test:
       - expr: count(count by (alertname) (ALERTS{alertstate="firing"}))
         eval_time: 12m
-        exp_samples: [{labels: '{}', value: 16}]
+        exp_samples: [{labels: '{}', value: 17}]
+  - name: a wallet service fails for a quarter of an hour, and later receives a withdrawal that waited a day for approvals
+    interval: 10s
+    input_series:
+      - {series: 'bourse_gateway_unreported_withdrawal_seconds{instance="a:9402"}', values: '0+10x90 0x29 86400 0x20'}
+      - {series: 'bourse_gateway_unreported_withdrawal_seconds{instance="b:9402"}', values: '0+10x90 0x50'}
+    promql_expr_test:
+      - {expr: &unreported 'count(ALERTS{alertname="BourseWithdrawalUnreported",alertstate="firing"})', eval_time: 10m, exp_samples: []}
+      - {expr: *unreported, eval_time: 12m, exp_samples: [{labels: '{}', value: 1}]}
+      - {expr: *unreported, eval_time: 16m, exp_samples: []}
+      - {expr: *unreported, eval_time: 20m10s, exp_samples: []}
   - name: all is well
     interval: 10s
     input_series:

@@ -1,9 +1,15 @@
 package io.bourse.gateway;
 
+import ch.qos.logback.classic.Level;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.sun.net.httpserver.HttpServer;
 import io.bourse.client.rest.RestClient;
 import io.bourse.client.rest.RestClient.Answer;
+import io.bourse.gateway.testing.LogRecorder;
 import io.bourse.gateway.testing.TestExchange;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Metrics;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
@@ -11,7 +17,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -21,6 +29,7 @@ import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -235,19 +244,17 @@ class CustodyTest {
     void shouldReportWithdrawalsToAWalletServiceUntilItReceivesThem(@TempDir final Path folder) throws Exception {
         Assumptions.assumeTrue(isPython(), "SKIPPED: python3 is not there");
         final String id = withdraw("1", "reported");
-        final Path secret = Files.writeString(folder.resolve("webhook-secret"), "a secret of 22 letters\n");
-        Files.setPosixFilePermissions(secret, PosixFilePermissions.fromString("rw-------"));
         final Path output = folder.resolve("output");
         final int port;
+        final Gateway reporter;
         try (ServerSocket broken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             port = broken.getLocalPort();
-            exchange.gateway(3, "--identity", "signed", "--custody-webhook", "http://127.0.0.1:" + port + "/hook?x=1",
-                "--custody-webhook-secret-file", secret.toString());
+            reporter = reporter(3, port, folder);
             broken.accept().close();
         }
         final Process receiver = new ProcessBuilder("python3", "-u", "-c", example().replace("9000", Integer.toString(port)))
             .directory(folder.toFile()).redirectOutput(output.toFile()).redirectError(folder.resolve("errors").toFile()).start();
-        try {
+        try (reporter) {
             TestExchange.await(() -> Files.readString(output).contains("'withdrawal-" + id + "'"));
             final String next = withdraw("2", "reported next");
             TestExchange.await(() -> Files.readString(output).contains("'withdrawal-" + next + "'"));
@@ -256,6 +263,51 @@ class CustodyTest {
         } finally {
             receiver.destroyForcibly().waitFor();
         }
+    }
+
+    /** The wallet service stalls after the headers of its first answer, and fails in another way at the second attempt. */
+    @Test
+    void shouldGoOnReportingAndSayWhyWhenAWalletServiceStalls(@TempDir final Path folder) throws Exception {
+        final String stalled = withdraw("1", "stalled");
+        final AtomicInteger attempts = new AtomicInteger();
+        final StringBuffer confirmed = new StringBuffer();
+        final HttpServer wallet = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0, "/", request -> {
+            final String event = new String(request.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+            final int attempt = event.contains("withdrawal-" + stalled + '"') ? attempts.incrementAndGet() : 0;
+            request.sendResponseHeaders(attempt == 2 ? 500 : 200, attempt == 1 ? 100 : -1);
+            if (attempt == 1) {
+                request.getResponseBody().flush();
+                return;
+            }
+            confirmed.append(attempt == 2 ? "" : event);
+            request.close();
+        });
+        wallet.start();
+        final SimpleMeterRegistry meters = new SimpleMeterRegistry();
+        Metrics.addRegistry(meters);
+        try (LogRecorder log = new LogRecorder(Level.WARN); Gateway _ = reporter(4, wallet.getAddress().getPort(), folder)) {
+            final Gauge age = meters.get("bourse.gateway.unreported.withdrawal.seconds").gauge();
+            TestExchange.await(() -> attempts.get() == 1);
+            final String next = withdraw("1", "after the stalled one");
+            TestExchange.await(() -> confirmed.toString().contains("withdrawal-" + next + '"'));
+            assertFalse(log.text().contains("no complete answer"), "the next withdrawal has waited for the stalled call");
+
+            TestExchange.await(() -> log.text().contains("no complete answer within 10 s"));
+            assertTrue(age.value() >= 10, "age " + age.value());
+            TestExchange.await(() -> age.value() == 0);
+            assertEquals(3, attempts.get());
+            assertTrue(log.text().contains("status 500"), log.text());
+        } finally {
+            Metrics.removeRegistry(meters);
+            wallet.stop(0);
+        }
+    }
+
+    private static Gateway reporter(final int gatewayId, final int walletPort, final Path folder) throws Exception {
+        final Path secret = Files.writeString(folder.resolve("webhook-secret"), "a secret of 22 letters\n");
+        Files.setPosixFilePermissions(secret, PosixFilePermissions.fromString("rw-------"));
+        return exchange.gateway(gatewayId, "--identity", "signed", "--custody-webhook",
+            "http://127.0.0.1:" + walletPort + "/hook?x=1", "--custody-webhook-secret-file", secret.toString());
     }
 
     @Test

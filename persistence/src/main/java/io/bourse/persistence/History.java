@@ -388,6 +388,11 @@ public final class History implements AutoCloseable {
             .and(WITHDRAWAL_TARGETS.NEXT_REPORT.le(OffsetDateTime.now(ZoneOffset.UTC))), 1).stream().findFirst();
     }
 
+    /** The oldest withdrawal that may be paid and that the custodian's wallet service has not confirmed. */
+    public Optional<TransferRow> oldestUnreportedWithdrawal() {
+        return pendingWithdrawals(HELD.not().and(WITHDRAWAL_TARGETS.NEXT_REPORT.isNotNull()), 1).stream().findFirst();
+    }
+
     private List<TransferRow> pendingWithdrawals(final Condition wanted, final int limit) {
         return dsl.select()
             .from(TRANSFERS)

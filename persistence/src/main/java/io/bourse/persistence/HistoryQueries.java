@@ -90,6 +90,7 @@ public final class HistoryQueries {
         queries.put("transfer", () -> history.transfer(new UUID(random.nextLong(), random.nextLong())));
         queries.put("pendingWithdrawals", () -> history.pendingWithdrawals(0, PAGE_ROWS, false));
         queries.put("unreportedWithdrawal", history::unreportedWithdrawal);
+        queries.put("oldestUnreportedWithdrawal", history::oldestUnreportedWithdrawal);
         queries.put("feeRates", () -> history.feeRates(account()));
         queries.put("accountSettings", () -> history.accountSettings(account()));
         queries.put("appliedEventSequence", history::appliedEventSequence);

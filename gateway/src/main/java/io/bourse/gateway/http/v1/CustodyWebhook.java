@@ -3,24 +3,32 @@ package io.bourse.gateway.http.v1;
 import io.bourse.gateway.http.Json;
 import io.bourse.gateway.http.identity.RequestSignature;
 import io.bourse.persistence.History;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Metrics;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /**
- * Reports withdrawals that may be paid to the wallet service of a custodian, one at a time and each until it is received.
+ * Reports withdrawals that may be paid to the wallet service of a custodian, each until it is received. Reports are sent
+ * side by side, so one that stalls does not hold up the others.
  * PostgreSQL holds what is still to be reported, so nothing is lost with a gateway, and several gateways can share the work.
  */
 public final class CustodyWebhook implements AutoCloseable {
@@ -30,6 +38,8 @@ public final class CustodyWebhook implements AutoCloseable {
     private static final int SECRET_LENGTH_MIN = 16;
     private static final Duration PAUSE_MAX = Duration.ofHours(1);
     private static final int DOUBLINGS_MAX = 12;
+    private static final int CALLS_MAX = 16;
+    private static final int REASONS_MAX = 100;
 
     private final ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor(
         Thread.ofPlatform().daemon().name("custody-webhook").factory());
@@ -38,7 +48,10 @@ public final class CustodyWebhook implements AutoCloseable {
     private final Services services;
     private final URI address;
     private final byte[] secret;
-    private boolean isFailing;
+    private final Semaphore calls = new Semaphore(CALLS_MAX);
+    /** The reasons of failures that were logged since all withdrawals were last reported. */
+    private final Set<String> reasons = new HashSet<>();
+    private final Gauge age;
 
     /**
      * @param secret of the signatures
@@ -52,6 +65,9 @@ public final class CustodyWebhook implements AutoCloseable {
         this.services = services;
         this.address = address;
         this.secret = secret.getBytes(StandardCharsets.UTF_8);
+        age = Gauge.builder("bourse.gateway.unreported.withdrawal.seconds", this, CustodyWebhook::oldestAgeSeconds)
+            .description("Age of the oldest withdrawal that may be paid and that the wallet service has not confirmed; else 0")
+            .register(Metrics.globalRegistry);
         executor.scheduleWithFixedDelay(this::reportAll, POLL_MS, POLL_MS, TimeUnit.MILLISECONDS);
     }
 
@@ -59,40 +75,62 @@ public final class CustodyWebhook implements AutoCloseable {
     public void close() {
         executor.shutdownNow();
         http.shutdownNow();
+        Metrics.globalRegistry.remove(age);
+    }
+
+    private double oldestAgeSeconds() {
+        return services.history().oldestUnreportedWithdrawal()
+            .map(row -> Math.max(0, System.currentTimeMillis() - TimeUnit.NANOSECONDS.toMillis(row.requestedNs())) / 1_000.0)
+            .orElse(0.0);
     }
 
     private void reportAll() {
         try {
             Optional<History.TransferRow> next = services.history().unreportedWithdrawal();
             while (next.isPresent() && !executor.isShutdown()) {
-                report(next.get());
+                begin(next.get());
                 next = services.history().unreportedWithdrawal();
             }
+            if (isFailing() && services.history().oldestUnreportedWithdrawal().isEmpty()) {
+                onRecovery();
+            }
         } catch (final RuntimeException failure) {
-            onFailure(failure.toString());
+            onFailure("withdrawals", failure.toString());
+        } catch (final InterruptedException closed) {
+            Thread.currentThread().interrupt();
         }
     }
 
-    private void report(final History.TransferRow withdrawal) {
-        final Map<String, Object> event = Json.object(
-            "event_id", "withdrawal-" + withdrawal.withdrawalId(), "event", "withdrawal_requested");
-        event.putAll(CustodyResource.withdrawal(services, withdrawal));
+    /** Waits for a free call, which takes at most {@link #ANSWER_LIMIT}: less than the time for which the report is ours. */
+    private void begin(final History.TransferRow withdrawal) throws InterruptedException {
         final int attempt = services.users().pendingWithdrawals().beginReport(withdrawal.idempotencyId());
         if (attempt == 0) {
             return;
         }
+        calls.acquire();
+        Thread.ofVirtual().name("custody-webhook-call").start(() -> {
+            try {
+                report(withdrawal, attempt);
+            } catch (final RuntimeException failure) {
+                onFailure("withdrawal " + withdrawal.withdrawalId(), failure.toString());
+            } finally {
+                calls.release();
+            }
+        });
+    }
+
+    private void report(final History.TransferRow withdrawal, final int attempt) {
+        final Map<String, Object> event = Json.object(
+            "event_id", "withdrawal-" + withdrawal.withdrawalId(), "event", "withdrawal_requested");
+        event.putAll(CustodyResource.withdrawal(services, withdrawal));
         final String failure = send(Json.bytes(event));
         if (failure == null) {
             services.users().pendingWithdrawals().endReport(withdrawal.idempotencyId());
-            if (isFailing) {
-                LOG.info("the wallet service at {} receives withdrawals again", address);
-            }
-            isFailing = false;
         } else {
+            onFailure("withdrawal " + withdrawal.withdrawalId(), failure);
             final Duration pause = Duration.ofSeconds(1L << Math.min(attempt - 1, DOUBLINGS_MAX));
             services.users().pendingWithdrawals().repeatReport(
                 withdrawal.idempotencyId(), pause.compareTo(PAUSE_MAX) < 0 ? pause : PAUSE_MAX);
-            onFailure(failure);
         }
     }
 
@@ -101,25 +139,43 @@ public final class CustodyWebhook implements AutoCloseable {
         final String timestamp = Long.toString(System.currentTimeMillis());
         final String path = address.getRawPath().isEmpty() ? "/" : address.getRawPath();
         final String target = address.getRawQuery() == null ? path : path + '?' + address.getRawQuery();
-        final HttpRequest request = HttpRequest.newBuilder(address).timeout(ANSWER_LIMIT)
+        final HttpRequest request = HttpRequest.newBuilder(address)
             .header("Content-Type", "application/json").header("X-TIMESTAMP", timestamp)
             .header("X-SIGNATURE", new RequestSignature(timestamp, "POST", target, body).hex(secret))
             .POST(HttpRequest.BodyPublishers.ofByteArray(body)).build();
+        // The timeout of a request would end when the headers of the answer have arrived.
+        final Future<HttpResponse<Void>> answer = http.sendAsync(request, HttpResponse.BodyHandlers.discarding());
         try {
-            final int status = http.send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
+            final int status = answer.get(ANSWER_LIMIT.toMillis(), TimeUnit.MILLISECONDS).statusCode();
             return status / 100 == 2 ? null : "status " + status;
-        } catch (final IOException failure) {
-            return failure.toString();
+        } catch (final TimeoutException late) {
+            return "no complete answer within " + ANSWER_LIMIT.toSeconds() + " s";
+        } catch (final ExecutionException failure) {
+            return failure.getCause().toString();
         } catch (final InterruptedException closed) {
             Thread.currentThread().interrupt();
             return "the gateway stops";
+        } finally {
+            // Closes the connection of a call that has not ended.
+            answer.cancel(true);
         }
     }
 
-    private void onFailure(final String reason) {
-        if (!isFailing && !executor.isShutdown()) {
-            LOG.warn("withdrawals cannot be reported to the wallet service at {}, and are sent again: {}", address, reason);
+    private synchronized boolean isFailing() {
+        return !reasons.isEmpty();
+    }
+
+    private synchronized void onRecovery() {
+        reasons.clear();
+        LOG.info("the wallet service at {} has received all withdrawals", address);
+    }
+
+    private synchronized void onFailure(final String subject, final String reason) {
+        if (reasons.size() >= REASONS_MAX) {
+            reasons.clear();
         }
-        isFailing = true;
+        if (reasons.add(reason) && !executor.isShutdown()) {
+            LOG.warn("{} cannot be reported to the wallet service at {}, and will be sent again: {}", subject, address, reason);
+        }
     }
 }
