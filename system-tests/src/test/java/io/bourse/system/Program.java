@@ -82,6 +82,9 @@ final class Program implements AutoCloseable {
     private JsonNode execute(final String step) throws Exception {
         if (step.startsWith("sql ") || step.contains(" GET ")) {
             awaitConsumers();
+            if (step.contains("/ticker")) {
+                awaitTickers();
+            }
         } else {
             hasChanged = true;
         }
@@ -175,6 +178,15 @@ final class Program implements AutoCloseable {
                 .get("/api/v1/health").ok().json().findValues("event_sequence").stream().allMatch(at -> at.asLong() >= sequence));
             hasChanged = false;
         }
+    }
+
+    /** Tickers are written once a second, so they can be behind the other data in Redis. */
+    private void awaitTickers() {
+        final RestClient anybody = clients.get("anybody");
+        final String query = "?symbol=" + variables.get("M");
+        final long newest = anybody.get("/api/v1/trades" + query + "&limit=1").ok().json().at("/0/id").asLong();
+        Await.until("trade " + newest + " in the ticker", PATIENCE,
+            () -> newest == 0 || anybody.get("/api/v1/tickers" + query).ok().json().findValue("lastTradeId").asLong() == newest);
     }
 
     private int port(final String field) throws IOException {
