@@ -68,6 +68,7 @@ final class BinaryTrader implements ChaosTrader, TradingListener {
     /** Number of the newest report when the last query was answered; -1 while the query is pending. */
     private long queriedReport;
     private volatile boolean isRunning = true;
+    private volatile boolean isAbandoned;
 
     /**
      * Creates a trader. It logs on when it runs.
@@ -105,7 +106,7 @@ final class BinaryTrader implements ChaosTrader, TradingListener {
             }
         }
         final long deadlineNs = System.nanoTime() + LAST_ANSWERS.toNanos();
-        while (!sent.isEmpty() && System.nanoTime() - deadlineNs < 0) {
+        while (!sent.isEmpty() && !isAbandoned && System.nanoTime() - deadlineNs < 0) {
             client.poll(this);
             Await.pause(POLL_NS);
         }
@@ -118,6 +119,12 @@ final class BinaryTrader implements ChaosTrader, TradingListener {
     @Override
     public void stop() {
         isRunning = false;
+    }
+
+    @Override
+    public void abandon() {
+        isAbandoned = true;
+        stop();
     }
 
     @Override

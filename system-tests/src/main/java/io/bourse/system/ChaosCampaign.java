@@ -301,7 +301,7 @@ final class ChaosCampaign {
     }
 
     private void stopTraders() {
-        traders.forEach(ChaosTrader::stop);
+        traders.forEach(isDecided() ? ChaosTrader::abandon : ChaosTrader::stop);
         for (final Thread thread : traderThreads) {
             try {
                 thread.join(40_000);

@@ -10,6 +10,11 @@ interface ChaosTrader extends Runnable {
     /** Stops sending requests. {@link #run} returns when every request is answered or has timed out. */
     void stop();
 
+    /** Like {@link #stop}, but does not wait for the answers that are missing. */
+    default void abandon() {
+        stop();
+    }
+
     /** All orders sent. Must be called after the end. */
     List<Attempt> orders();
 
