@@ -1,5 +1,6 @@
 # The faults and checks that the comments "test:" in docs/OPERATIONS.md call. It follows three-hosts.sh.
-# Environment: JDK; CLIENT_CLASS_PATH, with GuideClients; SPANS, a file for the received spans.
+# Environment: JDK; CLIENT_CLASS_PATH, with GuideClients; SPANS, a file for the received spans; ARCHIVER,
+# archive-classes.sh, and its CLASS_LIST.
 ADMIN="$WORK/10.0.0.11/root/home/admin"
 MONITORING="$WORK/10.0.0.11/root/usr/lib/bourse/monitoring"
 GATEWAY=http://10.0.0.11:8080/api/v1
@@ -27,11 +28,13 @@ sql() { # statement, database: prints the first column
   http --data-binary "$1" "http://10.0.0.1:4318/sql/${2:-bourse}"
 }
 
-configure_hosts() {
+configure_hosts() { # The wallet service answers every report with 404.
   local file
   for file in "$WORK"/*/root/etc/bourse/bourse.conf "$ADMIN"/hosts/*/bourse.conf; do
     printf '%s\n' '[all]' 'address-delay = 0' 'housekeeping-interval = 1' \
-      'traces-url = http://10.0.0.1:4318/v1/traces' 'traces-ratio = 0.1' >> "$file"
+      'traces-url = http://10.0.0.1:4318/v1/traces' 'traces-ratio = 0.1' \
+      'custody-webhook = http://10.0.0.1:4318/wallet' 'custody-webhook-secret-file = wallet-secret' >> "$file"
+    install -m 600 "$WORK/given/redis-password" "${file%/*}/wallet-secret"
   done
 }
 
@@ -49,7 +52,7 @@ start_clients() {
 start_prometheus() { # with the files of the package, scaled to seconds and to 15 orders per second on a slow machine
   promtool check config "$MONITORING/prometheus.yml"
   sed -E 's/for: .*/for: 0s/; s/\[1m\]/[8s]/g; s/\[5m\]/[40s]/g; s/\b10m\b/10s/g; s/> 3 \* 3600$/> 20/; s/> 3$/> 0/
-    s/> 67108864$/> 20000/; s/> 10000$/> 200/; s/> 100$/> 0.5/; s/< 300$/< 40/; s/> 0\.25/> 2/' \
+    s/> 67108864$/> 20000/; s/> 10000$/> 200/; s/> 100$/> 0.5/; s/< 300$/< 40/; s/> 0\.25/> 2/; s/> 600\)$/> 0)/' \
     "$MONITORING/bourse-alerts.yml" > "$WORK/bourse-alerts.yml"
   sed 's/: 10s/: 2s/' "$MONITORING/prometheus.yml" > "$WORK/prometheus.yml"
   nsenter --net=/run/netns/10.0.0.11 prometheus-node-exporter --collector.disable-defaults --collector.textfile \
@@ -147,12 +150,13 @@ assert_stored() { # file of orders
 offer_next_version() { # builds a package whose application version has 99 as its third number
   local next="$WORK/next" host
   dpkg-deb --raw-extract "$PACKAGE" "$next"
-  mkdir -p "$WORK/classes/io/bourse/config"
-  dpkg-deb --field "$PACKAGE" Version | sed 's/[0-9]*$/99/' > "$WORK/classes/io/bourse/config/version.txt"
-  "$JDK/bin/jar" --update --file "$next"/usr/lib/bourse/lib/bourse-sbe-schema-*.jar -C "$WORK/classes" io/bourse/config/version.txt
+  mkdir -p "$WORK/resources/io/bourse/config"
+  dpkg-deb --field "$PACKAGE" Version | sed 's/[0-9]*$/99/' > "$WORK/resources/io/bourse/config/version.txt"
+  "$JDK/bin/jar" --update --file "$next"/usr/lib/bourse/lib/bourse-sbe-schema-*.jar -C "$WORK/resources" io/bourse/config/version.txt
   sed -i 's/^Version: .*/&.99/' "$next/DEBIAN/control"
   mkdir "$WORK/new"
   dpkg-deb -Znone --build "$next" "$WORK/new"
+  bash "$ARCHIVER" "$next/usr/lib/bourse" "$CLASS_LIST" "$WORK/classes/$(sed -n 's/^Version: //p' "$next/DEBIAN/control").jsa"
   rm -r "$next"
   for host in 10.0.0.11 10.0.0.12 10.0.0.13; do
     mkdir "$WORK/$host/root/home/admin/new"
@@ -261,11 +265,14 @@ bourse api POST "/api/v1/admin/users/$(jq -r .user_id carol.json)/deposit" '{"as
 STEP
   token=$(as_carol /session "$login" | jq -r .token)
   address=$(as_carol /user/addresses '{"asset":"USDC","address":"wallet-of-carol"}' | jq .address_id)
+  expect WithdrawalUnreported
   as_carol /user/withdraw '{"asset":"USDC","quantity":"20","idempotency_key":"1","address_id":'"$address}"
+  fired WithdrawalUnreported
 }
 
 assert_refunded() {
   as_carol /user/balances | jq -e '.. | objects | select(.asset == "USDC") | .available | tonumber == 50'
+  cleared WithdrawalUnreported
 }
 
 is_refused() { # key file, path

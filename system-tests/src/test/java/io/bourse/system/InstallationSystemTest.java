@@ -6,7 +6,6 @@ import io.bourse.config.Version;
 import io.bourse.deploy.servers.ServerBinaries;
 import io.bourse.testing.FreePorts;
 import org.junit.jupiter.api.Assumptions;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -17,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +28,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import static io.bourse.system.QuickStarts.FIRST_COMPILER_ONLY;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -37,15 +38,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 final class InstallationSystemTest {
     private static final Path ROOT = Path.of(System.getProperty("bourse.root", "..")).toAbsolutePath().normalize();
     private static final Path TARGET = Path.of(System.getProperty("bourse.target", "target")).toAbsolutePath().normalize();
-    private static final Path PACKAGES = ROOT.resolve("target/package");
     private static final Path COMPOSE = ROOT.resolve("deploy/src/package/containers/compose.yaml");
     private static final int COMMAND_MINUTES_MAX = 5;
     private static final int GUIDE_MINUTES_MAX = 25;
     /** A user without an entry in /etc/passwd. */
     private static final String NOBODY = "54321";
-
-    /** Use only one of the two JIT compilers, because many processes start on few cores. */
-    private static final String JVM_OPTION = "-XX:TieredStopAtLevel=1";
 
     private static final Pattern GUIDE = Pattern.compile("(?s)\n## Three hosts\n.*?\n## Runbooks\n.*?(?=\n## )");
     /** A block of commands with the hosts to run them on, or an action of the test between blocks. */
@@ -55,11 +52,6 @@ final class InstallationSystemTest {
     private static final Pattern SPAN = Pattern.compile("0a10(.{32})1208(.{16})(?:2208(.{16}))?2a..(.{14})");
     private static final Pattern ADDRESS = Pattern.compile("10\\.0\\.0\\.\\d+");
     private static final List<String> HOSTS = List.of("10.0.0.11", "10.0.0.12", "10.0.0.13");
-
-    @BeforeAll
-    static void makePackages() throws IOException, InterruptedException {
-        run("package", ROOT, Map.of("BOURSE_SKIP_BUILD", "1"), "bash", "./bourse", "package");
-    }
 
     /**
      * Runs with a user id without a name or home, a locale that is not installed, blanks and non-ASCII characters in paths,
@@ -71,7 +63,7 @@ final class InstallationSystemTest {
         final Path folder = Files.createTempDirectory("bourse-installation");
         final int metricsPort = FreePorts.clusterBlock(1);
         final List<String> asSomebody = new ArrayList<>(List.of(
-            "env", "-i", "PATH=/usr/bin:/bin", "LANG=xx_XX.UTF-8", "BOURSE_JAVA_OPTS=" + JVM_OPTION,
+            "env", "-i", "PATH=/usr/bin:/bin", "LANG=xx_XX.UTF-8", "BOURSE_JAVA_OPTS=" + FIRST_COMPILER_ONLY,
             "BOURSE_METRICS_PORT=" + metricsPort));
         if (isRoot) {
             if (Shell.run("sh", "-c", "unshare --mount true 2> /dev/null; echo $?").equals("0")) {
@@ -84,7 +76,7 @@ final class InstallationSystemTest {
         final Path data = Files.createDirectories(folder.resolve("dätä"));
         final Path old = Files.createDirectories(folder.resolve("an older vërsion"));
         final Path newer = folder.resolve("newer");
-        Shell.run("sh", "-c", "tar -xzf " + PACKAGES + "/bourse-*.tar.gz --strip-components=1 -C '" + old + "'");
+        Shell.run("tar", "-xzf", Packages.file(".tar.gz").toString(), "--strip-components=1", "-C", old.toString());
         Shell.run("cp", "-al", old.toString(), newer.toString());
         if (isRoot) {
             Shell.run("chown", NOBODY, data.toString());
@@ -122,14 +114,12 @@ final class InstallationSystemTest {
             + Files.readString(resources.resolve("runbooks.sh")) + steps(document));
         final ServerBinaries binaries = new ServerBinaries();
         final Path spans = folder.resolve("spans.txt");
-        // All hosts and their processes end with the first process in the namespace.
         final Map<String, String> environment = Map.of(
             "WORK", Files.createDirectories(folder.resolve("work")).toString(), "SPANS", spans.toString(),
-            "PACKAGE", made(".deb").toString(), "POSTGRES", binaries.postgres().toString(),
+            "PACKAGE", Packages.file(".deb").toString(), "POSTGRES", binaries.postgres().toString(),
             "REDIS", binaries.redisServer().toString(), "JDK", System.getProperty("java.home"),
             "CLIENT_CLASS_PATH", resources + ":" + ROOT.resolve("deploy/target/lib/*"));
-        final String said = run("three-hosts", folder, environment, "unshare", "--net", "--mount", "--pid", "--fork",
-            "--kill-child=KILL", "--mount-proc", "bash", script.toString());
+        final String said = runOnHosts("three-hosts", script, environment);
         said.lines().filter(line -> line.startsWith("figure: "))
             .forEach(line -> Figures.note(line.replace("figure:", "three hosts,")));
         assertTrue(said.contains("\"order_status\" : \"NEW\""), said);
@@ -165,10 +155,10 @@ final class InstallationSystemTest {
         final Path file = Files.writeString(folder.resolve("containers.sh"), script);
         final ServerBinaries binaries = new ServerBinaries();
         final Map<String, String> environment = Map.of(
-            "WORK", Files.createDirectories(folder.resolve("work")).toString(), "ARCHIVE", made(".tar.gz").toString(),
+            "WORK", Files.createDirectories(folder.resolve("work")).toString(),
+            "ARCHIVE", Packages.file(".tar.gz").toString(),
             "POSTGRES", binaries.postgres().toString(), "REDIS", binaries.redisServer().toString());
-        final String said = run("containers", folder, environment, "unshare", "--net", "--mount", "--pid", "--fork",
-            "--kill-child=KILL", "--mount-proc", "bash", file.toString());
+        final String said = runOnHosts("containers", file, environment);
         Figures.note("containers of compose.yaml: " + said.lines().filter(line -> line.startsWith("== ")).toList());
     }
 
@@ -205,13 +195,6 @@ final class InstallationSystemTest {
 
     private static List<String> words(final Map<String, Object> service, final String field) {
         return service.get(field) instanceof List<?> words ? words.stream().map(Object::toString).toList() : List.of();
-    }
-
-    /** Finds a package that {@code ./bourse package} built. */
-    private static Path made(final String ending) throws IOException {
-        try (Stream<Path> files = Files.list(PACKAGES)) {
-            return files.filter(file -> file.toString().endsWith(ending)).findFirst().orElseThrow();
-        }
     }
 
     /** Checks that the spans of gateway and persistence form traces. Processes that are stopped lose their last spans. */
@@ -264,7 +247,7 @@ final class InstallationSystemTest {
         return ProcessHandle.allProcesses().filter(process -> {
             try {
                 final String commandLine = Files.readString(Path.of("/proc/" + process.pid() + "/cmdline"));
-                return commandLine.startsWith(folder.toString()) && commandLine.contains(JVM_OPTION);
+                return commandLine.startsWith(folder.toString()) && commandLine.contains(FIRST_COMPILER_ONLY);
             } catch (final IOException ended) {
                 return false;
             }
@@ -274,6 +257,15 @@ final class InstallationSystemTest {
     private static String[] command(final List<String> prefix, final Path installation, final String... arguments) {
         return Stream.of(prefix.stream(), Stream.of(installation.resolve("bourse").toString()), Stream.of(arguments))
             .flatMap(words -> words).toArray(String[]::new);
+    }
+
+    /** Runs a script that simulates hosts. They and their processes end with the first process in its namespace. */
+    private static String runOnHosts(final String name, final Path script, final Map<String, String> environment)
+        throws IOException, InterruptedException {
+        final Map<String, String> all = new HashMap<>(environment);
+        all.putAll(Packages.quickStarts());
+        return run(name, script.getParent(), all, "unshare", "--net", "--mount", "--pid", "--fork", "--kill-child=KILL",
+            "--mount-proc", "bash", script.toString());
     }
 
     /** Runs a command that must succeed. Returns its output, which is also stored in {@code target}. */

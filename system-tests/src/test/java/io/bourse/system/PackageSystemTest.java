@@ -23,7 +23,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-/** What a release publishes, made in a clone from a git URL and installed outside it. */
+/** The two ways to get a release: a clone from a git URL, and the published files, installed outside the source tree. */
 @Tag("slow")
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 final class PackageSystemTest {
@@ -36,33 +36,35 @@ final class PackageSystemTest {
     private Path folder;
 
     @Test
-    void shouldTradeFromACloneAndFromItsPackage() throws IOException {
+    void shouldTradeFromACloneOfAGitUrl() {
         assumeTrue(Files.exists(ROOT.resolve(".git")), "needs a git clone");
-        final Path clone = folder.resolve("clone");
-        final Path installed = folder.resolve(NAME);
-        final Path made = clone.resolve("target/package");
-        try (ExchangeProcess exchange = ExchangeProcess.allInOne("package")) {
-            exchange.run(List.of("git", "clone", "-q", "file://" + ROOT, clone.toString())).ok();
-            exchange.run(List.of("env", "-u", "BOURSE_SKIP_BUILD", "-C", clone.toString(), "./bourse", "package")).ok();
-            assertTrades(exchange, clone);
+        try (ExchangeProcess exchange = ExchangeProcess.allInOne("clone")) {
+            exchange.run(List.of("git", "clone", "-q", "file://" + ROOT, folder.toString())).ok();
+            // Any command of the script builds it.
+            exchange.run(List.of("env", "-u", "BOURSE_SKIP_BUILD", "-C", folder.toString(), "./bourse", "help", "up")).ok();
+            assertTrades(exchange, folder);
+        }
+    }
 
-            final String checked =
-                exchange.run(List.of("env", "-C", made.toString(), "sha256sum", "-c", "SHA256SUMS")).ok().output();
-            assertEquals(names(made).size() - 1, checked.lines().count(), checked);
-            assertLibraries(made);
-            if (names(made).stream().anyMatch(name -> name.endsWith(".deb"))) {
-                assertEquals(Version.TEXT, Shell.run("sh", "-c", "dpkg-deb -f \"$1\"/*.deb Version", "-", made.toString()));
-            }
-            Shell.run("sh", "-c", "tar -xzf \"$1\"/*.tar.gz -C \"$2\" && rm -rf \"$3\"", "-", made.toString(), folder.toString(),
-                clone.toString());
-            assertNotices(installed);
-            assertTrades(exchange, installed);
+    @Test
+    void shouldPublishEverythingAndTradeFromThePackage() throws IOException {
+        final Path made = Packages.folder();
+        final String checked = Shell.run("env", "-C", made.toString(), "sha256sum", "-c", "SHA256SUMS");
+        assertEquals(names(made).size() - 1, checked.lines().count(), checked);
+        assertLibraries(made);
+        if (names(made).stream().anyMatch(name -> name.endsWith(".deb"))) {
+            assertEquals(Version.TEXT, Shell.run("dpkg-deb", "-f", Packages.file(".deb").toString(), "Version"));
+        }
+        Shell.run("tar", "-xzf", Packages.file(".tar.gz").toString(), "-C", folder.toString());
+        assertNotices(folder.resolve(NAME));
+        try (ExchangeProcess exchange = ExchangeProcess.allInOne("package")) {
+            assertTrades(exchange, folder.resolve(NAME));
         }
     }
 
     private static void assertTrades(final ExchangeProcess exchange, final Path home) {
         assertEquals("Bourse " + Version.TEXT, bourse(exchange, home, "--version").trim());
-        bourse(exchange, home, "up", "--detach", "--no-demo", "--reset", "--data", exchange.data().toString(),
+        bourse(exchange, home, "up", "--detach", "--no-demo", "--members", "1", "--data", exchange.data().toString(),
             "--http-port", Integer.toString(exchange.httpPort()), "--cluster-port-base", "" + exchange.clusterPortBase());
         assertEquals(Version.TEXT, RestClient.anonymous(exchange.url()).get("/api/v1/health").text("version"));
         assertEquals("NEW", order(exchange, "alice", "SELL"));

@@ -54,6 +54,7 @@ enum Release {
         final ProcessBuilder builder = new ProcessBuilder("bash", "-o", "pipefail", "-c", script, "-", commit, tree.toString())
             .directory(ROOT.toFile()).redirectErrorStream(true).redirectOutput(log().toFile());
         builder.environment().remove("BOURSE_SKIP_BUILD");
+        builder.environment().put("MAVEN_OPTS", QuickStarts.FIRST_COMPILER_ONLY + " -XX:ReservedCodeCacheSize=240m");
         builder.environment().put("BOURSE_JAVA_HOME", System.getProperty("java.home"));
         try {
             Files.createDirectories(FOLDER);
