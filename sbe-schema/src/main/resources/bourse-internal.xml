@@ -250,6 +250,7 @@
       <validValue name="PRICE_OFF_STEP">71</validValue>
       <validValue name="QUANTITY_OFF_STEP">72</validValue>
       <validValue name="WRONG_EXCHANGE_KIND">73</validValue>
+      <validValue name="UNFUNDED_REBATE">74</validValue>
     </enum>
   </types>
 

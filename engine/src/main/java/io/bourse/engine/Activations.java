@@ -43,6 +43,11 @@ final class Activations {
         final Instrument instrument = order.instrument;
         final OrderDetails details = order.details;
         final long lastTicks = instrument.lastTradePriceTicks;
+        if (lastTicks == 0 && (order.orderType == OrderType.MARKET || order.orderType.isStop() && details.stopPriceTicks == 0)) {
+            // The working order has traded only with own orders, so there is no price to start from.
+            lifecycle.expire(order, CloseReason.ORDER_LIST);
+            return;
+        }
         if (details.trailingDeltaBasisPoints != 0 && (details.stopPriceTicks == 0 || order.isStopReached(lastTicks))) {
             TrailingStops.start(order);
             details.entryStopPriceTicks = details.stopPriceTicks;

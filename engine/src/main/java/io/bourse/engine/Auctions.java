@@ -41,31 +41,44 @@ final class Auctions {
         listener.onAuctionIndicated(instrument, priceTicks, Math.min(demand, supply), demand - supply);
     }
 
+    /** Whether the book would clear further from the reference than twice the price range. */
+    boolean wouldEndFarAway(final Instrument instrument) {
+        expireDueIfCrossed(instrument.book);
+        return isCrossed(instrument.book) && PriceBand.isOutsideDoubleRange(instrument, priceTicks(instrument));
+    }
+
     /** Trades all orders that cross at one price, in price-time priority. */
     void uncross(final Instrument instrument) {
         final OrderBook book = instrument.book;
-        if (isCrossed(book)) {
-            // Orders that are due must neither trade nor set the price.
-            for (Order due = expiries.firstDue(); due != null; due = expiries.firstDue()) {
-                lifecycle.expire(due, Expiries.reason(due));
-            }
-        }
+        expireDueIfCrossed(book);
         if (!isCrossed(book)) {
             return;
         }
         final long priceTicks = priceTicks(instrument);
         touched.touch(instrument);
+        boolean setsPrice = false;
         // The price has the highest volume, so the best orders accept it for as long as they cross.
         while (isCrossed(book)) {
             final Order buy = orders.order(book.firstWithin(Side.BUY, priceTicks));
             final Order sell = orders.order(book.firstWithin(Side.SELL, priceTicks));
             final long lots = Math.min(book.displayedLots(buy.slot), book.displayedLots(sell.slot));
             final boolean buyMakes = isMaker(buy, sell);
-            trades.execute(buyMakes ? buy : sell, buyMakes ? sell : buy, priceTicks, lots);
+            setsPrice |= trades.execute(buyMakes ? buy : sell, buyMakes ? sell : buy, priceTicks, lots);
         }
-        instrument.reference.restart(priceTicks);
         quoteSets.cancelTriggered();
-        triggered.onTrades(instrument, priceTicks, priceTicks);
+        if (setsPrice) {
+            instrument.reference.restart(priceTicks);
+            triggered.onTrades(instrument, priceTicks, priceTicks);
+        }
+    }
+
+    /** Orders that are due must neither trade nor set the price. */
+    private void expireDueIfCrossed(final OrderBook book) {
+        if (isCrossed(book)) {
+            for (Order due = expiries.firstDue(); due != null; due = expiries.firstDue()) {
+                lifecycle.expire(due, Expiries.reason(due));
+            }
+        }
     }
 
     private static boolean isMaker(final Order order, final Order other) {

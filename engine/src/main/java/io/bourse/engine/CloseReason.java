@@ -12,7 +12,10 @@ public enum CloseReason {
     IMMEDIATE_OR_CANCEL(4),
     /** The unfilled part of a market order when the opposite side is empty. */
     NO_LIQUIDITY(5),
-    /** The unfilled part of a market order when the best price is outside the price range of the instrument. */
+    /**
+     * The unfilled part of a market order when the best price is outside the price range of the instrument; with volatility
+     * interruptions, also of a limit order that meets an own order there.
+     */
     PRICE_RANGE(6),
     /** A FOK order that could not be filled completely at once. */
     FILL_OR_KILL(7),

@@ -9,11 +9,13 @@ final class Definitions {
     private final EngineListener listener;
     private final Ledger ledger;
     private final InstrumentTable instruments;
+    private final Rules rules;
 
-    Definitions(final EngineListener listener, final Ledger ledger, final InstrumentTable instruments) {
+    Definitions(final EngineListener listener, final Ledger ledger, final InstrumentTable instruments, final Rules rules) {
         this.listener = listener;
         this.ledger = ledger;
         this.instruments = instruments;
+        this.rules = rules;
     }
 
     RejectReason defineAsset(final long symbol0, final long symbol1, final int decimals, final CommandResult result) {
@@ -46,6 +48,9 @@ final class Definitions {
         if (!isConsistent(definition) || quoteUnitsPerTickLot < 1 || !fits(definition, quoteUnitsPerTickLot)) {
             return RejectReason.INVALID_DEFINITION;
         }
+        if (rules.since(RuleLevel.V0_9) && definition.makerFeePpm + definition.takerFeePpm < 0) {
+            return RejectReason.UNFUNDED_REBATE;
+        }
         final InstrumentState state = InstrumentState.of(definition.initialState);
         if (state == null || state == InstrumentState.DELISTED) {
             return RejectReason.INVALID_STATE;
@@ -74,6 +79,9 @@ final class Definitions {
         }
         if (!Fees.isTier(feeTier) || !Fees.isMakerRate(makerFeePpm) || !Fees.isTakerRate(takerFeePpm)) {
             return RejectReason.INVALID_SETTING;
+        }
+        if (rules.since(RuleLevel.V0_9) && !Fees.areFunded(instrument, 1 << feeTier, makerFeePpm, takerFeePpm)) {
+            return RejectReason.UNFUNDED_REBATE;
         }
         instrument.makerFeesPpm[feeTier] = makerFeePpm;
         instrument.takerFeesPpm[feeTier] = takerFeePpm;

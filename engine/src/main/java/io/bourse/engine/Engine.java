@@ -76,13 +76,13 @@ public final class Engine {
         final OrderLifecycle lifecycle = new OrderLifecycle(listener, ledger, orders, expiries, triggered, touched, lists);
         final MassCancels massCancels = new MassCancels(orders, lifecycle);
         final QuoteSets quoteSets = new QuoteSets(massCancels);
-        final Trades trades = new Trades(listener, ledger, lifecycle, quoteSets, expiries);
+        final Trades trades = new Trades(listener, ledger, lifecycle, quoteSets, expiries, rules);
         matcher = new Matcher(
             listener, instruments, orders, lifecycle, expiries, triggered, trades, touched, live, capacity, quoteSets);
         activations = new Activations(listener, lifecycle, expiries, triggered, lists, capacity, matcher);
         final InstrumentCommands instrumentCommands = new InstrumentCommands(
             listener, instruments, ledger, orders, lifecycle, expiries,
-            new Auctions(listener, orders, lifecycle, expiries, touched, trades, quoteSets, triggered));
+            new Auctions(listener, orders, lifecycle, expiries, touched, trades, quoteSets, triggered), rules);
         blockedSessions = new BlockedSessions(limits.blockedSessions(), hashing);
         clientSessions = new ClientSessions(gateways, massCancels);
         accountCommands = new AccountCommands(
@@ -103,7 +103,7 @@ public final class Engine {
         cycle = new CommandCycle(listener, gateways, expiries, dueWork, triggered, activations, matcher);
         result = cycle.result;
         accounts = new AccountOperations(cycle, ledger, accountCommands, transfers, rules);
-        markets = new MarketOperations(cycle, new Definitions(listener, ledger, instruments), instrumentCommands);
+        markets = new MarketOperations(cycle, new Definitions(listener, ledger, instruments, rules), instrumentCommands);
         state = new EngineState(ledger, instruments, orders, matcher, transfers, gateways,
             blockedSessions, clientSessions, storage, nonces, rules);
     }

@@ -27,14 +27,45 @@ final class Fees {
     }
 
     /**
-     * Fee of a maker; negative for a rebate. A rebate is paid in the asset of the taker's fee, so that the same trade funds it.
-     * It is at most what the fee account has with that fee.
+     * Whether every taker's fee covers every maker's rebate if some tiers get new rates. Rates from the rules of 0.8 may not meet
+     * this, and are repaired tier by tier, so it is enough that they get no worse.
+     *
+     * @param tiers one bit for each tier that gets the new rates
      */
-    static long maker(final Order maker, final long base, final long quote, final Asset takerAsset, final long takerFee) {
+    static boolean areFunded(final Instrument instrument, final int tiers, final int makerPpm, final int takerPpm) {
+        return lowest(instrument.makerFeesPpm, tiers, makerPpm) + lowest(instrument.takerFeesPpm, tiers, takerPpm) >=
+            Math.min(0, lowest(instrument.makerFeesPpm, 0, 0) + lowest(instrument.takerFeesPpm, 0, 0));
+    }
+
+    /** The tiers that have the rates of tier 0, one bit each. */
+    static int defaultTiers(final Instrument instrument) {
+        int tiers = 0;
+        for (int tier = 0; tier < TIERS; tier++) {
+            if (instrument.makerFeesPpm[tier] == instrument.makerFeePpm() &&
+                instrument.takerFeesPpm[tier] == instrument.takerFeePpm()) {
+                tiers |= 1 << tier;
+            }
+        }
+        return tiers;
+    }
+
+    private static int lowest(final int[] ratesPpm, final int changedTiers, final int changedPpm) {
+        int lowestPpm = RATE_MAX_PPM;
+        for (int tier = 0; tier < TIERS; tier++) {
+            lowestPpm = Math.min(lowestPpm, (changedTiers & 1 << tier) == 0 ? ratesPpm[tier] : changedPpm);
+        }
+        return lowestPpm;
+    }
+
+    /**
+     * Fee of a maker; negative for a rebate. A rebate is paid in the asset of the taker's fee, so that the same trade funds it.
+     * It is at most rebateMax.
+     */
+    static long maker(final Order maker, final long base, final long quote, final Asset takerAsset, final long rebateMax) {
         final int ratePpm = maker.instrument.makerFeesPpm[maker.account.feeTier];
         final boolean inQuote = ratePpm < 0
             ? takerAsset.assetId == maker.instrument.quoteAssetId : paysInQuote(maker, quote, ratePpm);
-        return Math.max(charge(maker, inQuote, inQuote ? quote : base, ratePpm), -takerAsset.feesCollected - takerFee);
+        return Math.max(charge(maker, inQuote, inQuote ? quote : base, ratePpm), -rebateMax);
     }
 
     static long taker(final Order taker, final long base, final long quote) {

@@ -99,7 +99,7 @@ public final class Instrument {
         return maxNotional;
     }
 
-    /** Price of the newest trade, ticks; 0 before the first. */
+    /** Price of the newest trade between different owners, ticks; 0 before the first. */
     public long lastTradePriceTicks() {
         return lastTradePriceTicks;
     }

@@ -9,12 +9,13 @@ final class InstrumentCommands {
     private final OrderLifecycle lifecycle;
     private final Expiries expiries;
     private final Auctions auctions;
+    private final Rules rules;
     /** The change that is being reported, with a value for every rule. */
     private final InstrumentChange complete = new InstrumentChange();
 
     InstrumentCommands(
         final EngineListener listener, final InstrumentTable instruments, final Ledger ledger, final OpenOrders orders,
-        final OrderLifecycle lifecycle, final Expiries expiries, final Auctions auctions) {
+        final OrderLifecycle lifecycle, final Expiries expiries, final Auctions auctions, final Rules rules) {
         this.listener = listener;
         this.instruments = instruments;
         this.ledger = ledger;
@@ -22,6 +23,7 @@ final class InstrumentCommands {
         this.lifecycle = lifecycle;
         this.expiries = expiries;
         this.auctions = auctions;
+        this.rules = rules;
     }
 
     RejectReason setState(final int instrumentId, final int stateCode, final CommandResult result) {
@@ -68,6 +70,11 @@ final class InstrumentCommands {
         if (!change.isValid(instrument)) {
             return RejectReason.INVALID_DEFINITION;
         }
+        if (rules.since(RuleLevel.V0_9) && !Fees.areFunded(instrument, Fees.defaultTiers(instrument),
+            (int) change.after(InstrumentRule.MAKER_FEE_PPM, instrument),
+            (int) change.after(InstrumentRule.TAKER_FEE_PPM, instrument))) {
+            return RejectReason.UNFUNDED_REBATE;
+        }
         result.subjectId = change.instrumentId;
         instrument.announced.effectiveNs = Math.max(change.effectiveNs, expiries.nowNs);
         for (final InstrumentRule rule : InstrumentRule.ALL) {
@@ -90,7 +97,7 @@ final class InstrumentCommands {
                 applyAnnounced(instrument);
             }
             if (isDue(instrument.auctionEndNs)) {
-                enter(instrument, InstrumentState.TRADING);
+                endInterruption(instrument);
             }
             if (isDue(instrument.indicationNs)) {
                 instrument.indicationNs = 0;
@@ -98,6 +105,15 @@ final class InstrumentCommands {
             }
         }
         instruments.updateDeadline();
+    }
+
+    /** An auction has no band, so one that would end far from the reference goes on, until others or the operator react. */
+    private void endInterruption(final Instrument instrument) {
+        if (rules.since(RuleLevel.V0_9) && instrument.interruptionMs != 0 && auctions.wouldEndFarAway(instrument)) {
+            instruments.interrupt(instrument);
+        } else {
+            enter(instrument, InstrumentState.TRADING);
+        }
     }
 
     private boolean isDue(final long deadlineNs) {
@@ -161,13 +177,12 @@ final class InstrumentCommands {
 
     /** Tiers that have rates of their own keep them. */
     private void applyFees(final Instrument instrument, final int makerFeePpm, final int takerFeePpm) {
-        final int oldMakerPpm = instrument.makerFeePpm();
-        final int oldTakerPpm = instrument.takerFeePpm();
-        if (makerFeePpm == oldMakerPpm && takerFeePpm == oldTakerPpm) {
+        if (makerFeePpm == instrument.makerFeePpm() && takerFeePpm == instrument.takerFeePpm()) {
             return;
         }
+        final int tiers = Fees.defaultTiers(instrument);
         for (int tier = 0; tier < Fees.TIERS; tier++) {
-            if (instrument.makerFeesPpm[tier] == oldMakerPpm && instrument.takerFeesPpm[tier] == oldTakerPpm) {
+            if ((tiers & 1 << tier) != 0) {
                 instrument.makerFeesPpm[tier] = makerFeePpm;
                 instrument.takerFeesPpm[tier] = takerFeePpm;
                 listener.onFeeRatesChanged(instrument.instrumentId, tier, makerFeePpm, takerFeePpm);

@@ -28,7 +28,8 @@ public final class MarketOperations {
     /**
      * Defines an instrument; for the operator. Tick x lot must be a whole number of quote minor units, maximum price x
      * maximum quantity must fit into 63 bits, maxNotional is at least 1. Outcomes: subject instrument id; NOT_AUTHORISED,
-     * UNKNOWN_ASSET, INVALID_DEFINITION, INVALID_STATE, DUPLICATE_SYMBOL (subject: the one that has it), LIMIT_REACHED.
+     * UNKNOWN_ASSET, INVALID_DEFINITION, UNFUNDED_REBATE, INVALID_STATE, DUPLICATE_SYMBOL (subject: the one that has it),
+     * LIMIT_REACHED.
      */
     public void defineInstrument(final CommandHeader header, final InstrumentDefinition definition) {
         cycle.begin(header);
@@ -58,7 +59,8 @@ public final class MarketOperations {
 
     /**
      * Changes rules of an instrument, in place of any change announced before; for the operator. Outcomes: subject instrument
-     * id; NOT_AUTHORISED, UNKNOWN_INSTRUMENT, INVALID_STATE (delisted), INVALID_DEFINITION. See docs/ENGINE.md section 19.
+     * id; NOT_AUTHORISED, UNKNOWN_INSTRUMENT, INVALID_STATE (delisted), INVALID_DEFINITION, UNFUNDED_REBATE. See docs/ENGINE.md
+     * section 19.
      */
     public void changeInstrument(final CommandHeader header, final InstrumentChange change) {
         cycle.begin(header);

@@ -21,7 +21,7 @@ final class Matcher implements BookListener {
     /** Instrument whose book is being matched or flushed. */
     private Instrument current;
     private boolean outOfMoney;
-    /** Price of the first trade of the order that is being matched; 0: none yet. */
+    /** The first last price that the order being matched has set; 0: none yet. */
     private long firstTradeTicks;
     long lastOrderId;
 
@@ -132,10 +132,9 @@ final class Matcher implements BookListener {
     }
 
     private void trade(final int makerSlot, final Order taker, final long priceTicks, final long lots) {
-        if (firstTradeTicks == 0) {
+        if (trades.execute(orders.order(makerSlot), taker, priceTicks, lots) && firstTradeTicks == 0) {
             firstTradeTicks = priceTicks;
         }
-        trades.execute(orders.order(makerSlot), taker, priceTicks, lots);
     }
 
     @Override
@@ -175,8 +174,9 @@ final class Matcher implements BookListener {
         } else {
             matchQuantity(order, endTicks);
         }
-        final boolean interrupts = mayInterrupt && isHeldByRange(order, limit);
-        final OrderStatus status = finish(order, limit, outside);
+        final Order next = mayInterrupt ? makerBeyondRange(order, limit) : null;
+        final boolean interrupts = next != null && trades.mayMoveMarket(next, order);
+        final OrderStatus status = finish(order, limit, outside, next != null && !interrupts);
         if (interrupts) {
             instruments.interrupt(instrument);
         }
@@ -190,13 +190,13 @@ final class Matcher implements BookListener {
         return status;
     }
 
-    /** Whether an order that has finished matching would trade again if there were no price range. */
-    private boolean isHeldByRange(final Order order, final long limitTicks) {
+    /** The maker with which an order that has finished matching would trade next if there were no price range; else null. */
+    private Order makerBeyondRange(final Order order, final long limitTicks) {
         final Side opposite = order.side.opposite();
         final boolean wantsMore = order.details.quoteAmount == 0 ? order.remainingLots != 0 : order.locked != 0;
-        final int next = order.orderType.hasLimit()
-            ? current.book.firstWithin(opposite, limitTicks) : current.book.best(opposite);
-        return wantsMore && !outOfMoney && !selfTrades.takerEnded() && next != OrderBook.NONE;
+        final long anyTicks = order.side == Side.BUY ? Long.MAX_VALUE : 0;
+        final int next = current.book.firstWithin(opposite, order.orderType.hasLimit() ? limitTicks : anyTicks);
+        return wantsMore && !outOfMoney && !selfTrades.takerEnded() && next != OrderBook.NONE ? orders.order(next) : null;
     }
 
     /** Trades the open quantity of an order against the other side, best price first, up to the limit. */
@@ -244,7 +244,7 @@ final class Matcher implements BookListener {
     }
 
     /** Ends the order after matching, or lets the unfilled part rest. */
-    private OrderStatus finish(final Order order, final long limitTicks, final boolean outsideBand) {
+    private OrderStatus finish(final Order order, final long limitTicks, final boolean outsideBand, final boolean heldByOwn) {
         if (selfTrades.takerEnded()) {
             lifecycle.expireTaker(order, CloseReason.SELF_TRADE_PREVENTION);
             return OrderStatus.EXPIRED_IN_MATCH;
@@ -260,6 +260,10 @@ final class Matcher implements BookListener {
         if (reason == CloseReason.PRICE_RANGE && order.orderType.isStop() && current.reference.windowMs != 0) {
             convertToLimit(order, PriceBand.onStep(current, order.side, limitTicks));
             reason = expiryReason(order, false);
+        }
+        if (reason == null && heldByOwn && current.book.firstWithin(order.side.opposite(), order.priceTicks) != OrderBook.NONE) {
+            // Only an auction may have a crossed book.
+            reason = CloseReason.PRICE_RANGE;
         }
         if (reason == null) {
             rest(order);

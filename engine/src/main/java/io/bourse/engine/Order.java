@@ -243,10 +243,10 @@ public final class Order extends Keyed {
         return orderType.triggersRising(side, details.trailingDeltaBasisPoints != 0);
     }
 
-    /** Whether a trade at this price meets the condition of its type for its stop price or activation price. */
+    /** Whether a trade at this price (0: none) meets the condition of its type for its stop price or activation price. */
     boolean isStopReached(final long tradeTicks) {
-        return orderType.triggersRising(side, details.bestTradeTicks != 0)
-            ? tradeTicks >= details.stopPriceTicks : tradeTicks <= details.stopPriceTicks;
+        return tradeTicks != 0 && (orderType.triggersRising(side, details.bestTradeTicks != 0)
+            ? tradeTicks >= details.stopPriceTicks : tradeTicks <= details.stopPriceTicks);
     }
 
     /** Whether the order is a buy without a limit, which is limited by its locked money. */

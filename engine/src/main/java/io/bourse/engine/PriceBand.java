@@ -46,6 +46,13 @@ final class PriceBand {
         return firstTicks > high ? Long.MAX_VALUE : Math.max(limitTicks, low);
     }
 
+    /** Whether a price is further from the reference than twice the price range. */
+    static boolean isOutsideDoubleRange(final Instrument instrument, final long priceTicks) {
+        final long referenceTicks = instrument.reference.ticks();
+        final long distance = distance(instrument, referenceTicks, instrument.priceRangeBasisPoints);
+        return distance >= 0 && Math.abs(priceTicks - referenceTicks) - distance > distance;
+    }
+
     /** The worst price of a market order: the end of the price range around a reference; unlimited without a range. */
     static long rangeEnd(final Instrument instrument, final Side side, final long referenceTicks) {
         final long distance = distance(instrument, referenceTicks, instrument.priceRangeBasisPoints);

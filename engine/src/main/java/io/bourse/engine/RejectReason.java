@@ -116,9 +116,11 @@ public enum RejectReason {
     /** The quantity is not a multiple of the quantity step of the instrument. */
     QUANTITY_OFF_STEP(72),
     /** The exchange was declared to be of the other kind, or it is real and the deposit is play money. */
-    WRONG_EXCHANGE_KIND(73);
+    WRONG_EXCHANGE_KIND(73),
+    /** The highest maker rebate of the instrument would exceed its lowest taker fee. */
+    UNFUNDED_REBATE(74);
 
-    private static final RejectReason[] BY_CODE = new RejectReason[74];
+    private static final RejectReason[] BY_CODE = new RejectReason[75];
 
     static {
         for (final RejectReason value : values()) {

@@ -9,27 +9,43 @@ final class Trades {
     private final OrderLifecycle lifecycle;
     private final QuoteSets quoteSets;
     private final Expiries expiries;
+    private final Rules rules;
 
     Trades(
         final EngineListener listener, final Ledger ledger, final OrderLifecycle lifecycle, final QuoteSets quoteSets,
-        final Expiries expiries) {
+        final Expiries expiries, final Rules rules) {
         this.listener = listener;
         this.ledger = ledger;
         this.lifecycle = lifecycle;
         this.quoteSets = quoteSets;
         this.expiries = expiries;
+        this.rules = rules;
     }
 
-    /** Trades two orders. In an auction both rest in the book; otherwise only the maker does. */
-    void execute(final Order maker, final Order taker, final long priceTicks, final long lots) {
+    /** Whether two orders may move the market: set its price, trigger stops or interrupt it. Nobody may do that alone. */
+    boolean mayMoveMarket(final Order maker, final Order taker) {
+        return !SelfTrades.isOwn(maker.account, taker) || !rules.since(RuleLevel.V0_9);
+    }
+
+    /**
+     * Trades two orders. In an auction both rest in the book; otherwise only the maker does.
+     *
+     * @return whether the trade has set the last price
+     */
+    boolean execute(final Order maker, final Order taker, final long priceTicks, final long lots) {
         final Instrument instrument = maker.instrument;
         final long quote = priceTicks * lots * instrument.quoteUnitsPerTickLot;
         final long base = lots * instrument.lotBaseUnits;
         final long takerFee = Fees.taker(taker, base, quote);
-        final long makerFee = Fees.maker(maker, base, quote, ledger.asset(taker.feeAssetId()), takerFee);
+        final Asset takerAsset = ledger.asset(taker.feeAssetId());
+        final long rebateMax = rules.since(RuleLevel.V0_9) ? takerFee : takerFee + takerAsset.feesCollected;
+        final long makerFee = Fees.maker(maker, base, quote, takerAsset, rebateMax);
         final long tradeId = ++instrument.lastTradeId;
-        instrument.lastTradePriceTicks = priceTicks;
-        instrument.reference.onTrade(priceTicks, SelfTrades.isOwn(maker.account, taker));
+        final boolean setsPrice = mayMoveMarket(maker, taker);
+        if (setsPrice) {
+            instrument.lastTradePriceTicks = priceTicks;
+            instrument.reference.onTrade(priceTicks, SelfTrades.isOwn(maker.account, taker));
+        }
         fill(maker, lots, quote);
         fill(taker, lots, quote);
         listener.onTrade(instrument, tradeId, maker, taker, priceTicks, lots, quote, makerFee, takerFee);
@@ -42,6 +58,7 @@ final class Trades {
         if (taker.location == OrderLocation.RESTING) {
             updateResting(taker, lots);
         }
+        return setsPrice;
     }
 
     private static void fill(final Order order, final long lots, final long quote) {

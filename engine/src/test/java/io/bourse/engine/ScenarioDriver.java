@@ -153,7 +153,13 @@ final class ScenarioDriver {
                 setup.add("deposit " + account + " " + asset + " 10000 id=" + setup.size());
             }
         }
+        final boolean hasDave = flag("dave");
         setup.forEach(this::execute);
+        if (hasDave) {
+            final String now = " at=" + header.timestampNs;
+            List.of("account dave", "deposit dave SOL 10000 id=1", "deposit dave USD 10000 id=2", "deposit dave BTC 10000 id=3")
+                .forEach(command -> execute(command + now));
+        }
         listener.lines.clear();
     }
 

@@ -72,7 +72,12 @@ class CompatibleApiTest {
             operator.post(market + "rules", Map.of("taker_fee_ppm", 800)).ok();
             assertEquals("0.000000", field("GET", "/api/v3/account/commission", "/standardCommission/taker"), "as defined");
 
-            operator.post(market + "fees", Map.of("fee_tier", 3, "maker_fee_ppm", -50, "taker_fee_ppm", 300)).ok();
+            final Map<String, Integer> rebate = Map.of("fee_tier", 3, "maker_fee_ppm", -50, "taker_fee_ppm", 300);
+            assertEquals("UNFUNDED_REBATE", operator.post(market + "fees", rebate).text("code"));
+            for (int tier = 1; tier <= 7; tier++) {
+                operator.post(market + "fees", Map.of("fee_tier", tier, "maker_fee_ppm", 0, "taker_fee_ppm", 50)).ok();
+            }
+            operator.post(market + "fees", rebate).ok();
             assertEquals("-0.000050", field("GET", "/api/v3/account/commission", "/standardCommission/maker"));
             assertEquals("0.000300", field("GET", "/sapi/v1/asset/tradeFee", "/0/takerCommission"));
             assertEquals("0.000300", field("GET", "/api/v3/account", "/commissionRates/taker"));
@@ -80,6 +85,7 @@ class CompatibleApiTest {
             assertEquals("7", field("GET", "/api/v3/myFilters", "/exchangeFilters/0/maxNumOrders"));
         } finally {
             setAccount(0, 0);
+            operator.post(market + "fees", Map.of("fee_tier", 3, "maker_fee_ppm", 0, "taker_fee_ppm", 0)).ok();
             operator.post(market + "rules", Map.of("taker_fee_ppm", 0)).ok();
         }
     }

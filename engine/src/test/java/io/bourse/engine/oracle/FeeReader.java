@@ -37,6 +37,9 @@ final class FeeReader {
                 case TRADE -> {
                     pay(log, i, 0, state.instrument(log.at(i)));
                     pay(log, i, 1, state.instrument(log.at(i)));
+                    if (state.hasRulesOf9() && -log.at(i + 7) > log.at(i + 8)) {
+                        throw new AssertionError("trade " + log.at(i + 1) + " pays out more than it takes in");
+                    }
                 }
                 default -> { }
             }
@@ -53,7 +56,7 @@ final class FeeReader {
         final BigInteger amount = asset == 0 ? instrument.baseOf(log.at(i + 5)) : BigInteger.valueOf(log.at(i + 6));
         order.surplus[asset] = order.surplus[asset].add(BigInteger.valueOf(log.at(i + 7 + role)).multiply(MILLION))
             .subtract(amount.multiply(BigInteger.valueOf(ppm)));
-        // An order pays more than its rate if the fee account cannot fund a rebate.
+        // An order pays more than its rate if the taker's fee does not fund a rebate.
         order.hasRebates |= ppm < 0;
         if (order.surplus[asset].signum() < 0 || !order.hasRebates && order.surplus[asset].compareTo(MILLION) >= 0) {
             throw new AssertionError("fees of order " + orderId + " differ from its rate by " + order.surplus[asset] + " ppm");

@@ -59,12 +59,12 @@ final class Generator {
         final boolean capped = swarm.oneIn(3);
         final long lot = base == 1 ? swarm.pick(100, 200) : swarm.pick(1, 3);
         final long minimum = swarm.pick(1, 1, 2);
+        final int takerPpm = swarm.oneIn(12) ? 1_000_000 : swarm.pick(0, 1_000, 2_500);
         final long maxPrice = capped ? swarm.basePrice + 2L * swarm.spread : 1_000_000;
         return command(CommandKind.DEFINE_INSTRUMENT, 0, symbol, 0, swarm.pick(1, 1, 3), lot, minimum,
             minimum + swarm.quantityMax * (capped ? 2L : 1_000L), maxPrice, swarm.pick(0, 0, 30),
             swarm.oneIn(3) ? swarm.basePrice * swarm.quantityMax * 200 : Long.MAX_VALUE, base, quote,
-            swarm.oneIn(12) ? 250_000 : swarm.pick(0, 100, 1_000, -500, -100_000),
-            swarm.oneIn(12) ? 1_000_000 : swarm.pick(0, 1_000, 2_500),
+            swarm.oneIn(12) ? 250_000 : Math.max(-takerPpm, swarm.pick(0, 100, 1_000, -500, -100_000)), takerPpm,
             swarm.random.nextInt(100) < swarm.rangePercent ? swarm.pick(100, 500, 2_000, 20_000) : 0,
             swarm.random.nextInt(100) < swarm.bandPercent ? swarm.pick(500, 1_000, 2_500) : 0, swarm.random.nextInt(2),
             Math.min(maxPrice, swarm.pick(0, 1, 1) * swarm.basePrice), NaiveInstrument.TRADING, swarm.pick(0, 0, 7, 60));

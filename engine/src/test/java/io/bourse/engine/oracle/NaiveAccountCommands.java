@@ -165,6 +165,9 @@ final class NaiveAccountCommands {
         if (tier < 0 || tier >= NaiveInstrument.TIERS || !isMakerRate(maker) || !isTakerRate(taker)) {
             return RejectReason.INVALID_SETTING;
         }
+        if (state.hasRulesOf9() && instrument.losesMore(changed -> changed == tier, maker, taker)) {
+            return RejectReason.UNFUNDED_REBATE;
+        }
         instrument.makerPpm[tier] = maker;
         instrument.takerPpm[tier] = taker;
         state.log.add(EventKind.FEE_RATES, instrument.id, tier, maker, taker);

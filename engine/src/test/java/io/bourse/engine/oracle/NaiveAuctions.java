@@ -48,14 +48,22 @@ final class NaiveAuctions {
         return new Outcome(price, Math.min(demand, supply), demand - supply);
     }
 
+    boolean isFar(final NaiveInstrument instrument) {
+        final Outcome outcome = liveOutcome(instrument);
+        return outcome.lots > 0 && instrument.isFarFromReference(outcome.price);
+    }
+
+    private Outcome liveOutcome(final NaiveInstrument instrument) {
+        if (outcome(instrument).lots > 0) {
+            while (state.nextDue() != null) {
+                lifecycle.expireDue(state.nextDue());
+            }
+        }
+        return outcome(instrument);
+    }
+
     void uncross(final NaiveInstrument instrument) {
-        if (outcome(instrument).lots == 0) {
-            return;
-        }
-        while (state.nextDue() != null) {
-            lifecycle.expireDue(state.nextDue());
-        }
-        final Outcome outcome = outcome(instrument);
+        final Outcome outcome = liveOutcome(instrument);
         long left = outcome.lots;
         while (left > 0) {
             final NaiveOrder buy = state.best(instrument.id, true, false);
@@ -64,7 +72,9 @@ final class NaiveAuctions {
             final boolean buyPosts = buy.type == NaiveOrder.LIMIT_MAKER;
             final boolean buyMakes = buyPosts == (sell.type == NaiveOrder.LIMIT_MAKER) ? buy.id < sell.id : buyPosts;
             matching.trade(buyMakes ? sell : buy, buyMakes ? buy : sell, outcome.price, lots, instrument);
-            instrument.average.restart(outcome.price);
+            if (state.movesMarket(buy, sell)) {
+                instrument.average.restart(outcome.price);
+            }
             left -= lots;
         }
         matching.protectQuotes();

@@ -104,6 +104,9 @@ final class NaiveDefinitions {
         if (!isConsistent(it)) {
             return RejectReason.INVALID_DEFINITION;
         }
+        if (state.hasRulesOf9() && -it[11] > it[12]) {
+            return RejectReason.UNFUNDED_REBATE;
+        }
         if (it[17] < 1 || it[17] > 6) {
             return RejectReason.INVALID_STATE;
         }

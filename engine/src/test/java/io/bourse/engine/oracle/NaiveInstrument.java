@@ -3,6 +3,7 @@ package io.bourse.engine.oracle;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntPredicate;
 
 /** An instrument of the oracle, and the arithmetic of its prices. */
 final class NaiveInstrument {
@@ -55,6 +56,25 @@ final class NaiveInstrument {
             average.restart(bandReference());
             average.windowMs = windowMs;
         }
+    }
+
+    /** Whether new rates for some tiers let a trade lose money, and more than it can lose now. */
+    boolean losesMore(final IntPredicate isChanged, final long maker, final long taker) {
+        long before = 0;
+        long after = 0;
+        for (int one = 0; one < TIERS; one++) {
+            for (int other = 0; other < TIERS; other++) {
+                before = Math.min(before, makerPpm[one] + takerPpm[other]);
+                after = Math.min(after,
+                    (isChanged.test(one) ? maker : makerPpm[one]) + (isChanged.test(other) ? taker : takerPpm[other]));
+            }
+        }
+        return after < before;
+    }
+
+    boolean isFarFromReference(final long price) {
+        return range != 0 && BigInteger.valueOf(Math.abs(price - average.price()))
+            .compareTo(room(average.price(), range).max(BigInteger.valueOf(priceStep)).shiftLeft(1)) > 0;
     }
 
     boolean takesOrders() {

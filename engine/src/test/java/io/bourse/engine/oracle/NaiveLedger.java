@@ -73,7 +73,8 @@ final class NaiveLedger {
         final BigInteger owed = (inQuote ? quote : base).multiply(rate);
         final BigInteger fee = more(order.owedPpm[index], owed);
         order.owedPpm[index] = order.owedPpm[index].add(owed);
-        return new Fee(asset, ppm < 0 ? fee.max(state.fees().available[asset].add(ofTaker.amount).negate()) : fee);
+        final BigInteger savings = state.hasRulesOf9() ? BigInteger.ZERO : state.fees().available[asset];
+        return new Fee(asset, ppm < 0 ? fee.max(savings.add(ofTaker.amount).negate()) : fee);
     }
 
     /** Returns the increase in an order's cumulative fee, which is rounded up. */

@@ -47,7 +47,11 @@ final class NaiveMarkets {
                 apply(instrument, instrument.change, instrument.change.field(1));
             }
             if (instrument.auctionEndNs != 0 && instrument.auctionEndNs <= state.nowNs) {
-                setState(instrument, NaiveInstrument.TRADING);
+                if (state.hasRulesOf9() && instrument.interruptionMs != 0 && auctions.isFar(instrument)) {
+                    state.setState(instrument, NaiveInstrument.AUCTION, state.nowNs + instrument.interruptionMs * 1_000_000);
+                } else {
+                    setState(instrument, NaiveInstrument.TRADING);
+                }
             }
             if (instrument.indicationNs != 0 && instrument.indicationNs <= state.nowNs) {
                 instrument.indicationNs = 0;
@@ -109,6 +113,10 @@ final class NaiveMarkets {
             instrument.quoteOf(instrument.maxPrice, it[3]).max(instrument.baseOf(it[3])).bitLength() < Long.SIZE;
         if (!valid) {
             return RejectReason.INVALID_DEFINITION;
+        }
+        if (state.hasRulesOf9() && instrument.losesMore(tier -> instrument.makerPpm[tier] == instrument.makerPpm[0] &&
+            instrument.takerPpm[tier] == instrument.takerPpm[0], it[6], it[7])) {
+            return RejectReason.UNFUNDED_REBATE;
         }
         if (change.field(1) > state.nowNs) {
             instrument.change = change;

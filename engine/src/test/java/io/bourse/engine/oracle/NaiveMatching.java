@@ -90,7 +90,8 @@ final class NaiveMatching {
             }
         }
         final NaiveOrder next = guarded ? state.best(taker.instrumentId, !taker.isBuy(), false) : null;
-        final boolean interrupts = next != null && stopped != null && stopped != CloseReason.IMMEDIATE_OR_CANCEL &&
+        final boolean interrupts = next != null && state.movesMarket(taker, next) &&
+            stopped != null && stopped != CloseReason.IMMEDIATE_OR_CANCEL &&
             (!taker.hasLimit() || (taker.isBuy() ? next.price <= limit : next.price >= limit));
         if (stopped == CloseReason.PRICE_RANGE && taker.isStop() && !taker.hasLimit() && instrument.average.windowMs != 0) {
             giveLimit(taker, instrument.onStep(taker.isBuy(), limit));
@@ -177,6 +178,10 @@ final class NaiveMatching {
     /** Activates a pending order after its working order closes. Returns false if it is parked or closed instead of matched. */
     boolean isForMarket(final NaiveOrder order) {
         final NaiveInstrument instrument = state.instrument(order.instrumentId);
+        if (instrument.lastPrice == 0 && (order.type == NaiveOrder.MARKET || order.trailing != 0 && !order.dormant)) {
+            lifecycle.expire(order, CloseReason.ORDER_LIST);
+            return false;
+        }
         if (order.trailing != 0 && (!order.dormant || order.conditionHolds(instrument.lastPrice))) {
             order.startTrailing(instrument);
             order.firstStop = order.stop;
@@ -243,6 +248,9 @@ final class NaiveMatching {
             reason = CloseReason.IMMEDIATE_OR_CANCEL;
         } else if (!state.hasRoom(taker, NaiveOrder.Location.RESTING, null, 0)) {
             reason = CloseReason.CAPACITY;
+        } else if (crossesOwnOrder(taker)) {
+            state.heldByOwnOrders.add(taker.id);
+            reason = CloseReason.PRICE_RANGE;
         }
         if (reason != null) {
             lifecycle.expire(taker, reason);
@@ -250,6 +258,12 @@ final class NaiveMatching {
         }
         rest(taker);
         return taker.executed == 0 ? OrderStatus.NEW : OrderStatus.PARTIALLY_FILLED;
+    }
+
+    private boolean crossesOwnOrder(final NaiveOrder order) {
+        final NaiveOrder best = state.best(order.instrumentId, !order.isBuy(), false);
+        return best != null && state.instrument(order.instrumentId).state == NaiveInstrument.TRADING &&
+            !state.movesMarket(order, best) && (order.isBuy() ? best.price <= order.price : best.price >= order.price);
     }
 
     private void rest(final NaiveOrder order) {
@@ -319,8 +333,10 @@ final class NaiveMatching {
         fill(maker, lots, quote);
         fill(taker, lots, quote);
         final long tradeId = ++instrument.lastTradeId;
-        instrument.lastPrice = price;
-        instrument.average.onTrade(price, state.isOwn(taker, maker));
+        if (state.movesMarket(taker, maker)) {
+            instrument.lastPrice = price;
+            instrument.average.onTrade(price, state.isOwn(taker, maker));
+        }
         state.log.add(EventKind.TRADE, instrument.id, tradeId, maker.id, taker.id, price, lots, quote.longValueExact(),
             makerFee.amount().longValueExact(), takerFee.amount().longValueExact(), maker.executed, maker.executedQuote,
             maker.remaining, taker.executed, taker.executedQuote, taker.remaining, state.report(maker), state.report(taker),
@@ -343,7 +359,9 @@ final class NaiveMatching {
         if (auction) {
             settleMaker(taker, lots);
         }
-        stops.onTrade(instrument);
+        if (state.movesMarket(taker, maker)) {
+            stops.onTrade(instrument);
+        }
     }
 
     private static void fill(final NaiveOrder order, final long lots, final BigInteger quote) {

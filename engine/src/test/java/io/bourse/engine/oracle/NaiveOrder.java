@@ -142,7 +142,7 @@ final class NaiveOrder {
     }
 
     boolean conditionHolds(final long tradePrice) {
-        return triggersUpwards() ? tradePrice >= stop : tradePrice <= stop;
+        return tradePrice != 0 && (triggersUpwards() ? tradePrice >= stop : tradePrice <= stop);
     }
 
     /** A buy without a limit price is bounded by its funds. */

@@ -34,6 +34,8 @@ final class NaiveState {
     final Set<Integer> changedBooks = new LinkedHashSet<>();
     /** Cluster members that are low on disk space. */
     final Set<Integer> lowMembers = new TreeSet<>();
+    /** Orders that have expired because they met an own order outside the price range. */
+    final Set<Long> heldByOwnOrders = new TreeSet<>();
     int members;
     /** Code of the level of rules. */
     int rules = 8;
@@ -180,6 +182,10 @@ final class NaiveState {
     boolean isOwn(final NaiveOrder one, final NaiveOrder other) {
         final long group = account(one.accountId).group;
         return isFamily(one.accountId, other.accountId) || group != 0 && group == account(other.accountId).group;
+    }
+
+    boolean movesMarket(final NaiveOrder one, final NaiveOrder other) {
+        return !hasRulesOf9() || !isOwn(one, other);
     }
 
     int openCount(final long accountId) {

@@ -39,8 +39,8 @@ final class ProtectionReader {
                 case AMENDED -> orders.get(log.at(i)).limit = log.at(i + 1);
                 case TRIGGERED -> triggered = log.at(i);
                 case TRADE -> checkTrade(log, i, state.instrument(log.at(i)));
-                case EXPIRED -> require(log.at(i) != triggered || !isDestroyed(orders.get(triggered), log.at(i + 4), state),
-                    "a trigger has destroyed order ", triggered);
+                case EXPIRED -> require(log.at(i) != triggered || state.heldByOwnOrders.contains(triggered) ||
+                    !isDestroyed(orders.get(triggered), log.at(i + 4), state), "a trigger has destroyed order ", triggered);
                 default -> { }
             }
             i += kind.fieldCount();
@@ -59,7 +59,8 @@ final class ProtectionReader {
         require(allows(orders.get(log.at(i + 2)), price) && allows(taker, price), "a trade beyond a limit at ", price);
         if (log.at(i + 19) == 1) {
             require(auctionPrices.computeIfAbsent(log.at(i), id -> price) == price, "an auction with a second price ", price);
-        } else if (instrument.average.windowMs != 0 && (taker.limit == 0 || taker.isStop && log.at(i + 3) == triggered)) {
+        } else if (instrument.average.windowMs != 0 && instrument.average.price() != 0 &&
+            (taker.limit == 0 || taker.isStop && log.at(i + 3) == triggered)) {
             // An average is the same for all trades of a command, however many stops it activates.
             final long end = instrument.rangeEnd(taker.buys, instrument.average.price());
             require(taker.buys ? price <= end : price >= end, "a trade outside the range at ", price);

@@ -160,6 +160,8 @@ public final class HttpErrors {
             case QUANTITY_OFF_STEP -> "A quantity is not a multiple of the step_size.";
             case QUOTE_SET_DISABLED -> "The quote_set is disabled: set its protection first.";
             case WRONG_EXCHANGE_KIND -> "This exchange holds real money: only an operator can credit a deposit.";
+            case UNFUNDED_REBATE ->
+                "A rebate (negative maker_fee_ppm) must not exceed the lowest taker_fee_ppm of any fee tier of the market.";
             case QUOTE_CROSSED -> "The bid_price is not below the ask_price.";
             case INVALID_SETTING -> "A setting is out of its range.";
             case STORAGE_LOW -> "The exchange is short of storage and takes no new orders now; cancels go on.";
