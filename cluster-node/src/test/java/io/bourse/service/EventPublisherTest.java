@@ -245,7 +245,7 @@ class EventPublisherTest {
         begin(0);
         engine.accounts().setAccountSettings(header, 1, 5, 6, 7, 80_000_000);
         begin(0);
-        engine.markets().setFeeRates(header, 1, 6, -15, 16);
+        engine.markets().setFeeRates(header, 1, 6, -9, 16);
         begin(1);
         engine.setDeadManTimer(header, 1_000);
         begin(0);

@@ -123,7 +123,7 @@ class SchemaBadInputTest {
         "BlockAccount targetAccountId=1 blocked=1",
         "BlockSession targetAccountId=1 sessionId=5 blocked=1",
         "SetAccountSettings targetAccountId=1 tradeGroup=3 feeTier=1 maxOpenOrders=9 maxOpenNotional=100000000000",
-        "SetFeeRates instrumentId=1 feeTier=1 makerFeePpm=5 takerFeePpm=6",
+        "SetFeeRates instrumentId=1 feeTier=1 makerFeePpm=5 takerFeePpm=600",
         "SetFeeAsset account=1 inQuote=1",
         "UseNonce account=1 nonce=9 timestampMs=9",
         "SetReferencePrice instrumentId=1 priceTicks=100001",

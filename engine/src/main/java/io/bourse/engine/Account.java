@@ -29,6 +29,8 @@ public final class Account extends Keyed {
     int transferCount;
     /** Ids of older transfers; null before the first. */
     UsedIds usedTransferIds;
+    /** Of the whole family; only that of the master is used. */
+    final IdCount recentIds = new IdCount();
     AccountBlock block = AccountBlock.NONE;
     boolean paysFeesInQuote;
     long tradeGroup;
@@ -136,6 +138,17 @@ public final class Account extends Keyed {
         feeTier = tier;
         maxOpenOrders = openOrders;
         maxOpenNotional = openNotional;
+    }
+
+    boolean familyHasMoney() {
+        for (Account member = master; member != null; member = member.nextOfFamily) {
+            for (int assetId = 1; assetId < member.available.length; assetId++) {
+                if ((member.available[assetId] | member.locked[assetId]) != 0) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     /** Available balance, minor units. */

@@ -71,7 +71,7 @@ final class Activations {
         lifecycle.lock(order, Math.max(0, Math.min(needed - shared, available)));
         if (!order.orderType.isStop() || order.isStopReached(lastTicks)) {
             enterMarket(order);
-        } else if (capacity.hasStop(order.account,
+        } else if (capacity.isReserved() || capacity.hasStop(order.account,
             instrument, order.triggersRising(), details.stopPriceTicks, details.trailingDeltaBasisPoints != 0, null)) {
             triggered.remove(order);
             instrument.stops.park(order);

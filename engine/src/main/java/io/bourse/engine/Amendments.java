@@ -105,7 +105,7 @@ final class Amendments {
             return RejectReason.OPEN_NOTIONAL_ABOVE_LIMIT;
         }
         if (changesPrice) {
-            if (!capacity.hasLevel(instrument, order.side, priceTicks, order)) {
+            if (!capacity.hasLevel(order.account, instrument, order.side, priceTicks, order)) {
                 return RejectReason.LIMIT_REACHED;
             }
             if (order.orderType == OrderType.LIMIT_MAKER && live.crosses(instrument.book, order.side, priceTicks)) {

@@ -19,10 +19,14 @@ final class ClientSessions {
     private final Gateways gateways;
     private final MassCancels massCancels;
     private final IntrusiveList<ClientSession> byAge = new IntrusiveList<>();
+    private final Shares shares;
+    /** No session that is disconnected was last used before this time. Derived: it only saves searches. */
+    private long unusedSinceNs;
 
-    ClientSessions(final Gateways gateways, final MassCancels massCancels) {
+    ClientSessions(final Gateways gateways, final MassCancels massCancels, final Shares shares) {
         this.gateways = gateways;
         this.massCancels = massCancels;
+        this.shares = shares;
     }
 
     int count() {
@@ -83,7 +87,7 @@ final class ClientSessions {
         if (session.gatewayId != 0 && session.gatewayId != gatewayId) {
             return false;
         }
-        session.gatewayId = 0;
+        disconnect(session);
         return true;
     }
 
@@ -132,7 +136,7 @@ final class ClientSessions {
                     if (ended == limit) {
                         return ended;
                     }
-                    session.gatewayId = 0;
+                    disconnect(session);
                     massCancels.ofSession(session.account, session.sessionId, true, CloseReason.DISCONNECT);
                     ended++;
                 }
@@ -140,6 +144,24 @@ final class ClientSessions {
             gateways.orphansDueNs(i, Gateways.NO_ORPHANS);
         }
         return ended;
+    }
+
+    /** If the table is half full, removes the sessions that are disconnected and were not used after a time. */
+    void reclaim(final long untilNs) {
+        if (count() < MAX / 2 || unusedSinceNs > untilNs) {
+            return;
+        }
+        unusedSinceNs = Long.MAX_VALUE;
+        ClientSession session = byAge.first();
+        while (session != null) {
+            final ClientSession next = session.link.next();
+            if (session.gatewayId == 0 && session.usedNs <= untilNs) {
+                remove(session);
+            } else if (session.gatewayId == 0) {
+                unusedSinceNs = Math.min(unusedSinceNs, session.usedNs);
+            }
+            session = next;
+        }
     }
 
     /** Adds a session from a snapshot behind all others; null if it exists already or there are too many. */
@@ -152,6 +174,11 @@ final class ClientSessions {
         session.gatewayId = gatewayId;
         session.gatewayEpoch = gateways.epoch(gateways.indexOf(gatewayId));
         session.usedNs = nowNs;
+    }
+
+    private void disconnect(final ClientSession session) {
+        session.gatewayId = 0;
+        unusedSinceNs = Math.min(unusedSinceNs, session.usedNs);
     }
 
     private boolean isOrphan(final ClientSession session, final int gatewayIndex) {
@@ -180,7 +207,11 @@ final class ClientSessions {
      * that it is disconnected and has been unused for long enough.
      */
     private boolean makeRoom(final Account account, final long nowNs) {
-        if (count() < MAX && countOf(account) < PER_ACCOUNT_MAX) {
+        int ofFamily = 0;
+        for (Account member = account.master; member != null; member = member.nextOfFamily) {
+            ofFamily += countOf(member);
+        }
+        if (countOf(account) < PER_ACCOUNT_MAX && shares.allowsFree(count(), MAX, account, ofFamily < Shares.FEW)) {
             return true;
         }
         ClientSession unused = account.firstClientSession;

@@ -35,7 +35,7 @@ public enum CloseReason {
     PRICE_BAND(14),
     /** Amended to a total quantity that it had already reached. */
     AMENDED(15),
-    /** A triggered limit order, or a pending stop, for which no price level or place for stops was left. */
+    /** By the rules of 0.8: a triggered limit order, or a pending stop, for which no level or place for stops was left. */
     CAPACITY(16),
     /** Another order of its list was filled or triggered, or has expired. */
     ORDER_LIST(17),

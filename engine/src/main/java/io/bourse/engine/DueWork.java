@@ -2,6 +2,9 @@ package io.bourse.engine;
 
 /** Work that every command and timer does first: expiries, dead-man timers, lost clients and deadlines of instruments. */
 final class DueWork {
+    /** After this time without use, client sessions and quote sets are removed from a crowded table. It outlasts holidays. */
+    private static final long UNUSED_NS = 7 * 86_400_000_000_000L;
+
     private final int limit;
     private final Expiries expiries;
     private final TriggeredStops triggered;
@@ -10,11 +13,13 @@ final class DueWork {
     private final ClientSessions clientSessions;
     private final InstrumentTable instruments;
     private final InstrumentCommands instrumentCommands;
+    private final QuoteSets quoteSets;
+    private final Rules rules;
 
     DueWork(
         final EngineLimits limits, final Expiries expiries, final TriggeredStops triggered, final OrderLifecycle lifecycle,
         final AccountCommands accountCommands, final ClientSessions clientSessions, final InstrumentTable instruments,
-        final InstrumentCommands instrumentCommands) {
+        final InstrumentCommands instrumentCommands, final QuoteSets quoteSets, final Rules rules) {
         limit = limits.expiriesPerCommand();
         this.expiries = expiries;
         this.triggered = triggered;
@@ -23,6 +28,8 @@ final class DueWork {
         this.clientSessions = clientSessions;
         this.instruments = instruments;
         this.instrumentCommands = instrumentCommands;
+        this.quoteSets = quoteSets;
+        this.rules = rules;
     }
 
     /** Processes the work that is due at engine time, up to the limit per command. The next command continues. */
@@ -40,6 +47,10 @@ final class DueWork {
         clientSessions.endOrphans(expiries.nowNs, left);
         if (instruments.nextDeadlineNs() <= expiries.nowNs) {
             instrumentCommands.runDue();
+        }
+        if (rules.since(RuleLevel.V0_9)) {
+            clientSessions.reclaim(expiries.nowNs - UNUSED_NS);
+            quoteSets.reclaim(expiries.nowNs - UNUSED_NS);
         }
         triggered.beginCommand();
     }

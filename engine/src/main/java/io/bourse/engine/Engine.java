@@ -41,6 +41,7 @@ public final class Engine {
     private final AccountCommands accountCommands;
     private final BlockedSessions blockedSessions;
     private final ClientSessions clientSessions;
+    private final QuoteSets quoteSets;
     private final DeadManTimers deadManTimers = new DeadManTimers();
     private final DiskSpaceReports storage = new DiskSpaceReports();
     private final Transfers transfers;
@@ -65,17 +66,18 @@ public final class Engine {
     public Engine(final EngineLimits limits, final EngineListener listener, final RuleLevel level) {
         this.listener = listener;
         rules = new Rules(level);
+        final Shares shares = new Shares(rules);
         instruments = new InstrumentTable(limits.instruments(), orders, listener, expiries);
         gateways = new Gateways(limits.gateways());
-        ledger = new Ledger(limits, listener, hashing);
+        ledger = new Ledger(limits, listener, hashing, shares);
         triggered = new TriggeredStops(instruments, limits.triggersPerCommand());
         final TouchedBooks touched = new TouchedBooks();
         final UnexpiredOrders live = new UnexpiredOrders(expiries, orders);
-        final Capacity capacity = new Capacity(limits, orders);
+        final Capacity capacity = new Capacity(limits, orders, rules, shares);
         final OrderLists lists = new OrderLists(orders);
         final OrderLifecycle lifecycle = new OrderLifecycle(listener, ledger, orders, expiries, triggered, touched, lists);
         final MassCancels massCancels = new MassCancels(orders, lifecycle);
-        final QuoteSets quoteSets = new QuoteSets(massCancels);
+        quoteSets = new QuoteSets(massCancels, instruments, orders, expiries, rules, shares);
         final Trades trades = new Trades(listener, ledger, lifecycle, quoteSets, expiries, rules);
         matcher = new Matcher(
             listener, instruments, orders, lifecycle, expiries, triggered, trades, touched, live, capacity, quoteSets);
@@ -84,11 +86,11 @@ public final class Engine {
             listener, instruments, ledger, orders, lifecycle, expiries,
             new Auctions(listener, orders, lifecycle, expiries, touched, trades, quoteSets, triggered), rules);
         blockedSessions = new BlockedSessions(limits.blockedSessions(), hashing);
-        clientSessions = new ClientSessions(gateways, massCancels);
+        clientSessions = new ClientSessions(gateways, massCancels, shares);
         accountCommands = new AccountCommands(
             listener, ledger, instruments, orders, massCancels, blockedSessions, deadManTimers, clientSessions);
-        dueWork = new DueWork(
-            limits, expiries, triggered, lifecycle, accountCommands, clientSessions, instruments, instrumentCommands);
+        dueWork = new DueWork(limits, expiries, triggered, lifecycle, accountCommands, clientSessions, instruments,
+            instrumentCommands, quoteSets, rules);
         final OrderValidator validator =
             new OrderValidator(expiries, live, capacity, blockedSessions, storage);
         final Amendments amendments =
@@ -98,7 +100,8 @@ public final class Engine {
         orderListCommands = new OrderListCommands(listener, ledger, instruments, orders, validator, matcher);
         quoteCommands = new QuoteCommands(listener, ledger, instruments, orders, validator, amendments, lifecycle,
             orderCommands, quoteSets);
-        transfers = new Transfers(limits, listener, ledger, hashing);
+        transfers = new Transfers(
+            limits, listener, ledger, new TransferWindow(limits, hashing, expiries, rules, shares), rules, shares);
         nonces = new Nonces(limits, ledger, hashing);
         cycle = new CommandCycle(listener, gateways, expiries, dueWork, triggered, activations, matcher);
         result = cycle.result;
@@ -116,6 +119,9 @@ public final class Engine {
     /** Executes all later commands by the rules of a level, unless newer ones are in force. There is no event. */
     public void raiseRuleLevel(final RuleLevel level) {
         if (!rules.since(level)) {
+            if (!rules.since(RuleLevel.V0_9)) {
+                quoteSets.markAllUsed();
+            }
             rules.level = level;
         }
     }

@@ -10,11 +10,12 @@ package io.bourse.engine;
  * @param instruments          instruments
  * @param openOrders           open orders in total, including stops and pending orders of lists
  * @param openOrdersPerAccount open orders of one account
- * @param levels               price levels with resting orders or parked stops, over all instruments and both sides
+ * @param levels               price levels with resting orders or parked stops, over all instruments and both sides; orders
+ *                             that were accepted before get theirs regardless
  * @param gateways             gateways that ever logged on
  * @param rememberedTransfers  stored answers to deposits, withdrawals and transfers; beyond that the oldest is dropped
  * @param rememberedTransfersPerAccount the same for one account
- * @param transferIds          ids of deposits, withdrawals and transfers that were ever used
+ * @param transferIds          ids of withdrawals, transfers and play money that users use in a period of 30 days
  * @param transferIdsPerAccount the same for one account
  * @param pendingWithdrawals   withdrawals requested and not finished
  * @param blockedSessions      sessions that are blocked

@@ -163,6 +163,7 @@ final class EngineLoader extends RecordReader {
             require(ruleLevel != null && ruleLevel != RuleLevel.V0_8, "the level of rules is not one of this format");
             transfers.exchangeKind = ExchangeKind.of(nextInt());
             require(transfers.exchangeKind != null, "the kind of the exchange is not known");
+            require(transfers.window().recentIds.restore(nextInt(), nextInt(), timestampNs), "the recent ids are not possible");
         }
     }
 
@@ -288,6 +289,8 @@ final class EngineLoader extends RecordReader {
             account.paysFeesInQuote = next() != 0;
         }
         account.nonces.floorMs = formatVersion >= EngineState.NONCES_SINCE ? next() : 0;
+        require(formatVersion < EngineState.RULES_SINCE || account.recentIds.restore(nextInt(), nextInt(), timestampNs),
+            "the recent ids of accountId=", accountId, " are not possible");
     }
 
     private void balance() {
@@ -353,8 +356,10 @@ final class EngineLoader extends RecordReader {
         set.lots = next();
         set.fills = next();
         set.isEnabled = next() != 0;
+        set.usedNs = formatVersion >= EngineState.RULES_SINCE ? next() : 0;
         require(quoteSetId >= 1 && set.windowNs >= 1 && set.windowNs <= QuoteSets.WINDOW_MAX_NS && set.maxLots >= 0 &&
-            set.maxFills >= 0 && set.startNs >= 0 && set.startNs <= timestampNs && set.lots >= 0 && set.fills >= 0,
+            set.maxFills >= 0 && set.startNs >= 0 && set.startNs <= timestampNs && set.lots >= 0 && set.fills >= 0 &&
+            set.usedNs >= 0 && set.usedNs <= timestampNs,
             "a quote set of accountId=", account.accountId, " has limits or sums that are not possible");
     }
 

@@ -15,7 +15,7 @@ final class EngineState {
     static final long AUCTIONS_SINCE = 7;
     /** First format with nonces. */
     static final long NONCES_SINCE = 8;
-    /** First format with the level of rules. */
+    /** First format with the level of rules, the kind of the exchange, ids by period and the last use of quote sets. */
     static final long RULES_SINCE = 9;
     /** Last format with answers to orders and with ended orders. */
     static final long ANSWERS_UNTIL = 3;
@@ -87,6 +87,7 @@ final class EngineState {
         if (rules.since(RuleLevel.V0_9)) {
             visitor.field("ruleLevel", rules.level.code());
             visitor.field("exchangeKind", transfers.exchangeKind.code());
+            recentIds(transfers.window().recentIds, visitor);
         }
         gateways(visitor);
         assets(visitor);
@@ -105,6 +106,11 @@ final class EngineState {
         quoteSets(visitor);
         instrumentChanges(visitor);
         nonces(visitor);
+    }
+
+    private static void recentIds(final IdCount ids, final StateVisitor visitor) {
+        visitor.field("idPeriod", ids.period);
+        visitor.field("idCountOfPeriod", ids.count);
     }
 
     private void nonces(final StateVisitor visitor) {
@@ -222,6 +228,9 @@ final class EngineState {
             visitor.field("masterAccountId", account.masterAccountId());
             visitor.field("paysFeesInQuote", account.paysFeesInQuote ? 1 : 0);
             visitor.field("nonceFloorMs", account.nonces.floorMs);
+            if (rules.since(RuleLevel.V0_9)) {
+                recentIds(account.recentIds, visitor);
+            }
         }
         for (int i = 1; i <= ledger.accountCount(); i++) {
             final Account account = ledger.account(i);
@@ -296,6 +305,9 @@ final class EngineState {
                 visitor.field("lots", set.lots);
                 visitor.field("fills", set.fills);
                 visitor.field("isEnabled", set.isEnabled ? 1 : 0);
+                if (rules.since(RuleLevel.V0_9)) {
+                    visitor.field("usedNs", set.usedNs);
+                }
             }
         }
     }

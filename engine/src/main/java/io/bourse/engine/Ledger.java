@@ -19,14 +19,16 @@ final class Ledger {
     private final HashTable<Account> byExternalId = new HashTable<>();
     private final int accountLimit;
     private final int subAccountLimit;
+    private final Shares shares;
     private final Asset[] assets;
     private Account[] accounts = new Account[INITIAL_ACCOUNTS];
     private int accountCount;
     private int assetCount;
 
-    Ledger(final EngineLimits limits, final EngineListener listener, final Hashing hashing) {
+    Ledger(final EngineLimits limits, final EngineListener listener, final Hashing hashing, final Shares shares) {
         this.listener = listener;
         this.hashing = hashing;
+        this.shares = shares;
         accountLimit = limits.accounts();
         subAccountLimit = limits.subAccounts();
         assets = new Asset[limits.assets() + 1];
@@ -45,7 +47,7 @@ final class Ledger {
         for (Account member = master.nextOfFamily; member != null; member = member.nextOfFamily) {
             count++;
         }
-        return count >= subAccountLimit;
+        return count >= subAccountLimit || !shares.allowsFree(accountCount, accountLimit, master, false);
     }
 
     /** The account of an id, or null. */

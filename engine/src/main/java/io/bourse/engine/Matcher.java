@@ -304,8 +304,8 @@ final class Matcher implements BookListener {
             return CloseReason.IMMEDIATE_OR_CANCEL;
         }
         // The limit of levels was checked at entry, except for parked orders.
-        return order.triggered && !capacity.hasLevel(order.instrument, order.side, order.priceTicks, null)
-            ? CloseReason.CAPACITY : null;
+        return order.triggered && !capacity.isReserved() &&
+            !capacity.hasLevel(order.account, order.instrument, order.side, order.priceTicks, null) ? CloseReason.CAPACITY : null;
     }
 
     private void rest(final Order order) {

@@ -24,6 +24,8 @@ final class OrderDetails {
     long bestTradeTicks;
     /** Position in one of the lists of {@link StopBook}. */
     final IntrusiveList.Link<Order> link = new IntrusiveList.Link<>();
+    /** Position among the trailing stops of its instrument that are pending orders. */
+    final IntrusiveList.Link<Order> pendingTrailingLink = new IntrusiveList.Link<>();
     final IndexedHeap.Entry<Order> triggerEntry = new IndexedHeap.Entry<>();
     long expireTimeNs;
     /** When the order expires, ns; for DAY orders only set for the first one of an ended session. */

@@ -110,7 +110,7 @@ final class OrderListCommands {
             triggerTicks[i] = validator.triggerTicks();
             lockAmounts[i] = validator.lockAmount();
             if (reason == null) {
-                validator.count();
+                validator.count(request);
             } else {
                 result.clientOrderId.set(request.clientOrderId);
             }

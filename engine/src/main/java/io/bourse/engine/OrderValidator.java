@@ -48,12 +48,14 @@ final class OrderValidator {
     /** Resets the counts of accepted list orders, before and after the checks of a list. */
     void beginList() {
         capacity.listedOrders = 0;
+        capacity.listedTrailing = 0;
         listedNotional = 0;
     }
 
     /** Counts an accepted order of a list, for the checks of the following ones. */
-    void count() {
+    void count(final OrderRequest request) {
         capacity.listedOrders++;
+        capacity.listedTrailing += request.trailingDeltaBasisPoints == 0 ? 0 : 1;
         // A sum of more than 63 bits stays negative, which no limit allows.
         listedNotional = listedNotional < 0 ? listedNotional : listedNotional + openNotional;
     }
@@ -83,8 +85,10 @@ final class OrderValidator {
                 return reason;
             }
         }
-        return idTaken ? RejectReason.DUPLICATE_CLIENT_ORDER_ID
+        reason = idTaken ? RejectReason.DUPLICATE_CLIENT_ORDER_ID
             : checkCount(account, instrument, priceTicks * request.quantityLots * instrument.quoteUnitsPerTickLot, null);
+        final boolean needsPlace = reason == null && request.trailingDeltaBasisPoints != 0 && capacity.isReserved();
+        return needsPlace && !capacity.hasTrailing(account, instrument, null) ? RejectReason.LIMIT_REACHED : reason;
     }
 
     /**
@@ -236,7 +240,7 @@ final class OrderValidator {
         final boolean trailing = request.trailingDeltaBasisPoints != 0;
         final boolean hasPlace = type.isStop()
             ? capacity.hasStop(account, instrument, type.triggersRising(side, trailing), triggerTicks, trailing, original)
-            : capacity.hasLevel(instrument, side, request.priceTicks, original);
+            : capacity.hasLevel(account, instrument, side, request.priceTicks, original);
         return hasPlace ? null : RejectReason.LIMIT_REACHED;
     }
 
@@ -250,7 +254,7 @@ final class OrderValidator {
         if (!Exposures.allows(account, instrument, listedNotional < 0 ? listedNotional : listedNotional + notional, original)) {
             return RejectReason.OPEN_NOTIONAL_ABOVE_LIMIT;
         }
-        return capacity.hasOrder(original) ? null : RejectReason.LIMIT_REACHED;
+        return capacity.hasOrderInTotal(account, original) ? null : RejectReason.LIMIT_REACHED;
     }
 
     /** Check 28. */

@@ -72,6 +72,7 @@ final class QuoteCommands {
                 return reason;
             }
         }
+        set.usedNs = timestampNs;
         request.quoteSetId = quotes.quoteSetId;
         request.sessionId = quotes.sessionId;
         for (int i = 0; i < quotes.count; i++) {

@@ -1,5 +1,7 @@
 package io.bourse.engine;
 
+import io.bourse.engine.collection.IntrusiveList;
+
 /** A quote set of an account: the limits of its protection, and what its quotes have traded in the current window. */
 final class QuoteSet {
     final Account account;
@@ -17,6 +19,10 @@ final class QuoteSet {
     long fills;
     /** Whether it accepts quotes: the protection has not been triggered since the last reset. */
     boolean isEnabled;
+    /** Engine time at which it was last reset, quoted, or found to have quotes. */
+    long usedNs;
+    /** Position among the sets of all accounts. */
+    final IntrusiveList.Link<QuoteSet> link = new IntrusiveList.Link<>();
     /** Next set of the same account, in the order in which they were created. */
     QuoteSet nextOfAccount;
     QuoteSet nextTriggered;

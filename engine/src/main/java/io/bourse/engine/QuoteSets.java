@@ -1,5 +1,8 @@
 package io.bourse.engine;
 
+import io.bourse.engine.book.Side;
+import io.bourse.engine.collection.IntrusiveList;
+
 /**
  * The quote sets of all accounts and their protection. When a fill reaches a limit of a set, all its quotes are cancelled, and
  * the set accepts no quotes until it is reset. See docs/ENGINE.md section 17.
@@ -11,22 +14,39 @@ final class QuoteSets {
     static final int MAX = 65_536;
     /** Longest window, ns. */
     static final long WINDOW_MAX_NS = 3_600_000_000_000L;
+    /** After this time without use, a set without quotes can be replaced by a new one of its account. */
+    static final long KEPT_NS = 86_400_000_000_000L;
 
     private final MassCancels massCancels;
-    private int count;
+    private final InstrumentTable instruments;
+    private final OpenOrders orders;
+    private final Expiries clock;
+    private final Rules rules;
+    private final Shares shares;
+    /** In no visible order: a snapshot changes it. */
+    private final IntrusiveList<QuoteSet> all = new IntrusiveList<>();
+    /** No set was last used before this time. Derived: it only saves searches. */
+    private long unusedSinceNs;
     /** Sets triggered by the order that is being matched, in the order in which they were triggered. */
     private QuoteSet firstTriggered;
     private QuoteSet lastTriggered;
 
-    QuoteSets(final MassCancels massCancels) {
+    QuoteSets(
+        final MassCancels massCancels, final InstrumentTable instruments, final OpenOrders orders, final Expiries clock,
+        final Rules rules, final Shares shares) {
         this.massCancels = massCancels;
+        this.instruments = instruments;
+        this.orders = orders;
+        this.clock = clock;
+        this.rules = rules;
+        this.shares = shares;
     }
 
     int count() {
-        return count;
+        return all.size();
     }
 
-    /** The quote set of an account; null if it was never reset. */
+    /** The quote set of an account; null if it was never reset, or has been removed. */
     static QuoteSet find(final Account account, final int quoteSetId) {
         QuoteSet set = account.firstQuoteSet;
         while (set != null && set.quoteSetId != quoteSetId) {
@@ -42,10 +62,11 @@ final class QuoteSets {
             return RejectReason.INVALID_SETTING;
         }
         final QuoteSet known = find(account, quoteSetId);
-        final QuoteSet set = known == null ? add(account, quoteSetId) : known;
-        if (set == null) {
+        if (known == null && !makeRoom(account)) {
             return RejectReason.LIMIT_REACHED;
         }
+        final QuoteSet set = known == null ? add(account, quoteSetId) : known;
+        set.usedNs = clock.nowNs;
         set.windowNs = windowNs;
         set.maxLots = maxLots;
         set.maxFills = maxFills;
@@ -64,7 +85,7 @@ final class QuoteSets {
             ofAccount++;
             last = set;
         }
-        if (ofAccount == PER_ACCOUNT_MAX || count == MAX) {
+        if (ofAccount == PER_ACCOUNT_MAX || count() == MAX) {
             return null;
         }
         final QuoteSet set = new QuoteSet(account, quoteSetId);
@@ -73,8 +94,81 @@ final class QuoteSets {
         } else {
             last.nextOfAccount = set;
         }
-        count++;
+        all.append(set, set.link);
         return set;
+    }
+
+    /** Counts every set as used now. Snapshots of 0.8 do not say when they were. */
+    void markAllUsed() {
+        for (QuoteSet set = all.first(); set != null; set = set.link.next()) {
+            set.usedNs = clock.nowNs;
+        }
+    }
+
+    /** If the table is half full, removes the sets that have no quotes and were not used after a time. */
+    void reclaim(final long untilNs) {
+        if (count() < MAX / 2 || unusedSinceNs > untilNs) {
+            return;
+        }
+        unusedSinceNs = clock.nowNs;
+        QuoteSet set = all.first();
+        while (set != null) {
+            final QuoteSet next = set.link.next();
+            if (set.usedNs > untilNs) {
+                unusedSinceNs = Math.min(unusedSinceNs, set.usedNs);
+            } else if (hasQuotes(set)) {
+                set.usedNs = clock.nowNs;
+            } else {
+                remove(set);
+            }
+            set = next;
+        }
+    }
+
+    /** Makes room for a new set. If a limit is reached, removes the first set of the account that has been unused for long. */
+    private boolean makeRoom(final Account account) {
+        int ofAccount = 0;
+        int ofFamily = 0;
+        for (Account member = account.master; member != null; member = member.nextOfFamily) {
+            for (QuoteSet set = member.firstQuoteSet; set != null; set = set.nextOfAccount) {
+                ofAccount += member == account ? 1 : 0;
+                ofFamily++;
+            }
+        }
+        if (ofAccount < PER_ACCOUNT_MAX && shares.allowsFree(count(), MAX, account, ofFamily < Shares.FEW)) {
+            return true;
+        }
+        for (QuoteSet set = account.firstQuoteSet; set != null && rules.since(RuleLevel.V0_9); set = set.nextOfAccount) {
+            if (clock.nowNs - set.usedNs >= KEPT_NS && !hasQuotes(set)) {
+                remove(set);
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean hasQuotes(final QuoteSet set) {
+        for (int i = 1; set.account.master.openOrderCount > 0 && i <= instruments.count(); i++) {
+            if (orders.quote(set.account, set.quoteSetId, instruments.get(i), Side.BUY) != null ||
+                orders.quote(set.account, set.quoteSetId, instruments.get(i), Side.SELL) != null) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void remove(final QuoteSet set) {
+        final Account account = set.account;
+        if (account.firstQuoteSet == set) {
+            account.firstQuoteSet = set.nextOfAccount;
+        } else {
+            QuoteSet before = account.firstQuoteSet;
+            while (before.nextOfAccount != set) {
+                before = before.nextOfAccount;
+            }
+            before.nextOfAccount = set.nextOfAccount;
+        }
+        all.remove(set.link);
     }
 
     /** Counts a fill of a quote. Only in an auction can a quote trade again after its set was triggered. */

@@ -18,6 +18,8 @@ final class StopBook {
     final IntrusiveList<Order> fallingTrailing = new IntrusiveList<>();
     final IntrusiveList<Order> waiting = new IntrusiveList<>();
     final IntrusiveList<Order> pending = new IntrusiveList<>();
+    /** Trailing stops that are pending or about to enter. Each holds a place. */
+    private final IntrusiveList<Order> pendingTrailing = new IntrusiveList<>();
     private final OpenOrders orders;
     /** Sorts the stops that one order has triggered. */
     private final IndexedHeap<Order> collected = new IndexedHeap<>();
@@ -35,6 +37,28 @@ final class StopBook {
     /** Trailing stops of a master and its sub-accounts. */
     int trailingCount(final Account master) {
         return count(risingTrailing, master) + count(fallingTrailing, master);
+    }
+
+    int pendingTrailingCount() {
+        return pendingTrailing.size();
+    }
+
+    int pendingTrailingCount(final Account master) {
+        int count = 0;
+        for (Order order = pendingTrailing.first(); order != null; order = order.details.pendingTrailingLink.next()) {
+            count += order.account.master == master ? 1 : 0;
+        }
+        return count;
+    }
+
+    private void holdPlace(final Order order) {
+        if (isPendingTrailing(order)) {
+            pendingTrailing.append(order, order.details.pendingTrailingLink);
+        }
+    }
+
+    private static boolean isPendingTrailing(final Order order) {
+        return order.isPending() && order.details.trailingDeltaBasisPoints != 0;
     }
 
     private static int count(final IntrusiveList<Order> list, final Account master) {
@@ -64,6 +88,9 @@ final class StopBook {
 
     /** Removes an order, wherever it waits. */
     void remove(final Order order) {
+        if (isPendingTrailing(order)) {
+            pendingTrailing.remove(order.details.pendingTrailingLink);
+        }
         if (order.location.isQueued()) {
             waiting.remove(order.details.link);
             return;
@@ -84,6 +111,7 @@ final class StopBook {
     void hold(final Order order) {
         order.location = OrderLocation.PENDING;
         pending.append(order, order.details.link);
+        holdPlace(order);
     }
 
     /**
@@ -93,6 +121,7 @@ final class StopBook {
     void queue(final Order order, final OrderLocation location) {
         order.location = location;
         waiting.append(order, order.details.link);
+        holdPlace(order);
     }
 
     /**

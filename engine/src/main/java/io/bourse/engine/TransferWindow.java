@@ -9,16 +9,26 @@ import io.bourse.engine.collection.IntrusiveList;
  * per account and a total limit. Of older ones only the id is kept, see {@link UsedIds}.
  */
 final class TransferWindow {
+    /** Of all families. */
+    final IdCount recentIds = new IdCount();
+
     private final Hashing hashing;
     private final HashTable<Transfer> byId = new HashTable<>();
     private final EngineLimits limits;
+    private final Expiries clock;
+    private final Rules rules;
+    private final Shares shares;
     private final IntrusiveList<Transfer> byAge = new IntrusiveList<>();
     private Transfer free;
-    private int usedIdCount;
+    private long usedIdCount;
 
-    TransferWindow(final EngineLimits limits, final Hashing hashing) {
+    TransferWindow(
+        final EngineLimits limits, final Hashing hashing, final Expiries clock, final Rules rules, final Shares shares) {
         this.limits = limits;
         this.hashing = hashing;
+        this.clock = clock;
+        this.rules = rules;
+        this.shares = shares;
     }
 
     /** Number of transfers that are stored with their answers. */
@@ -27,7 +37,7 @@ final class TransferWindow {
     }
 
     /** Number of transfers of which only the id is kept. */
-    int usedIdCount() {
+    long usedIdCount() {
         return usedIdCount;
     }
 
@@ -44,11 +54,20 @@ final class TransferWindow {
         return transfer;
     }
 
-    /** Why an id that is not stored here cannot be used; null if it can. */
-    RejectReason check(final Account account, final long high, final long low) {
+    /**
+     * Why an id that is not stored here cannot be used; null if it can. Ids are kept for ever, so the limits bound how fast users
+     * add them. What an operator credits is never refused for that.
+     */
+    RejectReason check(final Account account, final long high, final long low, final boolean isByUser) {
         final UsedIds used = account.usedTransferIds;
         if (used != null && used.contains(UsedIds.of(high, low))) {
             return RejectReason.ALREADY_EXECUTED;
+        }
+        if (rules.since(RuleLevel.V0_9)) {
+            final int recent = account.master.recentIds.at(clock.nowNs);
+            return !isByUser || recent < limits.transferIdsPerAccount() &&
+                shares.allows(recentIds.at(clock.nowNs), limits.transferIds(), recent, limits.transferIdsPerAccount())
+                ? null : RejectReason.LIMIT_REACHED;
         }
         int ofFamily = 0;
         for (Account member = account.master; member != null; member = member.nextOfFamily) {
@@ -56,6 +75,14 @@ final class TransferWindow {
         }
         return ofFamily >= limits.transferIdsPerAccount() || byId.size() + usedIdCount >= limits.transferIds()
             ? RejectReason.LIMIT_REACHED : null;
+    }
+
+    /** Counts a new id that a user has used. */
+    void countRecent(final Account account) {
+        if (rules.since(RuleLevel.V0_9)) {
+            account.master.recentIds.increment(clock.nowNs);
+            recentIds.increment(clock.nowNs);
+        }
     }
 
     /** Stores a new id. The caller sets the other fields. */

@@ -1,6 +1,5 @@
 package io.bourse.engine;
 
-import io.bourse.engine.collection.Hashing;
 import io.bourse.engine.collection.IntrusiveList;
 import org.agrona.collections.Long2ObjectHashMap;
 
@@ -10,6 +9,8 @@ final class Transfers {
     private final Ledger ledger;
     private final TransferWindow window;
     private final EngineLimits limits;
+    private final Rules rules;
+    private final Shares shares;
     private final Long2ObjectHashMap<Withdrawal> pendingById = new Long2ObjectHashMap<>();
     /** Pending withdrawals, lowest id first. */
     private final IntrusiveList<Withdrawal> pending = new IntrusiveList<>();
@@ -17,10 +18,14 @@ final class Transfers {
     long lastWithdrawalId;
     ExchangeKind exchangeKind = ExchangeKind.UNDECIDED;
 
-    Transfers(final EngineLimits limits, final EngineListener listener, final Ledger ledger, final Hashing hashing) {
+    Transfers(
+        final EngineLimits limits, final EngineListener listener, final Ledger ledger, final TransferWindow window,
+        final Rules rules, final Shares shares) {
         this.listener = listener;
         this.ledger = ledger;
-        window = new TransferWindow(limits, hashing);
+        this.window = window;
+        this.rules = rules;
+        this.shares = shares;
         this.limits = limits;
     }
 
@@ -62,13 +67,14 @@ final class Transfers {
         if (isPlayMoney && exchangeKind == ExchangeKind.REAL) {
             return RejectReason.WRONG_EXCHANGE_KIND;
         }
-        final RejectReason reason = window.check(account, high, low);
+        final RejectReason reason = window.check(account, high, low, isPlayMoney);
         if (reason != null) {
             return reason;
         }
         final Asset asset = ledger.asset(assetId);
         final long outstanding = asset.depositsTotal - asset.withdrawalsTotal;
-        if (amount > Ledger.SUPPLY_MAX - outstanding || amount > Long.MAX_VALUE - asset.depositsTotal) {
+        final boolean isTotalFull = amount > Long.MAX_VALUE - asset.depositsTotal;
+        if (amount > Ledger.SUPPLY_MAX - outstanding || isTotalFull && !rules.since(RuleLevel.V0_9)) {
             return RejectReason.OVERFLOW;
         }
         long held = amount;
@@ -77,6 +83,14 @@ final class Transfers {
         }
         if (held > Ledger.SUPPLY_MAX / limits.supplyShares()) {
             return RejectReason.LIMIT_REACHED;
+        }
+        if (isTotalFull) {
+            // Only the difference of the totals is money.
+            asset.depositsTotal = outstanding;
+            asset.withdrawalsTotal = 0;
+        }
+        if (isPlayMoney) {
+            window.countRecent(account);
         }
         asset.depositsTotal += amount;
         listener.onDepositApplied(account.accountId, assetId, amount, high, low);
@@ -96,20 +110,22 @@ final class Transfers {
         if (known != null) {
             return repeat(known, known.isSameWithdrawal(assetId, amount, settleAtOnce), result);
         }
-        final RejectReason reason = window.check(account, high, low);
+        final RejectReason reason = window.check(account, high, low, true);
         if (reason != null) {
             return reason;
         }
         if (account.block == AccountBlock.FROZEN) {
             return RejectReason.ACCOUNT_BLOCKED;
         }
-        if (!settleAtOnce && (pendingById.size() >= limits.pendingWithdrawals() ||
-            account.master.pendingWithdrawalCount >= limits.pendingWithdrawalsPerAccount())) {
+        final int ofFamily = account.master.pendingWithdrawalCount;
+        if (!settleAtOnce && (ofFamily >= limits.pendingWithdrawalsPerAccount() ||
+            !shares.allows(pendingById.size(), limits.pendingWithdrawals(), ofFamily, limits.pendingWithdrawalsPerAccount()))) {
             return RejectReason.LIMIT_REACHED;
         }
         if (amount > account.available(assetId)) {
             return RejectReason.INSUFFICIENT_BALANCE;
         }
+        window.countRecent(account);
         final long withdrawalId = ++lastWithdrawalId;
         listener.onWithdrawalRequested(withdrawalId, account.accountId, assetId, amount, high, low);
         ledger.lock(account, assetId, amount, BalanceCause.WITHDRAWAL_REQUESTED, withdrawalId, 0);
@@ -139,7 +155,7 @@ final class Transfers {
         if (known != null) {
             return repeat(known, known.isSameTransfer(payee.accountId, assetId, amount), result);
         }
-        final RejectReason reason = window.check(payer, high, low);
+        final RejectReason reason = window.check(payer, high, low, true);
         if (reason != null) {
             return reason;
         }
@@ -149,6 +165,7 @@ final class Transfers {
         if (amount > payer.available(assetId)) {
             return RejectReason.INSUFFICIENT_BALANCE;
         }
+        window.countRecent(payer);
         listener.onTransferApplied(payer.accountId, payee.accountId, assetId, amount, high, low);
         ledger.change(payer, assetId, -amount, 0, BalanceCause.TRANSFER_OUT, 0, 0);
         ledger.change(payee, assetId, amount, 0, BalanceCause.TRANSFER_IN, 0, 0);
@@ -169,7 +186,7 @@ final class Transfers {
         if (known != null) {
             return repeat(known, known.isSameTransfer(payee.accountId, assetId, amount), result);
         }
-        final RejectReason reason = window.check(payee, high, low);
+        final RejectReason reason = window.check(payee, high, low, false);
         if (reason != null) {
             return reason;
         }

@@ -165,6 +165,8 @@ class EngineLoaderTest {
         refuses("the level of rules", RecordKind.ENGINE, "ruleLevel", 8);
         refuses("the level of rules", RecordKind.ENGINE, "ruleLevel", 10);
         refuses("the kind of the exchange", RecordKind.ENGINE, "exchangeKind", 3);
+        refuses("the recent ids are", RecordKind.ENGINE, "idCountOfPeriod", -1);
+        refuses("the recent ids of accountId=1", RecordKind.ACCOUNT, "idPeriod", 1);
         refuses("gatewayId=9 is there twice", RecordKind.GATEWAY, "gatewayId", 9);
         refuses("assetId=2 follows 0", RecordKind.ASSET, "assetId", 2);
         refuses("is not an int", RecordKind.ASSET, "decimals", 1L << 32);
@@ -303,6 +305,7 @@ class EngineLoaderTest {
         refusesQuoteSet("startNs", engine.timestampNs() + 1);
         refusesQuoteSet("lots", -1);
         refusesQuoteSet("fills", -1);
+        refusesQuoteSet("usedNs", engine.timestampNs() + 1);
         refuses("is there twice, or its fields", snapshot -> {
             final int set = snapshot.index(RecordKind.ORDER, "quoteSetId");
             final long[] quote = snapshot.of(RecordKind.ORDER).stream().filter(record -> record[set] != 0).toList().get(0);

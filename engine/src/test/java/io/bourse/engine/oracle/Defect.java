@@ -172,6 +172,10 @@ record Defect(String name, String file, String original, String replacement) {
         new Defect("own orders interrupt the market", "Matcher", " && trades.mayMoveMarket(next, order)", ""),
         new Defect("an interruption ends at any price", "InstrumentCommands", "auctions.wouldEndFarAway(instrument)", "false"),
         new Defect("a real exchange takes play money", "Transfers", "exchangeKind == ExchangeKind.REAL", "false"),
+        new Defect("a pending trailing stop holds no place", "Capacity", " + stops.pendingTrailingCount() + ", " + "),
+        new Defect("an accepted stop finds no level", "Matcher", "!capacity.isReserved() &&", ""),
+        new Defect("a few families fill a table", "Shares", "ofFamily < Math.max(1, familyLimit / LITTLE_DIVISOR)", "true"),
+        new Defect("ids run out with age", "IdCount", "period == nowNs / PERIOD_NS ? count : 0", "count"),
         new Defect("a dropped nonce is accepted again", "Nonces", "timestampMs <= window.floorMs || ", ""),
         new Defect("a snapshot forgets what prevention took", "OrderRecords",
             "visitor.field(\"preventedLots\", order.preventedLots);", "visitor.field(\"preventedLots\", 0);"));

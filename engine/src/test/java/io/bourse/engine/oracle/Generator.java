@@ -74,8 +74,8 @@ final class Generator {
         // Time occasionally jumps, so that more work is due than one command may process.
         nowNs += swarm.oneIn(swarm.jumpOdds) ? swarm.horizonNs : swarm.stepNs == 0 ? 0 : swarm.random.nextInt(swarm.stepNs + 1);
         if (swarm.sessionOdds > 0 && swarm.oneIn(SECONDS_ODDS)) {
-            // Let the reconnect period or idle sessions expire.
-            nowNs += swarm.oneIn(3) ? DAY_NS : RECONNECT_NS;
+            // Let the reconnect period, idle sessions or a period of transfer ids expire.
+            nowNs += swarm.oneIn(3) ? swarm.pick(1, 1, 30) * DAY_NS : RECONNECT_NS;
         }
         if (swarm.oneIn(swarm.millisecondsOdds)) {
             // Reference prices move, auctions are indicated and end.

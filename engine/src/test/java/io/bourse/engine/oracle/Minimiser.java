@@ -55,7 +55,8 @@ final class Minimiser {
 
     private boolean stillFails(final List<Step> steps) {
         // Without a logon nothing can be executed at all.
-        if (steps.isEmpty() || steps.get(0).command.kind() != CommandKind.LOGON) {
+        if (steps.isEmpty() || steps.get(0).command.kind() != CommandKind.LOGON ||
+            steps.get(0).command.field(0) != EngineDriver.GATEWAY_ID) {
             return false;
         }
         final FuzzCase.Failure shorter = FuzzCase.run(failure.seed(), failure.limits(), commands(steps));

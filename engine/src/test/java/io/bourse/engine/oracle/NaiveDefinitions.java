@@ -48,7 +48,8 @@ final class NaiveDefinitions {
             return RejectReason.ACCOUNT_BLOCKED;
         }
         if (state.accounts.size() - 1 >= state.limits.accounts() ||
-            master != null && state.family(master).size() > state.limits.subAccounts()) {
+            master != null && (state.family(master).size() > state.limits.subAccounts() ||
+                !state.hasFreeShare(state.accounts.size() - 1, state.limits.accounts(), master.id, false))) {
             return RejectReason.LIMIT_REACHED;
         }
         final NaiveAccount account = new NaiveAccount();

@@ -96,6 +96,7 @@ final class NaiveEngine {
     private void raiseRules(final int level) {
         if (level == 9 && !state.hasRulesOf9()) {
             state.rules = level;
+            state.quoteSets.forEach(set -> set.usedNs = state.nowNs);
         }
     }
 

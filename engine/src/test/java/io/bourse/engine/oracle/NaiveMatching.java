@@ -202,7 +202,7 @@ final class NaiveMatching {
         if (!order.isStop() || order.conditionHolds(instrument.lastPrice)) {
             return true;
         }
-        if (validator.hasStopRoom(order, null)) {
+        if (state.hasRulesOf9() || validator.hasStopRoom(order, null)) {
             instrument.waiting.remove(order);
             order.location = NaiveOrder.Location.PARKED;
         } else {
@@ -246,7 +246,7 @@ final class NaiveMatching {
             reason = CloseReason.PRICE_BAND;
         } else if (taker.isImmediate()) {
             reason = CloseReason.IMMEDIATE_OR_CANCEL;
-        } else if (!state.hasRoom(taker, NaiveOrder.Location.RESTING, null, 0)) {
+        } else if (!state.hasRulesOf9() && !state.hasRoom(taker, NaiveOrder.Location.RESTING, null, 0)) {
             reason = CloseReason.CAPACITY;
         } else if (crossesOwnOrder(taker)) {
             state.heldByOwnOrders.add(taker.id);

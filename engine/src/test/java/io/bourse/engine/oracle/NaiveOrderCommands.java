@@ -246,6 +246,8 @@ final class NaiveOrderCommands {
         final long oldRemaining = order.remaining;
         final BigInteger oldNotional = state.openNotional(order);
         final boolean moved = price != oldPrice;
+        final boolean sharesLevel = state.resting(instrument.id).stream()
+            .anyMatch(it -> it != order && it.side == order.side && it.price == oldPrice);
         order.price = price;
         order.remaining = quantity - order.executed - order.prevented;
         final BigInteger difference = ledger.reservation(order, price, order.remaining).subtract(order.locked);
@@ -254,7 +256,7 @@ final class NaiveOrderCommands {
             reason = RejectReason.PRICE_OUTSIDE_BAND;
         } else if (state.openNotional(order).compareTo(oldNotional) > 0 && validator.isAboveOpenNotional(order, order, account)) {
             reason = RejectReason.OPEN_NOTIONAL_ABOVE_LIMIT;
-        } else if (moved && !state.hasRoom(order, NaiveOrder.Location.RESTING, order, 0)) {
+        } else if (moved && sharesLevel && !state.hasRoom(order, NaiveOrder.Location.RESTING, order, 0)) {
             reason = RejectReason.LIMIT_REACHED;
         } else if (moved && order.type == NaiveOrder.LIMIT_MAKER && validator.wouldCross(order)) {
             reason = RejectReason.POST_ONLY_WOULD_CROSS;

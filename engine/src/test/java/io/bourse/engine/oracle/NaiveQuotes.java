@@ -20,6 +20,7 @@ final class NaiveQuotes {
         long maxLots;
         long maxFills;
         long beganNs;
+        long usedNs;
         final List<Long> fills = new ArrayList<>();
         boolean disabled;
     }
@@ -49,7 +50,7 @@ final class NaiveQuotes {
         }
         QuoteSet set = state.quoteSet(command.accountId(), id);
         if (set == null) {
-            if (state.quoteSets.stream().filter(it -> it.accountId == command.accountId()).count() >= SETS_MAX) {
+            if (!makeRoom(command.accountId())) {
                 return RejectReason.LIMIT_REACHED;
             }
             set = new QuoteSet();
@@ -57,12 +58,22 @@ final class NaiveQuotes {
             set.id = id;
             state.quoteSets.add(set);
         }
+        set.usedNs = state.nowNs;
         set.windowNs = windowNs;
         set.maxLots = command.field(1);
         set.maxFills = command.field(2);
         set.fills.clear();
         set.disabled = false;
         return null;
+    }
+
+    private boolean makeRoom(final long accountId) {
+        final List<QuoteSet> own = state.quoteSets.stream().filter(it -> it.accountId == accountId).toList();
+        final long ofFamily = state.quoteSets.stream().filter(it -> state.isFamily(it.accountId, accountId)).count();
+        return own.size() < SETS_MAX && state.hasFreeShare(state.quoteSets.size(), 65_536, accountId, ofFamily < 4) ||
+            state.hasRulesOf9() && own.stream().filter(set -> state.nowNs - set.usedNs >= 24 * HOUR_NS &&
+                state.open.stream().noneMatch(order -> order.accountId == accountId && order.quoteSet == set.id))
+                .findFirst().map(state.quoteSets::remove).isPresent();
     }
 
     RejectReason quote(final Command command, final NaiveResult result) {
@@ -88,6 +99,7 @@ final class NaiveQuotes {
                 return reason;
             }
         }
+        set.usedNs = state.nowNs;
         for (int i = Command.QUOTES; i < command.fields().length; i += Command.QUOTE_FIELDS) {
             final int instrument = command.intField(i + 4);
             final NaiveOrder ask = state.quote(set, instrument, 1);

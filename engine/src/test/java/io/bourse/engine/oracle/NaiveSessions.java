@@ -72,7 +72,8 @@ final class NaiveSessions {
 
     private boolean hasRoom(final long accountId) {
         final List<NaiveSession> own = state.sessions.stream().filter(it -> it.accountId == accountId).toList();
-        if (own.size() < OF_ACCOUNT_MAX && state.sessions.size() < MAX) {
+        final long ofFamily = state.sessions.stream().filter(it -> state.isFamily(it.accountId, accountId)).count();
+        if (own.size() < OF_ACCOUNT_MAX && state.hasFreeShare(state.sessions.size(), MAX, accountId, ofFamily < 4)) {
             return true;
         }
         final NaiveSession unused = own.stream().min((one, other) -> Long.compare(one.usedNs, other.usedNs)).orElse(null);

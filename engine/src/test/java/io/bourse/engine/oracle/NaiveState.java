@@ -8,6 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** The state of the oracle, held in flat lists, and queries on it. */
 final class NaiveState {
@@ -46,6 +47,19 @@ final class NaiveState {
     /** Returns whether fewer than a majority of members have enough disk space. */
     boolean isStorageLow() {
         return members > 0 && members - lowMembers.size() < members / 2 + 1;
+    }
+
+    /** Whether a table whose entries need money has a place for a family that holds this many of them. */
+    boolean hasShare(final long used, final int limit, final long held, final int mostHeld) {
+        final boolean little = held == 0 || held < mostHeld / 1_000;
+        return limit - used > (little || !hasRulesOf9() ? 0 : limit / 8);
+    }
+
+    /** Whether a table that costs no money has a place for the family of an account. */
+    boolean hasFreeShare(final long used, final int limit, final long accountId, final boolean little) {
+        final boolean rich = family(account(accountId)).stream()
+            .flatMap(it -> Stream.concat(Stream.of(it.available), Stream.of(it.locked))).anyMatch(money -> money.signum() > 0);
+        return limit - used > (hasRulesOf9() ? (little ? 0 : limit / 8) + (rich ? 0 : limit / 4) : 0);
     }
 
     boolean hasRulesOf9() {
@@ -212,7 +226,7 @@ final class NaiveState {
 
     /** Returns whether the order fits at this location, with {@code gone} removed and {@code taken} more levels in use. */
     boolean hasRoom(final NaiveOrder order, final NaiveOrder.Location location, final NaiveOrder gone, final int taken) {
-        if (open.size() + taken < limits.levels()) {
+        if (open.size() + taken < limits.levels() / 2) {
             return true;
         }
         final NaiveOrder.Location before = order.location;
@@ -232,7 +246,10 @@ final class NaiveState {
             }
         }
         order.location = before;
-        return found || levels.size() + taken < limits.levels();
+        final boolean takesOver = gone != null && gone != order && hasLevel(gone) &&
+            levels.stream().noneMatch(it -> isSameLevel(it, gone));
+        return found || takesOver ||
+            hasShare(levels.size() + taken, limits.levels(), openCount(order.accountId) + taken, limits.openOrdersPerAccount());
     }
 
     void touch(final NaiveOrder order) {

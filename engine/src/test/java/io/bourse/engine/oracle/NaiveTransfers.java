@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 
 /** Deposits, withdrawals and transfers between accounts. */
 final class NaiveTransfers {
@@ -27,6 +28,8 @@ final class NaiveTransfers {
     final BigInteger[] withdrawn = new BigInteger[NaiveAccount.ASSETS_MAX];
     private long lastWithdrawalId;
     private int kind;
+    /** Period of 30 days and account of each id that a user has used by the rules of 0.9. */
+    private final List<long[]> usedByUsers = new ArrayList<>();
 
     /** A command and its answer. */
     private record Known(Command command, long subject, long available, long locked) {
@@ -86,14 +89,19 @@ final class NaiveTransfers {
             return reason;
         }
         final BigInteger amount = BigInteger.valueOf(command.field(1));
+        final boolean isTooLong = deposited[asset].add(amount).compareTo(LONG_MAX) > 0;
         if (deposited[asset].subtract(withdrawn[asset]).add(amount).compareTo(SUPPLY_MAX) > 0 ||
-            deposited[asset].add(amount).compareTo(LONG_MAX) > 0) {
+            isTooLong && !state.hasRulesOf9()) {
             return RejectReason.OVERFLOW;
         }
         final BigInteger held = state.family(account).stream().map(it -> it.available[asset].add(it.locked[asset]))
             .reduce(amount, BigInteger::add);
         if (held.multiply(BigInteger.valueOf(state.limits.supplyShares())).compareTo(SUPPLY_MAX) > 0) {
             return RejectReason.LIMIT_REACHED;
+        }
+        if (isTooLong) {
+            deposited[asset] = deposited[asset].subtract(withdrawn[asset]);
+            withdrawn[asset] = BigInteger.ZERO;
         }
         deposited[asset] = deposited[asset].add(amount);
         state.log.add(EventKind.DEPOSIT, account.id, asset, command.field(1), command.field(2), command.field(3));
@@ -150,8 +158,8 @@ final class NaiveTransfers {
             return RejectReason.ACCOUNT_BLOCKED;
         }
         final long ofFamily = pending.stream().filter(it -> it.account.family == account.family).count();
-        if (!settle &&
-            (pending.size() >= state.limits.pendingWithdrawals() || ofFamily >= state.limits.pendingWithdrawalsPerAccount())) {
+        final int most = state.limits.pendingWithdrawalsPerAccount();
+        if (!settle && (ofFamily >= most || !state.hasShare(pending.size(), state.limits.pendingWithdrawals(), ofFamily, most))) {
             return RejectReason.LIMIT_REACHED;
         }
         final BigInteger amount = BigInteger.valueOf(command.field(1));
@@ -238,10 +246,25 @@ final class NaiveTransfers {
         if (forgotten.contains(key(command))) {
             return RejectReason.ALREADY_EXECUTED;
         }
+        if (state.hasRulesOf9()) {
+            final List<long[]> recent = usedByUsers.stream().filter(it -> it[0] == period()).toList();
+            final long held = recent.stream().filter(it -> state.isFamily(it[1], owner(command))).count();
+            final int most = state.limits.transferIdsPerAccount();
+            return !isByUser(command) || held < most && state.hasShare(recent.size(), state.limits.transferIds(), held, most)
+                ? null : RejectReason.LIMIT_REACHED;
+        }
         final long ofAccount = known.stream().filter(it -> state.isFamily(owner(it.command), owner(command))).count() +
             forgotten.stream().filter(key -> state.isFamily(key.get(0), owner(command))).count();
         return ofAccount >= state.limits.transferIdsPerAccount() ||
             known.size() + forgotten.size() >= state.limits.transferIds() ? RejectReason.LIMIT_REACHED : null;
+    }
+
+    private long period() {
+        return TimeUnit.NANOSECONDS.toDays(state.nowNs) / 30;
+    }
+
+    private static boolean isByUser(final Command command) {
+        return command.kind() != CommandKind.DEPOSIT && command.accountId() != 0;
     }
 
     private long knownOf(final long accountId) {
@@ -257,6 +280,9 @@ final class NaiveTransfers {
         final Command command, final long subject, final NaiveAccount account, final int asset, final NaiveResult result) {
         result.subject = subject;
         showBalance(account, asset, result);
+        if (state.hasRulesOf9() && isByUser(command)) {
+            usedByUsers.add(new long[] {period(), account.id});
+        }
         known.add(new Known(command, subject, result.available, result.locked));
         if (knownOf(account.id) > state.limits.rememberedTransfersPerAccount()) {
             forget(known.stream().filter(it -> owner(it.command) == account.id).findFirst().orElseThrow());

@@ -5,6 +5,8 @@ import io.bourse.engine.RejectReason;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Checks rules 2 to 28 for a new order, in order. For a replace, the original order is treated as cancelled. */
 final class NaiveValidator {
@@ -54,7 +56,9 @@ final class NaiveValidator {
         reason = reason != null ? reason : rejectLots(order.price, order.quantity, instrument);
         reason = reason != null || price == 0 ? reason : rejectNotional(instrument.quoteOf(price, order.quantity), instrument);
         reason = reason != null ? reason : rejectId(order, null);
-        return reason != null ? reason : rejectCount(order, null, state.account(order.accountId));
+        reason = reason != null ? reason : rejectCount(order, null, state.account(order.accountId));
+        return reason == null && state.hasRulesOf9() && order.trailing != 0 && !hasStopRoom(order, null)
+            ? RejectReason.LIMIT_REACHED : reason;
     }
 
     private RejectReason rejectId(final NaiveOrder order, final NaiveOrder original) {
@@ -248,13 +252,24 @@ final class NaiveValidator {
         if (isAboveOpenNotional(order, original, account)) {
             return RejectReason.OPEN_NOTIONAL_ABOVE_LIMIT;
         }
-        return state.open.size() - gone >= state.limits.openOrders() ? RejectReason.LIMIT_REACHED : null;
+        return state.hasShare(state.open.size() - gone, state.limits.openOrders(), original == null ? count : 0,
+            state.limits.openOrdersPerAccount()) ? null : RejectReason.LIMIT_REACHED;
     }
 
     /** Returns whether there is capacity to park the stop. */
     boolean hasStopRoom(final NaiveOrder order, final NaiveOrder original) {
         if (order.trailing == 0) {
             return state.hasRoom(order, NaiveOrder.Location.PARKED, original, listed.size());
+        }
+        if (state.hasRulesOf9()) {
+            final List<NaiveOrder> places = Stream.concat(listed.stream(), state.open.stream().filter(it ->
+                it.location == NaiveOrder.Location.PARKED || it.location == NaiveOrder.Location.PENDING ||
+                    it.location == NaiveOrder.Location.ENTERING))
+                .filter(it -> it.trailing != 0 && it.instrumentId == order.instrumentId).collect(Collectors.toList());
+            final boolean replaces = places.remove(original);
+            final long held = places.stream().filter(it -> state.isFamily(it.accountId, order.accountId)).count();
+            return held < state.limits.trailingOrdersPerAccount() && state.hasShare(
+                places.size(), state.limits.trailingOrders(), replaces ? 0 : held, state.limits.trailingOrdersPerAccount());
         }
         final List<NaiveOrder> trailing = state.open.stream().filter(it -> it != original && it.trailing != 0 &&
             it.instrumentId == order.instrumentId && it.location == NaiveOrder.Location.PARKED).toList();
