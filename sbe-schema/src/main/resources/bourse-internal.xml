@@ -490,6 +490,13 @@
     <field name="assetId" id="4" type="int32"/>
   </sbe:message>
 
+  <sbe:message name="ChangeMaxPrice" id="62" description="Operator only. A ChangeInstrument that takes effect at once, with a new maximum price">
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="maxPriceTicks" id="2" type="int64"/>
+    <field name="rules" id="3" type="instrumentRules" description="The null value keeps a rule"/>
+    <field name="instrumentId" id="4" type="int32"/>
+  </sbe:message>
+
   <!-- ======== queries: through the log, so that they see everything acknowledged before; change nothing ======== -->
 
   <sbe:message name="QueryBalances" id="30">
@@ -954,6 +961,11 @@
     <field name="surplusLots" id="4" type="int64" description="Unmatched at that price; positive for buyers"/>
     <field name="endNs" id="5" type="int64" description="0: the operator ends the auction"/>
     <field name="instrumentId" id="6" type="int32"/>
+  </sbe:message>
+  <sbe:message name="MaxPriceChanged" id="132" description="InstrumentChanged follows. Only by the rules of 0.9">
+    <field name="header" id="1" type="eventHeader"/>
+    <field name="maxPriceTicks" id="2" type="int64"/>
+    <field name="instrumentId" id="3" type="int32"/>
   </sbe:message>
   <sbe:message name="CommandResult" id="120" description="Ends every sequenced command, accepted or rejected: exactly one, always last">
     <field name="header" id="1" type="eventHeader"/>

@@ -220,6 +220,12 @@ public record Instrument(
             : with(state, rules, new Announcement(event.effectiveNs(), newRules), auction);
     }
 
+    /** Returns a copy with another maximum price. */
+    public Instrument withMaxPrice(final long newMaxPriceTicks) {
+        return new Instrument(instrumentId, symbol, base, quote, tickQuoteUnits, lotBaseUnits, quoteUnitsPerTickLot,
+            newMaxPriceTicks, state, rules, announcement, auction);
+    }
+
     /** Returns a copy with the indicative result of its auction. */
     public Instrument withAuction(final AuctionIndicatedDecoder event) {
         return with(state, rules, announcement,

@@ -7,6 +7,7 @@ import io.bourse.engine.InstrumentDefinition;
 import io.bourse.schema.BlockAccountDecoder;
 import io.bourse.schema.BlockSessionDecoder;
 import io.bourse.schema.ChangeInstrumentDecoder;
+import io.bourse.schema.ChangeMaxPriceDecoder;
 import io.bourse.schema.CreateAccountDecoder;
 import io.bourse.schema.DeclareExchangeKindDecoder;
 import io.bourse.schema.DefineAssetDecoder;
@@ -55,6 +56,7 @@ final class AccountCommandAdapter {
     private final UseNonceDecoder useNonce = new UseNonceDecoder();
     private final SetReferencePriceDecoder setReferencePrice = new SetReferencePriceDecoder();
     private final ChangeInstrumentDecoder changeInstrument = new ChangeInstrumentDecoder();
+    private final ChangeMaxPriceDecoder changeMaxPrice = new ChangeMaxPriceDecoder();
     private final InstrumentChange change = new InstrumentChange();
     private final InstrumentDefinition definition = new InstrumentDefinition();
     private final Engine engine;
@@ -167,6 +169,12 @@ final class AccountCommandAdapter {
                 change.effectiveNs = changeInstrument.effectiveNs();
                 InstrumentRules.decode(changeInstrument.rules(), change);
                 engine.markets().changeInstrument(header, change);
+            }
+            case ChangeMaxPriceDecoder.TEMPLATE_ID -> {
+                change.instrumentId = changeMaxPrice.wrap(message, HEADER_LENGTH, blockLength, version).instrumentId();
+                change.effectiveNs = 0;
+                InstrumentRules.decode(changeMaxPrice.rules(), change);
+                engine.markets().changeInstrument(header, change, changeMaxPrice.maxPriceTicks());
             }
             case SetFeeRatesDecoder.TEMPLATE_ID -> {
                 setFeeRates.wrap(message, HEADER_LENGTH, blockLength, version);

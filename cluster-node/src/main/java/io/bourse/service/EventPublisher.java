@@ -31,6 +31,7 @@ import io.bourse.schema.InstrumentChangedEncoder;
 import io.bourse.schema.InstrumentDefinedEncoder;
 import io.bourse.schema.InstrumentState;
 import io.bourse.schema.InstrumentStateChangedEncoder;
+import io.bourse.schema.MaxPriceChangedEncoder;
 import io.bourse.schema.OrderStatus;
 import io.bourse.schema.ResultCode;
 import io.bourse.schema.SessionBlockedEncoder;
@@ -56,6 +57,7 @@ final class EventPublisher implements EngineListener {
     private final SessionBlockedEncoder sessionBlocked = new SessionBlockedEncoder();
     private final DeadManTimerSetEncoder deadManTimerSet = new DeadManTimerSetEncoder();
     private final FeeRatesChangedEncoder feeRatesChanged = new FeeRatesChangedEncoder();
+    private final MaxPriceChangedEncoder maxPriceChanged = new MaxPriceChangedEncoder();
     private final TransferAppliedEncoder transferApplied = new TransferAppliedEncoder();
     private final InstrumentChangedEncoder instrumentChanged = new InstrumentChangedEncoder();
     private final AuctionIndicatedEncoder auctionIndicated = new AuctionIndicatedEncoder();
@@ -221,6 +223,13 @@ final class EventPublisher implements EngineListener {
     public void onDeadManTimerSet(final long accountId, final long deadlineNs) {
         frames.head(deadManTimerSet.wrapAndApplyHeader(frames.clear(), 0, frames.messageHeader()).header());
         deadManTimerSet.accountId(accountId).deadlineNs(deadlineNs);
+        frames.publish(false);
+    }
+
+    @Override
+    public void onMaxPriceChanged(final Instrument instrument) {
+        frames.head(maxPriceChanged.wrapAndApplyHeader(frames.clear(), 0, frames.messageHeader()).header());
+        maxPriceChanged.maxPriceTicks(instrument.maxPriceTicks()).instrumentId(instrument.instrumentId());
         frames.publish(false);
     }
 

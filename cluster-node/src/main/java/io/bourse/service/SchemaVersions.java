@@ -9,6 +9,7 @@ import io.bourse.schema.CancelAllDecoder;
 import io.bourse.schema.CancelOrderDecoder;
 import io.bourse.schema.CancelOrderListDecoder;
 import io.bourse.schema.ChangeInstrumentDecoder;
+import io.bourse.schema.ChangeMaxPriceDecoder;
 import io.bourse.schema.CreateAccountDecoder;
 import io.bourse.schema.DeclareExchangeKindDecoder;
 import io.bourse.schema.DefineAssetDecoder;
@@ -115,6 +116,7 @@ final class SchemaVersions {
             case QueryExchangeKindDecoder.TEMPLATE_ID -> QueryExchangeKindDecoder.BLOCK_LENGTH;
             case DeclareExchangeKindDecoder.TEMPLATE_ID -> DeclareExchangeKindDecoder.BLOCK_LENGTH;
             case DepositPlayMoneyDecoder.TEMPLATE_ID -> DepositPlayMoneyDecoder.BLOCK_LENGTH;
+            case ChangeMaxPriceDecoder.TEMPLATE_ID -> ChangeMaxPriceDecoder.BLOCK_LENGTH;
             default -> UNKNOWN;
         };
     }

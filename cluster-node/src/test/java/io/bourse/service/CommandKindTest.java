@@ -29,7 +29,7 @@ class CommandKindTest {
         Map.entry("SetInstrumentState", CommandKind.INSTRUMENT_STATE), Map.entry("Transfer", CommandKind.TRANSFER),
         Map.entry("BlockAccount", CommandKind.BLOCK_ACCOUNT), Map.entry("BlockSession", CommandKind.BLOCK_SESSION),
         Map.entry("UseNonce", CommandKind.USE_NONCE), Map.entry("DepositPlayMoney", CommandKind.PLAY_MONEY),
-        Map.entry("DeclareExchangeKind", CommandKind.DECLARE_KIND),
+        Map.entry("DeclareExchangeKind", CommandKind.DECLARE_KIND), Map.entry("ChangeMaxPrice", CommandKind.CHANGE_MAX_PRICE),
         Map.entry("SetFeeAsset", CommandKind.FEE_ASSET), Map.entry("SetReferencePrice", CommandKind.REFERENCE_PRICE),
         Map.entry("ChangeInstrument", CommandKind.CHANGE_INSTRUMENT),
         Map.entry("SetAccountSettings", CommandKind.ACCOUNT_SETTINGS), Map.entry("SetFeeRates", CommandKind.FEE_RATES));

@@ -231,14 +231,19 @@ class EventPublisherTest {
         engine.newOrder(header, request);
         begin(0);
         engine.markets().setInstrumentState(header, 1, 2);
+        final InstrumentChange change = change();
+        change.effectiveNs = header.timestampNs + 100;
+        begin(0);
+        engine.markets().changeInstrument(header, change);
+    }
+
+    private static InstrumentChange change() {
         final InstrumentChange change = new InstrumentChange();
         for (final InstrumentRule rule : InstrumentRule.values()) {
             change.set(rule, RULES[rule.ordinal()]);
         }
         change.instrumentId = 1;
-        change.effectiveNs = header.timestampNs + 100;
-        begin(0);
-        engine.markets().changeInstrument(header, change);
+        return change;
     }
 
     private void accounts() {
@@ -252,6 +257,8 @@ class EventPublisherTest {
         engine.accounts().blockSession(header, 1, 66, 1);
         begin(0);
         engine.accounts().blockAccount(header, 2, 1);
+        begin(0);
+        engine.markets().changeInstrument(header, change(), 6_600);
         begin(0);
         header.timestampNs += 5_000;
         engine.onTimer(header);
@@ -346,6 +353,7 @@ class EventPublisherTest {
                 fields.putAll(named("instrumentId effectiveNs isEffective", 1, ((InstrumentChange) it[0]).effectiveNs, it[1]));
                 yield fields;
             }
+            case "onMaxPriceChanged" -> named("instrumentId maxPriceTicks", 1, 6_600);
             case "onSessionBlocked" -> named("accountId sessionId blocked", it[0], it[1], it[2]);
             case "onDeadManTimerSet" -> named("accountId deadlineNs", it[0], it[1]);
             case "onFeeRatesChanged" -> named("instrumentId feeTier makerFeePpm takerFeePpm", it[0], it[1], it[2], it[3]);

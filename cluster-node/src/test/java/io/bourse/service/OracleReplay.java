@@ -19,6 +19,7 @@ import io.bourse.schema.CancelAllDecoder;
 import io.bourse.schema.CancelOrderDecoder;
 import io.bourse.schema.CancelOrderListDecoder;
 import io.bourse.schema.ChangeInstrumentDecoder;
+import io.bourse.schema.ChangeMaxPriceDecoder;
 import io.bourse.schema.CommandHeaderDecoder;
 import io.bourse.schema.CreateAccountDecoder;
 import io.bourse.schema.DeclareExchangeKindDecoder;
@@ -29,6 +30,7 @@ import io.bourse.schema.DepositPlayMoneyDecoder;
 import io.bourse.schema.EndSessionDecoder;
 import io.bourse.schema.FinishWithdrawalDecoder;
 import io.bourse.schema.GatewayLogonDecoder;
+import io.bourse.schema.InstrumentRulesDecoder;
 import io.bourse.schema.ListedOrderDecoder;
 import io.bourse.schema.MassQuoteDecoder;
 import io.bourse.schema.MessageHeaderDecoder;
@@ -234,12 +236,13 @@ public final class OracleReplay {
             }
             case ChangeInstrumentDecoder.TEMPLATE_ID -> {
                 final var it = new ChangeInstrumentDecoder().wrapAndApplyHeader(message, 0, messageHeader);
-                final var rules = it.rules();
-                yield new Command(CommandKind.CHANGE_INSTRUMENT, timestampNs, accountId, new long[] {
-                    it.instrumentId(), it.effectiveNs(), rules.priceStepTicks(), rules.quantityStepLots(),
-                    rules.minQuantityLots(), rules.maxQuantityLots(), rules.minNotional(), rules.maxNotional(),
-                    rules.makerFeePpm(), rules.takerFeePpm(), rules.priceRangeBasisPoints(), rules.priceBandBasisPoints(),
-                    rules.priceBandMode(), rules.referenceWindowMs(), rules.interruptionMs()});
+                yield new Command(CommandKind.CHANGE_INSTRUMENT, timestampNs, accountId,
+                    change(it.instrumentId(), it.effectiveNs(), it.rules()));
+            }
+            case ChangeMaxPriceDecoder.TEMPLATE_ID -> {
+                final var it = new ChangeMaxPriceDecoder().wrapAndApplyHeader(message, 0, messageHeader);
+                yield new Command(CommandKind.CHANGE_MAX_PRICE, timestampNs, accountId,
+                    change(it.instrumentId(), it.maxPriceTicks(), it.rules()));
             }
             case DepositPlayMoneyDecoder.TEMPLATE_ID -> {
                 final var it = new DepositPlayMoneyDecoder().wrapAndApplyHeader(message, 0, messageHeader);
@@ -250,6 +253,13 @@ public final class OracleReplay {
                 new long[] {new DeclareExchangeKindDecoder().wrapAndApplyHeader(message, 0, messageHeader).kindRaw()});
             default -> rareCommand(templateId, timestampNs, accountId);
         };
+    }
+
+    private static long[] change(final int instrumentId, final long second, final InstrumentRulesDecoder rules) {
+        return new long[] {instrumentId, second, rules.priceStepTicks(), rules.quantityStepLots(),
+            rules.minQuantityLots(), rules.maxQuantityLots(), rules.minNotional(), rules.maxNotional(),
+            rules.makerFeePpm(), rules.takerFeePpm(), rules.priceRangeBasisPoints(), rules.priceBandBasisPoints(),
+            rules.priceBandMode(), rules.referenceWindowMs(), rules.interruptionMs()};
     }
 
     private long[] newOrder() {

@@ -128,6 +128,7 @@ class SchemaBadInputTest {
         "UseNonce account=1 nonce=9 timestampMs=9",
         "SetReferencePrice instrumentId=1 priceTicks=100001",
         change(1, 0),
+        change(1, 0).replace("ChangeInstrument", "ChangeMaxPrice").replace("effectiveNs=0", "maxPriceTicks=105000"),
         change(1, 9_000),
         "CreateAccount externalId.high=6 masterAccountId=1",
         "NewOrder account=1 quantityLots=3 instrumentId=1 orderType=1 timeInForce=1 pricing=1 pegOffsetLevels=1",

@@ -22,6 +22,11 @@ public interface EngineListener {
     /** New rules of an instrument have been announced or have taken effect. The change has a value for every rule. */
     void onInstrumentChanged(InstrumentChange change, boolean isEffective);
 
+    /** An instrument has a new maximum price, which it already shows. {@link #onInstrumentChanged} follows. */
+    default void onMaxPriceChanged(final Instrument instrument) {
+        // Listeners of release 0.8 never send the command that causes this.
+    }
+
     /**
      * What an auction would trade if it ended now; zeros if the book is not crossed. The surplus is the quantity that accepts
      * the price and would not trade: positive for buyers, negative for sellers.

@@ -35,17 +35,23 @@ public final class InstrumentChange {
 
     /** Whether the rules of an instrument are in range and consistent after this change. */
     boolean isValid(final Instrument instrument) {
+        return isValid(instrument, instrument.maxPriceTicks);
+    }
+
+    /** The same with another maximum price. */
+    boolean isValid(final Instrument instrument, final long maxPriceTicks) {
         for (final InstrumentRule rule : InstrumentRule.ALL) {
             if (!rule.allows(after(rule, instrument))) {
                 return false;
             }
         }
         final long maxLots = after(InstrumentRule.MAX_QUANTITY_LOTS, instrument);
-        return effectiveNs >= 0 && after(InstrumentRule.PRICE_STEP_TICKS, instrument) <= instrument.maxPriceTicks &&
+        return effectiveNs >= 0 && after(InstrumentRule.PRICE_STEP_TICKS, instrument) <= maxPriceTicks &&
+            ExactMath.of(maxPriceTicks, instrument.tickQuoteUnits) != ExactMath.OVERFLOW &&
             after(InstrumentRule.QUANTITY_STEP_LOTS, instrument) <= maxLots &&
             after(InstrumentRule.MIN_QUANTITY_LOTS, instrument) <= maxLots &&
             after(InstrumentRule.MIN_NOTIONAL, instrument) <= after(InstrumentRule.MAX_NOTIONAL, instrument) &&
-            ExactMath.of(instrument.maxPriceTicks, maxLots, instrument.quoteUnitsPerTickLot) != ExactMath.OVERFLOW &&
+            ExactMath.of(maxPriceTicks, maxLots, instrument.quoteUnitsPerTickLot) != ExactMath.OVERFLOW &&
             ExactMath.of(maxLots, instrument.lotBaseUnits) != ExactMath.OVERFLOW;
     }
 }

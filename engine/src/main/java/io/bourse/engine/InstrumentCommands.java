@@ -61,13 +61,19 @@ final class InstrumentCommands {
         return null;
     }
 
-    RejectReason change(final InstrumentChange change, final CommandResult result) {
+    /** Changes rules, and the maximum price unless that is {@link InstrumentChange#KEEP}. */
+    RejectReason change(final InstrumentChange change, final long newMaxPriceTicks, final CommandResult result) {
         final Instrument instrument = instruments.get(change.instrumentId);
         final RejectReason reason = checkListed(instrument);
         if (reason != null) {
             return reason;
         }
-        if (!change.isValid(instrument)) {
+        final boolean keepsMaxPrice = newMaxPriceTicks == InstrumentChange.KEEP;
+        if (!keepsMaxPrice && !rules.since(RuleLevel.V0_9)) {
+            return RejectReason.MALFORMED;
+        }
+        final long maxPriceTicks = keepsMaxPrice ? instrument.maxPriceTicks : newMaxPriceTicks;
+        if (!change.isValid(instrument, maxPriceTicks) || !keepsMaxPrice && change.effectiveNs > expiries.nowNs) {
             return RejectReason.INVALID_DEFINITION;
         }
         if (rules.since(RuleLevel.V0_9) && !Fees.areFunded(instrument, Fees.defaultTiers(instrument),
@@ -75,7 +81,21 @@ final class InstrumentCommands {
             (int) change.after(InstrumentRule.TAKER_FEE_PPM, instrument))) {
             return RejectReason.UNFUNDED_REBATE;
         }
+        final boolean isLowered = maxPriceTicks < instrument.maxPriceTicks;
+        final long currentTicks = Math.max(instrument.lastTradePriceTicks, PriceBand.reference(instrument));
+        if (isLowered && maxPriceTicks < currentTicks) {
+            result.subjectId = currentTicks;
+            return RejectReason.PRICE_ABOVE_MAXIMUM;
+        }
         result.subjectId = change.instrumentId;
+        if (isLowered) {
+            // The sum of the current window may hold higher prices.
+            instrument.reference.restart(instrument.reference.ticks());
+        }
+        if (maxPriceTicks != instrument.maxPriceTicks) {
+            instrument.maxPriceTicks = maxPriceTicks;
+            listener.onMaxPriceChanged(instrument);
+        }
         instrument.announced.effectiveNs = Math.max(change.effectiveNs, expiries.nowNs);
         for (final InstrumentRule rule : InstrumentRule.ALL) {
             instrument.announced.set(rule, change.get(rule));
@@ -84,6 +104,9 @@ final class InstrumentCommands {
             listener.onInstrumentChanged(completeAnnounced(instrument), false);
         } else {
             applyAnnounced(instrument);
+        }
+        if (isLowered) {
+            cancelMisfits(instrument, Misfit.ABOVE_MAX_PRICE, CloseReason.INSTRUMENT_CHANGED);
         }
         instruments.updateDeadline();
         return null;
@@ -137,7 +160,7 @@ final class InstrumentCommands {
         if (state == InstrumentState.CLOSED) {
             expiries.endSession(instrument);
         } else if (state == InstrumentState.DELISTED) {
-            cancelMisfits(instrument, false, CloseReason.DELISTED);
+            cancelMisfits(instrument, Misfit.ANY, CloseReason.DELISTED);
         }
     }
 
@@ -171,7 +194,8 @@ final class InstrumentCommands {
         applyFees(instrument, (int) change.get(InstrumentRule.MAKER_FEE_PPM), (int) change.get(InstrumentRule.TAKER_FEE_PPM));
         listener.onInstrumentChanged(change, true);
         if (affectsOrders) {
-            cancelMisfits(instrument, isNewQuantityStep, CloseReason.INSTRUMENT_CHANGED);
+            cancelMisfits(instrument, isNewQuantityStep ? Misfit.OFF_RULES_OR_STEP : Misfit.OFF_RULES,
+                CloseReason.INSTRUMENT_CHANGED);
         }
     }
 
@@ -191,22 +215,36 @@ final class InstrumentCommands {
     }
 
     /** Cancels the orders that the instrument allows no longer, by account and id. Visits all open orders of the exchange. */
-    private void cancelMisfits(final Instrument instrument, final boolean isNewQuantityStep, final CloseReason reason) {
+    private void cancelMisfits(final Instrument instrument, final Misfit misfit, final CloseReason reason) {
         for (int accountId = 1; accountId <= ledger.accountCount(); accountId++) {
             final OrderIdList ids = ledger.account(accountId).orderIds;
             for (int i = 0; i < ids.size(); i++) {
                 final Order order = orders.get(ids.get(i));
-                if (order != null && order.instrument == instrument && isMisfit(order, isNewQuantityStep)) {
+                if (order != null && order.instrument == instrument && isMisfit(order, misfit)) {
                     lifecycle.cancel(order, reason);
                 }
             }
         }
     }
 
-    private static boolean isMisfit(final Order order, final boolean isNewQuantityStep) {
+    private static boolean isMisfit(final Order order, final Misfit misfit) {
         final Instrument instrument = order.instrument;
-        return instrument.state == InstrumentState.DELISTED || order.quantityLots > instrument.maxQuantityLots ||
-            RequestChecks.isOffStep(order.priceTicks, instrument.priceStepTicks) ||
-            isNewQuantityStep && RequestChecks.isOffStep(order.remainingLots, instrument.quantityStepLots);
+        return switch (misfit) {
+            case ANY -> true;
+            case OFF_RULES -> order.quantityLots > instrument.maxQuantityLots ||
+                RequestChecks.isOffStep(order.priceTicks, instrument.priceStepTicks);
+            case OFF_RULES_OR_STEP ->
+                isMisfit(order, Misfit.OFF_RULES) || RequestChecks.isOffStep(order.remainingLots, instrument.quantityStepLots);
+            // What an order has executed must fit, too: it could grow beyond 63 bits under a higher maximum quantity.
+            case ABOVE_MAX_PRICE -> order.priceTicks > instrument.maxPriceTicks ||
+                (order.location == OrderLocation.PARKED || order.isPending()) &&
+                    order.details.stopPriceTicks > instrument.maxPriceTicks ||
+                order.executedQuote > order.executedLots * instrument.maxPriceTicks * instrument.quoteUnitsPerTickLot;
+        };
+    }
+
+    /** Which orders a change cancels. */
+    private enum Misfit {
+        ANY, OFF_RULES, OFF_RULES_OR_STEP, ABOVE_MAX_PRICE
     }
 }

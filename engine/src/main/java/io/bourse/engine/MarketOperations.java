@@ -63,8 +63,18 @@ public final class MarketOperations {
      * section 19.
      */
     public void changeInstrument(final CommandHeader header, final InstrumentChange change) {
+        changeInstrument(header, change, InstrumentChange.KEEP);
+    }
+
+    /**
+     * Changes rules of an instrument together with its maximum price, unless that is {@link InstrumentChange#KEEP}. Further
+     * outcomes: INVALID_DEFINITION (the change is not at once), PRICE_ABOVE_MAXIMUM (the last or the reference price is above
+     * the new maximum; subject: the higher of them); MALFORMED by the rules of 0.8.
+     */
+    public void changeInstrument(final CommandHeader header, final InstrumentChange change, final long maxPriceTicks) {
         cycle.begin(header);
-        cycle.end(header, header.accountId != 0 ? RejectReason.NOT_AUTHORISED : instrumentCommands.change(change, result));
+        cycle.end(header, header.accountId != 0
+            ? RejectReason.NOT_AUTHORISED : instrumentCommands.change(change, maxPriceTicks, result));
     }
 
     /** Sets the rates of a fee tier of an instrument; for the operator. See docs/ENGINE.md section 12. */

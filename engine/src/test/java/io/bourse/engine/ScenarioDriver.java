@@ -226,7 +226,7 @@ final class ScenarioDriver {
         for (final InstrumentRule rule : InstrumentRule.values()) {
             change.set(rule, number(TextListener.RULE_NAMES.get(rule.ordinal()), InstrumentChange.KEEP));
         }
-        engine.markets().changeInstrument(header(option("as")), change);
+        engine.markets().changeInstrument(header(option("as")), change, number("max-price", InstrumentChange.KEEP));
     }
 
     private void instrument() {

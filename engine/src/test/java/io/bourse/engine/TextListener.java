@@ -126,6 +126,11 @@ final class TextListener implements EngineListener {
     }
 
     @Override
+    public void onMaxPriceChanged(final Instrument instrument) {
+        lines.add("max-price " + instrumentNames.get(instrument.instrumentId()) + " " + instrument.maxPriceTicks());
+    }
+
+    @Override
     public void onFeeRatesChanged(
         final int instrumentId, final int feeTier, final int makerFeePpm, final int takerFeePpm) {
         lines.add("fee-rates " + instrumentNames.get(instrumentId) + " tier=" + feeTier + " maker=" + makerFeePpm +

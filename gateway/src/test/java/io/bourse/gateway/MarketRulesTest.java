@@ -30,6 +30,7 @@ import static io.bourse.gateway.testing.TestExchange.await;
 import static io.bourse.gateway.testing.TestExchange.ok;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Auctions, changes of markets, pegs, quotes, fee assets and sub-accounts, through the protocols of a whole exchange. */
 @Timeout(120)
@@ -108,6 +109,38 @@ class MarketRulesTest {
         assertFields("close_reason=DELISTED", show(user, onStep));
         refused(409, "INVALID_STATE", operate("state", "state=TRADING"));
         await(() -> has("state=DELISTED", listed()));
+    }
+
+    @Test
+    void shouldChangeTheMaximumsWithinTheArithmeticAndNameTheBound() throws Exception {
+        assertFields("max_price=9603838.83 max_quantity=960383.883", listed());
+        assertRefusedRules("max_quantity=2000000",
+            "max_quantity must be at most 960383.883 with a max_price of 9603838.83, or max_price at most 4611686.01");
+        assertRefusedRules("max_price=20000000",
+            "max_price must be at most 9603838.83 with a max_quantity of 960383.883, or max_quantity at most 461168.601");
+        assertRefusedRules("min_quantity=1000000", "min_quantity must be 0.001 to max_quantity, 960383.883");
+        assertRefusedRules("max_price=1000 effective_time=1", "max_price changes at once");
+
+        ok(operate("rules", "max_price=20000000 max_quantity=1000"));
+        await(() -> has("max_price=20000000 max_quantity=1000", listed()));
+        final Answer high = ok(order(user, "side=SELL price=15000000 quantity=1"));
+
+        ok(operate("reference-price", "price=200"));
+        assertRefusedRules("max_price=199.99", "max_price must be at least 200,");
+        ok(operate("rules", "max_price=1000 max_quantity=2000000"));
+        await(() -> has("max_price=1000 max_quantity=2000000", listed()));
+        assertFields("close_reason=INSTRUMENT_CHANGED", show(user, high));
+        refused(400, "PRICE_ABOVE_MAXIMUM", order(user, "side=SELL price=1000.01 quantity=1"));
+
+        final Answer defined = post(exchange.operator(), "admin/markets",
+            "symbol=X_QQQ base=AAA quote=QQQ tick_size=0.01 step_size=0.001 max_price=100 reference_price=101");
+        assertTrue(defined.body().contains("reference_price must be 0 to max_price, 100."), defined.body());
+    }
+
+    private void assertRefusedRules(final String rules, final String sentence) throws Exception {
+        final Answer answer = operate("rules", rules);
+        refused(400, "INVALID_DEFINITION", answer);
+        assertTrue(answer.body().contains(sentence), answer.body());
     }
 
     @Test

@@ -20,6 +20,7 @@ import io.bourse.schema.MarketSnapshotEndDecoder;
 import io.bourse.schema.MarketSnapshotInstrumentDecoder;
 import io.bourse.schema.MarketSnapshotLevelDecoder;
 import io.bourse.schema.MarketSnapshotOrderDecoder;
+import io.bourse.schema.MaxPriceChangedDecoder;
 import io.bourse.schema.MessageHeaderDecoder;
 import io.bourse.schema.Side;
 import io.bourse.schema.TradeDecoder;
@@ -54,6 +55,7 @@ final class PublicView implements EventHandler {
     private final InstrumentChangedDecoder instrumentChanged = new InstrumentChangedDecoder();
     private final AuctionIndicatedDecoder auctionIndicated = new AuctionIndicatedDecoder();
     private final FeeRatesChangedDecoder feeRatesChanged = new FeeRatesChangedDecoder();
+    private final MaxPriceChangedDecoder maxPriceChanged = new MaxPriceChangedDecoder();
     private final TradeDecoder trade = new TradeDecoder();
     private final BookDeltaDecoder bookDelta = new BookDeltaDecoder();
     private final MarketSnapshotAssetDecoder snapshotAsset = new MarketSnapshotAssetDecoder();
@@ -253,6 +255,10 @@ final class PublicView implements EventHandler {
                 final PublicMarket market = market(instrumentChanged.wrap(buffer, body, blockLength, version).instrumentId());
                 market.instrument(market.instrument().withChange(instrumentChanged));
             }
+            case MaxPriceChangedDecoder.TEMPLATE_ID -> {
+                checkLength(MaxPriceChangedDecoder.BLOCK_LENGTH, length);
+                onMaxPrice(maxPriceChanged.wrap(buffer, body, blockLength, version));
+            }
             case AuctionIndicatedDecoder.TEMPLATE_ID -> {
                 checkLength(AuctionIndicatedDecoder.BLOCK_LENGTH, length);
                 final PublicMarket market = market(auctionIndicated.wrap(buffer, body, blockLength, version).instrumentId());
@@ -330,6 +336,11 @@ final class PublicView implements EventHandler {
         market.onMinute(MinuteBars.minute(engineTimeMs));
         market.clearChanges();
         return market;
+    }
+
+    private void onMaxPrice(final MaxPriceChangedDecoder event) {
+        final PublicMarket market = market(event.instrumentId());
+        market.instrument(market.instrument().withMaxPrice(event.maxPriceTicks()));
     }
 
     private void onAsset(final AssetDefinedDecoder event) {

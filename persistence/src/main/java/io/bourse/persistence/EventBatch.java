@@ -23,6 +23,7 @@ import io.bourse.schema.MarketSnapshotEndDecoder;
 import io.bourse.schema.MarketSnapshotInstrumentDecoder;
 import io.bourse.schema.MarketSnapshotLevelDecoder;
 import io.bourse.schema.MarketSnapshotOrderDecoder;
+import io.bourse.schema.MaxPriceChangedDecoder;
 import io.bourse.schema.MessageHeaderDecoder;
 import io.bourse.schema.OrderAcceptedDecoder;
 import io.bourse.schema.OrderAmendedDecoder;
@@ -75,6 +76,7 @@ final class EventBatch implements EventHandler {
     private final DeadManTimerSetDecoder deadManTimerSet = new DeadManTimerSetDecoder();
     private final InstrumentChangedDecoder instrumentChanged = new InstrumentChangedDecoder();
     private final FeeRatesChangedDecoder feeRatesChanged = new FeeRatesChangedDecoder();
+    private final MaxPriceChangedDecoder maxPriceChanged = new MaxPriceChangedDecoder();
     private final CommandResultDecoder commandResult = new CommandResultDecoder();
 
     private final Months months = new Months();
@@ -274,6 +276,8 @@ final class EventBatch implements EventHandler {
                 references.onSessionBlocked(sessionBlocked.wrap(buffer, block, blockLength, version), timestampNs);
             case DeadManTimerSetDecoder.TEMPLATE_ID ->
                 references.onDeadManTimer(deadManTimerSet.wrap(buffer, block, blockLength, version));
+            case MaxPriceChangedDecoder.TEMPLATE_ID ->
+                references.onMaxPrice(maxPriceChanged.wrap(buffer, block, blockLength, version));
             case FeeRatesChangedDecoder.TEMPLATE_ID ->
                 references.onFeeRates(feeRatesChanged.wrap(buffer, block, blockLength, version), timestampNs);
             case QuoteRejectedDecoder.TEMPLATE_ID -> {

@@ -16,6 +16,7 @@ import io.bourse.schema.Id128Decoder;
 import io.bourse.schema.InstrumentChangedDecoder;
 import io.bourse.schema.InstrumentDefinedDecoder;
 import io.bourse.schema.InstrumentStateChangedDecoder;
+import io.bourse.schema.MaxPriceChangedDecoder;
 import io.bourse.schema.OrderListAcceptedDecoder;
 import io.bourse.schema.Packed2Decoder;
 import io.bourse.schema.Packed4Decoder;
@@ -116,6 +117,13 @@ final class ReferenceChanges {
                 DSL_CONTEXT.update(INSTRUMENTS).set(columns).where(INSTRUMENTS.INSTRUMENT_ID.eq(event.instrumentId())));
             addVersion(event.header(), INSTRUMENTS.INSTRUMENT_ID, event.instrumentId());
         }
+    }
+
+    /** The change of rules that follows adds the version. */
+    void onMaxPrice(final MaxPriceChangedDecoder event) {
+        statements.add(DSL_CONTEXT.update(INSTRUMENTS)
+            .set(INSTRUMENTS.MAX_PRICE_TICKS, event.maxPriceTicks())
+            .where(INSTRUMENTS.INSTRUMENT_ID.eq(event.instrumentId())));
     }
 
     void onAccount(final AccountCreatedDecoder event, final long timestampNs) {

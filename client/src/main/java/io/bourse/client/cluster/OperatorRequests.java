@@ -4,6 +4,7 @@ import io.bourse.client.InstrumentRule;
 import io.bourse.schema.BlockAccountEncoder;
 import io.bourse.schema.BlockSessionEncoder;
 import io.bourse.schema.ChangeInstrumentEncoder;
+import io.bourse.schema.ChangeMaxPriceEncoder;
 import io.bourse.schema.DeclareExchangeKindEncoder;
 import io.bourse.schema.DefineAssetEncoder;
 import io.bourse.schema.DefineInstrumentEncoder;
@@ -35,14 +36,12 @@ public final class OperatorRequests {
      * fails like that of {@link ClusterRequests#exchangeKind}.
      */
     public CompletableFuture<Outcome> declareExchangeKind(final ExchangeKind kind) {
-        // The answer to the query shows that the leader knows the command.
-        return requests.exchangeKind().thenCompose(_ -> requests.command(DeclareExchangeKindEncoder.BLOCK_LENGTH,
-            (buffer, correlationId) -> {
-                final DeclareExchangeKindEncoder message =
-                    new DeclareExchangeKindEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
-                requests.header(message.header(), correlationId, ClusterRequests.OPERATOR);
-                message.kind(kind);
-            }));
+        return commandSince09(DeclareExchangeKindEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
+            final DeclareExchangeKindEncoder message =
+                new DeclareExchangeKindEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
+            requests.header(message.header(), correlationId, ClusterRequests.OPERATOR);
+            message.kind(kind);
+        });
     }
 
     /** Settles or rejects a requested withdrawal. */
@@ -118,6 +117,20 @@ public final class OperatorRequests {
         });
     }
 
+    /**
+     * Changes the maximum price of an instrument and the given rules, at once. Under a leader of release 0.8 nothing changes, and
+     * the future fails like that of {@link ClusterRequests#exchangeKind}.
+     */
+    public CompletableFuture<Outcome> changeMaxPrice(
+        final int instrumentId, final long maxPriceTicks, final Map<InstrumentRule, Long> rules) {
+        return commandSince09(ChangeMaxPriceEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
+            final ChangeMaxPriceEncoder message =
+                new ChangeMaxPriceEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
+            requests.header(message.header(), correlationId, ClusterRequests.OPERATOR);
+            InstrumentRule.encode(rules, message.instrumentId(instrumentId).maxPriceTicks(maxPriceTicks).rules());
+        });
+    }
+
     /** Sets the price from which the price band and the price range are measured. */
     public CompletableFuture<Outcome> setReferencePrice(final int instrumentId, final long priceTicks) {
         return requests.command(SetReferencePriceEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
@@ -177,6 +190,11 @@ public final class OperatorRequests {
             requests.header(message.header(), correlationId, ClusterRequests.OPERATOR);
             message.instrumentId(instrumentId).feeTier(feeTier).makerFeePpm(makerFeePpm).takerFeePpm(takerFeePpm);
         });
+    }
+
+    /** A leader of 0.8 would drop the command, and all later ones would wait. The answer to the query shows that none leads. */
+    private CompletableFuture<Outcome> commandSince09(final int blockLength, final RequestQueue.Encoder encoder) {
+        return requests.exchangeKind().thenCompose(_ -> requests.command(blockLength, encoder));
     }
 
     /** What an account must not do, in the order of the codes of the schema. */

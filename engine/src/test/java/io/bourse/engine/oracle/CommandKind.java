@@ -46,6 +46,8 @@ public enum CommandKind {
         "#base", "#quote", "#maker", "#taker", "#range", "#band", "#bandMode", "reference", "#state", "#window"),
     CHANGE_INSTRUMENT("#instrument", "effective", "price-step", "quantity-step", "min", "max", "min-notional", "max-notional",
         "maker", "taker", "range", "band", "band-mode", "window", "interruption"),
+    CHANGE_MAX_PRICE("#instrument", "max-price", "price-step", "quantity-step", "min", "max", "min-notional", "max-notional",
+        "maker", "taker", "range", "band", "band-mode", "window", "interruption"),
     REFERENCE_PRICE("#instrument", "price"),
     INSTRUMENT_STATE("#instrument", "#state"),
     STORAGE("#member", "#members", "?low"),

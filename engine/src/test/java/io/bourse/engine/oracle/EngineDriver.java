@@ -103,7 +103,8 @@ final class EngineDriver {
             case CREATE_ACCOUNT -> engine.accounts().createAccount(header, it[0], it[1], it[2]);
             case FEE_ASSET -> engine.accounts().setFeeAsset(header, (int) it[0]);
             case REFERENCE_PRICE -> engine.markets().setReferencePrice(header, (int) it[0], it[1]);
-            case CHANGE_INSTRUMENT -> engine.markets().changeInstrument(header, change(it));
+            case CHANGE_INSTRUMENT -> engine.markets().changeInstrument(header, change(it, it[1]));
+            case CHANGE_MAX_PRICE -> engine.markets().changeInstrument(header, change(it, 0), it[1]);
             case DEFINE_ASSET -> engine.markets().defineAsset(header, it[0], it[1], (int) it[2]);
             case DEFINE_INSTRUMENT -> engine.markets().defineInstrument(header, definition(it));
             case INSTRUMENT_STATE -> engine.markets().setInstrumentState(header, (int) it[0], (int) it[1]);
@@ -111,9 +112,9 @@ final class EngineDriver {
         }
     }
 
-    private InstrumentChange change(final long[] it) {
+    private InstrumentChange change(final long[] it, final long effectiveNs) {
         change.instrumentId = (int) it[0];
-        change.effectiveNs = it[1];
+        change.effectiveNs = effectiveNs;
         for (final InstrumentRule rule : InstrumentRule.values()) {
             change.set(rule, it[Command.RULES + rule.ordinal()]);
         }

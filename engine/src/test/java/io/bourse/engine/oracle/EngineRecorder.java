@@ -83,6 +83,11 @@ final class EngineRecorder implements EngineListener {
     }
 
     @Override
+    public void onMaxPriceChanged(final Instrument instrument) {
+        log.add(EventKind.MAX_PRICE, instrument.instrumentId(), instrument.maxPriceTicks());
+    }
+
+    @Override
     public void onFeeRatesChanged(
         final int instrumentId, final int feeTier, final int makerFeePpm, final int takerFeePpm) {
         log.add(EventKind.FEE_RATES, instrumentId, feeTier, makerFeePpm, takerFeePpm);

@@ -16,6 +16,7 @@ enum EventKind {
     ACCOUNT_CHANGED("account", "blocked", "group", "tier", "maxOrders", "maxNotional", "feesInQuote"),
     SESSION_BLOCKED("account", "session", "blocked"),
     DEAD_MAN_TIMER("account", "deadline"),
+    MAX_PRICE("instrument", "price"),
     FEE_RATES("instrument", "tier", "maker", "taker"),
     LIST("list", "account", "instrument", "type", "id0", "id1", "id2", "id3"),
     ACCEPTED("order", "account", "instrument", "side", "type", "tif", "price", "quantity", "amount", "remaining", "stop",

@@ -255,6 +255,10 @@ final class Generator {
             case CREATE_ACCOUNT -> set(it, 1 + swarm.random.nextInt(9), 7, swarm.pick(0, 0, 1, 4));
             case REFERENCE_PRICE -> set(it, instrument, swarm.basePrice + swarm.random.nextInt(swarm.spread));
             case DECLARE_KIND -> set(it, swarm.pick(1, 2));
+            case CHANGE_MAX_PRICE -> {
+                fillChange(it, instrument);
+                it[1] = swarm.oneIn(2) ? 1_000_000 : swarm.basePrice + swarm.random.nextInt(2 * swarm.spread);
+            }
             case CHANGE_INSTRUMENT -> fillChange(it, instrument);
             case DEFINE_ASSET -> set(it, 'A' + swarm.random.nextInt(8), 0, swarm.random.nextInt(19));
             case DEFINE_INSTRUMENT -> {

@@ -157,6 +157,7 @@ final class NaiveDefinitions {
         instrument.id = state.instruments.size() + 1;
         instrument.unit = unitOf(it)[0].longValueExact();
         instrument.lot = it[3];
+        instrument.tick = it[2];
         instrument.minQuantity = it[4];
         instrument.maxQuantity = it[5];
         instrument.maxPrice = it[6];

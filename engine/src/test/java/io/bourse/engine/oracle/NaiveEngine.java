@@ -219,7 +219,7 @@ final class NaiveEngine {
             case CREATE_ACCOUNT -> definitions.account(command, result);
             case DEFINE_ASSET -> definitions.asset(command, result);
             case DEFINE_INSTRUMENT -> definitions.instrument(command, result);
-            case INSTRUMENT_STATE, REFERENCE_PRICE, CHANGE_INSTRUMENT -> markets.execute(command, result);
+            case INSTRUMENT_STATE, REFERENCE_PRICE, CHANGE_INSTRUMENT, CHANGE_MAX_PRICE -> markets.execute(command, result);
             case USE_NONCE -> nonces.use(command);
             case FEE_ASSET -> accounts.feeAsset(command, result);
             case TIMER -> null;

@@ -18,6 +18,7 @@ final class NaiveInstrument {
     int base;
     int quote;
     long lot;
+    long tick;
     long unit;
     long minQuantity;
     long maxQuantity;

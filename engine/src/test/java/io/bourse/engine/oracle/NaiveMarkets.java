@@ -35,9 +35,9 @@ final class NaiveMarkets {
         final RejectReason reason = switch (command.kind()) {
             case INSTRUMENT_STATE -> setState(instrument, command.intField(1));
             case REFERENCE_PRICE -> setReference(instrument, command.field(1));
-            default -> announce(instrument, command);
+            default -> announce(instrument, command, result);
         };
-        result.subject = reason == null ? instrument.id : 0;
+        result.subject = reason == null ? instrument.id : result.subject;
         return reason;
     }
 
@@ -104,13 +104,20 @@ final class NaiveMarkets {
         return null;
     }
 
-    private RejectReason announce(final NaiveInstrument instrument, final Command change) {
+    private RejectReason announce(final NaiveInstrument instrument, final Command change, final NaiveResult result) {
         final long[] it = rules(instrument, change);
-        final boolean valid = change.field(1) >= 0 && isIn(it[0], 1, instrument.maxPrice) && isIn(it[1], 1, it[3]) &&
+        final boolean hasMaxPrice = change.kind() == CommandKind.CHANGE_MAX_PRICE && change.field(1) != KEEP;
+        final long maxPrice = hasMaxPrice ? change.field(1) : instrument.maxPrice;
+        final long effectiveNs = change.kind() == CommandKind.CHANGE_MAX_PRICE ? 0 : change.field(1);
+        if (hasMaxPrice && !state.hasRulesOf9()) {
+            return RejectReason.MALFORMED;
+        }
+        final boolean valid = effectiveNs >= 0 && isIn(it[0], 1, maxPrice) && maxPrice <= Long.MAX_VALUE / instrument.tick &&
+            isIn(it[1], 1, it[3]) &&
             isIn(it[2], 1, it[3]) && isIn(it[4], 0, it[5]) && it[5] > 0 && isIn(it[6], -100_000, 1_000_000) &&
             isIn(it[7], 0, 1_000_000) && isIn(it[8], 0, 1_000_000) && isIn(it[9], 0, 1_000_000) && isIn(it[10], 0, 1) &&
             isIn(it[11], 0, HOUR_MS) && isIn(it[12], 0, HOUR_MS) &&
-            instrument.quoteOf(instrument.maxPrice, it[3]).max(instrument.baseOf(it[3])).bitLength() < Long.SIZE;
+            instrument.quoteOf(maxPrice, it[3]).max(instrument.baseOf(it[3])).bitLength() < Long.SIZE;
         if (!valid) {
             return RejectReason.INVALID_DEFINITION;
         }
@@ -118,11 +125,29 @@ final class NaiveMarkets {
             instrument.takerPpm[tier] == instrument.takerPpm[0], it[6], it[7])) {
             return RejectReason.UNFUNDED_REBATE;
         }
-        if (change.field(1) > state.nowNs) {
+        final boolean lowers = maxPrice < instrument.maxPrice;
+        if (lowers && (instrument.lastPrice > maxPrice || instrument.bandReference() > maxPrice)) {
+            result.subject = Math.max(instrument.lastPrice, instrument.bandReference());
+            return RejectReason.PRICE_ABOVE_MAXIMUM;
+        }
+        if (maxPrice != instrument.maxPrice) {
+            instrument.maxPrice = maxPrice;
+            state.log.add(EventKind.MAX_PRICE, instrument.id, maxPrice);
+        }
+        if (lowers) {
+            instrument.average.restart(instrument.average.price());
+        }
+        if (effectiveNs > state.nowNs) {
             instrument.change = change;
-            log(instrument, change.field(1), 0, it);
+            log(instrument, effectiveNs, 0, it);
         } else {
             apply(instrument, change, state.nowNs);
+        }
+        if (lowers) {
+            cancel(instrument, order -> order.price > maxPrice || order.stop > maxPrice &&
+                order.location != NaiveOrder.Location.RESTING && order.location != NaiveOrder.Location.WAITING ||
+                order.executedQuote > instrument.quoteOf(maxPrice, order.executed).longValueExact(),
+                CloseReason.INSTRUMENT_CHANGED);
         }
         return null;
     }

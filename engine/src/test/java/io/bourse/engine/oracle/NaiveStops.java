@@ -29,8 +29,8 @@ final class NaiveStops {
                 order.woken |= order.conditionHolds(price);
                 continue;
             }
-            if (order.trailing != 0) {
-                order.best = order.triggersUpwards() ? Math.min(order.best, price) : Math.max(order.best, price);
+            if (order.trailing != 0 && (order.triggersUpwards() ? price < order.best : price > order.best)) {
+                order.best = price;
                 order.stop = instrument.trailingStop(order.triggersUpwards(), order.best, order.trailing);
             }
             order.triggered = order.conditionHolds(price);

@@ -83,7 +83,7 @@ final class ScenarioText {
             case USE_NONCE -> "nonce " + account + " " + it[0] + " " + it[1];
             case FEE_ASSET -> "fees-in-quote " + account + " " + it[0];
             case REFERENCE_PRICE -> "reference " + it[0] + " " + it[1] + operator;
-            case CHANGE_INSTRUMENT -> "change " + it[0] + operator +
+            case CHANGE_INSTRUMENT, CHANGE_MAX_PRICE -> "change " + it[0] + operator +
                 named(it, 1, IntStream.range(1, it.length).mapToObj(command.kind()::fieldName).toArray(String[]::new));
             case DEFINE_ASSET -> symbol(it) == null ? null : "asset " + symbol(it) + " decimals=" + it[2] + operator;
             case DEFINE_INSTRUMENT -> symbol(it) == null ? null : "instrument " + symbol(it) + " " + it[9] + " " + it[10] +

@@ -10,6 +10,7 @@ import io.bourse.schema.FeeRatesChangedDecoder;
 import io.bourse.schema.InstrumentChangedDecoder;
 import io.bourse.schema.InstrumentDefinedDecoder;
 import io.bourse.schema.InstrumentStateChangedDecoder;
+import io.bourse.schema.MaxPriceChangedDecoder;
 import io.bourse.schema.MessageHeaderDecoder;
 import io.bourse.wire.EventFrame;
 import io.bourse.wire.PackedAscii;
@@ -43,6 +44,7 @@ public final class Catalogue implements ClusterEventListener {
     private final InstrumentChangedDecoder instrumentChanged = new InstrumentChangedDecoder();
     private final AuctionIndicatedDecoder auctionIndicated = new AuctionIndicatedDecoder();
     private final FeeRatesChangedDecoder feeRatesChanged = new FeeRatesChangedDecoder();
+    private final MaxPriceChangedDecoder maxPriceChanged = new MaxPriceChangedDecoder();
     private final Object refreshLock = new Object();
     private long lastRefreshNs = System.nanoTime() - REFRESH_INTERVAL_NS;
     private CompletableFuture<Void> lastRefresh = CompletableFuture.completedFuture(null);
@@ -189,7 +191,8 @@ public final class Catalogue implements ClusterEventListener {
         final int templateId = EventFrame.templateId(buffer, offset);
         if (templateId != AssetDefinedDecoder.TEMPLATE_ID && templateId != InstrumentDefinedDecoder.TEMPLATE_ID &&
             templateId != InstrumentStateChangedDecoder.TEMPLATE_ID && templateId != FeeRatesChangedDecoder.TEMPLATE_ID &&
-            templateId != InstrumentChangedDecoder.TEMPLATE_ID && templateId != AuctionIndicatedDecoder.TEMPLATE_ID) {
+            templateId != InstrumentChangedDecoder.TEMPLATE_ID && templateId != AuctionIndicatedDecoder.TEMPLATE_ID &&
+            templateId != MaxPriceChangedDecoder.TEMPLATE_ID) {
             return;
         }
         synchronized (this) {
@@ -209,6 +212,9 @@ public final class Catalogue implements ClusterEventListener {
                 case AuctionIndicatedDecoder.TEMPLATE_ID -> next.instruments.computeIfPresent(
                     auctionIndicated.wrapAndApplyHeader(buffer, offset, header).instrumentId(),
                     (id, instrument) -> instrument.withAuction(auctionIndicated));
+                case MaxPriceChangedDecoder.TEMPLATE_ID -> next.instruments.computeIfPresent(
+                    maxPriceChanged.wrapAndApplyHeader(buffer, offset, header).instrumentId(),
+                    (id, instrument) -> instrument.withMaxPrice(maxPriceChanged.maxPriceTicks()));
                 case FeeRatesChangedDecoder.TEMPLATE_ID -> {
                     feeRatesChanged.wrapAndApplyHeader(buffer, offset, header);
                     if (feeRatesChanged.feeTier() == 0) {

@@ -16,6 +16,7 @@ import io.bourse.gateway.http.Parameters;
 import io.bourse.gateway.http.Route;
 import io.bourse.marketdata.MarketFields;
 import io.bourse.schema.InstrumentState;
+import io.bourse.schema.ResultCode;
 import io.bourse.wire.PackedAscii;
 
 import java.math.BigInteger;
@@ -67,7 +68,7 @@ final class AdminResource {
                 Field.decimal("max_quantity"), Field.decimal("min_notional"), Field.decimal("max_notional"),
                 Field.decimal("maker_fee_ppm"), Field.integer("taker_fee_ppm"), Field.integer("price_range_bps"),
                 Field.integer("price_band_bps"), Field.text("price_band_mode"), Field.integer("reference_window_ms"),
-                Field.integer("interruption_ms")).answering(MARKET),
+                Field.integer("interruption_ms"), Field.decimal("max_price")).answering(MARKET),
             Route.post("/api/v1/admin/markets/{symbol}/reference-price", OPERATE, this::setReferencePrice, Field.decimal("price"))
                 .answering(MARKET),
             Route.post("/api/v1/admin/markets/{symbol}/fees", OPERATE, this::setFees, Field.integer("fee_tier"),
@@ -98,8 +99,13 @@ final class AdminResource {
         final String symbol = symbol(parameters, "[A-Z0-9_]{1," + PackedAscii.SYMBOL_MAX_LENGTH + "}");
         final Asset base = services.catalogue().asset(parameters.required("base"));
         final Asset quote = services.catalogue().asset(parameters.required("quote"));
-        final Outcome outcome =
-            services.cluster().operator().defineInstrument(definition(parameters, symbol, base, quote)).join();
+        final OperatorRequests.InstrumentDefinition definition = definition(parameters, symbol, base, quote);
+        final Outcome outcome = services.cluster().operator().defineInstrument(definition).join();
+        if (outcome.code() == ResultCode.INVALID_DEFINITION) {
+            final MarketBounds bounds = new MarketBounds(market(definition, base, quote), definition.maxPriceTicks(), Map.of());
+            bounds.check(parameters.text("max_price") != null);
+            bounds.checkReference(definition.band().referencePriceTicks());
+        }
         return done(outcome, "Defined Market", "market_id", symbol);
     }
 
@@ -130,6 +136,13 @@ final class AdminResource {
             new OperatorRequests.PriceBand(bounded(parameters, "price_band_bps", BASIS_POINTS_MAX), isBandExpiring(parameters),
                 steps(parameters, "reference_price", quote, tick, 0), parameters.text("reference_window_ms") == null ?
                     REFERENCE_WINDOW_MS : bounded(parameters, "reference_window_ms", DURATION_MS_MAX)));
+    }
+
+    private static Instrument market(final OperatorRequests.InstrumentDefinition it, final Asset base, final Asset quote) {
+        return new Instrument(0, it.symbol(), base, quote, it.tickQuoteUnits(), it.lotBaseUnits(),
+            unitsPerTickLot(it.tickQuoteUnits(), it.lotBaseUnits(), base.decimals()), it.maxPriceTicks(), it.initialState(),
+            Map.of(InstrumentRule.MIN_QUANTITY_LOTS, it.minQuantityLots(), InstrumentRule.MAX_QUANTITY_LOTS, it.maxQuantityLots(),
+                InstrumentRule.MIN_NOTIONAL, it.minNotional(), InstrumentRule.MAX_NOTIONAL, it.maxNotional()), null, null);
     }
 
     /** Value of one lot at a price of one tick, in minor units of the quote asset. */
@@ -179,10 +192,35 @@ final class AdminResource {
         if (effectiveNs == Long.MAX_VALUE) {
             throw HttpError.badRequest("OUT_OF_RANGE", "The field effective_time must be milliseconds since 1970.");
         }
-        final Outcome outcome =
-            services.cluster().operator().changeInstrument(instrument.instrumentId(), effectiveNs, rules).join();
+        final Outcome outcome = parameters.text("max_price") == null
+            ? change(instrument, effectiveNs, rules) : changeWithMaxPrice(call, instrument, rules);
         final String status = effectiveNs > outcome.timestampNs() ? "Announced Rules" : "Changed Rules";
         return done(outcome, status, "market_id", instrument.symbol());
+    }
+
+    private Outcome change(final Instrument instrument, final long effectiveNs, final Map<InstrumentRule, Long> rules) {
+        final Outcome outcome =
+            services.cluster().operator().changeInstrument(instrument.instrumentId(), effectiveNs, rules).join();
+        if (outcome.code() == ResultCode.INVALID_DEFINITION) {
+            new MarketBounds(instrument, instrument.maxPriceTicks(), rules).check(false);
+        }
+        return outcome;
+    }
+
+    private Outcome changeWithMaxPrice(final HttpCall call, final Instrument instrument, final Map<InstrumentRule, Long> rules) {
+        if (call.parameters().text("effective_time") != null) {
+            throw HttpError.badRequest("INVALID_DEFINITION", "The field max_price changes at once: leave out effective_time.");
+        }
+        final long maxTicks = OrderForm.number("INVALID_DEFINITION", "max_price", call.parameters(), instrument::parsePrice);
+        call.was("max_price", instrument.priceText(instrument.maxPriceTicks()));
+        final Outcome outcome = services.cluster().operator().changeMaxPrice(instrument.instrumentId(), maxTicks, rules).join();
+        if (outcome.code() == ResultCode.INVALID_DEFINITION) {
+            new MarketBounds(instrument, maxTicks, rules).check(true);
+        } else if (outcome.code() == ResultCode.PRICE_ABOVE_MAXIMUM) {
+            throw HttpError.badRequest("INVALID_DEFINITION", "The field max_price must be at least " +
+                instrument.priceText(outcome.subjectId()) + ", the higher of the last price and the reference price.");
+        }
+        return outcome;
     }
 
     private static long value(final InstrumentRule rule, final Parameters parameters, final Instrument instrument) {
