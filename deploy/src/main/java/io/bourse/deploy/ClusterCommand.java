@@ -8,6 +8,7 @@ import io.bourse.deploy.config.ExchangeOptions;
 import io.bourse.deploy.config.Ports;
 import io.bourse.deploy.config.Settings;
 import io.bourse.deploy.config.TargetOption;
+import io.bourse.deploy.local.FolderKind;
 import io.bourse.deploy.local.LocalCluster;
 import io.bourse.deploy.maintenance.AuditCommand;
 import io.bourse.deploy.maintenance.BackupCommand;
@@ -88,6 +89,7 @@ public final class ClusterCommand implements Runnable {
                     + folder.root());
             }
             final Settings running = Settings.ofRunningCluster(folder);
+            FolderKind.requireSame(folder, running.identity(), options.identity());
             if (!memberOptions.given().isEmpty() && !memberOptions.given().equals(running.memberOptions())) {
                 throw new StartupException("the members run with other options: stop them first with ./bourse cluster down "
                     + "--data " + folder.root());

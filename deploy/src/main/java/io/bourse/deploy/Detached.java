@@ -23,6 +23,7 @@ import java.util.List;
 /** Starts {@code up} in a background process and shows its output until the exchange is ready. */
 final class Detached {
     private static final long READY_TIMEOUT_MS = 180_000;
+    private static final long WELCOME_TIMEOUT_MS = 30_000;
 
     private Detached() {
     }
@@ -55,8 +56,8 @@ final class Detached {
         // Wait for the last output, which the process may not have written yet.
         Processes.await(() -> {
             tail.show();
-            return tail.hasSeen("Ctrl-C");
-        }, 2_000);
+            return tail.hasSeen("Ctrl-C") || !process.isAlive();
+        }, WELCOME_TIMEOUT_MS);
         progress.say("It runs as process " + process.pid() + "; ./bourse down --data " + folder.root() + " stops it.");
         return 0;
     }
@@ -73,7 +74,7 @@ final class Detached {
             "--binary-port", Integer.toString(options.binaryPort()),
             "--members", Integer.toString(options.membersFor(folder)),
             "--cluster-port-base", Integer.toString(options.clusterPortBase())));
-        command.add("--identity=" + options.identity());
+        options.identity().ifPresent(identity -> command.add("--identity=" + identity));
         command.addAll(options.gatewayOptions());
         if (!options.demoBot()) {
             command.add("--no-demo");

@@ -9,6 +9,8 @@ import io.bourse.deploy.demo.DemoCredentials;
 import io.bourse.deploy.demo.DemoMarket;
 import io.bourse.deploy.demo.DemoSetup;
 import io.bourse.deploy.local.AllInOne;
+import io.bourse.deploy.local.FirstMarket;
+import io.bourse.deploy.local.FolderKind;
 import io.bourse.deploy.local.OperatorAccount;
 import io.bourse.deploy.maintenance.Format2;
 import io.bourse.deploy.metrics.LocalMetrics;
@@ -26,6 +28,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import java.io.IOException;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 
@@ -83,16 +86,19 @@ final class UpCommand implements Callable<Integer> {
         final AutoCloseable lock = folder.lock();
         try {
             Ports.requireFreeHttpPort(options.httpPort());
+            if (Servers.endOrphans(folder)) {
+                progress.step("ended PostgreSQL or Redis of an exchange that was killed");
+            }
+            final Identity identity = FolderKind.decide(folder, options.identity());
             Format2.migrate(folder, progress);
+            folder.markIdentity(Optional.of(identity));
         } catch (final StartupException e) {
             release(lock);
             throw e;
         }
         LogSetup.toFolder(folder.log());
+        progress.step(folder.identity().orElseThrow() == Identity.DEMO ? "a demo with play money" : "a real exchange");
         progress.step("data in " + folder.root() + ", log in " + folder.log());
-        if (Servers.endOrphans(folder)) {
-            progress.step("ended PostgreSQL or Redis of an exchange that was killed");
-        }
         RunFile.delete(folder);
         return lock;
     }
@@ -109,7 +115,6 @@ final class UpCommand implements Callable<Integer> {
     private static void welcome(final Settings settings, final ServerAddresses servers, final Progress progress)
         throws IOException {
         final String url = settings.httpUrl();
-        final String market = DemoMarket.all().getFirst().symbol();
         progress.say(String.format("""
 
             Bourse is ready after %.1f s.
@@ -121,30 +126,34 @@ final class UpCommand implements Callable<Integer> {
               PostgreSQL  %s (user %s, password in %s)
               Redis       %s
 
-            Try:
-              curl -s '%s/api/v1/depth?symbol=%s&limit=5'
-              %s
-              curl -s '%s/api/v1/trades?symbol=%s&limit=3'
-
+            %s
             Ctrl-C stops it; ./bourse up goes on from there.""",
             progress.elapsedMs() / 1000.0, url, OperatorAccount.howToLogIn(settings),
             Settings.HOST, settings.binaryPort(), Settings.HOST, settings.fixPort(1),
             settings.folder().credentials(), servers.postgresUrl(), PostgresServer.USER,
-            new Secrets(settings.folder().secrets()).postgresPasswordFile(), servers.redisUrl(), url, market,
-            settings.identity() == Identity.DEMO ? order(settings, url, market) : signUp(url), url, market));
+            new Secrets(settings.folder().secrets()).postgresPasswordFile(), servers.redisUrl(),
+            settings.identity() == Identity.DEMO ? trade(settings, url) : FirstMarket.howToList(settings).orElse(signUp(url))));
     }
 
-    private static String order(final Settings settings, final String url, final String market) throws IOException {
+    private static String trade(final Settings settings, final String url) throws IOException {
         final String userId = DemoCredentials.open(settings.folder().credentials())
             .of(DemoSetup.USERS.getFirst()).orElseThrow().userId();
-        return String.format("curl -s -X POST %s/api/v1/order -H 'Content-Type: application/json' "
-            + "-d '{\"user_id\":\"%s\",\"market\":\"%s\",\"side\":\"BUY\",\"price\":\"160.00\",\"quantity\":\"0.5\"}'",
-            url, userId, market);
+        return """
+            Try:
+              curl -s '%1$s/api/v1/depth?symbol=%2$s&limit=5'
+              curl -s -X POST %1$s/api/v1/order -H 'Content-Type: application/json' \
+            -d '{"user_id":"%3$s","market":"%2$s","side":"BUY","price":"160.00","quantity":"0.5"}'
+              curl -s '%1$s/api/v1/trades?symbol=%2$s&limit=3'
+            """.formatted(url, DemoMarket.all().getFirst().symbol(), userId);
     }
 
     /** Shows the sign-up request, which needs no signature. All others do, see docs/API.md. */
     private static String signUp(final String url) {
-        return String.format("curl -s -X POST %s/api/v1/users -H 'Content-Type: application/json' "
-            + "-d '{\"username\":\"me@example.org\",\"password\":\"a long password\"}'", url);
+        return """
+            Try:
+              curl -s '%1$s/api/v1/markets'
+              curl -s -X POST %1$s/api/v1/users -H 'Content-Type: application/json' \
+            -d '{"username":"me@example.org","password":"a long password"}'
+            """.formatted(url);
     }
 }

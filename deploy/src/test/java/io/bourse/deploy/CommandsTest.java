@@ -8,6 +8,7 @@ import io.bourse.deploy.config.DataFolder;
 import io.bourse.deploy.process.PidFile;
 import io.bourse.deploy.roles.ControlPort;
 import io.bourse.deploy.roles.MemberState;
+import io.bourse.gateway.http.identity.Identity;
 import io.bourse.testing.FreePorts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -24,6 +25,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -144,6 +146,18 @@ class CommandsTest {
         folder.pidFile("member-1").write(ProcessHandle.current());
         assertRefused("member-1 runs as process", "up", "--data", data());
         assertRefused("cluster down", "down", "--data", data());
+    }
+
+    @Test
+    void shouldRefuseToStartAFolderAsTheOtherKind() {
+        final DataFolder folder = DataFolder.at(Path.of(data()));
+        final String port = Integer.toString(FreePorts.tcp());
+        folder.prepare(1);
+        folder.markIdentity(Optional.of(Identity.DEMO));
+        assertRefused("cannot become a real exchange", "up", "--identity", "signed", "--http-port", port, "--data", data());
+        folder.markIdentity(Optional.of(Identity.SIGNED));
+        assertRefused("cannot become a demo", "cluster", "up", "--identity", "demo", "--http-port", port, "--data", data());
+        assertEquals(Optional.of(Identity.SIGNED), folder.identity());
     }
 
     @Test

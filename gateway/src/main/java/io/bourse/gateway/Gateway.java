@@ -24,6 +24,7 @@ import io.bourse.gateway.http.identity.SignUpLimit;
 import io.bourse.gateway.http.v1.Api;
 import io.bourse.gateway.http.v1.CustodyWebhook;
 import io.bourse.gateway.http.v1.Freshness;
+import io.bourse.gateway.http.v1.KindOfExchange;
 import io.bourse.gateway.http.v1.OverviewResource;
 import io.bourse.gateway.http.v1.Services;
 import io.bourse.gateway.http.v3.CompatibleApi;
@@ -55,6 +56,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 
 /** A gateway: serves REST, WebSocket, FIX, the binary protocol and the web page from the cluster, Redis and PostgreSQL. */
@@ -87,10 +89,14 @@ public final class Gateway implements AutoCloseable {
 
     /** Starts a gateway with an action for the permanent loss of its connection, see {@link AeronConnection#onLost}. */
     static Gateway launch(final GatewayOptions options, final Runnable onLost) {
+        return launch(options, onLost, () -> LOG.error(KindOfExchange.REFUSAL));
+    }
+
+    private static Gateway launch(final GatewayOptions options, final Runnable onLost, final Runnable onRefused) {
         final InetSocketAddress address = address(options);
         final Gateway gateway = new Gateway();
         try {
-            gateway.open(options, address, onLost);
+            gateway.open(options, address, onLost, onRefused);
         } catch (final RuntimeException ex) {
             gateway.close();
             throw ex;
@@ -102,9 +108,9 @@ public final class Gateway implements AutoCloseable {
     }
 
     /**
-     * Runs a gateway. Exit codes: 0 after a shutdown signal, 1 if it cannot start, 2 if its options are invalid, and 3 if it
-     * has permanently lost the connection to the cluster. In the last case there is nothing to clean up, so the process halts
-     * at once.
+     * Runs a gateway. Exit codes: 0 after a shutdown signal, 1 if it cannot start, 2 if its options are invalid or ask for a
+     * demo of a real exchange, and 3 if it has permanently lost the connection to the cluster. In the last case there is nothing
+     * to clean up, so the process halts at once.
      */
     public static void main(final String[] arguments) {
         try {
@@ -122,10 +128,17 @@ public final class Gateway implements AutoCloseable {
     }
 
     private static void run(final GatewayOptions options) {
+        final AtomicBoolean isRefused = new AtomicBoolean();
         try (ShutdownSignalBarrier barrier = new ShutdownSignalBarrier();
-            Gateway gateway = launch(options, () -> Runtime.getRuntime().halt(AeronConnection.EXIT_LOST))) {
+            Gateway gateway = launch(options, () -> Runtime.getRuntime().halt(AeronConnection.EXIT_LOST), () -> {
+                isRefused.set(true);
+                barrier.signal();
+            })) {
             barrier.await();
             LOG.info("gateway at port {} stops", gateway.port());
+        }
+        if (isRefused.get()) {
+            throw new IllegalArgumentException(KindOfExchange.REFUSAL);
         }
     }
 
@@ -151,7 +164,8 @@ public final class Gateway implements AutoCloseable {
         }
     }
 
-    private void open(final GatewayOptions options, final InetSocketAddress address, final Runnable onLost) {
+    private void open(
+        final GatewayOptions options, final InetSocketAddress address, final Runnable onLost, final Runnable onRefused) {
         final PrincipalKey key = PrincipalKey.read(options.principalKeyFile(), Principal.GATEWAY.named(options.gatewayId()));
         final boolean isDemo = options.identity() == Identity.DEMO;
         final LongSupplier clockMs = System::currentTimeMillis;
@@ -182,8 +196,9 @@ public final class Gateway implements AutoCloseable {
         final AccountEvents accountEvents = new AccountEvents(services);
         List.of(catalogue, privateStreams, accountEvents, freshness).forEach(cluster::addEventListener);
         final CompatibleApi compatibleApi = new CompatibleApi(services);
-        final Router router = new Router(Api.routes(services), WebPages.load(options.identity()), authenticator, origins,
-            compatibleApi::answer, workers, options.rateLimits());
+        final KindOfExchange kind = open(new KindOfExchange(services, onRefused));
+        final Router router = new Router(kind.guarded(Api.routes(services)), WebPages.load(options.identity()), authenticator,
+            origins, compatibleApi::answer, workers, options.rateLimits());
 
         final EventLoopGroup loops = ListeningPort.newEventLoops(EVENT_LOOPS, "gateway-http");
         opened.push(() -> loops.shutdownGracefully(0, STOP_MS, TimeUnit.MILLISECONDS).awaitUninterruptibly());
@@ -201,7 +216,7 @@ public final class Gateway implements AutoCloseable {
             openClientPorts(options, address, services);
         }
         if (options.operatorAddress() != null) {
-            openOperatorPort(options, cluster, services, loops);
+            openOperatorPort(options, cluster, services, kind, loops);
         }
         if (options.custodyWebhook() != null) {
             openCustodyWebhook(options, services);
@@ -215,11 +230,12 @@ public final class Gateway implements AutoCloseable {
     }
 
     private void openOperatorPort(
-        final GatewayOptions options, final ClusterAgent cluster, final Services services, final EventLoopGroup loops) {
+        final GatewayOptions options, final ClusterAgent cluster, final Services services, final KindOfExchange kind,
+        final EventLoopGroup loops) {
         final OverviewResource overview = new OverviewResource(
             services, new ClusterSurvey(cluster, options)::read, limit -> clients == null ? List.of() : clients.describe(limit));
         final Origins origins = new Origins(Set.of(), false);
-        final Router router = new Router(Api.operatorRoutes(services, overview), WebPages.loadForOperators(),
+        final Router router = new Router(kind.guarded(Api.operatorRoutes(services, overview)), WebPages.loadForOperators(),
             services.authenticator(), origins, request -> null, services.workers(), options.rateLimits());
         final HttpServer server = open(HttpServer.startForOperators(loops, options.operatorAddress(), router, origins,
             options.connectionsPerAddress(), options.proxies(),

@@ -206,6 +206,11 @@ public final class Users implements AutoCloseable {
         }
     }
 
+    /** At which kinds of gateway the users have signed up. */
+    public SignUps signUps() {
+        return SignUps.read(dsl);
+    }
+
     /** API keys of users. */
     public ApiKeys apiKeys() {
         return apiKeys;

@@ -1,5 +1,6 @@
 package io.bourse.persistence;
 
+import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
 import org.junit.jupiter.api.Test;
 
@@ -73,6 +74,27 @@ class MigrationsTest {
             assertEquals("bank-1 ", references.spelling("custody", "USDC", "bank-1", new UUID(0, 1)));
             assertEquals(" bank-1", references.spelling("custody", "USDC", " bank-1", paidTwice));
             assertEquals("bank-1", references.spelling("fees", "USDC", "bank-1", new UUID(0, 3)));
+        }
+    }
+
+    @Test
+    void shouldTellWhereUsersHaveSignedUpBeforeAndAfterAMigration() throws Exception {
+        final Postgres database = TestPostgres.shared().newEmptyDatabase();
+        final String user = "insert into users (user_id, account_id, role, demo) values (gen_random_uuid(), %d, '%s', %s)";
+        try (Connection connection = database.open("test")) {
+            final DSLContext dsl = DSL.using(connection);
+            assertEquals(SignUps.NONE, SignUps.read(dsl));
+            Migrations.migrate(database, "3");
+            dsl.execute(user.formatted(0, "OPERATOR", false));
+            assertEquals(SignUps.NONE, SignUps.read(dsl));
+            dsl.execute(user.formatted(1, "USER", false));
+            assertEquals(SignUps.REAL, SignUps.read(dsl));
+            dsl.execute(user.formatted(2, "USER", true));
+            assertEquals(SignUps.BOTH, SignUps.read(dsl));
+            Migrations.run(database);
+            dsl.execute("update users set sub_account_name = 'desk', master_user_id = (select user_id from users where demo)" +
+                " where account_id = 1");
+            assertEquals(SignUps.DEMO, SignUps.read(dsl));
         }
     }
 

@@ -5,6 +5,7 @@ import io.bourse.deploy.process.PidFile;
 import io.bourse.deploy.process.Processes;
 import io.bourse.deploy.process.Progress;
 import io.bourse.deploy.process.StartupException;
+import io.bourse.gateway.http.identity.Identity;
 import io.bourse.media.MediaDriverSettings;
 
 import java.io.IOException;
@@ -37,6 +38,7 @@ public final class DataFolder {
     private static final int OLDEST_FORMAT = 2;
     private static final String MARK = "bourse-data ";
     private static final String MEMBERS = "members ";
+    private static final String KIND = "KIND";
 
     private final Path root;
 
@@ -122,6 +124,37 @@ public final class DataFolder {
         }
         return markLines().stream().filter(line -> line.startsWith(MEMBERS))
             .map(line -> Integer.parseInt(line.substring(MEMBERS.length()).trim())).findFirst();
+    }
+
+    /**
+     * The identity for which the exchange was made: a copy of its kind in the replicated state, which is needed before the
+     * members run. Empty for a new folder and for one of an earlier release.
+     */
+    public Optional<Identity> identity() {
+        final Path file = root.resolve(KIND);
+        try {
+            return !Files.exists(file) ? Optional.empty() : Optional.of(switch (Files.readString(file).strip()) {
+                case "demo" -> Identity.DEMO;
+                case "real" -> Identity.SIGNED;
+                default -> throw new IOException("it says neither demo nor real");
+            });
+        } catch (final IOException e) {
+            throw new StartupException("cannot read " + file + ": " + e, e);
+        }
+    }
+
+    /** Sets or removes what {@link #identity} returns. */
+    public void markIdentity(final Optional<Identity> identity) {
+        try {
+            if (identity.isPresent()) {
+                writeAtomically(root.resolve(KIND), identity.get() == Identity.DEMO ? "demo\n" : "real\n", "rw-r--r--");
+            } else {
+                Files.deleteIfExists(root.resolve(KIND));
+            }
+            FileSync.sync(root);
+        } catch (final IOException e) {
+            throw new StartupException("cannot write into " + root + ": " + e, e);
+        }
     }
 
     /**

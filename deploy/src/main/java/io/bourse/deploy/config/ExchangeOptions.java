@@ -8,6 +8,7 @@ import picocli.CommandLine.Option;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Options of all commands that start an exchange. */
@@ -41,12 +42,13 @@ public final class ExchangeOptions {
     private boolean reset;
 
     @Option(names = "--no-demo",
-        description = "Do not run the liquidity bot and the play wallet; markets, operator and users are still created.")
+        description = "Do not run the liquidity bot and the play wallet; a demo still gets its markets and users.")
     private boolean noDemo;
 
-    @Option(names = "--identity", paramLabel = "demo|signed", defaultValue = "demo",
+    @Option(names = "--identity", paramLabel = "demo|signed",
         description = "demo: play money, and on this machine a request may just name a demo user; signed: every request of a " +
-            "user needs a signature or a session, and money comes from an operator. Default: ${DEFAULT-VALUE}")
+            "user needs a signature or a session, and money comes from an operator. Fixed when the data folder is made. " +
+            "Default: demo, or what the folder has")
     private Identity identity;
 
     @Option(names = "--heap", paramLabel = "SIZE", defaultValue = Settings.DEFAULT_HEAP,
@@ -86,8 +88,9 @@ public final class ExchangeOptions {
         return !noDemo;
     }
 
-    public Identity identity() {
-        return identity;
+    /** The option, if it is given. */
+    public Optional<Identity> identity() {
+        return Optional.ofNullable(identity);
     }
 
     public boolean isReset() {
@@ -125,10 +128,11 @@ public final class ExchangeOptions {
         return members != 0 ? members : folder.members().orElse(DEFAULT_MEMBERS);
     }
 
-    /** Resolves all defaults and chooses free ports for the cluster. */
+    /** Resolves all defaults and chooses free ports for the cluster. The folder must know its identity. */
     public Settings settings(final DataFolder folder) {
         final int count = membersFor(folder);
         return new Settings(folder, count, httpPort, Ports.binaryPort(binaryPort, httpPort),
-            Ports.clusterPortBase(clusterPortBase, count), !noDemo).with(identity).withGatewayOptions(gatewayOptions());
+            Ports.clusterPortBase(clusterPortBase, count), !noDemo).with(folder.identity().orElseThrow())
+            .withGatewayOptions(gatewayOptions());
     }
 }

@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
  * @param httpPort        HTTP port of the first gateway
  * @param binaryPort      port of the first gateway for the binary protocol
  * @param clusterPortBase first UDP port of the cluster
- * @param demoBot         whether the liquidity bot trades
+ * @param demoBot         whether a demo has the liquidity bot and the play wallet
  * @param gateways        number of gateways; each uses the ports after those of the previous one
  * @param hasStandby      whether market-data and persistence each have a standby process
  * @param isRestarting   whether processes that end by themselves are restarted
@@ -113,8 +113,8 @@ public record Settings(
         return binaryPort(gateway) + Ports.OPERATOR_PORT_OFFSET;
     }
 
-    /** The play wallet settles withdrawals without paying, so it never runs where money may be real. */
-    public boolean hasPlayWallet() {
+    /** Whether the liquidity bot and the play wallet run. They make money and settle without paying, so only in a demo. */
+    public boolean hasBotAndWallet() {
         return demoBot && identity == Identity.DEMO;
     }
 

@@ -75,7 +75,7 @@ final class FillCommand implements Callable<Integer> {
             final long[] ids = LoadAccounts.open(requests, Math.min(BATCH_ACCOUNTS, accounts - done));
             final List<CompletableFuture<Outcome>> answers = new ArrayList<>();
             for (final long id : ids) {
-                answers.add(requests.deposit(id, instrument.quote().assetId(), amount, UUID.randomUUID()));
+                answers.add(requests.depositPlayMoney(id, instrument.quote().assetId(), amount, UUID.randomUUID()));
                 answers.add(requests.newOrder(id, instrument.instrumentId(), Side.BUY,
                     NewOrder.limit(TimeInForce.GTC, traded.middleTicks() - 1 - id % PRICE_LEVELS, traded.unitLots(), "")));
             }

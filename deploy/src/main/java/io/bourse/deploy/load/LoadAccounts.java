@@ -2,6 +2,7 @@ package io.bourse.deploy.load;
 
 import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.client.cluster.Outcome;
+import io.bourse.schema.ExchangeKind;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +26,7 @@ public final class LoadAccounts {
      * @throws LoadException if the exchange rejects a request
      */
     public static long[] open(final ClusterRequests requests, final int count, final int... assetIds) {
+        requireNotReal(requests);
         final List<CompletableFuture<Outcome>> accounts = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             accounts.add(requests.createAccount(UUID.randomUUID()));
@@ -33,11 +35,22 @@ public final class LoadAccounts {
         final List<CompletableFuture<Outcome>> deposits = new ArrayList<>();
         for (final long accountId : accountIds) {
             for (final int assetId : assetIds) {
-                deposits.add(requests.deposit(accountId, assetId, AMOUNT, UUID.randomUUID()));
+                deposits.add(requests.depositPlayMoney(accountId, assetId, AMOUNT, UUID.randomUUID()));
             }
         }
         deposits.forEach(LoadAccounts::require);
         return accountIds;
+    }
+
+    /** Throws {@link LoadException} at a real exchange, which would refuse the play money after the accounts are made. */
+    static void requireNotReal(final ClusterRequests requests) {
+        try {
+            if (requests.exchangeKind().join() == ExchangeKind.REAL) {
+                throw new LoadException("this exchange holds real money, and a load needs play money: run it against a demo");
+            }
+        } catch (final CompletionException failure) {
+            throw new LoadException("the exchange does not say whether it is a demo: " + failure.getCause().getMessage());
+        }
     }
 
     /** Waits for the outcome of a request. Throws {@link LoadException} if the request is rejected. */

@@ -76,6 +76,7 @@ final class Replay {
 
     /** Creates the two accounts and deposits enough money for all orders of the flow. */
     void openAccounts() {
+        LoadAccounts.requireNotReal(requests);
         long quote = 0;
         long base = 0;
         for (int i = 0; i < flow.count(); i++) {
@@ -201,8 +202,8 @@ final class Replay {
     private long openAccount(final int assetId, final long amount) {
         final long accountId = require("account", await(requests.createAccount(UUID.randomUUID()))).subjectId();
         if (amount > 0) {
-            firstEventSequence =
-                require("deposit", await(requests.deposit(accountId, assetId, amount, UUID.randomUUID()))).eventSequence();
+            firstEventSequence = require("deposit",
+                await(requests.depositPlayMoney(accountId, assetId, amount, UUID.randomUUID()))).eventSequence();
         }
         return accountId;
     }

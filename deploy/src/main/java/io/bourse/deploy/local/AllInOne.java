@@ -12,12 +12,15 @@ import io.bourse.deploy.roles.Roles;
 import io.bourse.deploy.servers.RunFile;
 import io.bourse.deploy.servers.ServerAddresses;
 import io.bourse.deploy.servers.Servers;
+import io.bourse.gateway.http.identity.Identity;
+import io.bourse.gateway.http.v1.KindOfExchange;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
@@ -125,11 +128,20 @@ public final class AllInOne implements AutoCloseable {
 
     private void awaitServing() {
         final Supplier<HealthCheck.Health> health = () -> HealthCheck.of(settings.httpUrl());
-        if (!StartWait.await(() -> health.get().isServing(), health, SERVING_TIMEOUT_MS, progress::step)) {
+        if (!StartWait.await(() -> isServing(health.get()), health, SERVING_TIMEOUT_MS, progress::step)) {
             throw new StartupException("the gateway is not ready after " + progress.elapsedMs() / 1000 + " s; status: "
                 + health.get().text() + "; see " + settings.folder().log());
         }
         progress.step("the cluster has a leader, every part follows");
+    }
+
+    private boolean isServing(final HealthCheck.Health health) {
+        if (health.text().contains(KindOfExchange.REFUSAL)) {
+            // The members know better than the mark.
+            settings.folder().markIdentity(Optional.of(Identity.SIGNED));
+            throw new StartupException(KindOfExchange.REFUSAL);
+        }
+        return health.isServing();
     }
 
     /** Addresses of PostgreSQL and Redis; a port is 0 until its server has started. */

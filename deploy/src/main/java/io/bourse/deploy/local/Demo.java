@@ -12,12 +12,13 @@ import io.bourse.deploy.process.Progress;
 import io.bourse.deploy.process.StartupException;
 import io.bourse.deploy.servers.PostgresServer;
 import io.bourse.deploy.servers.ServerAddresses;
+import io.bourse.gateway.http.identity.Identity;
 import org.agrona.CloseHelper;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/** The demonstration data of an instance: operator, markets and funded users, and optionally the bot and the wallet. */
+/** The operator of an instance. A demo also gets markets and funded users, and optionally the bot and the wallet. */
 final class Demo implements AutoCloseable {
     private final PlayWallet wallet;
     private final LiquidityBot bot;
@@ -32,21 +33,29 @@ final class Demo implements AutoCloseable {
         try {
             final DemoCredentials credentials = DemoCredentials.open(settings.folder().credentials());
             final DemoSetup setup = new DemoSetup(RestClient.anonymous(settings.httpUrl()), credentials);
+            FolderKind.markIfMissing(settings, servers);
             if (!credentials.isComplete()) {
                 OperatorAccount.ensure(credentials, settings, servers);
-                setup.run();
-                if (settings.demoBot()) {
-                    SimulatedBars.store(servers.postgresUrl(), PostgresServer.USER,
-                        new Secrets(settings.folder().secrets()).postgresPasswordFile());
+                if (settings.identity() == Identity.DEMO) {
+                    setup.run();
+                    if (settings.demoBot()) {
+                        SimulatedBars.store(servers.postgresUrl(), PostgresServer.USER,
+                            new Secrets(settings.folder().secrets()).postgresPasswordFile());
+                    }
+                    progress.step("markets, operator and demo users made; their keys: " + settings.folder().credentials());
+                } else {
+                    credentials.complete();
+                    progress.step("operator and custodian made; their keys: " + settings.folder().credentials());
                 }
-                progress.step("markets, operator and demo users made; their keys: " + settings.folder().credentials());
             }
             OperatorAccount.ensureCustodian(credentials, settings, servers);
             OperatorAccount.ensureLogIn(settings, servers);
-            final PlayWallet wallet = !settings.hasPlayWallet() ? null : new PlayWallet(settings.playWalletUrl(),
+            if (!settings.hasBotAndWallet()) {
+                return new Demo(null, null);
+            }
+            final PlayWallet wallet = new PlayWallet(settings.playWalletUrl(),
                 Secrets.read(new Secrets(settings.folder().secrets()).webhookSecretFile()), setup.client(DemoSetup.CUSTODIAN));
-            return new Demo(wallet, settings.demoBot()
-                ? new LiquidityBot(setup).start() : null);
+            return new Demo(wallet, new LiquidityBot(setup).start());
         } catch (final IOException | UncheckedIOException e) {
             throw new StartupException("the demonstration could not be set up: " + e.getMessage(), e);
         } catch (final InterruptedException e) {

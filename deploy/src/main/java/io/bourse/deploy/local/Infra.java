@@ -60,7 +60,7 @@ public final class Infra implements Callable<Integer> {
         final Settings settings = new Settings(
             folder, options.membersFor(folder), options.httpPort(), options.binaryPort(),
             options.clusterPortBase(), options.demoBot())
-            .with(options.identity());
+            .with(options.identity().orElseThrow());
         servers = new Servers(folder);
         final Thread supervisor = new Thread(new Supervisor(folder, !noRestart)::run, "supervisor");
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {

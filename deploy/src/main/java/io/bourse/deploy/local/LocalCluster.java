@@ -74,6 +74,7 @@ public final class LocalCluster {
                 + HealthCheck.of(settings.httpUrl()).text() + "; see " + folder.log());
         }
         progress.step("operator's page: " + OperatorAccount.howToLogIn(settings));
+        FirstMarket.howToList(settings).ifPresent(progress::say);
         progress.step("ready: " + String.join(", ", settings.httpUrls()));
     }
 

@@ -132,6 +132,7 @@ public final class BackupCommand implements Callable<Integer> {
             if (target.host().isEmpty()) {
                 final DataFolder saved = backup.dataFolder();
                 saved.prepare(target.memberFolders().size());
+                saved.markIdentity(target.folder().identity());
                 for (final String key : BackupFolder.KEYS) {
                     Files.copy(target.path().resolve(key), saved.root().resolve(key), StandardCopyOption.REPLACE_EXISTING);
                 }

@@ -36,7 +36,7 @@ record BackupFolder(Path root) {
         return Files.exists(users()) ? users() : database();
     }
 
-    /** Has the number of members and the {@link #KEYS}, unless the backup is of an installation. */
+    /** Has the number of members, the kind and the {@link #KEYS}, unless the backup is of an installation. */
     DataFolder dataFolder() {
         return DataFolder.at(root.resolve("data-folder"));
     }

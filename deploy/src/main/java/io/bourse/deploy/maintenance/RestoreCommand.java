@@ -187,6 +187,7 @@ public final class RestoreCommand implements Callable<Integer> {
         try (AutoCloseable _ = folder.lock(); Servers servers = new Servers(folder)) {
             if (only != Part.POSTGRES) {
                 restoreMembers(members, folder);
+                folder.markIdentity(saved.identity());
             }
             if (only != Part.MEMBERS) {
                 Servers.endOrphans(folder);

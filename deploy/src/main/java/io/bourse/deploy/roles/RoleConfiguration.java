@@ -194,7 +194,7 @@ public record RoleConfiguration(String name, List<String> jvmOptions, String mai
         }
 
         private Builder playWallet(final Settings all) {
-            return !all.hasPlayWallet() ? this : set("the play wallet", "--custody-webhook", all.playWalletUrl())
+            return !all.hasBotAndWallet() ? this : set("the play wallet", "--custody-webhook", all.playWalletUrl())
                 .set("file with the secret of its signatures", "--custody-webhook-secret-file", secrets(all).webhookSecretFile())
                 .set("play money may go to a new address at once", "--address-delay", 0);
         }

@@ -46,7 +46,7 @@ public final class TestExchange implements AutoCloseable {
     private final RestClient operator;
     private ClusterNode member;
 
-    private TestExchange(final Path folder, final String... memberOptions) throws Exception {
+    private TestExchange(final Path folder, final String identity, final String... memberOptions) throws Exception {
         this.folder = folder;
         final String postgresUrl = SharedPostgres.instance().newDatabase();
         final int redisPort = FreePorts.tcp();
@@ -76,7 +76,7 @@ public final class TestExchange implements AutoCloseable {
         gatewayOptions.addAll(cluster);
         gatewayOptions.addAll(List.of("--redis-url", redisUrl, "--postgres-url", postgresUrl, "--master-key-file",
             masterKey.toString(), "--principal-key-file", keyFile("gw-1"),
-            "--http-port", "0", "--identity", "demo", "--connections-per-address", "200"));
+            "--http-port", "0", "--identity", identity, "--connections-per-address", "200"));
         gateway = open(Gateway.launch(GatewayOptions.parse(gatewayOptions.toArray(String[]::new))));
         operator = newOperator(gateway.port());
     }
@@ -99,7 +99,12 @@ public final class TestExchange implements AutoCloseable {
 
     /** Starts it and waits until it is healthy. */
     public static TestExchange start(final String... memberOptions) throws Exception {
-        final TestExchange exchange = new TestExchange(Files.createTempDirectory("bourse-gateway-test"), memberOptions);
+        return startAs("demo", memberOptions);
+    }
+
+    /** The same with the identity of its first gateway, which decides the kind of the exchange. */
+    public static TestExchange startAs(final String identity, final String... memberOptions) throws Exception {
+        final TestExchange exchange = new TestExchange(Files.createTempDirectory("bourse-gateway-test"), identity, memberOptions);
         awaitHealth(exchange.gateway);
         return exchange;
     }

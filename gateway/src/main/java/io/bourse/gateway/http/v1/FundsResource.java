@@ -82,7 +82,8 @@ final class FundsResource {
                 throw HttpError.of(422, "LIMIT_REACHED", "A user of a demo instance can hold at most " +
                     asset.amountText(PlayMoney.AMOUNT_MAX) + " " + asset.symbol() + ".");
             }
-            return services.cluster().deposit(deposit.accountId(), asset.assetId(), deposit.amount(), deposit.id()).join();
+            return services.cluster()
+                .depositPlayMoney(deposit.accountId(), asset.assetId(), deposit.amount(), deposit.id()).join();
         });
         return HttpAnswer.ok(answer("Deposited", call, deposit, result));
     }

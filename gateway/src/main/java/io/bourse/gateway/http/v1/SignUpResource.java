@@ -98,7 +98,7 @@ final class SignUpResource {
         }
         final List<Asset> quotes = services.catalogue().instruments().stream().map(i -> i.quote()).toList();
         for (final Asset asset : services.catalogue().assets()) {
-            services.cluster().deposit(accountId, asset.assetId(), PlayMoney.ofNewUser(asset, quotes.contains(asset)),
+            services.cluster().depositPlayMoney(accountId, asset.assetId(), PlayMoney.ofNewUser(asset, quotes.contains(asset)),
                 IdempotencyIds.of("demo", userId.toString(), asset.symbol())).join();
         }
     }

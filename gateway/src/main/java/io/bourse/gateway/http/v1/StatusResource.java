@@ -21,6 +21,8 @@ import static io.bourse.gateway.http.Route.Access.PUBLIC;
 
 /** Health and server time. */
 final class StatusResource {
+    static final String HEALTH = "/api/v1/health";
+
     private static final Logger LOG = LoggerFactory.getLogger(StatusResource.class);
 
     /** Account for the query to the members; any would do. */
@@ -36,7 +38,7 @@ final class StatusResource {
 
     List<Route> routes() {
         return List.of(
-            Route.get("/api/v1/health", PUBLIC, this::health)
+            Route.get(HEALTH, PUBLIC, this::health)
                 .answering(AnswerSchema.of("status", "version", "cluster", "event_sequence")
                     .with("market_data", PROJECTION).with("persistence", PROJECTION)),
             Route.get("/api/v1/time", PUBLIC, this::time).answering(AnswerSchema.of("server_time", "serverTime")));

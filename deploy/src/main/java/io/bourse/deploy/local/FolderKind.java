@@ -1,0 +1,80 @@
+package io.bourse.deploy.local;
+
+import io.bourse.deploy.config.DataFolder;
+import io.bourse.deploy.config.Settings;
+import io.bourse.deploy.process.StartupException;
+import io.bourse.deploy.servers.ServerAddresses;
+import io.bourse.deploy.servers.Servers;
+import io.bourse.gateway.http.identity.Identity;
+import io.bourse.persistence.SignUps;
+import io.bourse.persistence.Users;
+
+import java.nio.file.Files;
+import java.util.Optional;
+
+/** Decides whether the exchange of a data folder starts as a demo or as a real one. */
+public final class FolderKind {
+    private FolderKind() {
+    }
+
+    /**
+     * The identity for a locked folder on which nothing runs. One of an earlier release is judged by its users.
+     *
+     * @param option the value of {@code --identity}
+     * @throws StartupException if the option names the other kind, or if it is needed and missing
+     */
+    public static Identity decide(final DataFolder folder, final Optional<Identity> option) {
+        final Identity identity = folder.identity().orElseGet(() -> judge(folder, signUps(folder), option));
+        requireSame(folder, identity, option);
+        return identity;
+    }
+
+    /** Throws {@link StartupException} if the option names another identity than that of the exchange. */
+    public static void requireSame(final DataFolder folder, final Identity identity, final Optional<Identity> option) {
+        if (option.orElse(identity) != identity) {
+            throw new StartupException(folder.root() + (identity == Identity.DEMO
+                ? " holds a demo with play money, which cannot become a real exchange"
+                : " holds a real exchange, which cannot become a demo")
+                + "; start it without --identity, or choose another folder with --data DIR");
+        }
+    }
+
+    /** Marks a folder that has come to this release by a rolling upgrade, with the kind that its gateways declare. */
+    static void markIfMissing(final Settings settings, final ServerAddresses servers) {
+        final DataFolder folder = settings.folder();
+        if (folder.identity().isEmpty()) {
+            folder.markIdentity(Optional.of(identity(signUps(folder, servers), settings.identity())));
+        }
+    }
+
+    static Identity judge(final DataFolder folder, final SignUps signUps, final Optional<Identity> option) {
+        // The launcher of the format before could start only demos.
+        final boolean mayBeReal = Files.exists(folder.member(0)) && folder.format() == DataFolder.FORMAT;
+        if (option.isEmpty() && (signUps == SignUps.BOTH || signUps == SignUps.NONE && mayBeReal)) {
+            throw new StartupException(folder.root() + " does not say whether its money is real, and it has "
+                + (signUps == SignUps.BOTH ? "users of both kinds" : "no users")
+                + "; decide it for good with --identity signed (a real exchange) or --identity demo (play money)");
+        }
+        return identity(signUps, option.orElse(Identity.DEMO));
+    }
+
+    private static Identity identity(final SignUps signUps, final Identity otherwise) {
+        return signUps.isDemo(otherwise == Identity.DEMO) ? Identity.DEMO : Identity.SIGNED;
+    }
+
+    private static SignUps signUps(final DataFolder folder) {
+        if (!Files.exists(folder.postgres())) {
+            return SignUps.NONE;
+        }
+        try (Servers servers = new Servers(folder)) {
+            servers.startPostgres();
+            return signUps(folder, servers.addresses());
+        }
+    }
+
+    private static SignUps signUps(final DataFolder folder, final ServerAddresses servers) {
+        try (Users users = OperatorAccount.connect(folder, servers.postgresUrl())) {
+            return users.signUps();
+        }
+    }
+}
