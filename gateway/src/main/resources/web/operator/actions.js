@@ -51,10 +51,10 @@ export const ofMarket = (market) => [
     effect: 'Open orders that do not fit new steps are cancelled. This replaces an announced change.' },
 ];
 
-export const limits = (row) => ({ label: 'Limits', title: `Limit withdrawals of ${row.asset}`,
-  path: `admin/assets/${row.asset}/withdrawal-limit`, effect: 'The limits apply to withdrawals that are requested from now on.',
-  fields: [text('per_day', 'For one user in 24 hours', row.per_day), text('approval_above', 'Two approvals above', row.approval_above)]
-    .map(optional) });
+export const limits = (row) => ({ label: 'Limits', title: `Limit withdrawals and deposits of ${row.asset}`,
+  path: `admin/assets/${row.asset}/withdrawal-limit`, effect: 'The limits apply to withdrawals and deposits that are requested from now on.',
+  fields: [text('per_day', 'For one user in 24 hours', row.per_day), text('approval_above', 'Two approvals above', row.approval_above),
+    text('deposit_approval_above', 'Deposits: two operators above', row.deposit_approval_above)].map(optional) });
 
 export function ofUser(user, assets) {
   const about = (label, path) => ({ label, title: `${label}: ${nameOf(user)}`, path: `admin/users/${user.user_id}/${path}` });

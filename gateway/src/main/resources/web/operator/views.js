@@ -95,7 +95,8 @@ function markets([rows, tiers, allAssets]) {
 function assets([rows, allLimits]) {
   return table('Assets', rows.map((row) => ({ ...row, asset: row.symbol, ...allLimits.find((each) => each.asset === row.symbol) })), {
     Asset: (row) => row.asset, Decimals: (row) => row.decimals, 'Withdrawals of a user in 24 hours': (row) => number(row.per_day),
-    'Two approvals above': (row) => number(row.approval_above), Actions: (row) => buttons(limits(row)) }, buttons(newAsset));
+    'Two approvals above': (row) => number(row.approval_above), 'Deposits: two operators above': (row) => number(row.deposit_approval_above),
+    Actions: (row) => buttons(limits(row)) }, buttons(newAsset));
 }
 
 function users(rows, query) {

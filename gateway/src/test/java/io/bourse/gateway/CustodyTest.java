@@ -54,7 +54,7 @@ class CustodyTest {
     @BeforeAll
     static void start() throws Exception {
         exchange = TestExchange.start();
-        exchange.defineAssets("BIG", "DAY");
+        exchange.defineAssets("BIG", "DAY", "TWO");
         gateway = exchange.gateway(2, "--identity", "signed", "--address-delay", "0");
         final RestClient anybody = TestExchange.client(gateway.port());
         operator = anybody.signedBy(exchange.operator().apiKey(), exchange.operator().apiSecret());
@@ -95,7 +95,8 @@ class CustodyTest {
         ok(operator.post("/api/v1/admin/assets/BIG/withdrawal-limit", Map.of("per_day", "900")));
         ok(operator.post("/api/v1/admin/assets/BIG/withdrawal-limit", Map.of("approval_above", "100")));
         final JsonNode limits = ok(operator.get("/api/v1/admin/withdrawal-limits")).json();
-        assertEquals("{\"asset\":\"BIG\",\"per_day\":\"900\",\"approval_above\":\"100\"}", limits.path(0).toString());
+        assertEquals("{\"asset\":\"BIG\",\"per_day\":\"900\",\"approval_above\":\"100\",\"deposit_approval_above\":null}",
+            limits.path(0).toString());
 
         final String small = withdraw("100", "small");
         final String large = withdraw("100.000001", "large");
@@ -213,6 +214,29 @@ class CustodyTest {
         ok(operator.post("/api/v1/admin/withdrawals/" + settled, Map.of("outcome", "settle")));
         assertEquals(rejected, ok(user.post(path, part)).text("withdrawal_id"));
         refused(422, "DAILY_LIMIT", user.post(path, Map.of("quantity", "0.000001", "idempotency_key", "more")));
+    }
+
+    @Test
+    void shouldCreditALargeDepositWhenTwoOperatorsHaveSentIt() throws Exception {
+        final RestClient payee = TestExchange.client(gateway.port()).newUser();
+        final RestClient second = exchange.newOperator(gateway.port());
+        final String path = "/api/v1/admin/users/" + payee.userId() + "/deposit?asset=TWO";
+        final Map<String, String> large = Map.of("quantity", "900", "reference", "large");
+        assertEquals("100", ok(operator.post("/api/v1/admin/assets/TWO/withdrawal-limit",
+            Map.of("deposit_approval_above", "100"))).text("deposit_approval_above"));
+        ok(operator.post(path, Map.of("quantity", "100", "reference", "small")));
+
+        refused(409, "APPROVAL_NEEDED", operator.post(path, large));
+        refused(409, "APPROVAL_NEEDED", operator.post(path, large));
+        refused(409, "APPROVAL_NEEDED", second.post(path, Map.of("quantity", "9000", "reference", "large")));
+        refused(409, "IDEMPOTENCY_MISMATCH", second.post("/api/v1/admin/users/" + userId + "/deposit?asset=TWO", large));
+        assertEquals(List.of("100"), ok(payee.get("/api/v1/user/balances")).json().findValuesAsText("available"));
+
+        ok(second.post(path, large));
+        assertEquals(1, ok(operator.get("/api/v1/admin/audit?limit=1")).json().at("/0/before/approved_by").size());
+        ok(operator.post(path, large));
+        refused(409, "IDEMPOTENCY_MISMATCH", operator.post(path, Map.of("quantity", "9000", "reference", "large")));
+        assertEquals(List.of("1000"), ok(payee.get("/api/v1/user/balances")).json().findValuesAsText("available"));
     }
 
     @Test

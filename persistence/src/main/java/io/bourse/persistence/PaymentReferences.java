@@ -5,8 +5,10 @@ import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.impl.DSL;
 
+import java.util.List;
 import java.util.UUID;
 
+import static io.bourse.persistence.jooq.Tables.DEPOSIT_APPROVALS;
 import static io.bourse.persistence.jooq.Tables.PAYMENT_REFERENCES;
 import static io.bourse.persistence.jooq.Tables.PAYMENT_SPELLINGS;
 import static io.bourse.persistence.jooq.Tables.TRANSFERS;
@@ -42,6 +44,22 @@ public final class PaymentReferences {
         // Release 0.8.0 paid every spelling. Each of these payments can still be repeated.
         return first.equals(reference) || dsl.fetchExists(TRANSFERS, TRANSFERS.IDEMPOTENCY_ID.eq(idempotencyId))
             ? reference : first;
+    }
+
+    /**
+     * Records that an operator has sent a deposit. An operator counts once for each amount.
+     *
+     * @return the operators who have sent it with this amount, the first one first
+     */
+    public List<UUID> approve(final UUID idempotencyId, final long amount, final UUID operatorId) {
+        dsl.insertInto(DEPOSIT_APPROVALS)
+            .set(DEPOSIT_APPROVALS.IDEMPOTENCY_ID, idempotencyId)
+            .set(DEPOSIT_APPROVALS.AMOUNT, amount)
+            .set(DEPOSIT_APPROVALS.USER_ID, operatorId)
+            .onConflictDoNothing().execute();
+        return dsl.selectFrom(DEPOSIT_APPROVALS)
+            .where(DEPOSIT_APPROVALS.IDEMPOTENCY_ID.eq(idempotencyId), DEPOSIT_APPROVALS.AMOUNT.eq(amount))
+            .orderBy(DEPOSIT_APPROVALS.APPROVED).fetch(DEPOSIT_APPROVALS.USER_ID);
     }
 
     /**

@@ -2,6 +2,7 @@ package io.bourse.persistence;
 
 import io.bourse.persistence.jooq.enums.TransferStatus;
 import io.bourse.persistence.jooq.tables.records.WithdrawalAddressesRecord;
+import io.bourse.persistence.jooq.tables.records.WithdrawalLimitsRecord;
 import io.bourse.persistence.jooq.tables.records.WithdrawalTargetsRecord;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
@@ -48,10 +49,11 @@ public final class WithdrawalAddresses {
     /**
      * Limits of an asset in minor units; null for none.
      *
-     * @param perDay        maximum that one user may withdraw in 24 hours
-     * @param approvalAbove a larger withdrawal needs the approval of two operators
+     * @param perDay               maximum that one user may withdraw in 24 hours
+     * @param approvalAbove        a larger withdrawal needs the approval of two operators
+     * @param depositApprovalAbove a larger deposit needs two operators
      */
-    public record Limit(String asset, Long perDay, Long approvalAbove) {
+    public record Limit(String asset, Long perDay, Long approvalAbove, Long depositApprovalAbove) {
     }
 
     /** The addresses of a user. */
@@ -96,8 +98,7 @@ public final class WithdrawalAddresses {
 
     /** Limits of all assets that have one. */
     public List<Limit> limits() {
-        return dsl.selectFrom(WITHDRAWAL_LIMITS).orderBy(WITHDRAWAL_LIMITS.ASSET).fetch(
-            row -> new Limit(row.getAsset(), row.getPerDay(), row.getApprovalAbove()));
+        return dsl.selectFrom(WITHDRAWAL_LIMITS).orderBy(WITHDRAWAL_LIMITS.ASSET).fetch(WithdrawalAddresses::limit);
     }
 
     /** Limits of an asset. */
@@ -107,7 +108,11 @@ public final class WithdrawalAddresses {
 
     private static Limit limit(final DSLContext context, final String asset) {
         return context.selectFrom(WITHDRAWAL_LIMITS).where(WITHDRAWAL_LIMITS.ASSET.eq(asset)).fetchOptional()
-            .map(row -> new Limit(asset, row.getPerDay(), row.getApprovalAbove())).orElse(new Limit(asset, null, null));
+            .map(WithdrawalAddresses::limit).orElse(new Limit(asset, null, null, null));
+    }
+
+    private static Limit limit(final WithdrawalLimitsRecord row) {
+        return new Limit(row.getAsset(), row.getPerDay(), row.getApprovalAbove(), row.getDepositApprovalAbove());
     }
 
     /** Sets limits of an asset; what is null in {@code limit} stays as it is. */
@@ -118,6 +123,9 @@ public final class WithdrawalAddresses {
         }
         if (limit.approvalAbove != null) {
             changes.put(WITHDRAWAL_LIMITS.APPROVAL_ABOVE, limit.approvalAbove);
+        }
+        if (limit.depositApprovalAbove != null) {
+            changes.put(WITHDRAWAL_LIMITS.DEPOSIT_APPROVAL_ABOVE, limit.depositApprovalAbove);
         }
         dsl.insertInto(WITHDRAWAL_LIMITS).set(WITHDRAWAL_LIMITS.ASSET, limit.asset).set(changes)
             .onConflict(WITHDRAWAL_LIMITS.ASSET).doUpdate().set(changes).execute();

@@ -20,9 +20,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class RebuildTest {
     /** Tables that are not derived from events. */
     private static final List<String> NOT_OF_EVENTS = List.of("api_keys", "audit_log", "audit_outcomes", "consumer_checkpoint",
-        "flyway_schema_history", "imported_klines", "passkey_challenges", "passkeys", "payment_references", "payment_spellings",
-        "recovery_codes", "second_factors", "sessions", "users", "withdrawal_addresses", "withdrawal_approvals",
-        "withdrawal_limits", "withdrawal_targets");
+        "deposit_approvals", "flyway_schema_history", "imported_klines", "passkey_challenges", "passkeys", "payment_references",
+        "payment_spellings", "recovery_codes", "second_factors", "sessions", "users", "withdrawal_addresses",
+        "withdrawal_approvals", "withdrawal_limits", "withdrawal_targets");
     private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(2);
 
     private final EventLog log = new EventLog();

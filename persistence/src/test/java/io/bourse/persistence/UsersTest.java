@@ -271,7 +271,7 @@ class UsersTest {
         final long old = addresses.add(ALICE, "BTC", "bc1q", "mine", Duration.ZERO).orElseThrow().addressId();
         final long young = addresses.add(ALICE, "BTC", "bc1p", "", Duration.ofHours(24)).orElseThrow().addressId();
         assertEquals(2, addresses.list(ALICE).size());
-        addresses.set(new WithdrawalAddresses.Limit("BTC", 10L, 5L));
+        addresses.set(new WithdrawalAddresses.Limit("BTC", 10L, 5L, null));
         assertEquals(Verdict.UNKNOWN_ADDRESS, addresses.reserve(new UUID(1, 0), BOB, old, "BTC", 1));
         assertEquals(Verdict.UNKNOWN_ADDRESS, addresses.reserve(new UUID(1, 0), ALICE, old, "ETH", 1));
         assertEquals(Verdict.ADDRESS_TOO_NEW, addresses.reserve(new UUID(1, 0), ALICE, young, "BTC", 1));
@@ -297,7 +297,7 @@ class UsersTest {
         users.create(ALICE, null, null, 1, Role.USER, false);
         final WithdrawalAddresses addresses = users.withdrawalAddresses();
         final long address = addresses.add(ALICE, "BTC", "bc1q", "", Duration.ZERO).orElseThrow().addressId();
-        addresses.set(new WithdrawalAddresses.Limit("BTC", 10L, null));
+        addresses.set(new WithdrawalAddresses.Limit("BTC", 10L, null, null));
         final Callable<Verdict> withdrawal = () -> addresses.reserve(UUID.randomUUID(), ALICE, address, "BTC", 1);
 
         int allowed = 0;

@@ -43,10 +43,15 @@ final class ApprovalResource {
             throw HttpError.conflict("NO_APPROVAL_NEEDED",
                 "This withdrawal needs no approval, or the caller is its owner and cannot approve it.");
         }
-        // So that the entry of the second approval names both operators.
-        call.was("approved_by", operators.stream().filter(each -> !each.equals(operator)).map(UUID::toString).toList());
+        auditOthers(call, operators);
         return HttpAnswer.ok(Json.object(
             "status", operators.size() < PendingWithdrawals.APPROVALS ? "Waits for Another Approval" : "Approved Withdrawal",
             "withdrawal_id", Long.toString(id), "approved_by", operators.stream().map(UUID::toString).toList()));
+    }
+
+    /** Lets the audit entry of the second approval name both operators. */
+    static void auditOthers(final HttpCall call, final List<UUID> operators) {
+        final UUID caller = call.principal().user().userId();
+        call.was("approved_by", operators.stream().filter(each -> !each.equals(caller)).map(UUID::toString).toList());
     }
 }

@@ -11,6 +11,7 @@ import io.bourse.gateway.http.HttpErrors;
 import io.bourse.gateway.http.Json;
 import io.bourse.gateway.http.Route;
 import io.bourse.persistence.History;
+import io.bourse.persistence.PendingWithdrawals;
 import io.bourse.persistence.Users;
 import io.bourse.schema.ResultCode;
 import io.bourse.schema.WithdrawalOutcome;
@@ -59,8 +60,25 @@ final class CustodyResource {
     /** The reference identifies the external payment. Each payment is credited once, to one user. */
     private HttpAnswer deposit(final HttpCall call) {
         return pay(call, "custody", "Deposited", (accountId, asset, amount, id) -> transfers.once(
-            new IdempotentTransfers.Transfer(id, accountId, 0, asset, amount),
-            () -> services.cluster().deposit(accountId, asset.assetId(), amount, id).join()));
+            new IdempotentTransfers.Transfer(id, accountId, 0, asset, amount), () -> {
+                requireApproved(call, asset, amount, id);
+                return services.cluster().deposit(accountId, asset.assetId(), amount, id).join();
+            }));
+    }
+
+    /** Counts the caller's request as an approval of a large deposit, and fails while it is the only one. */
+    private void requireApproved(final HttpCall call, final Asset asset, final long amount, final UUID id) {
+        final Long approvalAbove = services.users().withdrawalAddresses().limit(asset.symbol()).depositApprovalAbove();
+        if (approvalAbove == null || amount <= approvalAbove) {
+            return;
+        }
+        final UUID operator = call.principal().user().userId();
+        final List<UUID> operators = services.users().paymentReferences().approve(id, amount, operator);
+        if (operators.size() < PendingWithdrawals.APPROVALS) {
+            throw HttpError.conflict("APPROVAL_NEEDED", "A deposit above " + asset.amountText(approvalAbove) + " " +
+                asset.symbol() + " is credited when a second operator sends it with the same user, quantity and reference.");
+        }
+        ApprovalResource.auditOthers(call, operators);
     }
 
     /** Transfers fees that the exchange has earned to a user, who may withdraw them. */

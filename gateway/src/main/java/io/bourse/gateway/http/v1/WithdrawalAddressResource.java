@@ -36,7 +36,8 @@ final class WithdrawalAddressResource {
     private static final String USER_PREFIX = "user:";
     private static final AnswerSchema ADDRESS = AnswerSchema.of("address_id", "asset", "address", "name", "usable");
 
-    private static final AnswerSchema LIMIT = AnswerSchema.of("asset").optional("per_day", "approval_above");
+    private static final AnswerSchema LIMIT =
+        AnswerSchema.of("asset").optional("per_day", "approval_above", "deposit_approval_above");
 
     private final Services services;
 
@@ -51,7 +52,7 @@ final class WithdrawalAddressResource {
                 .answering(ADDRESS),
             Route.delete(PATH + "/{id}", LOGIN, this::remove).answering(AnswerSchema.of("status", "address_id")),
             Route.post("/api/v1/admin/assets/{symbol}/withdrawal-limit", OPERATE, this::limit, Field.decimal("per_day"),
-                Field.decimal("approval_above")).answering(LIMIT.and("status")),
+                Field.decimal("approval_above"), Field.decimal("deposit_approval_above")).answering(LIMIT.and("status")),
             Route.get("/api/v1/admin/withdrawal-limits", INSPECT, this::limits)
                 .answering(LIMIT.as(AnswerSchema.Form.LIST)));
     }
@@ -85,9 +86,10 @@ final class WithdrawalAddressResource {
 
     private HttpAnswer limit(final HttpCall call) {
         final Asset asset = services.catalogue().asset(call.parameters().required("symbol"));
-        final Limit changes = new Limit(asset.symbol(), amount(call, asset, "per_day"), amount(call, asset, "approval_above"));
-        if (changes.perDay() == null && changes.approvalAbove() == null) {
-            throw HttpError.badRequest("MISSING_FIELD", "Give per_day, approval_above or both.");
+        final Limit changes = new Limit(asset.symbol(), amount(call, asset, "per_day"), amount(call, asset, "approval_above"),
+            amount(call, asset, "deposit_approval_above"));
+        if (changes.perDay() == null && changes.approvalAbove() == null && changes.depositApprovalAbove() == null) {
+            throw HttpError.badRequest("MISSING_FIELD", "Give per_day, approval_above or deposit_approval_above.");
         }
         text(asset, services.users().withdrawalAddresses().limit(asset.symbol())).forEach(call::was);
         services.users().withdrawalAddresses().set(changes);
@@ -104,7 +106,9 @@ final class WithdrawalAddressResource {
     private static Map<String, Object> text(final Asset asset, final Limit limit) {
         return Json.object("asset", asset.symbol(),
             "per_day", limit.perDay() == null ? null : asset.amountText(limit.perDay()),
-            "approval_above", limit.approvalAbove() == null ? null : asset.amountText(limit.approvalAbove()));
+            "approval_above", limit.approvalAbove() == null ? null : asset.amountText(limit.approvalAbove()),
+            "deposit_approval_above",
+            limit.depositApprovalAbove() == null ? null : asset.amountText(limit.depositApprovalAbove()));
     }
 
     /** The amount in minor units; null if the field is missing. */
