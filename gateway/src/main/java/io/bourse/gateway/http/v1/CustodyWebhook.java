@@ -52,6 +52,8 @@ public final class CustodyWebhook implements AutoCloseable {
     /** The reasons of failures that were logged since all withdrawals were last reported. */
     private final Set<String> reasons = new HashSet<>();
     private final Gauge age;
+    /** Of the oldest unreported withdrawal, as last read; 0 if there is none. A scrape must not wait for PostgreSQL. */
+    private volatile long oldestRequestedNs;
 
     /**
      * @param secret of the signatures
@@ -79,20 +81,20 @@ public final class CustodyWebhook implements AutoCloseable {
     }
 
     private double oldestAgeSeconds() {
-        return services.history().oldestUnreportedWithdrawal()
-            .map(row -> Math.max(0, System.currentTimeMillis() - TimeUnit.NANOSECONDS.toMillis(row.requestedNs())) / 1_000.0)
-            .orElse(0.0);
+        final long requestedMs = TimeUnit.NANOSECONDS.toMillis(oldestRequestedNs);
+        return requestedMs == 0 ? 0 : Math.max(0, System.currentTimeMillis() - requestedMs) / 1_000.0;
     }
 
     private void reportAll() {
         try {
+            oldestRequestedNs = services.history().oldestUnreportedWithdrawal().map(History.TransferRow::requestedNs).orElse(0L);
+            if (isFailing() && oldestRequestedNs == 0) {
+                onRecovery();
+            }
             Optional<History.TransferRow> next = services.history().unreportedWithdrawal();
             while (next.isPresent() && !executor.isShutdown()) {
                 begin(next.get());
                 next = services.history().unreportedWithdrawal();
-            }
-            if (isFailing() && services.history().oldestUnreportedWithdrawal().isEmpty()) {
-                onRecovery();
             }
         } catch (final RuntimeException failure) {
             onFailure("withdrawals", failure.toString());
