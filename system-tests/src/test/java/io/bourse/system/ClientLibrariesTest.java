@@ -2,6 +2,13 @@ package io.bourse.system;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.Figures;
+import io.bourse.deploy.config.DataFolder;
+import io.bourse.deploy.demo.DemoMarket;
+import io.bourse.deploy.demo.DemoSetup;
+import io.bourse.deploy.demo.LiquidityBot;
+import io.bourse.deploy.demo.SimulatedBars;
+import io.bourse.deploy.servers.PostgresServer;
+import io.bourse.deploy.servers.RunFile;
 import io.bourse.system.ExchangeProcess.CommandResult;
 import io.bourse.testing.FreePorts;
 import org.junit.jupiter.api.AfterAll;
@@ -41,10 +48,11 @@ final class ClientLibrariesTest {
     private static final int BINARY_PORT = FreePorts.tcp();
 
     private static ExchangeProcess exchange;
+    private static LiquidityBot bot;
     private static Path folder;
 
     @BeforeAll
-    static void start() throws IOException {
+    static void start() throws IOException, InterruptedException {
         exchange = ExchangeProcess.patientCluster(
             "clients", "--identity", "signed", "--binary-port", Integer.toString(BINARY_PORT));
         folder = Files.createDirectories(exchange.data().resolveSibling("clients"));
@@ -54,10 +62,19 @@ final class ClientLibrariesTest {
             }
         }
         exchange.up();
+        final DemoSetup setup = exchange.furnish();
+        SimulatedBars.store(RunFile.require(DataFolder.at(exchange.data())).path("postgresUrl").asText(), PostgresServer.USER,
+            exchange.data().resolve("secrets/postgres-password"));
+        bot = new LiquidityBot(setup).start();
+        Await.until("trades of the bot in every market", Duration.ofSeconds(60), () ->
+            exchange.database().number("select count(distinct symbol) from trades_view") == DemoMarket.all().size());
     }
 
     @AfterAll
     static void stop() {
+        if (bot != null) {
+            bot.close();
+        }
         exchange.close();
     }
 

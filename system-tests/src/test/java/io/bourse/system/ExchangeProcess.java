@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.Figures;
 import io.bourse.client.rest.RestClient;
 import io.bourse.client.rest.RestClient.Answer;
+import io.bourse.deploy.demo.DemoCredentials;
+import io.bourse.deploy.demo.DemoSetup;
 import io.bourse.testing.FreePorts;
 
 import java.io.IOException;
@@ -233,6 +235,13 @@ final class ExchangeProcess implements AutoCloseable {
         final List<String> command = new ArrayList<>(List.of("kill", "-" + name));
         LongStream.of(pids).mapToObj(Long::toString).forEach(command::add);
         run(command).ok();
+    }
+
+    /** Gives a real exchange, which starts empty, the markets and funded users of the demo. */
+    DemoSetup furnish() throws IOException, InterruptedException {
+        final DemoSetup setup = new DemoSetup(RestClient.anonymous(url()), DemoCredentials.open(credentialsFile()));
+        setup.run();
+        return setup;
     }
 
     /** The operator of this instance, with the credentials that the launcher wrote. */

@@ -46,12 +46,16 @@ final class OperatorPageSystemTest {
     private static String url;
 
     @BeforeAll
-    static void start() throws IOException {
+    static void start() throws IOException, InterruptedException {
         chromium = Chromium.launch();
         PlaywrightAssertions.setDefaultAssertionTimeout(PATIENCE.toMillis());
         exchange = ExchangeProcess.allInOne("operator-page", "--no-demo", "--identity", "signed", "--members", "1");
         final String welcome = exchange.launch().ok().output();
         exchange.awaitReady();
+        assertTrue(welcome.contains("has no market yet"), welcome);
+        assertEquals(List.of(0L, 0L), List.of(exchange.database().number("select count(*) from balances"),
+            exchange.database().number("select count(*) from users where role = 'USER'")));
+        exchange.furnish();
         url = OperatorPage.address(exchange, "operatorUrl");
         assertTrue(welcome.contains(url + "/ (name admin, password in "), welcome);
     }
