@@ -20,24 +20,21 @@ import picocli.CommandLine.HelpCommand;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-import java.util.List;
-
 /** The commands behind {@code ./bourse}. Exit codes: 0 success, 1 failure with a message, 2 invalid command line. */
 @Command(
     name = "bourse",
     description = "Bourse, an exchange on this machine.",
     synopsisSubcommandLabel = "COMMAND",
+    subcommands = {UpCommand.class, DownCommand.class, StatusCommand.class, TopCommand.class, ClusterCommand.class,
+        LoadCommand.class, SnapshotCommand.class, SqlCommand.class, ReconcileCommand.class, RebuildCommand.class,
+        ExportCommand.class, ImportCommand.class, BookCommand.class, RunCommand.class, OperatorCommand.class, ApiCommand.class,
+        DemoCommand.class, ArchiveCommand.class, HelpCommand.class},
     footer = "%nIn the script: ./bourse test builds and tests everything.")
 public final class Bourse implements Runnable {
     /** System property that selects the Logback configuration; must be set before the first log statement. */
     static final String LOG_CONFIGURATION_PROPERTY = "logback.configurationFile";
     /** System property that this configuration reads: the folder of the log files. */
     static final String LOG_FOLDER_PROPERTY = "bourse.log.folder";
-
-    private static final List<Class<?>> COMMANDS = List.of(UpCommand.class, DownCommand.class, StatusCommand.class,
-        TopCommand.class, ClusterCommand.class, LoadCommand.class, SnapshotCommand.class, SqlCommand.class,
-        ReconcileCommand.class, RebuildCommand.class, ExportCommand.class, ImportCommand.class, BookCommand.class,
-        RunCommand.class, OperatorCommand.class, ApiCommand.class, DemoCommand.class, ArchiveCommand.class);
 
     @Spec
     private CommandLine.Model.CommandSpec spec;
@@ -62,11 +59,13 @@ public final class Bourse implements Runnable {
 
     /** Has only the command of this name, if there is one, because reading the options of all takes half a second. */
     private static CommandLine commandLine(final String name) {
-        final List<Class<?>> named =
-            COMMANDS.stream().filter(command -> command.getAnnotation(Command.class).name().equals(name)).toList();
-        final CommandLine line = new CommandLine(new Bourse());
-        (named.isEmpty() ? COMMANDS : named).forEach(line::addSubcommand);
-        return line.addSubcommand(HelpCommand.class);
+        final Command root = Bourse.class.getAnnotation(Command.class);
+        for (final Class<?> command : root.subcommands()) {
+            if (command != HelpCommand.class && command.getAnnotation(Command.class).name().equals(name)) {
+                return new CommandLine(CommandLine.Model.CommandSpec.create().name(root.name())).addSubcommand(command);
+            }
+        }
+        return new CommandLine(new Bourse());
     }
 
     /** Every command has the option {@code --version}. */
