@@ -171,7 +171,7 @@ public final class AeronConnection implements AutoCloseable {
     /**
      * Deletes the buffers of killed processes, which remain in memory. A process that is only paused still needs its buffers.
      */
-    private static void deleteAbandoned(final File parent) {
+    static void deleteAbandoned(final File parent) {
         final File[] candidates = parent.listFiles((folder, name) -> name.startsWith(DIRECTORY_PREFIX));
         if (candidates == null) {
             return;
@@ -179,8 +179,7 @@ public final class AeronConnection implements AutoCloseable {
         for (final File candidate : candidates) {
             try {
                 final long ageMs = System.currentTimeMillis() - candidate.lastModified();
-                if (ageMs > ABANDONED_AGE_MS && !isProcessAlive(candidate)
-                    && !CommonContext.isDriverActive(candidate, DRIVER_TIMEOUT_MS, text -> { })) {
+                if (ageMs > ABANDONED_AGE_MS && !isInUse(candidate)) {
                     IoUtil.delete(candidate, true);
                     LOGGER.info("deleted abandoned media driver directory {}", candidate);
                 }
@@ -191,15 +190,15 @@ public final class AeronConnection implements AutoCloseable {
         }
     }
 
-    /**
-     * Whether the process of a media driver exists. Does not detect processes in other containers, which have their own
-     * process ids.
-     */
-    private static boolean isProcessAlive(final File directory) throws IOException {
+    /** Whether the process of a media driver exists. One in another container has its own process ids, but a heartbeat. */
+    private static boolean isInUse(final File directory) throws IOException {
         try (FileChannel file = FileChannel.open(directory.toPath().resolve(CncFileDescriptor.CNC_FILE))) {
-            final ByteBuffer pid = ByteBuffer.allocate(Long.BYTES).order(ByteOrder.nativeOrder());
-            return file.read(pid, CncFileDescriptor.pidOffset(0)) == Long.BYTES
-                && ProcessHandle.of(pid.getLong(0)).isPresent();
+            final ByteBuffer header = ByteBuffer.allocate(CncFileDescriptor.META_DATA_LENGTH).order(ByteOrder.nativeOrder());
+            file.read(header, 0);
+            // A driver that was killed while it started has no version, for which Aeron would wait.
+            return header.getInt(CncFileDescriptor.cncVersionOffset(0)) != 0
+                && (ProcessHandle.of(header.getLong(CncFileDescriptor.pidOffset(0))).isPresent()
+                    || CommonContext.isDriverActive(directory, DRIVER_TIMEOUT_MS, text -> { }));
         } catch (final NoSuchFileException never) {
             return false;
         }
