@@ -84,9 +84,9 @@
     <checkstyle.version>10.26.1</checkstyle.version>
 
     <!-- Options of test JVMs, in addition to those in jvm.options. -->
-    <test.jvm.flags>-Xmx1g -XX:+UseSerialGC -Dsbe.enable.precedence.checks=true -Dio.netty.leakDetection.level=paranoid</test.jvm.flags>
+    <test.jvm.flags>-Xmx1g -Dsbe.enable.precedence.checks=true -Dio.netty.leakDetection.level=paranoid</test.jvm.flags>
     <!-- Most tests end before the optimising compiler has paid off. Modules whose tests compute for long set this empty. -->
-    <test.jit.flags>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.jit.flags>
+    <test.short.flags>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.short.flags>
     <!-- The profile slow includes them. -->
     <test.excluded.tags>slow</test.excluded.tags>
     <!-- False in the modules that other programs depend on. -->
@@ -265,7 +265,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>3.5.4</version>
           <configuration>
-            <argLine>"@${project.basedir}/../jvm.options" ${test.jvm.flags} ${test.jit.flags} -Dbourse.fork=${surefire.forkNumber}</argLine>
+            <argLine>"@${project.basedir}/../jvm.options" ${test.jvm.flags} ${test.short.flags} -Dbourse.fork=${surefire.forkNumber}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <excludedGroups>${test.excluded.tags}</excludedGroups>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
