@@ -84,6 +84,7 @@ final class UpCommand implements Callable<Integer> {
         }
         folder.prepare(options.membersFor(folder));
         final AutoCloseable lock = folder.lock();
+        LogSetup.toFolder(folder.log());
         try {
             Ports.requireFreeHttpPort(options.httpPort());
             if (Servers.endOrphans(folder)) {
@@ -96,7 +97,6 @@ final class UpCommand implements Callable<Integer> {
             release(lock);
             throw e;
         }
-        LogSetup.toFolder(folder.log());
         progress.step(folder.identity().orElseThrow() == Identity.DEMO ? "a demo with play money" : "a real exchange");
         progress.step("data in " + folder.root() + ", log in " + folder.log());
         RunFile.delete(folder);

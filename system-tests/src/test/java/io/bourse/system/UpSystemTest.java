@@ -48,6 +48,7 @@ final class UpSystemTest {
             exchange.awaitReady();
             Figures.note("./bourse up: first start " + up.elapsedMs() + " ms");
 
+            assertTrue(Files.size(exchange.data().resolve("log/bourse.log")) > 0);
             assertCredentialsAreForTheOwnerOnly(exchange);
             assertPrintedCommandsWork(exchange, up.output());
             assertMarketDataMoves(exchange);
