@@ -1,6 +1,12 @@
 package io.bourse.persistence;
 
+import io.bourse.persistence.jooq.enums.UserRole;
+import org.jooq.Condition;
 import org.jooq.DSLContext;
+import org.jooq.Field;
+import org.jooq.impl.DSL;
+
+import static io.bourse.persistence.jooq.Tables.USERS;
 
 /**
  * At which kinds of gateway users have signed up. This is all that the data of releases up to 0.8.0 says about the kind of its
@@ -11,17 +17,23 @@ public enum SignUps {
 
     /** Reads the tables of every release, also before they are migrated. Sub-accounts are never marked as demo users. */
     static SignUps read(final DSLContext dsl) {
-        if (!isTrue(dsl, "to_regclass('users') is not null")) {
+        if (!hasColumn(dsl, USERS.DEMO)) {
             return NONE;
         }
-        final boolean hasDemo = isTrue(dsl, "exists (select from users where demo)");
-        final boolean hasReal = isTrue(dsl,
-            "exists (select from users u where not demo and role = 'USER' and to_jsonb(u) ->> 'master_user_id' is null)");
+        final Condition isMaster = hasColumn(dsl, USERS.MASTER_USER_ID) ? USERS.MASTER_USER_ID.isNull() : DSL.noCondition();
+        final boolean hasDemo = dsl.fetchExists(USERS, USERS.DEMO.isTrue());
+        final boolean hasReal = dsl.fetchExists(USERS, USERS.DEMO.isFalse(), USERS.ROLE.eq(UserRole.USER), isMaster);
         return hasDemo ? (hasReal ? BOTH : DEMO) : hasReal ? REAL : NONE;
     }
 
-    private static boolean isTrue(final DSLContext dsl, final String condition) {
-        return dsl.fetchSingle("select " + condition).get(0, Boolean.class);
+    private static boolean hasColumn(final DSLContext dsl, final Field<?> column) {
+        return dsl.fetchExists(DSL.table(DSL.name("information_schema", "columns")),
+            text("table_schema").eq(DSL.currentSchema()), text("table_name").eq(USERS.getName()),
+            text("column_name").eq(column.getName()));
+    }
+
+    private static Field<String> text(final String name) {
+        return DSL.field(DSL.name(name), String.class);
     }
 
     /** Whether the exchange is a demo; the answer is {@code otherwise} where the users do not tell. */
