@@ -9,6 +9,7 @@ import io.bourse.deploy.config.Settings;
 import io.bourse.deploy.roles.RoleConfiguration;
 import io.bourse.deploy.servers.ServerAddresses;
 import io.bourse.gateway.GatewayOptions;
+import io.bourse.gateway.http.identity.Identity;
 import io.bourse.marketdata.MarketDataOptions;
 import io.bourse.node.BackupOptions;
 import io.bourse.node.ClusterNode;
@@ -27,6 +28,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -88,6 +90,7 @@ final class FormerOptionsTest {
         new CommandLine(options).setCaseInsensitiveEnumValuesAllowed(true)
             .parseArgs("--data=" + temporary.resolve("data"), arguments.get(0), arguments.get(1));
         options.folder().prepare(3);
+        options.folder().markIdentity(Optional.of(Identity.DEMO));
         options.settings(options.folder()).remember();
         final Settings settings = Settings.ofRunningCluster(options.folder());
         final Path file = RoleConfiguration.gateway(settings, 1, new ServerAddresses(5432, 6379), null).write(settings.folder());
