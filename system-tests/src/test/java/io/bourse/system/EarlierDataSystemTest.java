@@ -30,8 +30,6 @@ final class EarlierDataSystemTest {
     private static final int MIGRATIONS_OF_FORMAT_2 = 5;
 
     private Release release;
-    /** Sets the JVM options of all processes of that release. */
-    private String quickStarts;
     private StoredExchange stored;
 
     @Test
@@ -112,7 +110,6 @@ final class EarlierDataSystemTest {
 
     /** Leaves a cluster of the earlier release running, with a snapshot of everything. */
     private State fill(final ExchangeProcess exchange) throws IOException {
-        quickStarts = "JAVA_TOOL_OPTIONS=" + QuickStarts.archiveClasses(release.tree());
         startEarlier(exchange);
         // Only a gateway that does not settle them leaves withdrawals pending.
         final Path options = exchange.data().resolve("conf/gateway.conf");
@@ -157,12 +154,12 @@ final class EarlierDataSystemTest {
     }
 
     /** Executes the commands in the refusal of the present release, which must have left the folder to the earlier one. */
-    private void followSteps(final ExchangeProcess exchange) {
+    private static void followSteps(final ExchangeProcess exchange) {
         final CommandResult refusal = exchange.launch();
         assertRefused("has commands after its newest snapshot", refusal);
         final String steps = refusal.output().lines().filter(line -> line.matches("  (mkdir|target/).*"))
             .collect(Collectors.joining("\n"));
-        exchange.run(List.of("env", quickStarts, "bash", "-e", "-o", "pipefail", "-c", steps)).ok();
+        exchange.run(List.of("bash", "-e", "-o", "pipefail", "-c", steps)).ok();
     }
 
     private static void assertRefused(final String reason, final CommandResult result) {
@@ -190,15 +187,15 @@ final class EarlierDataSystemTest {
     }
 
     private void earlier(final ExchangeProcess exchange, final String... words) {
-        run(List.of("env", quickStarts, "bash", release.tree().resolve("bourse").toString()), exchange, words).ok();
+        run(release.tree().resolve("bourse").toString(), exchange, words).ok();
     }
 
     private static CommandResult present(final ExchangeProcess exchange, final String... words) {
-        return run(List.of("bash", "./bourse"), exchange, words);
+        return run("./bourse", exchange, words);
     }
 
-    private static CommandResult run(final List<String> script, final ExchangeProcess exchange, final String... words) {
-        final List<String> command = new ArrayList<>(script);
+    private static CommandResult run(final String script, final ExchangeProcess exchange, final String... words) {
+        final List<String> command = new ArrayList<>(List.of("bash", script));
         command.addAll(List.of(words));
         command.addAll(List.of("--data", exchange.data().toString()));
         return exchange.run(command);
