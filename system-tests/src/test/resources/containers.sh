@@ -2,7 +2,7 @@
 # assigned at container start. InstallationSystemTest prepends a function for each service and runs this in temporary namespaces.
 #
 # Environment: WORK, an empty folder; ARCHIVE, the output of ./bourse package; POSTGRES, a folder with bin/postgres; REDIS, a
-# program; CLASSES, an archive of the package's classes; QUICK_OPTIONS, JVM options for quick starts.
+# program.
 
 build() { # runs the steps of Containerfile on an overlay of the root folder of this machine
   mkdir -p "$WORK"/{upper,work,image,volumes}
@@ -12,7 +12,6 @@ build() { # runs the steps of Containerfile on an overlay of the root folder of 
   tar -xzf "$ARCHIVE" --strip-components=1 -C "$IMAGE/usr/lib/bourse"
   sed -n 's/^RUN //p' "$IMAGE/usr/lib/bourse/containers/Containerfile" | chroot "$IMAGE" bash -eu
   USER=$(sed -n 's/^USER //p' "$IMAGE/usr/lib/bourse/containers/Containerfile")
-  cp "$CLASSES" "$IMAGE/classes.jsa"
   mount --rbind /dev "$IMAGE/dev"
   mount -o remount,ro "$IMAGE"
 }
@@ -45,7 +44,7 @@ container() { # name, volumes, words of a command: runs it in a container that i
     done
     shift 2
     exec chroot "$IMAGE" setpriv --reuid "${USER%:*}" --regid "${USER#*:}" --clear-groups --no-new-privs --bounding-set=-all \
-      env -i PATH=/usr/bin:/bin BOURSE_JAVA_OPTS="$QUICK_OPTIONS -XX:SharedArchiveFile=/classes.jsa" "$@"
+      env -i PATH=/usr/bin:/bin BOURSE_JAVA_OPTS=-XX:TieredStopAtLevel=1 "$@"
   ' container "$@"
 }
 

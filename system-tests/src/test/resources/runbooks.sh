@@ -1,6 +1,5 @@
 # The faults and checks that the comments "test:" in docs/OPERATIONS.md call. It follows three-hosts.sh.
-# Environment: JDK; CLIENT_CLASS_PATH, with GuideClients; SPANS, a file for the received spans; ARCHIVER,
-# archive-classes.sh, and its CLASS_LIST.
+# Environment: JDK; CLIENT_CLASS_PATH, with GuideClients; SPANS, a file for the received spans.
 ADMIN="$WORK/10.0.0.11/root/home/admin"
 MONITORING="$WORK/10.0.0.11/root/usr/lib/bourse/monitoring"
 GATEWAY=http://10.0.0.11:8080/api/v1
@@ -150,13 +149,12 @@ assert_stored() { # file of orders
 offer_next_version() { # builds a package whose application version has 99 as its third number
   local next="$WORK/next" host
   dpkg-deb --raw-extract "$PACKAGE" "$next"
-  mkdir -p "$WORK/resources/io/bourse/config"
-  dpkg-deb --field "$PACKAGE" Version | sed 's/[0-9]*$/99/' > "$WORK/resources/io/bourse/config/version.txt"
-  "$JDK/bin/jar" --update --file "$next"/usr/lib/bourse/lib/bourse-sbe-schema-*.jar -C "$WORK/resources" io/bourse/config/version.txt
+  mkdir -p "$WORK/classes/io/bourse/config"
+  dpkg-deb --field "$PACKAGE" Version | sed 's/[0-9]*$/99/' > "$WORK/classes/io/bourse/config/version.txt"
+  "$JDK/bin/jar" --update --file "$next"/usr/lib/bourse/lib/bourse-sbe-schema-*.jar -C "$WORK/classes" io/bourse/config/version.txt
   sed -i 's/^Version: .*/&.99/' "$next/DEBIAN/control"
   mkdir "$WORK/new"
   dpkg-deb -Znone --build "$next" "$WORK/new"
-  bash "$ARCHIVER" "$next/usr/lib/bourse" "$CLASS_LIST" "$WORK/classes/$(sed -n 's/^Version: //p' "$next/DEBIAN/control").jsa"
   rm -r "$next"
   for host in 10.0.0.11 10.0.0.12 10.0.0.13; do
     mkdir "$WORK/$host/root/home/admin/new"

@@ -1,7 +1,6 @@
 # The hosts of the guide, and another one with PostgreSQL and Redis. Each host has a network namespace and its own root folder, an in-memory
 # overlay of this machine's. InstallationSystemTest runs this script, runbooks.sh and the guide inside namespaces that end with it.
-# Environment: WORK, an empty folder; PACKAGE, a Debian package; POSTGRES, a folder with bin/postgres; REDIS, a program;
-# CLASSES, an archive of the package's classes; QUICK_OPTIONS, JVM options for quick starts.
+# Environment: WORK, an empty folder; PACKAGE, a Debian package; POSTGRES, a folder with bin/postgres; REDIS, a program.
 set -euo pipefail
 
 # Substitutes for scp and systemd. The latter follows the units of the package.
@@ -14,10 +13,6 @@ folder="/WORK/${target%%:*}/root${target#*:}"
 tar -C "$2" -Sc . | nsenter --target 1 --mount --root sh -c 'mkdir -p "$0" && tar -C "$0" -x' "$folder"
 TOOL
   sed -i "s:/WORK:$WORK:" "$1/scp"
-  cat > "$1/java-options" <<TOOL
-#!/bin/bash
-echo "$QUICK_OPTIONS -XX:SharedArchiveFile=/classes/\$(dpkg-query --show --showformat='\${Version}' bourse 2> /dev/null).jsa"
-TOOL
   cat > "$1/systemctl" <<'TOOL'
 #!/bin/bash
 action=$1
@@ -46,7 +41,8 @@ command=$(sed -n "s/^ExecStart=//p" $unit)
 forbidden=" 0 $(sed -n 's/^\(RestartPreventExitStatus\|SuccessExitStatus\)=//p' $unit | tr '\n' ' ')"
 trap 'rm "/run/$1.pid"' EXIT
 while true; do
-  env -i PATH=/usr/bin:/bin HOME=/var/lib/bourse BOURSE_JAVA_OPTS="$(java-options)" setpriv --reuid=bourse --regid=bourse --clear-groups \
+  # Only the first JIT compiler, because ten processes start on few cores.
+  env -i PATH=/usr/bin:/bin HOME=/var/lib/bourse BOURSE_JAVA_OPTS=-XX:TieredStopAtLevel=1 setpriv --reuid=bourse --regid=bourse --clear-groups \
     ${command//%i/${1#bourse@}} &
   echo $! > "/run/$1.pid"
   wait $! && code=0 || code=$?
@@ -70,8 +66,7 @@ new_host() { # address
     mount -t tmpfs -o mode=1777 "$1" "$root/$folder"
   done
   rm -rf "$root/home/admin" "$root/etc/bourse" "$root/var/lib/bourse"
-  mkdir -p "$root/home/admin" "$root/usr/local/bin" "$root/var/lib/bourse" "$root/classes"
-  mount --bind "$WORK/classes" "$root/classes"
+  mkdir -p "$root/home/admin" "$root/usr/local/bin" "$root/var/lib/bourse"
   mount -t tmpfs -o size=1g data "$root/var/lib/bourse"
   write_tools "$root/usr/local/bin"
   cp "$PACKAGE" "$WORK"/given/* "$root/home/admin"
@@ -102,7 +97,7 @@ on() { # address: runs the script on standard input on that host, as root
   echo "== on $1, after $SECONDS s"
   cat > "$WORK/$1/root/home/admin/step.sh"
   nsenter --net="/run/netns/$1" env -i PATH=/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin HOME=/home/admin \
-    chroot "$WORK/$1/root" bash -c 'cd && BOURSE_JAVA_OPTS=$(java-options) exec bash -euo pipefail -x step.sh' < /dev/null 2>&1
+    chroot "$WORK/$1/root" bash -c 'cd && exec bash -euo pipefail -x step.sh' < /dev/null 2>&1
 }
 
 start_stores() { # PostgreSQL and Redis, with TLS and passwords
@@ -133,8 +128,6 @@ ip link set lo up
 ip link add br0 address 02:00:00:00:00:01 type bridge
 ip link set br0 up
 ip addr add 10.0.0.1/24 dev br0
-mkdir "$WORK/classes"
-cp "$CLASSES" "$WORK/classes/$(dpkg-deb --field "$PACKAGE" Version).jsa"
 start_stores
 for address in 10.0.0.11 10.0.0.12 10.0.0.13; do
   new_host $address

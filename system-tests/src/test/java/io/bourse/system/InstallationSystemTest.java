@@ -16,7 +16,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -262,9 +261,7 @@ final class InstallationSystemTest {
     /** Runs a script that simulates hosts. They and their processes end with the first process in its namespace. */
     private static String runOnHosts(final String name, final Path script, final Map<String, String> environment)
         throws IOException, InterruptedException {
-        final Map<String, String> all = new HashMap<>(environment);
-        all.putAll(Packages.quickStarts());
-        return run(name, script.getParent(), all, "unshare", "--net", "--mount", "--pid", "--fork", "--kill-child=KILL",
+        return run(name, script.getParent(), environment, "unshare", "--net", "--mount", "--pid", "--fork", "--kill-child=KILL",
             "--mount-proc", "bash", script.toString());
     }
 
