@@ -48,6 +48,8 @@ final class LogLines {
         // retries.
         new Expected("existing publication has clashing sessionId=.*alias=catchup|failed to create replay publication: .*clash"),
         new Expected("no session with the cluster .*retrying"),
+        // A gateway whose first question meets an election asks again.
+        new Expected("the kind of the exchange is not known yet"),
         new Expected("cut off an incomplete frame at the end"),
         new Expected("Redis does not answer, retrying|it lost data, everything is written again"),
         new Expected("nobody writes to Redis behind"),
