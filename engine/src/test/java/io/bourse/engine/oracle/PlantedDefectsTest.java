@@ -1,10 +1,13 @@
 package io.bourse.engine.oracle;
 
 import io.bourse.Figures;
+import io.bourse.testing.MutantCompiler;
+import io.bourse.testing.MutantLoader;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +31,8 @@ class PlantedDefectsTest {
         assertTrue(Defect.ALL.size() >= DEFECTS_MIN);
         final List<String> missed = new ArrayList<>();
         for (final Defect defect : Defect.ALL) {
-            final Map<String, byte[]> classes = MutantCompiler.compile(defect);
+            final Map<String, byte[]> classes = MutantCompiler.compile(
+                Path.of("src/main/java/io/bourse/engine", defect.file() + ".java"), defect.original(), defect.replacement());
             final long begunNs = System.nanoTime();
             final String found = probe(classes).apply(BUDGET_NS);
             System.out.printf("%6d ms  %s: %s%n",
@@ -48,7 +52,7 @@ class PlantedDefectsTest {
 
     @SuppressWarnings("unchecked")
     private static LongFunction<String> probe(final Map<String, byte[]> classes) throws ReflectiveOperationException {
-        return (LongFunction<String>) new MutantLoader(classes).loadClass(FuzzProbe.class.getName())
+        return (LongFunction<String>) new MutantLoader("io.bourse.engine.", classes).loadClass(FuzzProbe.class.getName())
             .getDeclaredConstructor().newInstance();
     }
 }

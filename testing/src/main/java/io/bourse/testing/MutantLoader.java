@@ -1,23 +1,24 @@
-package io.bourse.engine.oracle;
+package io.bourse.testing;
 
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Map;
 
-/** Loads a separate copy of engine and oracle in which some engine classes are replaced. */
-final class MutantLoader extends ClassLoader {
-    private static final String ANEW = "io.bourse.engine.";
-
+/** Loads a separate copy of a package and its tests, in which some classes are replaced. */
+public final class MutantLoader extends ClassLoader {
+    private final String prefix;
     private final Map<String, byte[]> exchanged;
 
-    MutantLoader(final Map<String, byte[]> exchanged) {
+    /** @param prefix of the names of the classes to load anew */
+    public MutantLoader(final String prefix, final Map<String, byte[]> exchanged) {
         super(MutantLoader.class.getClassLoader());
+        this.prefix = prefix;
         this.exchanged = exchanged;
     }
 
     @Override
     protected Class<?> loadClass(final String name, final boolean resolve) throws ClassNotFoundException {
-        if (!name.startsWith(ANEW)) {
+        if (!name.startsWith(prefix)) {
             return super.loadClass(name, resolve);
         }
         synchronized (getClassLoadingLock(name)) {
