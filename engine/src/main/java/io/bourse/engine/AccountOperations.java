@@ -8,6 +8,7 @@ public final class AccountOperations {
     private final Transfers transfers;
     private final Rules rules;
     private final CommandResult result;
+    private final Funds funds;
 
     AccountOperations(
         final CommandCycle cycle, final Ledger ledger, final AccountCommands accountCommands, final Transfers transfers,
@@ -18,6 +19,23 @@ public final class AccountOperations {
         this.transfers = transfers;
         this.rules = rules;
         result = cycle.result;
+        funds = new Funds(cycle, ledger, accountCommands, transfers);
+    }
+
+    /**
+     * Runs a step of the application as one command, so that its own checks and a movement of money cannot be separated. A
+     * header of gateway 0 needs no sequence number, like that of {@link Engine#onTimer}.
+     *
+     * @return the result, valid until the next command
+     */
+    public CommandResult compose(final CommandHeader header, final Funds.Step step) {
+        if (header.gatewayId == 0) {
+            cycle.begin(header.timestampNs);
+        } else {
+            cycle.begin(header);
+        }
+        cycle.end(header, step.run(funds));
+        return result;
     }
 
     /**
@@ -110,7 +128,7 @@ public final class AccountOperations {
         final long idempotencyHigh, final long idempotencyLow, final boolean settleAtOnce) {
         cycle.begin(header);
         cycle.end(header, transfers.request(ledger.account(header.accountId), assetId, amount,
-            idempotencyHigh, idempotencyLow, settleAtOnce, result));
+            idempotencyHigh, idempotencyLow, settleAtOnce, true, result));
     }
 
     /**
@@ -131,10 +149,6 @@ public final class AccountOperations {
         final CommandHeader header, final long toAccountId, final int assetId, final long amount,
         final long idempotencyHigh, final long idempotencyLow) {
         cycle.begin(header);
-        final Account payee = ledger.account(toAccountId);
-        cycle.end(header, header.accountId == 0
-            ? transfers.transferFees(payee, assetId, amount, idempotencyHigh, idempotencyLow, result)
-            : transfers.transfer(ledger.account(header.accountId), payee, assetId, amount, idempotencyHigh, idempotencyLow,
-                result));
+        cycle.end(header, funds.transfer(header.accountId, toAccountId, assetId, amount, idempotencyHigh, idempotencyLow));
     }
 }

@@ -32,4 +32,9 @@ public final class Asset {
     public int decimals() {
         return decimals;
     }
+
+    /** The symbol as text. It allocates. */
+    public String symbol() {
+        return PackedText.unpack(symbol0, symbol1);
+    }
 }

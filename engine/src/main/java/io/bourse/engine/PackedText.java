@@ -29,6 +29,17 @@ final class PackedText {
         return word0 != 0 && isText(word0, word1) && isSymbolWord(word0) && isSymbolWord(word1);
     }
 
+    /** The characters of two words. */
+    static String unpack(final long word0, final long word1) {
+        final StringBuilder text = new StringBuilder();
+        for (final long word : new long[] {word0, word1}) {
+            for (long rest = word; rest != 0; rest >>>= BITS) {
+                text.append((char) (rest & 0x7F));
+            }
+        }
+        return text.toString();
+    }
+
     private static boolean isSymbolWord(final long word) {
         for (long rest = word; rest != 0; rest >>>= BITS) {
             final int c = (int) rest & 0x7F;

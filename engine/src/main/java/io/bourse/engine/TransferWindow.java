@@ -54,13 +54,20 @@ final class TransferWindow {
         return transfer;
     }
 
+    boolean isUsed(final Account account, final long high, final long low) {
+        return find(account, high, low) != null || isForgotten(account, high, low);
+    }
+
+    private static boolean isForgotten(final Account account, final long high, final long low) {
+        return account.usedTransferIds != null && account.usedTransferIds.contains(UsedIds.of(high, low));
+    }
+
     /**
      * Why an id that is not stored here cannot be used; null if it can. Ids are kept for ever, so the limits bound how fast users
      * add them. What an operator credits is never refused for that.
      */
     RejectReason check(final Account account, final long high, final long low, final boolean isByUser) {
-        final UsedIds used = account.usedTransferIds;
-        if (used != null && used.contains(UsedIds.of(high, low))) {
+        if (isForgotten(account, high, low)) {
             return RejectReason.ALREADY_EXECUTED;
         }
         if (rules.since(RuleLevel.V0_9)) {

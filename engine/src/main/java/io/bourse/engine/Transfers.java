@@ -37,6 +37,11 @@ final class Transfers {
         return pending.first();
     }
 
+    Account accountOfPending(final long withdrawalId) {
+        final Withdrawal withdrawal = pendingById.get(withdrawalId);
+        return withdrawal == null ? null : withdrawal.account;
+    }
+
     int pendingCount() {
         return pendingById.size();
     }
@@ -101,7 +106,7 @@ final class Transfers {
 
     RejectReason request(
         final Account account, final int assetId, final long amount, final long high, final long low,
-        final boolean settleAtOnce, final CommandResult result) {
+        final boolean settleAtOnce, final boolean isByUser, final CommandResult result) {
         final RejectReason malformed = check(account, assetId, amount, high, low);
         if (malformed != null) {
             return malformed;
@@ -110,11 +115,11 @@ final class Transfers {
         if (known != null) {
             return repeat(known, known.isSameWithdrawal(assetId, amount, settleAtOnce), result);
         }
-        final RejectReason reason = window.check(account, high, low, true);
+        final RejectReason reason = window.check(account, high, low, isByUser);
         if (reason != null) {
             return reason;
         }
-        if (account.block == AccountBlock.FROZEN) {
+        if (isByUser && account.block == AccountBlock.FROZEN) {
             return RejectReason.ACCOUNT_BLOCKED;
         }
         final int ofFamily = account.master.pendingWithdrawalCount;

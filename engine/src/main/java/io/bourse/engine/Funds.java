@@ -1,0 +1,83 @@
+package io.bourse.engine;
+
+/**
+ * The accounts and their money, for rules that an application adds to the engine: see {@link AccountOperations#compose}.
+ * Each operation works like its namesake in {@link AccountOperations}, fills {@link #result} and returns the reason of a reject,
+ * or null. Valid only within {@link Step#run}.
+ */
+public final class Funds {
+    private final CommandCycle cycle;
+    private final Ledger ledger;
+    private final AccountCommands accountCommands;
+    private final Transfers transfers;
+
+    Funds(final CommandCycle cycle, final Ledger ledger, final AccountCommands accountCommands, final Transfers transfers) {
+        this.cycle = cycle;
+        this.ledger = ledger;
+        this.accountCommands = accountCommands;
+        this.transfers = transfers;
+    }
+
+    /** The body of a command. */
+    @FunctionalInterface
+    public interface Step {
+        /** Returns why the command is rejected; null if it is executed. It must be deterministic. */
+        RejectReason run(Funds funds);
+    }
+
+    /** The result that the listener will receive. */
+    public CommandResult result() {
+        return cycle.result;
+    }
+
+    /** Opens an account. */
+    public RejectReason createAccount(final long externalIdHigh, final long externalIdLow, final long masterAccountId) {
+        return accountCommands.create(externalIdHigh, externalIdLow, masterAccountId, cycle.result);
+    }
+
+    /** Adds minor units to an account. */
+    public RejectReason deposit(final long accountId, final int assetId, final long amount, final long high, final long low) {
+        return transfers.deposit(ledger.account(accountId), assetId, amount, high, low, false, cycle.result);
+    }
+
+    /** Takes minor units from an account, as a settled withdrawal that neither a block nor a limit prevents. */
+    public RejectReason debit(final long accountId, final int assetId, final long amount, final long high, final long low) {
+        return transfers.request(ledger.account(accountId), assetId, amount, high, low, true, false, cycle.result);
+    }
+
+    /** Begins a withdrawal. */
+    public RejectReason requestWithdrawal(
+        final long accountId, final int assetId, final long amount, final long high, final long low, final boolean settleAtOnce) {
+        return transfers.request(ledger.account(accountId), assetId, amount, high, low, settleAtOnce, true, cycle.result);
+    }
+
+    /** Ends a pending withdrawal. */
+    public RejectReason finishWithdrawal(final long withdrawalId, final WithdrawalOutcome outcome) {
+        return transfers.finish(withdrawalId, outcome.code(), cycle.result);
+    }
+
+    /** Moves minor units between accounts; from account 0, collected fees. */
+    public RejectReason transfer(
+        final long accountId, final long toAccountId, final int assetId, final long amount, final long high, final long low) {
+        final Account payee = ledger.account(toAccountId);
+        return accountId == Ledger.FEE_ACCOUNT
+            ? transfers.transferFees(payee, assetId, amount, high, low, cycle.result)
+            : transfers.transfer(ledger.account(accountId), payee, assetId, amount, high, low, cycle.result);
+    }
+
+    /** Whether an account has executed a deposit, withdrawal or transfer with this id. */
+    public boolean isUsed(final long accountId, final long high, final long low) {
+        final Account account = ledger.account(accountId);
+        return account != null && transfers.window().isUsed(account, high, low);
+    }
+
+    /** The account of a pending withdrawal; null if there is no such withdrawal. */
+    public Account accountOfPending(final long withdrawalId) {
+        return transfers.accountOfPending(withdrawalId);
+    }
+
+    /** Makes all later withdrawal ids higher than this one. */
+    public void skipWithdrawalIds(final long throughId) {
+        transfers.lastWithdrawalId = Math.max(transfers.lastWithdrawalId, throughId);
+    }
+}
