@@ -22,6 +22,7 @@
     <module>sbe-schema</module>
     <module>client</module>
     <module>engine</module>
+    <module>accounts</module>
     <module>cluster-node</module>
     <module>persistence</module>
     <module>market-data</module>
@@ -98,6 +99,8 @@
       <dependency><groupId>io.bourse</groupId><artifactId>bourse-testing</artifactId><version>${project.version}</version><scope>test</scope></dependency>
       <dependency><groupId>io.bourse</groupId><artifactId>bourse-sbe-schema</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.bourse</groupId><artifactId>bourse-client</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.bourse</groupId><artifactId>bourse-accounts</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.bourse</groupId><artifactId>bourse-accounts</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.bourse</groupId><artifactId>bourse-engine</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.bourse</groupId><artifactId>bourse-engine</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.bourse</groupId><artifactId>bourse-cluster-node</artifactId><version>${project.version}</version></dependency>

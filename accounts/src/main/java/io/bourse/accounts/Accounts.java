@@ -1,0 +1,207 @@
+package io.bourse.accounts;
+
+import io.bourse.accounts.data.Codec;
+import io.bourse.accounts.data.Command;
+import io.bourse.accounts.data.Index;
+import io.bourse.accounts.data.Message;
+import io.bourse.accounts.data.Message.Find;
+import io.bourse.accounts.data.Message.Page;
+import io.bourse.accounts.data.Refusal;
+import io.bourse.accounts.data.Row;
+import io.bourse.engine.CommandHeader;
+import io.bourse.engine.CommandResult;
+import io.bourse.engine.Engine;
+import io.bourse.engine.Funds;
+import io.bourse.engine.RejectReason;
+
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * Users and custody as a replicated state machine. A command runs as one command of the engine, so that its rules and its
+ * movement of money are one step. The output depends only on the loaded rows, the engine and the commands. For one thread.
+ */
+public final class Accounts {
+    /** Default for the memory that the rows of users may take, in bytes. */
+    public static final long LENGTH_MAX = 1_536L << 20;
+
+    /** A page ends before its rows have more bytes than this. */
+    private static final int PAGE_LENGTH = 5_000;
+
+    private final Engine engine;
+    private final Rows rows;
+    private final Register register;
+    private final Users users;
+    private final Credentials credentials;
+    private final Sessions sessions;
+    private final Addresses addresses;
+    private final Withdrawals withdrawals;
+    private final Payments payments;
+
+    /** @param lengthMax see {@link #LENGTH_MAX}; the same on every member */
+    public Accounts(final Engine engine, final long lengthMax, final AccountsListener listener) {
+        this.engine = engine;
+        rows = new Rows(listener);
+        register = new Register(rows);
+        final Owners owners = new Owners(rows, engine, lengthMax);
+        addresses = new Addresses(rows, owners, register);
+        sessions = new Sessions(rows, owners);
+        credentials = new Credentials(rows, owners, addresses);
+        users = new Users(rows, owners, credentials, sessions, addresses);
+        withdrawals = new Withdrawals(rows, owners, register, addresses);
+        payments = new Payments(rows, owners, addresses);
+    }
+
+    /**
+     * Executes a command, whatever its bytes are. One that is refused changes nothing, apart from what was due before it.
+     *
+     * @return the result that the engine's listener has received, valid until the next command
+     */
+    public CommandResult execute(final CommandHeader header, final byte[] encoded) {
+        final Command command = decode(encoded, Command.class);
+        return engine.accounts().compose(header, funds -> {
+            begin();
+            try {
+                Refused.require(command != null, RejectReason.MALFORMED);
+                Refused.require(register.isOpen() != command instanceof Command.Import || command instanceof Command.Open,
+                    Refusal.NOT_OPEN);
+                execute(command, funds);
+                return null;
+            } catch (final Refused refused) {
+                funds.result().count = refused.count;
+                return refused.reason;
+            }
+        });
+    }
+
+    /**
+     * Marks the end of a restored log. Whatever followed it is lost, but may have reached a wallet: so withdrawals pause, and
+     * ids continue above all that were ever given.
+     */
+    public void onRestored(final CommandHeader header) {
+        engine.accounts().compose(header, funds -> {
+            begin();
+            funds.skipWithdrawalIds(register.onRestored());
+            return null;
+        });
+    }
+
+    /**
+     * Answers a {@link Find} with a {@link Page}, and changes nothing. Returns null for other bytes.
+     *
+     * @param timestampNs of the query in the log
+     */
+    public byte[] find(final byte[] encoded, final long timestampNs) {
+        final Find find = decode(encoded, Find.class);
+        rows.at(time(Math.max(timestampNs, engine.timestampNs())));
+        if (find == null) {
+            return null;
+        }
+        return Codec.encode(register.isOpen() ? page(find) : new Page(false, List.of(), null, null, null));
+    }
+
+    /** Visits the encoded rows in a defined order. They must not be changed. */
+    public void accept(final Consumer<byte[]> visitor) {
+        rows.accept(visitor);
+    }
+
+    /**
+     * Adds a row of a snapshot.
+     *
+     * @throws IllegalArgumentException if the bytes are not a row
+     */
+    public void load(final byte[] encoded) {
+        rows.store(Codec.decode(encoded, Row.class), encoded);
+    }
+
+    /** A hash of all rows; 0 if there are none. It costs nothing. */
+    public long stateHash() {
+        return rows.hash();
+    }
+
+    private void begin() {
+        rows.at(time(engine.timestampNs()));
+        rows.expire();
+    }
+
+    private void execute(final Command command, final Funds funds) {
+        final CommandResult result = funds.result();
+        switch (command) {
+            case final Command.Import it -> register.take(it);
+            case final Command.Open _ -> register.open();
+            case final Command.BeginAudit it -> result.subjectId = register.beginAudit(it);
+            case final Command.EndAudit it -> register.endAudit(it);
+            case final Command.ResumeWithdrawals _ -> register.resumeWithdrawals();
+            case final Command.CreateUser it -> users.create(it, funds);
+            case final Command.CreateSubAccount it -> users.createSubAccount(it, funds);
+            case final Command.ReturnOperator it -> users.returnOperator(it);
+            case final Command.RemoveOperator it -> users.removeOperator(it);
+            case final Command.SetPassword it -> users.setPassword(it);
+            case final Command.ResetPassword it -> users.resetPassword(it);
+            case final Command.Erase it -> users.erase(it);
+            case final Command.SetRecoveryCodes it -> credentials.setRecoveryCodes(it);
+            case final Command.CreateKey it -> credentials.createKey(it);
+            case final Command.RevokeKeys it -> result.count = credentials.revokeKeys(it);
+            case final Command.EndListenKeys it -> credentials.endListenKeys(it);
+            case final Command.Reseal it -> credentials.reseal(it);
+            case final Command.SetFactor it -> credentials.setFactor(it);
+            case final Command.UseFactor it -> credentials.useFactor(it);
+            case final Command.RemoveFactor it -> credentials.removeFactor(it);
+            case final Command.AddPasskey it -> credentials.addPasskey(it);
+            case final Command.UsePasskey it -> credentials.usePasskey(it);
+            case final Command.RemovePasskey it -> credentials.removePasskey(it);
+            case final Command.OpenSession it -> sessions.open(it);
+            case final Command.UseSession it -> sessions.use(it);
+            case final Command.EndSessions it -> sessions.end(it);
+            case final Command.AddAddress it -> result.subjectId = addresses.add(it);
+            case final Command.RemoveAddress it -> addresses.remove(it);
+            case final Command.SetLimit it -> addresses.setLimit(it);
+            case final Command.Withdraw it -> withdrawals.request(it, funds);
+            case final Command.Transfer it -> withdrawals.transfer(it, funds);
+            case final Command.Approve it -> withdrawals.approve(it, funds);
+            case final Command.Finish it -> withdrawals.finish(it, funds);
+            case final Command.BeginReport it -> result.count = withdrawals.beginReport(it, funds);
+            case final Command.EndReport it -> withdrawals.endReport(it);
+            case final Command.Pay it -> result.count = payments.pay(it, funds);
+            case final Command.Correct it -> result.count = payments.correct(it, funds);
+        }
+    }
+
+    private Page page(final Find find) {
+        final List<Row> found = new ArrayList<>();
+        final Iterator<Map.Entry<byte[], byte[]>> entries = rows.from(find.path(), find.after()).iterator();
+        byte[] last = null;
+        int length = 0;
+        boolean isFull = false;
+        while (!isFull && entries.hasNext()) {
+            final Map.Entry<byte[], byte[]> entry = entries.next();
+            length += entry.getValue().length;
+            isFull = last != null && length > PAGE_LENGTH;
+            if (!isFull) {
+                found.add(Codec.decode(entry.getValue(), Row.class));
+                last = entry.getKey();
+            }
+        }
+        found.removeIf(rows::hasExpired);
+        final Row.User owner = !find.isWithOwner() || found.isEmpty() || found.getFirst().userId() == null ? null
+            : rows.get(Row.User.class, Index.USER.path(found.getFirst().userId()));
+        return new Page(true, found, isFull ? last : null, owner, owner == null ? null : Owners.standing(engine, owner));
+    }
+
+    private static <M extends Message> M decode(final byte[] encoded, final Class<M> type) {
+        try {
+            return encoded.length > Message.LENGTH_MAX ? null : Codec.decode(encoded, type);
+        } catch (final IllegalArgumentException malformed) {
+            return null;
+        }
+    }
+
+    private static Instant time(final long timestampNs) {
+        return Instant.EPOCH.plusNanos(timestampNs).truncatedTo(ChronoUnit.MICROS);
+    }
+}

@@ -1,0 +1,107 @@
+package io.bourse.accounts;
+
+import io.bourse.accounts.data.Command;
+import io.bourse.accounts.data.Index;
+import io.bourse.accounts.data.Refusal;
+import io.bourse.accounts.data.Row.Address;
+import io.bourse.accounts.data.Row.Limit;
+import io.bourse.engine.RejectReason;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/** Where users may send money and from when on, and the limits of assets. */
+final class Addresses {
+    /** A longer delay is as good as for ever. */
+    private static final long DELAY_MAX_MS = Duration.ofDays(36_500).toMillis();
+
+    private final Rows rows;
+    private final Owners owners;
+    private final Register register;
+
+    Addresses(final Rows rows, final Owners owners, final Register register) {
+        this.rows = rows;
+        this.owners = owners;
+        this.register = register;
+    }
+
+    static Instant after(final Instant now, final long delayMs) {
+        return now.plusMillis(Math.clamp(delayMs, 0, DELAY_MAX_MS));
+    }
+
+    long add(final Command.AddAddress it) {
+        owners.requireRoom(owners.user(it.userId()));
+        final String asset = owners.symbol(it.assetId());
+        Refused.require(of(it.userId()).size() < Address.PER_USER_MAX, Refusal.TOO_MANY);
+        final long addressId = register.nextAddressId();
+        rows.put(
+            new Address(addressId, it.userId(), asset, it.address(), it.name(), rows.now(), after(rows.now(), it.delayMs()),
+                null));
+        return addressId;
+    }
+
+    void remove(final Command.RemoveAddress it) {
+        final Address address =
+            Refused.found(rows.get(Address.class, Index.ADDRESS.path(it.userId(), it.addressId())), Refusal.UNKNOWN_ADDRESS);
+        change(address, address.usable(), rows.now());
+    }
+
+    void removeAll(final UUID userId) {
+        of(userId).forEach(address -> change(address, address.usable(), rows.now()));
+    }
+
+    /** Makes all addresses of a user unusable for at least this time. */
+    void delay(final UUID userId, final long delayMs) {
+        final Instant usable = after(rows.now(), delayMs);
+        of(userId).stream().filter(each -> each.usable().isBefore(usable)).forEach(each -> change(each, usable, null));
+    }
+
+    /** An address outside of the exchange that may be used now. */
+    Address external(final UUID userId, final long addressId, final String asset) {
+        final Address address = rows.get(Address.class, Index.ADDRESS.path(userId, addressId));
+        Refused.require(address != null && address.asset().equals(asset) && !address.address().startsWith(Address.OF_USER),
+            Refusal.UNKNOWN_ADDRESS);
+        return usable(address);
+    }
+
+    /** The address of another user, if it may be used now. */
+    Address ofUser(final UUID userId, final UUID toUserId, final String asset) {
+        return usable(Refused.found(of(userId).stream()
+            .filter(each -> each.asset().equals(asset) && each.address().equals(Address.OF_USER + toUserId))
+            .findFirst().orElse(null), Refusal.UNKNOWN_ADDRESS));
+    }
+
+    void setLimit(final Command.SetLimit it) {
+        final Limit was = limit(owners.symbol(it.assetId()));
+        Refused.require(Stream.of(it.perDay(), it.approvalAbove(), it.depositApprovalAbove())
+            .allMatch(amount -> amount == null || amount >= 0), RejectReason.INVALID_AMOUNT);
+        rows.put(new Limit(was.asset(), or(it.perDay(), was.perDay()), or(it.approvalAbove(), was.approvalAbove()),
+            or(it.depositApprovalAbove(), was.depositApprovalAbove())));
+    }
+
+    Limit limit(final String asset) {
+        return Objects.requireNonNullElse(rows.get(Limit.class, Index.LIMIT.path(asset)), new Limit(asset, null, null, null));
+    }
+
+    private Address usable(final Address address) {
+        Refused.require(!address.usable().isAfter(rows.now()), Refusal.ADDRESS_TOO_NEW);
+        return address;
+    }
+
+    private void change(final Address was, final Instant usable, final Instant removed) {
+        rows.put(
+            new Address(was.addressId(), was.userId(), was.asset(), was.address(), was.name(), was.created(), usable, removed));
+    }
+
+    private List<Address> of(final UUID userId) {
+        return rows.list(Address.class, Index.ADDRESS.path(userId));
+    }
+
+    private static Long or(final Long given, final Long otherwise) {
+        return given == null ? otherwise : given;
+    }
+}

@@ -1,0 +1,107 @@
+package io.bourse.accounts;
+
+import io.bourse.accounts.data.Index;
+import io.bourse.accounts.data.Message.Standing;
+import io.bourse.accounts.data.Refusal;
+import io.bourse.accounts.data.Row;
+import io.bourse.accounts.data.Row.User;
+import io.bourse.engine.Account;
+import io.bourse.engine.AccountBlock;
+import io.bourse.engine.Asset;
+import io.bourse.engine.Engine;
+import io.bourse.engine.ExchangeKind;
+import io.bourse.engine.RejectReason;
+
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Finds the users that commands name, with their accounts and their share of the memory. */
+final class Owners {
+    /** Bytes that a user may hold while the last third of the memory is in use. */
+    static final int CROWDED_SHARE = 4_096;
+
+    private static final List<Index> OWNED = List.of(Index.KEY_OF_USER, Index.PASSKEY_OF_USER, Index.ADDRESS);
+
+    private final Rows rows;
+    private final Engine engine;
+    private final long lengthMax;
+
+    Owners(final Rows rows, final Engine engine, final long lengthMax) {
+        this.rows = rows;
+        this.engine = engine;
+        this.lengthMax = lengthMax;
+    }
+
+    static Standing standing(final Engine engine, final User user) {
+        final Account account = engine.account(user.accountId());
+        return account == null ? new Standing(false, false, user.accountId()) : new Standing(
+            account.block() == AccountBlock.FROZEN, account.block() == AccountBlock.TRADING,
+            account.masterAccountId() == 0 ? account.accountId() : account.masterAccountId());
+    }
+
+    User user(final UUID userId) {
+        return Refused.found(rows.get(User.class, Index.USER.path(userId)), Refusal.UNKNOWN_USER);
+    }
+
+    /** A user with an account. */
+    User trader(final UUID userId) {
+        final User user = user(userId);
+        Refused.require(user.accountId() > 0, RejectReason.UNKNOWN_ACCOUNT);
+        return user;
+    }
+
+    User operator(final UUID userId) {
+        final User user = user(userId);
+        Refused.require(user.accountId() == 0, Refusal.UNKNOWN_USER);
+        return user;
+    }
+
+    /** The user and its sub-accounts. */
+    List<User> family(final User user) {
+        return Stream.concat(Stream.of(user), rows.list(User.class, Index.SUB_ACCOUNT.path(user.userId())).stream()).toList();
+    }
+
+    Standing standing(final User user) {
+        return standing(engine, user);
+    }
+
+    boolean hasMoney(final User user) {
+        return IntStream.rangeClosed(1, engine.assetCount()).anyMatch(assetId ->
+            engine.available(user.accountId(), assetId) != 0 || engine.locked(user.accountId(), assetId) != 0);
+    }
+
+    String symbol(final int assetId) {
+        final Asset asset = engine.asset(assetId);
+        Refused.require(asset != null, RejectReason.UNKNOWN_ASSET);
+        return asset.symbol();
+    }
+
+    boolean isDemo() {
+        return engine.exchangeKind() == ExchangeKind.DEMO;
+    }
+
+    boolean isCrowded() {
+        return rows.length() >= lengthMax / 3 * 2;
+    }
+
+    /** Refuses a new user while the memory is full. */
+    void requireRoom() {
+        Refused.require(rows.length() < lengthMax, Refusal.STORE_FULL);
+    }
+
+    /** Keeps the last third of the memory for users who hold little. Operators always have room. */
+    void requireRoom(final User user) {
+        if (user.accountId() > 0 && isCrowded()) {
+            requireRoom();
+            final User master = user.masterUserId() == null ? user : user(user.masterUserId());
+            Refused.require(family(master).stream().mapToLong(this::length).sum() < CROWDED_SHARE, Refusal.STORE_FULL);
+        }
+    }
+
+    private long length(final Row owner) {
+        return Stream.concat(Stream.of(Index.USER), OWNED.stream()).flatMap(index -> rows.from(index.path(owner.userId()), null))
+            .mapToLong(entry -> Rows.lengthOf(owner, entry.getValue())).sum();
+    }
+}

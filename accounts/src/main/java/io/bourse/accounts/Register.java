@@ -1,0 +1,98 @@
+package io.bourse.accounts;
+
+import io.bourse.accounts.data.Codec;
+import io.bourse.accounts.data.Command;
+import io.bourse.accounts.data.Index;
+import io.bourse.accounts.data.Refusal;
+import io.bourse.accounts.data.Row;
+import io.bourse.accounts.data.Row.Counters;
+import io.bourse.accounts.data.Row.Status;
+import io.bourse.engine.RejectReason;
+
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Objects;
+
+/** What concerns the whole exchange: the import, the pause of withdrawals, ids and the audit log. */
+final class Register {
+    private static final int ONLY = 1;
+
+    private final Rows rows;
+
+    Register(final Rows rows) {
+        this.rows = rows;
+    }
+
+    boolean isOpen() {
+        return status().opened() != null;
+    }
+
+    boolean areWithdrawalsPaused() {
+        return status().withdrawalsPaused() != null;
+    }
+
+    /** Several gateways may import at once, and one may begin again: they all send the same rows. */
+    void take(final Command.Import command) {
+        Refused.require(command.rows().stream().noneMatch(row -> row instanceof Status || row instanceof Counters),
+            RejectReason.MALFORMED);
+        for (final Row row : command.rows()) {
+            rows.put(row);
+            if (row instanceof final Row.Address address) {
+                raise(address.addressId(), 0);
+            } else if (row instanceof final Row.AuditEntry entry) {
+                raise(0, entry.entryId());
+            } else if (rows.hasExpired(row) && row.isHistory()) {
+                rows.forget(row);
+            }
+        }
+    }
+
+    void open() {
+        if (!isOpen()) {
+            rows.put(new Status(ONLY, rows.now(), status().withdrawalsPaused()));
+        }
+    }
+
+    /** Returns the last id to skip: the time in microseconds, which no counter of an earlier history has reached. */
+    long onRestored() {
+        final long lastId = ChronoUnit.MILLIS.between(Instant.EPOCH, rows.now()) * 1_000;
+        raise(lastId, lastId);
+        rows.put(new Status(ONLY, status().opened(), rows.now()));
+        return lastId;
+    }
+
+    void resumeWithdrawals() {
+        rows.put(new Status(ONLY, status().opened(), null));
+    }
+
+    long nextAddressId() {
+        return raise(counters().lastAddressId() + 1, 0).lastAddressId();
+    }
+
+    long beginAudit(final Command.BeginAudit it) {
+        final long entryId = raise(0, counters().lastEntryId() + 1).lastEntryId();
+        rows.put(new Row.AuditEntry(
+            entryId, rows.now(), it.userId(), it.apiKey(), it.address(), it.action(), it.subject(), it.request()));
+        return entryId;
+    }
+
+    void endAudit(final Command.EndAudit it) {
+        Refused.require(it.entryId() > 0 && it.entryId() <= counters().lastEntryId(), Refusal.UNKNOWN);
+        rows.put(new Row.AuditOutcome(it.entryId(), rows.now(), it.outcome(), it.before()));
+    }
+
+    private Counters raise(final long addressId, final long entryId) {
+        final Counters before = counters();
+        final Counters after = new Counters(Math.max(before.lastAddressId(), addressId), Math.max(before.lastEntryId(), entryId));
+        rows.store(after, Codec.encode(after));
+        return after;
+    }
+
+    private Counters counters() {
+        return Objects.requireNonNullElse(rows.get(Counters.class, Index.COUNTERS.path()), new Counters(0, 0));
+    }
+
+    private Status status() {
+        return Objects.requireNonNullElse(rows.get(Status.class, Index.STATUS.path()), new Status(ONLY, null, null));
+    }
+}

@@ -1,0 +1,179 @@
+package io.bourse.accounts;
+
+import io.bourse.accounts.data.Command;
+import io.bourse.accounts.data.Index;
+import io.bourse.accounts.data.Refusal;
+import io.bourse.accounts.data.Row.Approval;
+import io.bourse.accounts.data.Row.Target;
+import io.bourse.accounts.data.Row.User;
+import io.bourse.engine.Account;
+import io.bourse.engine.AccountBlock;
+import io.bourse.engine.Funds;
+import io.bourse.engine.RejectReason;
+import io.bourse.engine.WithdrawalOutcome;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+
+/** Money that leaves a user: withdrawals with their approvals and reports, and transfers to other users. */
+final class Withdrawals {
+    /** Time to send a report; after that another gateway may send it. */
+    static final Duration SENDING = Duration.ofSeconds(30);
+
+    private final Rows rows;
+    private final Owners owners;
+    private final Register register;
+    private final Addresses addresses;
+
+    Withdrawals(final Rows rows, final Owners owners, final Register register, final Addresses addresses) {
+        this.rows = rows;
+        this.owners = owners;
+        this.register = register;
+        this.addresses = addresses;
+    }
+
+    void request(final Command.Withdraw it, final Funds funds) {
+        final User user = owners.trader(it.userId());
+        final String asset = owners.symbol(it.assetId());
+        final UUID id = it.idempotencyId();
+        if (funds.isUsed(user.accountId(), id.getMostSignificantBits(), id.getLeastSignificantBits())) {
+            final Target first = rows.get(Target.class, Index.TARGET.path(id));
+            Refused.require(it.addressId() == (first == null ? 0 : first.addressId()), RejectReason.IDEMPOTENCY_MISMATCH);
+            // The engine compares the other fields. Whether it was settled at once was decided here, not by the user.
+            if (withdraw(it, user, false, funds) != null) {
+                Refused.requireDone(withdraw(it, user, true, funds));
+                funds.result().count = 1;
+            }
+            return;
+        }
+        Refused.require(it.addressId() != 0 || owners.isDemo(), Refusal.UNKNOWN_ADDRESS);
+        final boolean hasAddress = it.addressId() != 0;
+        if (hasAddress) {
+            addresses.external(user.userId(), it.addressId(), asset);
+            requireWithinLimit(id, user, asset, it.amount());
+        }
+        final boolean needsApproval = hasAddress && needsApproval(asset, it.amount());
+        final boolean isSettled = it.settleAtOnce() && !needsApproval && !(hasAddress && register.areWithdrawalsPaused());
+        Refused.requireDone(withdraw(it, user, isSettled, funds));
+        funds.result().count = isSettled ? 1 : 0;
+        if (hasAddress) {
+            rows.put(new Target(id, user.userId(), it.addressId(), asset, it.amount(), rows.now(), needsApproval, 0, rows.now(),
+                funds.result().subjectId, isSettled ? Target.SETTLED : Target.PENDING));
+        }
+    }
+
+    void transfer(final Command.Transfer it, final Funds funds) {
+        final User user = owners.trader(it.userId());
+        final User payee = owners.trader(it.toUserId());
+        final String asset = owners.symbol(it.assetId());
+        final long high = it.idempotencyId().getMostSignificantBits();
+        final long low = it.idempotencyId().getLeastSignificantBits();
+        // Otherwise a thief would avoid the rules of withdrawals by way of an own account.
+        final boolean isLimited = !(it.isPlay() && owners.isDemo()) && !funds.isUsed(user.accountId(), high, low) &&
+            owners.standing(user).masterAccountId() != owners.standing(payee).masterAccountId();
+        final long addressId = isLimited ? addresses.ofUser(user.userId(), payee.userId(), asset).addressId() : 0;
+        if (isLimited) {
+            requireWithinLimit(it.idempotencyId(), user, asset, it.amount());
+            Refused.require(!needsApproval(asset, it.amount()), Refusal.APPROVAL_NEEDED);
+        }
+        Refused.requireDone(funds.transfer(user.accountId(), payee.accountId(), it.assetId(), it.amount(), high, low));
+        if (isLimited) {
+            rows.put(
+                new Target(it.idempotencyId(), user.userId(), addressId, asset, it.amount(), rows.now(), false, 0, null, null,
+                Target.SETTLED));
+        }
+    }
+
+    /** An operator counts once. Operators have no account, so it is never their own withdrawal. */
+    void approve(final Command.Approve it, final Funds funds) {
+        owners.operator(it.operatorId());
+        final Target target = target(it.withdrawalId());
+        Refused.require(target != null && funds.accountOfPending(it.withdrawalId()) != null, RejectReason.UNKNOWN_WITHDRAWAL);
+        final List<Approval> before = rows.list(Approval.class, Index.APPROVAL.path(target.idempotencyId()));
+        if (before.stream().anyMatch(each -> each.userId().equals(it.operatorId()))) {
+            return;
+        }
+        Refused.require(target.needsApproval(), Refusal.NO_APPROVAL_NEEDED);
+        rows.put(new Approval(target.idempotencyId(), it.operatorId(), rows.now()));
+        if (before.size() + 1 >= Approval.NEEDED) {
+            change(target, false, target.reportAttempts(), target.nextReport(), target.status());
+        }
+    }
+
+    /** A pause does not prevent it: after a restore, operators settle what the wallet has paid. */
+    void finish(final Command.Finish it, final Funds funds) {
+        final Account account = funds.accountOfPending(it.withdrawalId());
+        Refused.require(account != null, RejectReason.UNKNOWN_WITHDRAWAL);
+        final Target target = target(it.withdrawalId());
+        if (it.isSettled()) {
+            Refused.require(account.block() != AccountBlock.FROZEN, Refusal.FROZEN);
+            Refused.require(target != null || it.isPlay() && owners.isDemo(), Refusal.NO_ADDRESS);
+            Refused.require(target == null || !target.needsApproval(), Refusal.APPROVAL_NEEDED);
+        }
+        Refused.requireDone(
+            funds.finishWithdrawal(it.withdrawalId(), it.isSettled() ? WithdrawalOutcome.SETTLED : WithdrawalOutcome.REJECTED));
+        if (target != null) {
+            change(target, target.needsApproval(), target.reportAttempts(), target.nextReport(),
+                it.isSettled() ? Target.SETTLED : Target.REJECTED);
+        }
+    }
+
+    /** The history proposes reports, and it may be behind: only here it is known that a withdrawal is still to be paid. */
+    int beginReport(final Command.BeginReport it, final Funds funds) {
+        final Account account = funds.accountOfPending(it.withdrawalId());
+        final Target target = target(it.withdrawalId());
+        Refused.require(account != null && account.block() != AccountBlock.FROZEN && target != null && !target.needsApproval() &&
+            !register.areWithdrawalsPaused() && target.nextReport() != null && !target.nextReport().isAfter(rows.now()),
+            Refusal.NOT_DUE);
+        change(target, false, target.reportAttempts() + 1, rows.now().plus(SENDING), target.status());
+        return target.reportAttempts() + 1;
+    }
+
+    void endReport(final Command.EndReport it) {
+        final Target target = target(it.withdrawalId());
+        if (target != null && target.nextReport() != null) {
+            change(target, target.needsApproval(), target.reportAttempts(),
+                it.pauseMs() == null ? null : Addresses.after(rows.now(), it.pauseMs()), target.status());
+        }
+    }
+
+    private void requireWithinLimit(final UUID id, final User user, final String asset, final long amount) {
+        Refused.require(amount > 0, RejectReason.INVALID_AMOUNT);
+        final Target same = rows.get(Target.class, Index.TARGET.path(id));
+        Refused.require(same == null || same.userId().equals(user.userId()), RejectReason.IDEMPOTENCY_MISMATCH);
+        Refused.require(rows.from(Index.TARGET_OF_USER.path(user.userId()), null).count() < Target.PER_USER_MAX,
+            Refusal.TOO_MANY);
+        final Long perDay = addresses.limit(asset).perDay();
+        if (perDay != null) {
+            long left = perDay - amount;
+            for (final Target other : rows.list(Target.class, Index.TARGET_OF_USER.path(user.userId(), asset))) {
+                final boolean counts = !other.idempotencyId().equals(id) && !other.status().equals(Target.REJECTED) &&
+                    other.requested().plus(Target.COUNTED).isAfter(rows.now());
+                left -= counts && left >= 0 ? other.amount() : 0;
+            }
+            Refused.require(left >= 0, Refusal.DAILY_LIMIT);
+        }
+    }
+
+    private boolean needsApproval(final String asset, final long amount) {
+        final Long approvalAbove = addresses.limit(asset).approvalAbove();
+        return approvalAbove != null && amount > approvalAbove;
+    }
+
+    private static RejectReason withdraw(final Command.Withdraw it, final User user, final boolean settles, final Funds funds) {
+        return funds.requestWithdrawal(user.accountId(), it.assetId(), it.amount(), it.idempotencyId().getMostSignificantBits(),
+            it.idempotencyId().getLeastSignificantBits(), settles);
+    }
+
+    private Target target(final long withdrawalId) {
+        return rows.get(Target.class, Index.TARGET_BY_WITHDRAWAL.path(withdrawalId));
+    }
+
+    private void change(
+        final Target was, final boolean needsApproval, final int attempts, final Instant nextReport, final String status) {
+        rows.put(new Target(was.idempotencyId(), was.userId(), was.addressId(), was.asset(), was.amount(), was.requested(),
+            needsApproval, attempts, nextReport, was.withdrawalId(), status));
+    }
+}

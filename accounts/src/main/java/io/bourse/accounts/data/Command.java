@@ -1,0 +1,197 @@
+package io.bourse.accounts.data;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+
+/**
+ * A change of users or custody. The sender has authenticated the caller and hashed or encrypted all secrets. A command ends
+ * with a subject and a count, a {@link Refusal}, or a reject of the engine. {@code delayMs} is the time for which all addresses
+ * of the user become unusable, so that the owner can react if a thief has changed the ways to log in.
+ */
+public sealed interface Command extends Message {
+    /** Takes over rows that an earlier release kept in PostgreSQL. Only before {@link Open}. */
+    record Import(List<Row> rows) implements Command {
+    }
+
+    /** Ends the import. Before it, no other command is accepted. */
+    record Open() implements Command {
+    }
+
+    /** Adds a user, and for a trader an account, which is the subject. */
+    record CreateUser(
+        UUID userId, @Nullable String username, @Nullable String usernameKey, @Nullable String passwordHash, String role,
+        boolean isDemo, @Nullable CreateKey key) implements Command {
+    }
+
+    /** Adds a sub-account unless it exists. The subject is its account. */
+    record CreateSubAccount(UUID masterUserId, UUID userId, String name) implements Command {
+    }
+
+    /** Gives an operator who was removed a password and a role again. */
+    record ReturnOperator(UUID userId, String passwordHash, String role) implements Command {
+    }
+
+    /** Ends password, sessions, keys and second factor of an operator. */
+    record RemoveOperator(UUID userId) implements Command {
+    }
+
+    /** Sets a password, and ends all sessions and recovery codes; on request also second factor and passkeys. */
+    record SetPassword(UUID userId, String passwordHash, boolean removesFactors, long delayMs) implements Command {
+    }
+
+    /** Uses up a recovery code, sets a password and ends all sessions. */
+    record ResetPassword(String usernameKey, byte[] codeHash, String passwordHash, long delayMs) implements Command {
+    }
+
+    /** Replaces the recovery codes. */
+    record SetRecoveryCodes(UUID userId, List<byte[]> codeHashes) implements Command {
+    }
+
+    /** Erases the personal data of a frozen user without money. */
+    record Erase(UUID userId) implements Command {
+    }
+
+    /** Adds an API key. */
+    record CreateKey(
+        String apiKey, UUID userId, byte[] secretNonce, byte[] secretCiphertext, String name, List<String> scopes,
+        @Nullable Instant expires, String algorithm, List<String> addresses) implements Command {
+    }
+
+    /** Revokes a key, or without one all keys of a user and its sub-accounts. The count is their number. */
+    record RevokeKeys(UUID userId, @Nullable String apiKey) implements Command {
+    }
+
+    /** Ends the listen keys of an API key. */
+    record EndListenKeys(String apiKey) implements Command {
+    }
+
+    /** Replaces the encryption of a key, or without one of a second factor, if it still has the former nonce. */
+    record Reseal(UUID userId, @Nullable String apiKey, byte[] formerNonce, byte[] secretNonce, byte[] secretCiphertext)
+        implements Command {
+    }
+
+    /** Sets the secret of an authenticator app, whose code of this period was right. */
+    record SetFactor(UUID userId, byte[] secretNonce, byte[] secretCiphertext, long step, long delayMs) implements Command {
+    }
+
+    /** Uses up the code of a period, and all earlier ones. */
+    record UseFactor(UUID userId, long step) implements Command {
+    }
+
+    /** Removes the secret of an authenticator app. */
+    record RemoveFactor(UUID userId, long delayMs) implements Command {
+    }
+
+    /** Adds a passkey and uses up the challenge. */
+    record AddPasskey(
+        UUID userId, UUID passkeyId, String name, byte[] credentialId, byte[] credentialData, String origin, long signCount,
+        String challenge, long delayMs) implements Command {
+    }
+
+    /** Uses up a challenge, if the counter of the passkey has risen or it does not count. */
+    record UsePasskey(byte[] credentialId, long signCount, String challenge) implements Command {
+    }
+
+    /** Removes a passkey. */
+    record RemovePasskey(UUID userId, UUID passkeyId, long delayMs) implements Command {
+    }
+
+    /** Opens a session, unless the sessions of the user were ended since its password was checked at this epoch. */
+    record OpenSession(byte[] tokenHash, UUID sessionId, UUID userId, int sessionEpoch, String address, String client)
+        implements Command {
+    }
+
+    /** Resets the idle time of a session. */
+    record UseSession(byte[] tokenHash) implements Command {
+    }
+
+    /** Ends a session, or without one all sessions of a user. */
+    record EndSessions(UUID userId, @Nullable UUID sessionId) implements Command {
+    }
+
+    /** Saves an address that becomes usable after the delay. The subject is its id. */
+    record AddAddress(UUID userId, int assetId, String address, String name, long delayMs) implements Command {
+    }
+
+    /** Removes an address. */
+    record RemoveAddress(UUID userId, long addressId) implements Command {
+    }
+
+    /** Sets the limits of an asset; null keeps one. */
+    record SetLimit(int assetId, @Nullable Long perDay, @Nullable Long approvalAbove, @Nullable Long depositApprovalAbove)
+        implements Command {
+    }
+
+    /**
+     * Begins a withdrawal, whose id is the subject. The count is 1 if it was settled.
+     *
+     * @param addressId    0 for none, only in a demo
+     * @param settleAtOnce whether to settle it unless it is held
+     */
+    record Withdraw(UUID idempotencyId, UUID userId, int assetId, long amount, long addressId, boolean settleAtOnce)
+        implements Command {
+    }
+
+    /**
+     * Moves money to a user. Outside the caller's family it needs an address and counts towards the daily limit.
+     *
+     * @param isPlay whether a demo skips these rules
+     */
+    record Transfer(UUID idempotencyId, UUID userId, UUID toUserId, int assetId, long amount, boolean isPlay)
+        implements Command {
+    }
+
+    /** Approves a pending withdrawal. */
+    record Approve(long withdrawalId, UUID operatorId) implements Command {
+    }
+
+    /**
+     * Settles or rejects a pending withdrawal.
+     *
+     * @param isPlay whether a demo may settle one without an address
+     */
+    record Finish(long withdrawalId, boolean isSettled, boolean isPlay) implements Command {
+    }
+
+    /** Lets one gateway tell the wallet service of a withdrawal that may be paid. The count is the number of the attempt. */
+    record BeginReport(long withdrawalId) implements Command {
+    }
+
+    /** Ends an attempt: with the pause until the next one, or without if the wallet service has confirmed. */
+    record EndReport(long withdrawalId, @Nullable Long pauseMs) implements Command {
+    }
+
+    /** Ends the pause of withdrawals that follows a restore. */
+    record ResumeWithdrawals() implements Command {
+    }
+
+    /**
+     * Credits a deposit, or pays out of the collected fees. The count is the number of operators who are still needed.
+     *
+     * @param plain the reference without the differences of spelling
+     */
+    record Pay(
+        UUID idempotencyId, boolean isOfFees, UUID userId, int assetId, long amount, String reference, String plain,
+        UUID operatorId) implements Command {
+        /** The {@link Row.Spelling#kind}. */
+        public static String kind(final boolean isOfFees) {
+            return isOfFees ? "fees" : "custody";
+        }
+    }
+
+    /** Proposes or approves a credit, or a debit with a negative amount. The count is as for {@link Pay}. */
+    record Correct(UUID idempotencyId, UUID userId, int assetId, long amount, String reason, String reference, UUID operatorId)
+        implements Command {
+    }
+
+    /** Adds a request to the audit log. The subject is the id of the entry. */
+    record BeginAudit(
+        @Nullable UUID userId, @Nullable String apiKey, String address, String action, @Nullable String subject, String request)
+        implements Command {
+    }
+
+    /** Adds the outcome to an entry of the audit log. */
+    record EndAudit(long entryId, String outcome, @Nullable String before) implements Command {
+    }
+}

@@ -1,0 +1,49 @@
+package io.bourse.accounts.data;
+
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.UUID;
+
+/**
+ * The ways to find a {@link Row}. A path is the code of an index and its parts, which each row names in {@link Row#paths}. Paths
+ * sort by their parts; texts sort by length first. The codes never change.
+ */
+public enum Index {
+    STATUS(1), COUNTERS(2), USER(3), KEY(4), FACTOR(5), PASSKEY(6), CHALLENGE(7), RECOVERY_CODE(8), SESSION(9), ADDRESS(10),
+    LIMIT(11), TARGET(12), APPROVAL(13), REFERENCE(14), SPELLING(15), DEPOSIT_APPROVAL(16), CORRECTION(17), AUDIT_ENTRY(18),
+    AUDIT_OUTCOME(19), ERASURE(20),
+    // From here on, further paths of rows that have one above.
+    USER_BY_NAME(64), SUB_ACCOUNT(65), OPERATOR(66), KEY_OF_USER(67), PASSKEY_OF_USER(68), SESSION_OF_USER(69),
+    TARGET_OF_USER(70), TARGET_BY_WITHDRAWAL(71), EXPIRY(72);
+
+    private final int code;
+
+    Index(final int code) {
+        this.code = code;
+    }
+
+    /** The path of these parts: UUIDs, texts, byte arrays, longs and instants. */
+    public byte[] path(final Object... parts) {
+        final ByteArrayOutputStream path = new ByteArrayOutputStream();
+        path.write(code);
+        for (final Object part : parts) {
+            path.writeBytes(bytes(part));
+        }
+        return path.toByteArray();
+    }
+
+    private static byte[] bytes(final Object part) {
+        return switch (part) {
+            case final UUID id -> ByteBuffer.allocate(2 * Long.BYTES)
+                .putLong(id.getMostSignificantBits()).putLong(id.getLeastSignificantBits()).array();
+            case final Long number -> ByteBuffer.allocate(Long.BYTES).putLong(number ^ Long.MIN_VALUE).array();
+            case final Instant time -> bytes(Codec.micros(time));
+            case final String text -> bytes(text.getBytes(StandardCharsets.UTF_8));
+            case final byte[] bytes ->
+                ByteBuffer.allocate(Short.BYTES + bytes.length).putShort((short) bytes.length).put(bytes).array();
+            default -> throw new IllegalArgumentException("no part of a path: " + part.getClass());
+        };
+    }
+}

@@ -1,0 +1,47 @@
+package io.bourse.accounts.data;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import java.util.List;
+
+/** A record that {@link Codec} writes. Logs keep it for ever, so a component is only ever added, at the end. */
+public sealed interface Message permits Row, Command, Message.Find, Message.Page, Message.Standing {
+    /** Longest encoded command or page, in bytes. With its headers it fits into one message of the cluster. */
+    int LENGTH_MAX = 7_000;
+
+    /** Marks a component that may be null. */
+    @Retention(RetentionPolicy.RUNTIME)
+    @Target(ElementType.RECORD_COMPONENT)
+    @interface Nullable {
+    }
+
+    /**
+     * Asks for rows in the order of their paths.
+     *
+     * @param path        a whole path of an {@link Index}, or its first parts
+     * @param after       {@link Page#next} of the page before
+     * @param isWithOwner whether to add the user of the first row
+     */
+    record Find(byte[] path, @Nullable byte[] after, boolean isWithOwner) implements Message {
+    }
+
+    /**
+     * The answer to a {@link Find}.
+     *
+     * @param isOpen whether the users of earlier releases were imported; until then there are no rows
+     * @param next   null on the last page
+     */
+    record Page(boolean isOpen, List<Row> rows, @Nullable byte[] next, @Nullable Row.User owner, @Nullable Standing standing)
+        implements Message {
+    }
+
+    /**
+     * What the engine knows about the account of a user.
+     *
+     * @param masterAccountId the master of a sub-account, otherwise the account itself
+     */
+    record Standing(boolean isFrozen, boolean isTradingBlocked, long masterAccountId) implements Message {
+    }
+}

@@ -1,0 +1,42 @@
+package io.bourse.accounts.data;
+
+/**
+ * Why the rules of accounts refuse a {@link Command}. Its result has the code NOT_AUTHORISED and the position in this list as
+ * the count, so values are only added at the end.
+ */
+public enum Refusal {
+    /** The import has not ended, or an import comes after its end. */
+    NOT_OPEN,
+    /** The members hold too many rows, and this user has more than its share. */
+    STORE_FULL,
+    UNKNOWN_USER,
+    /** The id of a user, key or session, or a passkey, is in use. */
+    ALREADY_KNOWN,
+    USERNAME_TAKEN,
+    /** The user has as many keys, passkeys, addresses or recent withdrawals as a user may have. */
+    TOO_MANY,
+    /** There is no such key, session or passkey of this user. */
+    UNKNOWN,
+    /** The code or challenge is wrong or was used before, or the session epoch is over. */
+    USED,
+    /** Operators and sub-accounts have no sub-accounts. */
+    NO_MASTER,
+    UNKNOWN_ADDRESS,
+    ADDRESS_TOO_NEW,
+    DAILY_LIMIT,
+    /** Two operators have not approved the withdrawal, or a transfer is too large to go without them. */
+    APPROVAL_NEEDED,
+    /** The withdrawal needs no approval, or no further one. */
+    NO_APPROVAL_NEEDED,
+    /** The withdrawal is from before addresses, and can only be rejected. */
+    NO_ADDRESS,
+    /** The owner of the withdrawal is frozen. */
+    FROZEN,
+    /** The withdrawal is not to be reported now. */
+    NOT_DUE,
+    OTHER_SPELLING,
+    /** The reference belongs to another account. */
+    OTHER_USER,
+    /** Only a frozen trader without money can be erased. */
+    NOT_ERASABLE
+}

@@ -1,0 +1,358 @@
+package io.bourse.accounts.data;
+
+import java.text.Normalizer;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.UUID;
+
+/**
+ * A fact about users or custody. The state consists of rows, a snapshot lists them, and an event carries one. The components
+ * are named like the columns of its table in PostgreSQL. Assets are symbols, amounts are minor units.
+ */
+public sealed interface Row extends Message {
+    /** The paths that lead to it. The first one identifies it. */
+    List<byte[]> paths();
+
+    /** The user who owns it; null for none. */
+    default UUID userId() {
+        return null;
+    }
+
+    /** Whether the members hold it. Other rows only pass through the log into the history. */
+    default boolean isHeld() {
+        return true;
+    }
+
+    /** When the members drop it; null for never. */
+    default Instant expires() {
+        return null;
+    }
+
+    /** Whether the history keeps it when it has expired. */
+    default boolean isHistory() {
+        return true;
+    }
+
+    /**
+     * There is one.
+     *
+     * @param opened            when the import ended; null before
+     * @param withdrawalsPaused time of a restore that no operator has checked yet
+     */
+    record Status(int id, @Nullable Instant opened, @Nullable Instant withdrawalsPaused) implements Row {
+        @Override
+        public List<byte[]> paths() {
+            return List.of(Index.STATUS.path());
+        }
+    }
+
+    /** There is one, and it is never published. */
+    record Counters(long lastAddressId, long lastEntryId) implements Row {
+        @Override
+        public List<byte[]> paths() {
+            return List.of(Index.COUNTERS.path());
+        }
+    }
+
+    /** A trader, a sub-account, or an operator, who has account 0. Sessions with another epoch have ended. */
+    record User(
+        UUID userId, @Nullable String username, @Nullable String usernameKey, @Nullable String passwordHash, long accountId,
+        String role, boolean demo, Instant created, int sessionEpoch, @Nullable UUID masterUserId,
+        @Nullable String subAccountName) implements Row {
+        /** The role of all who are not operators. */
+        public static final String TRADER = "USER";
+
+        /** The form by which usernames are compared. It depends on the JDK, so members get it with the command. */
+        public static String keyOf(final String username) {
+            return Normalizer.normalize(username, Normalizer.Form.NFKC).toLowerCase(Locale.ROOT);
+        }
+
+        @Override
+        public List<byte[]> paths() {
+            final List<byte[]> paths = new ArrayList<>(List.of(Index.USER.path(userId)));
+            if (usernameKey != null) {
+                paths.add(Index.USER_BY_NAME.path(usernameKey));
+            }
+            if (masterUserId != null && subAccountName != null) {
+                paths.add(Index.SUB_ACCOUNT.path(masterUserId, subAccountName));
+            }
+            if (accountId == 0) {
+                paths.add(Index.OPERATOR.path(userId));
+            }
+            return paths;
+        }
+    }
+
+    /** An API key. Its secret, or public key, is encrypted with the master key, which members do not have. */
+    record Key(
+        String apiKey, UUID userId, byte[] secretNonce, byte[] secretCiphertext, Instant created, @Nullable Instant revoked,
+        String name, List<String> scopes, @Nullable Instant expires, String algorithm, List<String> addresses, int listenEpoch)
+        implements Row {
+        /** Maximum number of valid keys of a user. */
+        public static final int PER_USER_MAX = 30;
+
+        @Override
+        public List<byte[]> paths() {
+            return List.of(Index.KEY.path(apiKey), Index.KEY_OF_USER.path(userId, created, apiKey));
+        }
+
+        @Override
+        public boolean isHeld() {
+            return revoked == null;
+        }
+    }
+
+    /** The encrypted secret of an authenticator app, and the last period whose code was used. */
+    record Factor(UUID userId, byte[] secretNonce, byte[] secretCiphertext, long lastStep, Instant created) implements Row {
+        @Override
+        public List<byte[]> paths() {
+            return List.of(Index.FACTOR.path(userId));
+        }
+    }
+
+    /** A credential of Web Authentication. */
+    record Passkey(
+        byte[] credentialId, UUID passkeyId, UUID userId, String name, String origin, byte[] credentialData, long signCount,
+        Instant created, @Nullable Instant used) implements Row {
+        /** Maximum number of passkeys of a user. */
+        public static final int PER_USER_MAX = 20;
+
+        @Override
+        public List<byte[]> paths() {
+            return List.of(Index.PASSKEY.path(credentialId), Index.PASSKEY_OF_USER.path(userId, created, passkeyId));
+        }
+    }
+
+    /** A challenge that a passkey has answered. */
+    record Challenge(String challenge, Instant used) implements Row {
+        /** Time in which gateways accept a challenge. */
+        public static final Duration LIFE = Duration.ofMinutes(5);
+
+        @Override
+        public List<byte[]> paths() {
+            return List.of(Index.CHALLENGE.path(challenge));
+        }
+
+        @Override
+        public Instant expires() {
+            return used.plus(LIFE.multipliedBy(2));
+        }
+
+        @Override
+        public boolean isHistory() {
+            return false;
+        }
+    }
+
+    /** An unused code that resets a password. */
+    record RecoveryCode(UUID userId, byte[] codeHash) implements Row {
+        /** Number of codes that a user gets. */
+        public static final int PER_USER_MAX = 5;
+
+        @Override
+        public List<byte[]> paths() {
+            return List.of(Index.RECOVERY_CODE.path(userId, codeHash));
+        }
+    }
+
+    /** A log-in. */
+    record Session(
+        byte[] tokenHash, UUID sessionId, UUID userId, int sessionEpoch, String address, String client, Instant opened,
+        Instant used) implements Row {
+        /** Idle time after which it ends. */
+        public static final Duration IDLE = Duration.ofMinutes(15);
+        /** Maximum lifetime. */
+        public static final Duration LIFE = Duration.ofHours(12);
+        /** Maximum number of sessions of a user; another one ends the oldest. */
+        public static final int PER_USER_MAX = 20;
+
+        @Override
+        public List<byte[]> paths() {
+            return List.of(Index.SESSION.path(tokenHash), Index.SESSION_OF_USER.path(userId, opened, sessionId));
+        }
+
+        @Override
+        public Instant expires() {
+            return opened.plus(LIFE).isBefore(used.plus(IDLE)) ? opened.plus(LIFE) : used.plus(IDLE);
+        }
+
+        @Override
+        public boolean isHistory() {
+            return false;
+        }
+    }
+
+    /** A destination to which a user may send an asset from {@code usable} on. */
+    record Address(
+        long addressId, UUID userId, String asset, String address, String name, Instant created, Instant usable,
+        @Nullable Instant removed) implements Row {
+        /** Maximum number of addresses of a user. */
+        public static final int PER_USER_MAX = 50;
+        /** Begins the address of another user of this exchange. The user id follows. */
+        public static final String OF_USER = "user:";
+
+        @Override
+        public List<byte[]> paths() {
+            return List.of(Index.ADDRESS.path(userId, addressId));
+        }
+
+        @Override
+        public boolean isHeld() {
+            return removed == null;
+        }
+    }
+
+    /**
+     * The limits of an asset; null for none.
+     *
+     * @param perDay               maximum that one user may send out in 24 hours
+     * @param approvalAbove        a larger withdrawal needs two operators
+     * @param depositApprovalAbove a larger deposit needs two operators
+     */
+    record Limit(String asset, @Nullable Long perDay, @Nullable Long approvalAbove, @Nullable Long depositApprovalAbove)
+        implements Row {
+        @Override
+        public List<byte[]> paths() {
+            return List.of(Index.LIMIT.path(asset));
+        }
+    }
+
+    /**
+     * A withdrawal to an address, or a transfer to another user. Members hold it while it is pending or counts towards the
+     * daily limit.
+     *
+     * @param nextReport   from when on the wallet service is told again; null when it has confirmed
+     * @param withdrawalId null for a transfer
+     * @param status       {@link #PENDING}, {@link #SETTLED} or {@link #REJECTED}
+     */
+    record Target(
+        UUID idempotencyId, UUID userId, long addressId, String asset, long amount, Instant requested, boolean needsApproval,
+        int reportAttempts, @Nullable Instant nextReport, @Nullable Long withdrawalId, String status) implements Row {
+        public static final String PENDING = "PENDING";
+        public static final String SETTLED = "SETTLED";
+        public static final String REJECTED = "REJECTED";
+        /** Time for which it counts towards the daily limit. */
+        public static final Duration COUNTED = Duration.ofDays(1);
+        /** Maximum number that members hold for a user. */
+        public static final int PER_USER_MAX = 2_000;
+
+        @Override
+        public List<byte[]> paths() {
+            final byte[] own = Index.TARGET.path(idempotencyId);
+            final byte[] ofUser = Index.TARGET_OF_USER.path(userId, asset, idempotencyId);
+            return withdrawalId == null ? List.of(own, ofUser)
+                : List.of(own, ofUser, Index.TARGET_BY_WITHDRAWAL.path(withdrawalId));
+        }
+
+        @Override
+        public Instant expires() {
+            return status.equals(PENDING) ? null : requested.plus(COUNTED);
+        }
+    }
+
+    /** An operator's approval of a {@link Target}. */
+    record Approval(UUID idempotencyId, UUID userId, Instant approved) implements Row {
+        /** Number of different operators who have to agree. */
+        public static final int NEEDED = 2;
+        /** Time in which the other operator has to agree. */
+        public static final Duration LIFE = Duration.ofDays(30);
+
+        @Override
+        public List<byte[]> paths() {
+            return List.of(Index.APPROVAL.path(idempotencyId, userId));
+        }
+
+        @Override
+        public Instant expires() {
+            return approved.plus(LIFE);
+        }
+    }
+
+    /** The only account to which a deposit or a payment of fees with this id may go. */
+    record Reference(UUID idempotencyId, long accountId) implements Row {
+        @Override
+        public List<byte[]> paths() {
+            return List.of(Index.REFERENCE.path(idempotencyId));
+        }
+    }
+
+    /** Of all references with the same plain form, the only one that is accepted. */
+    record Spelling(String kind, String asset, String plain, String reference) implements Row {
+        @Override
+        public List<byte[]> paths() {
+            return List.of(Index.SPELLING.path(kind, asset, plain));
+        }
+    }
+
+    /** An operator has sent a large deposit with this amount. */
+    record DepositApproval(UUID idempotencyId, long amount, UUID userId, Instant approved) implements Row {
+        @Override
+        public List<byte[]> paths() {
+            return List.of(Index.DEPOSIT_APPROVAL.path(idempotencyId, amount, userId));
+        }
+
+        @Override
+        public Instant expires() {
+            return approved.plus(Approval.LIFE);
+        }
+    }
+
+    /** A credit, or with a negative amount a debit. It is executed when a second operator approves it. */
+    record Correction(
+        UUID idempotencyId, long accountId, String asset, long amount, String reason, String reference, UUID proposedBy,
+        Instant proposed, @Nullable UUID approvedBy, @Nullable Instant approved) implements Row {
+        @Override
+        public List<byte[]> paths() {
+            return List.of(Index.CORRECTION.path(idempotencyId));
+        }
+
+        @Override
+        public Instant expires() {
+            return approved == null ? proposed.plus(Approval.LIFE) : null;
+        }
+    }
+
+    /** A request in the audit log; {@code request} is JSON. */
+    record AuditEntry(
+        long entryId, Instant time, @Nullable UUID userId, @Nullable String apiKey, String address, String action,
+        @Nullable String subject, String request) implements Row {
+        @Override
+        public List<byte[]> paths() {
+            return List.of(Index.AUDIT_ENTRY.path(entryId));
+        }
+
+        @Override
+        public boolean isHeld() {
+            return false;
+        }
+    }
+
+    /** What came of an {@link AuditEntry}; {@code before} is JSON. */
+    record AuditOutcome(long entryId, Instant time, String outcome, @Nullable String before) implements Row {
+        @Override
+        public List<byte[]> paths() {
+            return List.of(Index.AUDIT_OUTCOME.path(entryId));
+        }
+
+        @Override
+        public boolean isHeld() {
+            return false;
+        }
+    }
+
+    /** Tells the history to erase the personal data of a user. */
+    record Erasure(UUID userId, Instant erased) implements Row {
+        @Override
+        public List<byte[]> paths() {
+            return List.of(Index.ERASURE.path(userId));
+        }
+
+        @Override
+        public boolean isHeld() {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,104 @@
+package io.bourse.accounts;
+
+import io.bourse.accounts.data.Codec;
+import io.bourse.accounts.data.Command;
+import io.bourse.accounts.data.Index;
+import io.bourse.accounts.data.Message;
+import io.bourse.accounts.data.Refusal;
+import io.bourse.accounts.data.Row;
+import io.bourse.engine.AccountBlock;
+import io.bourse.engine.CommandHeader;
+import io.bourse.engine.CommandResult;
+import io.bourse.engine.Engine;
+import io.bourse.engine.EngineLimits;
+import io.bourse.engine.EngineListener;
+import io.bourse.engine.ExchangeKind;
+import io.bourse.engine.RejectReason;
+
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+
+/** The rules of accounts on a real engine with the asset A, and a clock that the test sets. */
+public final class Bench {
+    public static final int ASSET = 1;
+    private static final EngineListener DEAF = (EngineListener) Proxy.newProxyInstance(
+        EngineListener.class.getClassLoader(), new Class<?>[] {EngineListener.class}, (proxy, method, arguments) -> null);
+
+    public final Engine engine = new Engine(EngineLimits.defaults(), DEAF);
+    /** The rows of all events, except removals. */
+    public final List<Row> published = new ArrayList<>();
+    public long nowNs = Duration.ofDays(20_000).toNanos();
+    public Accounts accounts;
+    public CommandResult result;
+    private final CommandHeader header = new CommandHeader();
+    private final long lengthMax;
+
+    /** It is not open yet. */
+    public Bench(final long lengthMax) {
+        this.lengthMax = lengthMax;
+        accounts = empty();
+        header.gatewayId = 1;
+        header.timestampNs = nowNs;
+        engine.gatewayLogon(header, 1);
+        engine.accounts().declareExchangeKind(next(), ExchangeKind.REAL.code());
+        engine.markets().defineAsset(next(), 'A', 0, 0);
+    }
+
+    public static Bench open() {
+        final Bench bench = new Bench(Accounts.LENGTH_MAX);
+        bench.run(new Command.Open());
+        return bench;
+    }
+
+    public CommandHeader next() {
+        header.inSequence++;
+        header.timestampNs = nowNs;
+        return header;
+    }
+
+    /** Returns OK, or the name of the refusal or reject. */
+    public String run(final Command command) {
+        result = accounts.execute(next(), Codec.encode(command));
+        return result.rejectReason == null ? "OK"
+            : result.rejectReason == RejectReason.NOT_AUTHORISED ? Refusal.values()[result.count].name()
+                : result.rejectReason.name();
+    }
+
+    /** The rows of the first page. */
+    public List<Row> find(final Index index, final Object... parts) {
+        final byte[] page = accounts.find(Codec.encode(new Message.Find(index.path(parts), null, false)), nowNs);
+        return Codec.decode(page, Message.Page.class).rows();
+    }
+
+    public void pass(final Duration time) {
+        nowNs += time.toNanos();
+    }
+
+    public UUID user(final int number, final String role) {
+        final UUID userId = new UUID(1, number);
+        run(new Command.CreateUser(userId, "User" + number, "user" + number, "hash", role, false, null));
+        return userId;
+    }
+
+    public void block(final long accountId, final AccountBlock block) {
+        engine.accounts().blockAccount(next(), accountId, block.code());
+    }
+
+    /** Goes on with a state that was loaded from the rows, as a member does after a restart. */
+    public void restart() {
+        final Accounts loaded = empty();
+        accounts.accept(loaded::load);
+        accounts = loaded;
+    }
+
+    private Accounts empty() {
+        return new Accounts(engine, lengthMax, (row, isRemoved) -> {
+            if (!isRemoved) {
+                published.add(Codec.decode(row, Row.class));
+            }
+        });
+    }
+}
