@@ -10,6 +10,7 @@
   <properties><forkCount>2</forkCount></properties>
 
   <dependencies>
+    <dependency><groupId>io.bourse</groupId><artifactId>bourse-accounts</artifactId></dependency>
     <dependency><groupId>io.bourse</groupId><artifactId>bourse-engine</artifactId></dependency>
     <dependency><groupId>io.bourse</groupId><artifactId>bourse-sbe-schema</artifactId></dependency>
     <dependency><groupId>io.aeron</groupId><artifactId>aeron-cluster</artifactId></dependency>

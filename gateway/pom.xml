@@ -10,6 +10,7 @@
   <properties><forkCount>2</forkCount></properties>
 
   <dependencies>
+    <dependency><groupId>io.bourse</groupId><artifactId>bourse-accounts</artifactId></dependency>
     <dependency><groupId>io.bourse</groupId><artifactId>bourse-client</artifactId></dependency>
     <dependency><groupId>io.bourse</groupId><artifactId>bourse-market-data</artifactId></dependency>
     <dependency><groupId>io.bourse</groupId><artifactId>bourse-persistence</artifactId></dependency>
@@ -22,6 +23,9 @@
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport-native-epoll</artifactId><classifier>linux-aarch_64</classifier></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>com.webauthn4j</groupId><artifactId>webauthn4j-core</artifactId></dependency>
+    <dependency><groupId>com.password4j</groupId><artifactId>password4j</artifactId></dependency>
+    <dependency><groupId>com.eatthepath</groupId><artifactId>java-otp</artifactId></dependency>
+    <dependency><groupId>commons-codec</groupId><artifactId>commons-codec</artifactId></dependency>
     <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>org.quickfixj</groupId><artifactId>quickfixj-core</artifactId></dependency>
@@ -36,4 +40,15 @@
     <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.bourse</groupId><artifactId>bourse-testing</artifactId></dependency>
   </dependencies>
+
+  <profiles>
+    <profile>
+      <!-- ./bourse up builds without tests, and then this jar does not exist. -->
+      <id>bench</id>
+      <activation><property><name>maven.test.skip</name><value>!true</value></property></activation>
+      <dependencies>
+        <dependency><groupId>io.bourse</groupId><artifactId>bourse-accounts</artifactId><type>test-jar</type><scope>test</scope></dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

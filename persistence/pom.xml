@@ -10,6 +10,7 @@
   <properties><forkCount>2</forkCount></properties>
 
   <dependencies>
+    <dependency><groupId>io.bourse</groupId><artifactId>bourse-accounts</artifactId></dependency>
     <dependency><groupId>io.bourse</groupId><artifactId>bourse-client</artifactId></dependency>
     <dependency><groupId>org.jooq</groupId><artifactId>jooq</artifactId></dependency>
     <dependency><groupId>jakarta.xml.bind</groupId><artifactId>jakarta.xml.bind-api</artifactId><scope>provided</scope></dependency>
@@ -18,9 +19,6 @@
     <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId></dependency>
     <dependency><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId></dependency>
     <dependency><groupId>blue.strategic.parquet</groupId><artifactId>parquet-floor</artifactId></dependency>
-    <dependency><groupId>com.password4j</groupId><artifactId>password4j</artifactId></dependency>
-    <dependency><groupId>com.eatthepath</groupId><artifactId>java-otp</artifactId></dependency>
-    <dependency><groupId>commons-codec</groupId><artifactId>commons-codec</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>

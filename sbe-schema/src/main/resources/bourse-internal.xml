@@ -43,6 +43,12 @@
       <type name="reserved" primitiveType="int32"/>
     </composite>
 
+    <composite name="bytes" description="A message of the module accounts, see io.bourse.accounts.data.Codec">
+      <type name="length" primitiveType="uint16"/>
+      <type name="varData" primitiveType="uint8" length="0"/>
+    </composite>
+    <type name="rowPiece" primitiveType="uint8" length="124"/>
+
     <composite name="packed2" description="Up to 18 characters">
       <type name="word0" primitiveType="int64"/>
       <type name="word1" primitiveType="int64"/>
@@ -496,6 +502,10 @@
     <field name="rules" id="3" type="instrumentRules" description="The null value keeps a rule"/>
     <field name="instrumentId" id="4" type="int32"/>
   </sbe:message>
+  <sbe:message name="AccountsCommand" id="63" description="Changes users or custody. An operator's tool sends it as gateway 0, without a sequence number">
+    <field name="header" id="1" type="commandHeader"/>
+    <data name="command" id="2" type="bytes"/>
+  </sbe:message>
 
   <!-- ======== queries: through the log, so that they see everything acknowledged before; change nothing ======== -->
 
@@ -521,6 +531,10 @@
   </sbe:message>
   <sbe:message name="QueryExchangeKind" id="35" description="Not answered while a member of 0.8 leads">
     <field name="header" id="1" type="commandHeader"/>
+  </sbe:message>
+  <sbe:message name="QueryAccounts" id="36" description="Reads rows of users or custody. Not answered while a member of 0.8 leads">
+    <field name="header" id="1" type="commandHeader"/>
+    <data name="find" id="2" type="bytes"/>
   </sbe:message>
 
   <!-- ======== messages of other principals: attributed to the session, not sequenced, not answered ======== -->
@@ -622,6 +636,14 @@
   <sbe:message name="ExchangeKindReply" id="56">
     <field name="correlationId" id="1" type="int64"/>
     <field name="kind" id="2" type="ExchangeKind"/>
+  </sbe:message>
+  <sbe:message name="AccountsReply" id="57" description="To a QueryAccounts, and to the AccountsCommand of an operator's tool">
+    <field name="correlationId" id="1" type="int64"/>
+    <field name="eventSequence" id="2" type="int64"/>
+    <field name="subjectId" id="3" type="int64"/>
+    <field name="count" id="4" type="int32"/>
+    <field name="resultCode" id="5" type="ResultCode"/>
+    <data name="page" id="6" type="bytes"/>
   </sbe:message>
 
   <!-- ======== events: recorded in packets, one or more for a command; each by itself in the egress answer ======== -->
@@ -966,6 +988,14 @@
     <field name="header" id="1" type="eventHeader"/>
     <field name="maxPriceTicks" id="2" type="int64"/>
     <field name="instrumentId" id="3" type="int32"/>
+  </sbe:message>
+  <sbe:message name="RowChanged" id="133" description="A piece of a row of users or custody; its pieces are consecutive. Only by the rules of 0.9">
+    <field name="header" id="1" type="eventHeader"/>
+    <field name="isFirst" id="2" type="uint8"/>
+    <field name="isLast" id="3" type="uint8"/>
+    <field name="isRemoved" id="4" type="uint8"/>
+    <field name="length" id="5" type="uint8" description="Bytes of the piece that are used"/>
+    <field name="piece" id="6" type="rowPiece"/>
   </sbe:message>
   <sbe:message name="CommandResult" id="120" description="Ends every sequenced command, accepted or rejected: exactly one, always last">
     <field name="header" id="1" type="eventHeader"/>

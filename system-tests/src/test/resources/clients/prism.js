@@ -131,6 +131,9 @@ const tests = {
     await api['POST /api/v1/admin/users/{id}/deposit']({ id, asset: 'SOL', quantity: '1', reference: login.username }, operator);
     await api['POST /api/v1/admin/users/{id}/settings'](
       { id, trade_group: 0, fee_tier: 0, max_open_orders: 0, max_open_notional: 0 }, operator);
+    await api['POST /api/v1/admin/users/{id}/corrections'](
+      { id, direction: 'DEBIT', asset: 'SOL', quantity: '1', reason: 'sent twice', reference: login.username }, operator);
+    assert((await api['GET /api/v1/admin/corrections']({}, operator)).length > 0);
     await api['POST /api/v1/admin/users/{id}/password']({ id }, operator);
     await api['DELETE /api/v1/admin/users/{id}/keys']({ id }, operator);
     await api['POST /api/v1/admin/users/{id}/block']({ id, blocked: true }, operator);
@@ -146,6 +149,8 @@ const tests = {
     assert.equal((await api['GET /api/v1/admin/totals']({ asset: 'USDC' }, operator)).is_balanced, true);
     await api['GET /api/v1/admin/state']({}, operator);
     await api['GET /api/v1/admin/withdrawals']({}, operator);
+    await api['GET /api/v1/admin/withdrawal-pause']({}, operator);
+    await api['DELETE /api/v1/admin/withdrawal-pause']({}, operator);
     await api['GET /api/v1/admin/approvals']({}, operator);
     assert((await api['GET /api/v1/admin/withdrawal-limits']({}, operator)).length > 0);
     assert((await api['GET /api/v1/admin/audit']({}, operator)).length > 0);

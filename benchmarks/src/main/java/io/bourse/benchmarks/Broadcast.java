@@ -59,7 +59,8 @@ record Broadcast(int port, Consumer<String> publisher) {
         catalogue.onEvent(event, 0, event.capacity());
         final StreamHub hub = new StreamHub(loops);
         final CompatibleStreams streams = new CompatibleStreams(
-            new Services(null, null, null, null, catalogue, null, null, null, null, null, null, false, false, null, false, null),
+            new Services(null, null, null, null, null, null, catalogue, null, null, null, null, null, null, false, false, null,
+                false, null),
             hub::hasReaders, hub::onUpdate);
         final Origins origins = new Origins(Set.of(), true);
         final WebSocketServer sockets =

@@ -1,5 +1,6 @@
 package io.bourse.benchmarks;
 
+import io.bourse.accounts.Accounts;
 import io.bourse.engine.Engine;
 import io.bourse.engine.EngineLimits;
 import io.bourse.service.SnapshotRoundTrip;
@@ -30,6 +31,10 @@ final class CapacityCommand implements Callable<Integer> {
 
     @Option(names = "--accounts", defaultValue = "100000", description = "Default: ${DEFAULT-VALUE}.")
     private int accounts;
+
+    @Option(names = "--users", defaultValue = "0",
+        description = "Users with a name, a password and a key, in addition to the accounts. Default: ${DEFAULT-VALUE}.")
+    private int users;
 
     @Option(
         names = "--ended-between", defaultValue = "0",
@@ -69,9 +74,12 @@ final class CapacityCommand implements Callable<Integer> {
         final Engine engine = new LargeExchange(instruments, accounts, orders, endedBetween, !nameless).engine();
         out.printf("%,d resting orders over %,d instruments, %,d accounts: %,d MiB of heap%n", engine.openOrderCount(),
             engine.instrumentCount(), engine.accountCount(), (usedBytes() - before) / MEBIBYTE);
+        final long withoutUsers = usedBytes();
+        final Accounts withUsers = ManyUsers.of(engine, users);
+        out.printf("%,d users with a key each: %,d MiB of heap%n", users, (usedBytes() - withoutUsers) / MEBIBYTE);
         final double[] seconds = new double[runs];
         for (int i = 0; i < runs; i++) {
-            seconds[i] = trip.take(engine) / NANOS_PER_SECOND;
+            seconds[i] = trip.take(engine, withUsers) / NANOS_PER_SECOND;
             out.printf("snapshot %.2f s, %,d MiB%n", seconds[i], trip.length() / MEBIBYTE);
             out.flush();
         }
@@ -82,7 +90,8 @@ final class CapacityCommand implements Callable<Integer> {
         final double[] seconds = new double[runs];
         for (int i = 0; i < runs; i++) {
             System.gc();
-            seconds[i] = trip.restore(new Engine(EngineLimits.defaults(), LargeExchange.DEAF)) / NANOS_PER_SECOND;
+            final Engine engine = new Engine(EngineLimits.defaults(), LargeExchange.DEAF);
+            seconds[i] = trip.restore(engine, ManyUsers.of(engine, 0)) / NANOS_PER_SECOND;
             out.printf("restore %.2f s%n", seconds[i]);
             out.flush();
         }

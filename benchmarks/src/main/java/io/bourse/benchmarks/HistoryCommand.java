@@ -186,7 +186,7 @@ final class HistoryCommand implements Callable<Integer> {
             DatabaseExport.write(source, full);
             step("full backup, " + Files.size(full) / MEBIBYTE + " MiB");
             beginNs = System.nanoTime();
-            DatabaseExport.writeUsers(source, users);
+            DatabaseExport.writeHeader(source, users);
             step("incremental backup");
             beginNs = System.nanoTime();
             DatabaseExport.verify(full);

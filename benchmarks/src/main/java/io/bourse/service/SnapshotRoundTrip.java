@@ -11,6 +11,7 @@ import io.aeron.archive.client.AeronArchive;
 import io.aeron.archive.codecs.SourceLocation;
 import io.aeron.archive.status.RecordingPos;
 import io.aeron.driver.MediaDriver;
+import io.bourse.accounts.Accounts;
 import io.bourse.engine.Engine;
 import io.bourse.media.EmbeddedDriver;
 import org.agrona.CloseHelper;
@@ -71,7 +72,7 @@ public final class SnapshotRoundTrip implements AutoCloseable {
      * Takes a snapshot and waits until it is recorded. Returns the duration in ns, during which a member processes no
      * commands.
      */
-    public long take(final Engine engine) {
+    public long take(final Engine engine, final Accounts accounts) {
         try (ExclusivePublication publication = archive.context().aeron().addExclusivePublication(CHANNEL, STREAM_ID)) {
             archive.startRecording(CHANNEL + "|session-id=" + publication.sessionId(), STREAM_ID, SourceLocation.LOCAL);
             final CountersReader counters = archive.context().aeron().countersReader();
@@ -84,7 +85,7 @@ public final class SnapshotRoundTrip implements AutoCloseable {
             final EventStream stream = new EventStream(null);
             final EventPublisher events = new EventPublisher(stream, new Egress(null));
             final long begun = System.nanoTime();
-            new SnapshotPublisher(publication, idleStrategy).publish(engine, events, stream);
+            new SnapshotPublisher(publication, idleStrategy).publish(engine, accounts, events, stream);
             length = publication.position();
             while (counters.getCounterValue(counterId) < length) {
                 idleStrategy.idle();
@@ -99,7 +100,7 @@ public final class SnapshotRoundTrip implements AutoCloseable {
     }
 
     /** Loads the snapshot into an empty engine and verifies its hash. Returns the duration in ns. */
-    public long restore(final Engine engine) {
+    public long restore(final Engine engine, final Accounts accounts) {
         final long begun = System.nanoTime();
         final long sessionId = archive.startReplay(recordingId, 0, length, CHANNEL, REPLAY_STREAM_ID);
         try (Subscription subscription = archive.context().aeron().addSubscription(
@@ -107,7 +108,7 @@ public final class SnapshotRoundTrip implements AutoCloseable {
             while (subscription.imageCount() == 0) {
                 idleStrategy.idle();
             }
-            new SnapshotLoader(subscription.imageAtIndex(0), idleStrategy).load(engine);
+            new SnapshotLoader(subscription.imageAtIndex(0), idleStrategy).load(engine, accounts);
         }
         return System.nanoTime() - begun;
     }

@@ -9,8 +9,14 @@ import io.aeron.exceptions.TimeoutException;
 import io.aeron.logbuffer.Header;
 import io.bourse.config.ClusterEndpoints;
 import io.bourse.config.PrincipalKey;
+import io.bourse.schema.AccountsCommandEncoder;
+import io.bourse.schema.AccountsReplyDecoder;
+import io.bourse.schema.MessageHeaderDecoder;
+import io.bourse.schema.MessageHeaderEncoder;
+import io.bourse.schema.QueryAccountsEncoder;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
@@ -51,6 +57,9 @@ public final class ClusterOperator implements AutoCloseable {
     private final AeronConnection connection;
     private final ClusterEndpoints endpoints;
     private final PrincipalKey key;
+    private final ExpandableArrayBuffer request = new ExpandableArrayBuffer();
+    private final Answers accountsAnswers = new Answers();
+    private AeronCluster accountsSession;
 
     private ClusterOperator(final AeronConnection connection, final ClusterEndpoints endpoints, final PrincipalKey key) {
         this.connection = connection;
@@ -114,9 +123,53 @@ public final class ClusterOperator implements AutoCloseable {
         }
     }
 
+    /**
+     * Queries users or custody; the module {@code accounts} encodes it.
+     *
+     * @throws IllegalStateException if no leader answers; one of release 0.8 never does
+     */
+    public AccountsReply queryAccounts(final byte[] find) {
+        final QueryAccountsEncoder query = new QueryAccountsEncoder().wrapAndApplyHeader(request, 0, new MessageHeaderEncoder());
+        query.header().correlationId(++accountsAnswers.awaited);
+        return ask(query.putFind(find, 0, find.length).limit());
+    }
+
+    /**
+     * Changes users or custody. The command is sent once.
+     *
+     * @throws IllegalStateException if no leader answers; the command may have been executed
+     */
+    public AccountsReply changeAccounts(final byte[] command) {
+        final AccountsCommandEncoder change =
+            new AccountsCommandEncoder().wrapAndApplyHeader(request, 0, new MessageHeaderEncoder());
+        change.header().correlationId(++accountsAnswers.awaited);
+        return ask(change.putCommand(command, 0, command.length).limit());
+    }
+
     @Override
     public void close() {
+        CloseHelper.quietClose(accountsSession);
         connection.close();
+    }
+
+    private AccountsReply ask(final int length) {
+        accountsAnswers.reply = null;
+        try {
+            if (accountsSession == null) {
+                accountsSession = open(accountsAnswers);
+            }
+            if (await(() -> accountsSession.offer(request, 0, length) > 0) && await(() -> {
+                accountsSession.pollEgress();
+                return accountsAnswers.reply != null;
+            })) {
+                return accountsAnswers.reply;
+            }
+        } catch (final AeronException nobodyLeads) {
+            throw new IllegalStateException("no leader answers: " + nobodyLeads.getMessage(), nobodyLeads);
+        }
+        CloseHelper.quietClose(accountsSession);
+        accountsSession = null;
+        throw new IllegalStateException("the leader does not answer; it must be of release 0.9 or later");
     }
 
     private AeronCluster open(final Answers answers) {
@@ -154,16 +207,22 @@ public final class ClusterOperator implements AutoCloseable {
         return true;
     }
 
-    /** Receives the answers of the consensus module. The exchange service does not answer operator tools. */
+    /** Receives the answers of the consensus module, and the replies about users and custody. */
     private static final class Answers implements EgressListener {
         private AdminResponseCode code;
         private String message = "";
+        private long awaited;
+        private AccountsReply reply;
 
         @Override
         public void onMessage(
             final long clusterSessionId, final long timestamp, final DirectBuffer buffer, final int offset,
             final int length, final Header header) {
-            // Operator tools receive no messages of the service.
+            final AccountsReplyDecoder answer =
+                new AccountsReplyDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder());
+            if (answer.correlationId() == awaited) {
+                reply = AccountsReply.of(answer);
+            }
         }
 
         @Override

@@ -4,6 +4,7 @@ import io.bourse.schema.AuctionIndicatedDecoder;
 import io.bourse.schema.InstrumentChangedDecoder;
 import io.bourse.schema.InstrumentDefinedDecoder;
 import io.bourse.schema.InstrumentState;
+import io.bourse.schema.MarketSnapshotInstrumentDecoder;
 import io.bourse.wire.PackedAscii;
 
 import java.math.BigDecimal;
@@ -102,6 +103,17 @@ public record Instrument(
         return new Instrument(event.instrumentId(), PackedAscii.unpack(event.symbol().word0(), event.symbol().word1()),
             base, quote, event.tickQuoteUnits(), event.lotBaseUnits(), event.quoteUnitsPerTickLot(), event.maxPriceTicks(),
             event.state(), rules, null, null);
+    }
+
+    /** The instrument in a market snapshot. */
+    public static Instrument ofSnapshot(final MarketSnapshotInstrumentDecoder event, final Asset base, final Asset quote) {
+        final Announcement announcement =
+            event.announcedNs() == 0 ? null
+                : new Announcement(event.announcedNs(), InstrumentRule.decode(event.announcedRules()));
+        return new Instrument(event.instrumentId(), PackedAscii.unpack(event.symbol().word0(), event.symbol().word1()), base,
+            quote,
+            event.tickQuoteUnits(), event.lotBaseUnits(), event.quoteUnitsPerTickLot(), event.maxPriceTicks(), event.state(),
+            InstrumentRule.decode(event.rules()), announcement, null);
     }
 
     /** See {@link InstrumentRule#PRICE_STEP_TICKS}. */

@@ -1,5 +1,6 @@
 package io.bourse.service;
 
+import io.bourse.accounts.AccountsListener;
 import io.bourse.engine.Account;
 import io.bourse.engine.Asset;
 import io.bourse.engine.BalanceCause;
@@ -34,6 +35,7 @@ import io.bourse.schema.InstrumentStateChangedEncoder;
 import io.bourse.schema.MaxPriceChangedEncoder;
 import io.bourse.schema.OrderStatus;
 import io.bourse.schema.ResultCode;
+import io.bourse.schema.RowChangedEncoder;
 import io.bourse.schema.SessionBlockedEncoder;
 import io.bourse.schema.TransferAppliedEncoder;
 import io.bourse.schema.WithdrawalFinishedEncoder;
@@ -41,7 +43,7 @@ import io.bourse.schema.WithdrawalOutcome;
 import io.bourse.schema.WithdrawalRequestedEncoder;
 
 /** Encodes the engine's events as frames of the event stream; the state of {@link EventFrames} is part of the snapshot. */
-final class EventPublisher implements EngineListener {
+final class EventPublisher implements EngineListener, AccountsListener {
     private final GatewayLoggedOnEncoder gatewayLoggedOn = new GatewayLoggedOnEncoder();
     private final AssetDefinedEncoder assetDefined = new AssetDefinedEncoder();
     private final InstrumentDefinedEncoder instrumentDefined = new InstrumentDefinedEncoder();
@@ -61,6 +63,7 @@ final class EventPublisher implements EngineListener {
     private final TransferAppliedEncoder transferApplied = new TransferAppliedEncoder();
     private final InstrumentChangedEncoder instrumentChanged = new InstrumentChangedEncoder();
     private final AuctionIndicatedEncoder auctionIndicated = new AuctionIndicatedEncoder();
+    private final RowChangedEncoder rowChanged = new RowChangedEncoder();
     private final EventFrames frames;
     private final OrderEventPublisher orders;
     private final MarketSnapshotPublisher marketSnapshots;
@@ -366,6 +369,21 @@ final class EventPublisher implements EngineListener {
             .withdrawalId(withdrawalId).accountId(accountId).amount(amount).assetId(assetId)
             .outcome(settled ? WithdrawalOutcome.SETTLED : WithdrawalOutcome.REJECTED);
         frames.publish(false);
+    }
+
+    @Override
+    public void onRow(final byte[] row, final boolean isRemoved) {
+        final int pieceLength = RowChangedEncoder.pieceLength();
+        for (int start = 0; start < row.length; start += pieceLength) {
+            frames.head(rowChanged.wrapAndApplyHeader(frames.clear(), 0, frames.messageHeader()).header());
+            rowChanged
+                .isFirst((short) (start == 0 ? 1 : 0))
+                .isLast((short) (start + pieceLength >= row.length ? 1 : 0))
+                .isRemoved((short) (isRemoved ? 1 : 0))
+                .length((short) Math.min(pieceLength, row.length - start))
+                .putPiece(row, start, Math.min(pieceLength, row.length - start));
+            frames.publish(false);
+        }
     }
 
     @Override

@@ -24,6 +24,8 @@ import java.util.concurrent.TimeUnit;
 public final class ExchangeService implements ClusteredService, StateAuditListener {
     /** Version of the hashes that members compare. */
     public static final int HASH_VERSION = StateAudit.HASH_VERSION;
+    /** Correlation id of the timer event that a restore appends to the log. Those of real timers are log positions. */
+    public static final long RESTORED = -2;
 
     private static final long RECORDING_CHECK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
     /** Interval between requests for a snapshot that is due, in ns. A request fails if the leader is not ready. */
@@ -141,7 +143,7 @@ public final class ExchangeService implements ClusteredService, StateAuditListen
         try {
             events.onLogEntry(timestamp);
             timer.onTimerEvent(correlationId);
-            ingress.onTimer(timestamp, cluster.logPosition());
+            ingress.onTimer(correlationId, timestamp, cluster.logPosition());
             audit.onApplied(cluster.logPosition());
             timer.update(cluster, engine.nextDeadlineNs());
             snapshotSchedule.onLogEntry(cluster.logPosition(), timestamp);
@@ -154,8 +156,8 @@ public final class ExchangeService implements ClusteredService, StateAuditListen
     public void onTakeSnapshot(final ExclusivePublication snapshotPublication) {
         try {
             stream.awaitRecorded();
-            final long stateHash =
-                new SnapshotPublisher(snapshotPublication, cluster.idleStrategy()).publish(engine, events, stream);
+            final long stateHash = new SnapshotPublisher(snapshotPublication, cluster.idleStrategy())
+                .publish(engine, ingress.accounts(), events, stream);
             snapshotSchedule.onSnapshot(cluster.logPosition(), cluster.time());
             counters.snapshots.increment();
             audit.onSnapshot(cluster.logPosition(), stateHash);
@@ -231,7 +233,7 @@ public final class ExchangeService implements ClusteredService, StateAuditListen
 
     private void load(final SnapshotLoader loader) {
         try {
-            loader.load(engine);
+            loader.load(engine, ingress.accounts());
         } catch (final IllegalStateException | IllegalArgumentException | IndexOutOfBoundsException damage) {
             throw new DamagedSnapshotException(damage);
         }

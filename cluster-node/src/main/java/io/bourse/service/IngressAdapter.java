@@ -1,14 +1,18 @@
 package io.bourse.service;
 
 import io.aeron.cluster.service.ClientSession;
+import io.bourse.accounts.Accounts;
+import io.bourse.config.Principal;
 import io.bourse.engine.ClientOrderId;
 import io.bourse.engine.CommandHeader;
 import io.bourse.engine.Engine;
 import io.bourse.engine.MassQuoteRequest;
+import io.bourse.schema.AccountsCommandDecoder;
 import io.bourse.schema.CommandHeaderDecoder;
 import io.bourse.schema.GatewayLogonDecoder;
 import io.bourse.schema.MassQuoteDecoder;
 import io.bourse.schema.MessageHeaderDecoder;
+import io.bourse.schema.QueryAccountsDecoder;
 import io.bourse.schema.QueryAssetTotalsDecoder;
 import io.bourse.schema.QueryBalancesDecoder;
 import io.bourse.schema.QueryExchangeKindDecoder;
@@ -42,6 +46,8 @@ final class IngressAdapter {
     private final OrderCommandAdapter orderCommands;
     private final AccountCommandAdapter accountCommands;
     private final PrincipalMessages principalMessages;
+    private final Accounts accounts;
+    private final AccountsAdapter accountsMessages;
     private final Engine engine;
     private final EventPublisher events;
     private final ReplyPublisher replies;
@@ -57,10 +63,17 @@ final class IngressAdapter {
         orderCommands = new OrderCommandAdapter(engine);
         accountCommands = new AccountCommandAdapter(engine);
         principalMessages = new PrincipalMessages(engine, events, view);
+        accounts = new Accounts(engine, Accounts.LENGTH_MAX, events);
+        accountsMessages = new AccountsAdapter(accounts, events, egress);
         this.events = events;
         this.replies = replies;
         this.egress = egress;
         this.counters = counters;
+    }
+
+    /** The state beside that of the engine. */
+    Accounts accounts() {
+        return accounts;
     }
 
     /**
@@ -95,6 +108,8 @@ final class IngressAdapter {
             } else {
                 counters.droppedMessages.increment();
             }
+        } else if (header.gatewayId == GatewayPrincipal.NONE) {
+            accountsMessages.executeAndReply(session, header, message, blockLength);
         } else {
             onSequenced(session, templateId, isWhole);
         }
@@ -102,10 +117,10 @@ final class IngressAdapter {
     }
 
     /**
-     * Handles the deadline that {@link Engine#nextDeadlineNs} returned. No gateway sent a command, so there is no reply. The
-     * result for gateway 0 only ends the transaction for readers of the stream.
+     * Handles the deadline that {@link Engine#nextDeadlineNs} returned, or {@link ExchangeService#RESTORED}. No gateway sent a
+     * command, so there is no reply. The result for gateway 0 only ends the transaction for readers of the stream.
      */
-    void onTimer(final long timestampNs, final long logPosition) {
+    void onTimer(final long correlationId, final long timestampNs, final long logPosition) {
         header.timestampNs = timestampNs;
         header.logPosition = logPosition;
         header.inSequence = 0;
@@ -115,7 +130,11 @@ final class IngressAdapter {
         header.clientSessionId = 0;
         header.commandTemplateId = 0;
         events.begin(logPosition);
-        engine.onTimer(header);
+        if (correlationId == ExchangeService.RESTORED) {
+            accounts.onRestored(header);
+        } else {
+            engine.onTimer(header);
+        }
         events.end();
         if (events.resultCount() != 1) {
             throw new IllegalStateException("timer ended with " + events.resultCount() + " results");
@@ -136,7 +155,7 @@ final class IngressAdapter {
         engine.gatewayClosed(gatewayId, timestampNs);
     }
 
-    /** Returns false if the message cannot be attributed to its gateway. */
+    /** Returns false if the message cannot be attributed to its gateway, or to an operator's tool. */
     private boolean readHeaders(final ClientSession session, final DirectBuffer buffer, final int offset, final int length) {
         if (length < HEADER_LENGTH + COMMAND_HEADER_LENGTH) {
             return false;
@@ -158,6 +177,9 @@ final class IngressAdapter {
         header.gatewayId = commandHeader.gatewayId();
         header.clientSessionId = commandHeader.clientSessionId();
         header.commandTemplateId = templateId;
+        if (AccountsAdapter.isOfAccounts(templateId) && Principal.kindOf(session.encodedPrincipal()) == Principal.ADMIN) {
+            return header.gatewayId == GatewayPrincipal.NONE && header.clientSessionId == 0;
+        }
         // A gateway may send messages in its own name only.
         return header.gatewayId > GatewayPrincipal.NONE &&
             header.gatewayId == GatewayPrincipal.gatewayId(session.encodedPrincipal());
@@ -201,7 +223,9 @@ final class IngressAdapter {
     }
 
     private void execute() {
-        if (!orderCommands.execute(header, message, blockLength, version) &&
+        if (header.commandTemplateId == AccountsCommandDecoder.TEMPLATE_ID) {
+            accountsMessages.execute(header, message, blockLength);
+        } else if (!orderCommands.execute(header, message, blockLength, version) &&
             !accountCommands.execute(header, message, blockLength, version)) {
             throw new IllegalStateException("templateId=" + header.commandTemplateId);
         }
@@ -223,8 +247,9 @@ final class IngressAdapter {
                 queryAssetTotals.wrap(message, HEADER_LENGTH, blockLength, version);
                 replies.assetTotals(session, header, queryAssetTotals.assetId());
             }
-            case QueryStateHashDecoder.TEMPLATE_ID -> replies.stateHash(session, header);
+            case QueryStateHashDecoder.TEMPLATE_ID -> replies.stateHash(session, header, accounts);
             case QueryExchangeKindDecoder.TEMPLATE_ID -> replies.exchangeKind(session, header);
+            case QueryAccountsDecoder.TEMPLATE_ID -> accountsMessages.find(session, header, message, blockLength);
             default -> throw new IllegalStateException("templateId=" + templateId);
         }
     }

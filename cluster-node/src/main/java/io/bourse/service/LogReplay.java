@@ -88,7 +88,7 @@ public final class LogReplay implements StateAuditListener {
     public void load(final List<DirectBuffer> messages) {
         final SnapshotLoader loader = new SnapshotLoader(ownMessages(messages));
         try {
-            loader.load(engine);
+            loader.load(engine, ingress.accounts());
         } catch (final IllegalStateException | IllegalArgumentException | IndexOutOfBoundsException damage) {
             throw new DamagedSnapshotException(damage);
         }
@@ -166,7 +166,7 @@ public final class LogReplay implements StateAuditListener {
             case TimerEventDecoder.TEMPLATE_ID -> {
                 timerEvent.wrap(buffer, body, blockLength, version);
                 events.onLogEntry(timerEvent.timestamp());
-                ingress.onTimer(timerEvent.timestamp(), position);
+                ingress.onTimer(timerEvent.correlationId(), timerEvent.timestamp(), position);
                 audit.onApplied(position);
             }
             case SessionOpenEventDecoder.TEMPLATE_ID -> {
@@ -191,7 +191,7 @@ public final class LogReplay implements StateAuditListener {
             case ClusterActionRequestDecoder.TEMPLATE_ID -> {
                 action.wrap(buffer, body, blockLength, version);
                 if (action.action() == ClusterAction.SNAPSHOT) {
-                    final long stateHash = engine.stateHash();
+                    final long stateHash = engine.stateHash() + ingress.accounts().stateHash();
                     audit.onSnapshot(action.logPosition(), stateHash);
                     listener.onSnapshot(action.logPosition(), stateHash);
                 }

@@ -1,6 +1,7 @@
 package io.bourse.service;
 
 import io.aeron.cluster.service.ClientSession;
+import io.bourse.accounts.Accounts;
 import io.bourse.engine.Account;
 import io.bourse.engine.AssetTotals;
 import io.bourse.engine.ClientOrderId;
@@ -154,13 +155,13 @@ final class ReplyPublisher {
     }
 
     /** Replies with the hash of the whole state, which has to be traversed. For operators only; others get no reply. */
-    void stateHash(final ClientSession session, final CommandHeader header) {
+    void stateHash(final ClientSession session, final CommandHeader header, final Accounts accounts) {
         if (header.accountId != OPERATOR) {
             return;
         }
         stateHashReply.wrapAndApplyHeader(buffer, 0, messageHeader)
             .correlationId(header.correlationId)
-            .stateHash(engine.stateHash())
+            .stateHash(engine.stateHash() + accounts.stateHash())
             .eventSequence(events.eventSequence())
             .logPosition(header.logPosition)
             .openOrderCount(engine.openOrderCount())

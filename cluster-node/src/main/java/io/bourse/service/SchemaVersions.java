@@ -2,6 +2,7 @@ package io.bourse.service;
 
 import io.bourse.engine.Engine;
 import io.bourse.engine.RuleLevel;
+import io.bourse.schema.AccountsCommandDecoder;
 import io.bourse.schema.AmendOrderDecoder;
 import io.bourse.schema.BlockAccountDecoder;
 import io.bourse.schema.BlockSessionDecoder;
@@ -23,6 +24,7 @@ import io.bourse.schema.MassQuoteDecoder;
 import io.bourse.schema.NewOrderDecoder;
 import io.bourse.schema.NewOrderListDecoder;
 import io.bourse.schema.OpenSessionDecoder;
+import io.bourse.schema.QueryAccountsDecoder;
 import io.bourse.schema.QueryAssetTotalsDecoder;
 import io.bourse.schema.QueryBalancesDecoder;
 import io.bourse.schema.QueryExchangeKindDecoder;
@@ -79,7 +81,7 @@ final class SchemaVersions {
 
     /** Whether a message of a gateway is a query. All others but the logon are sequenced. */
     static boolean isQuery(final int templateId) {
-        return templateId >= QueryBalancesDecoder.TEMPLATE_ID && templateId <= QueryExchangeKindDecoder.TEMPLATE_ID;
+        return templateId >= QueryBalancesDecoder.TEMPLATE_ID && templateId <= QueryAccountsDecoder.TEMPLATE_ID;
     }
 
     /** Whether a message of a gateway exists at a level of rules. Members of 0.8 drop the others, so all members must. */
@@ -117,6 +119,8 @@ final class SchemaVersions {
             case DeclareExchangeKindDecoder.TEMPLATE_ID -> DeclareExchangeKindDecoder.BLOCK_LENGTH;
             case DepositPlayMoneyDecoder.TEMPLATE_ID -> DepositPlayMoneyDecoder.BLOCK_LENGTH;
             case ChangeMaxPriceDecoder.TEMPLATE_ID -> ChangeMaxPriceDecoder.BLOCK_LENGTH;
+            case AccountsCommandDecoder.TEMPLATE_ID -> AccountsCommandDecoder.BLOCK_LENGTH;
+            case QueryAccountsDecoder.TEMPLATE_ID -> QueryAccountsDecoder.BLOCK_LENGTH;
             default -> UNKNOWN;
         };
     }

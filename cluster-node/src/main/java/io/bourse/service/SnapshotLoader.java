@@ -4,6 +4,7 @@ import io.aeron.Image;
 import io.aeron.ImageControlledFragmentAssembler;
 import io.aeron.logbuffer.ControlledFragmentHandler.Action;
 import io.aeron.logbuffer.Header;
+import io.bourse.accounts.Accounts;
 import io.bourse.engine.Engine;
 import io.bourse.engine.StateSource;
 import io.bourse.schema.snapshot.MessageHeaderDecoder;
@@ -24,6 +25,8 @@ import java.util.zip.CRC32C;
 final class SnapshotLoader implements StateSource {
     private static final int HEADER_LENGTH = MessageHeaderDecoder.ENCODED_LENGTH;
     private static final int END_OF_RECORDS = 0;
+    private static final int NO_KIND = -1;
+    private static final int ROW_LENGTH_MAX = 1 << 16;
     private static final int MORE = 0x80;
     private static final int LOW_BITS = 0x7F;
     private static final int BITS = 7;
@@ -70,14 +73,17 @@ final class SnapshotLoader implements StateSource {
         };
     }
 
-    /** Loads the snapshot into a new engine. Throws IllegalStateException if the snapshot is invalid. */
-    void load(final Engine engine) {
+    /** Loads the snapshot into a new engine and its accounts. Throws IllegalStateException if the snapshot is invalid. */
+    void load(final Engine engine, final Accounts accounts) {
         read();
         if (!isBegun) {
             throw new IllegalStateException("snapshot does not begin with SnapshotBegin");
         }
         engine.load(this);
-        if (!isEnded || remainingFields != 0) {
+        while (nextKind() == SnapshotPublisher.ROW) {
+            accounts.load(nextRow());
+        }
+        if (!isEnded || remainingFields != 0 || dataIndex != dataEnd) {
             throw new IllegalStateException("snapshot holds more than the engine reads: records read=" + recordCount);
         }
         if (recordCount != expectedRecordCount) {
@@ -88,7 +94,7 @@ final class SnapshotLoader implements StateSource {
             throw new IllegalStateException("snapshot has checksum " + Long.toHexString(checksum.getValue()) +
                 ", SnapshotEnd has " + Long.toHexString(expectedChecksum));
         }
-        final long stateHash = engine.loadedStateHash();
+        final long stateHash = engine.loadedStateHash() + accounts.stateHash();
         if (stateHash != expectedStateHash) {
             throw new IllegalStateException("snapshot loads to state hash " + Long.toHexString(stateHash) +
                 ", expected " + Long.toHexString(expectedStateHash));
@@ -120,11 +126,8 @@ final class SnapshotLoader implements StateSource {
         if (remainingFields != 0) {
             throw new IllegalStateException("record has " + remainingFields + " fields too many");
         }
-        while (dataIndex == dataEnd) {
-            if (isEnded) {
-                return END_OF_RECORDS;
-            }
-            read();
+        if (nextKind() == NO_KIND || nextKind() == SnapshotPublisher.ROW) {
+            return END_OF_RECORDS;
         }
         final int kind = nextByte();
         if (kind == END_OF_RECORDS) {
@@ -152,6 +155,31 @@ final class SnapshotLoader implements StateSource {
     @Override
     public int remainingFields() {
         return remainingFields;
+    }
+
+    /** The kind of the next record, which stays unread. */
+    private int nextKind() {
+        while (dataIndex == dataEnd) {
+            if (isEnded) {
+                return NO_KIND;
+            }
+            read();
+        }
+        return message[dataIndex] & 0xFF;
+    }
+
+    private byte[] nextRow() {
+        nextByte();
+        final long length = nextNumber();
+        if (length < 0 || length > ROW_LENGTH_MAX) {
+            throw new IllegalStateException("row has " + length + " bytes, records read=" + recordCount);
+        }
+        final byte[] row = new byte[(int) length];
+        for (int i = 0; i < row.length; i++) {
+            row[i] = (byte) nextByte();
+        }
+        recordCount++;
+        return row;
     }
 
     private long nextNumber() {

@@ -2,6 +2,7 @@ package io.bourse.service;
 
 import io.aeron.ExclusivePublication;
 import io.aeron.Publication;
+import io.bourse.accounts.Accounts;
 import io.bourse.engine.Engine;
 import io.bourse.engine.RecordKind;
 import io.bourse.engine.StateHash;
@@ -29,6 +30,8 @@ final class SnapshotPublisher implements StateVisitor {
     static final int OLDEST_FORMAT_VERSION = 2;
     /** First format that ends with a checksum. */
     static final int CHECKSUM_SINCE = 3;
+    /** Kind of the records that follow those of the engine: the length of a row of {@link Accounts}, and its bytes. */
+    static final int ROW = 128;
     /** Maximum number of fields in a record. */
     static final int FIELDS_MAX = 256;
     /** Maximum number of bytes of records in a message. With its headers, such a message is one frame on any network. */
@@ -66,7 +69,7 @@ final class SnapshotPublisher implements StateVisitor {
     }
 
     /** Writes the whole state and returns its hash. */
-    long publish(final Engine engine, final EventPublisher events, final EventStream stream) {
+    long publish(final Engine engine, final Accounts accounts, final EventPublisher events, final EventStream stream) {
         begin.wrapAndApplyHeader(buffer, 0, messageHeader)
             .formatVersion(FORMAT_VERSION)
             .eventStreamId(EventFrame.STREAM_ID)
@@ -80,12 +83,14 @@ final class SnapshotPublisher implements StateVisitor {
         stateHash.reset();
         engine.accept(this);
         writeRecord();
+        accounts.accept(this::writeRow);
         writeData();
-        end.wrapAndApplyHeader(buffer, 0, messageHeader).recordCount(recordCount).stateHash(stateHash.value());
+        final long hash = stateHash.value() + accounts.stateHash();
+        end.wrapAndApplyHeader(buffer, 0, messageHeader).recordCount(recordCount).stateHash(hash);
         checksum.update(buffer.byteArray(), 0, HEADER_LENGTH + SnapshotEndEncoder.checksumEncodingOffset());
         end.checksum(checksum.getValue());
         offer(HEADER_LENGTH + end.encodedLength());
-        return stateHash.value();
+        return hash;
     }
 
     @Override
@@ -110,10 +115,17 @@ final class SnapshotPublisher implements StateVisitor {
         for (int i = 0; i < fieldCount; i++) {
             length = putNumber(length, zigzag(fields[i]));
         }
-        append(length);
+        append(record, length);
         recordCount++;
         fieldCount = 0;
         kind = null;
+    }
+
+    private void writeRow(final byte[] row) {
+        record[0] = (byte) ROW;
+        append(record, putNumber(1, row.length));
+        append(row, row.length);
+        recordCount++;
     }
 
     /** Writes a number with seven bits per byte, lowest bits first. Returns the offset after it. */
@@ -128,11 +140,11 @@ final class SnapshotPublisher implements StateVisitor {
         return at;
     }
 
-    private void append(final int length) {
+    private void append(final byte[] bytes, final int length) {
         int written = 0;
         while (written < length) {
             final int piece = Math.min(length - written, DATA_LENGTH_MAX - dataLength);
-            buffer.putBytes(DATA_OFFSET + dataLength, record, written, piece);
+            buffer.putBytes(DATA_OFFSET + dataLength, bytes, written, piece);
             dataLength += piece;
             written += piece;
             if (dataLength == DATA_LENGTH_MAX) {

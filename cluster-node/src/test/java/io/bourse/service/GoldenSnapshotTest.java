@@ -5,6 +5,7 @@ import io.aeron.ExclusivePublication;
 import io.aeron.Image;
 import io.aeron.RethrowingErrorHandler;
 import io.aeron.Subscription;
+import io.bourse.accounts.Accounts;
 import io.bourse.client.AeronConnection;
 import io.bourse.config.ClusterEndpoints;
 import io.bourse.engine.Engine;
@@ -292,7 +293,7 @@ class GoldenSnapshotTest {
         final EventStream stream = new EventStream(null);
         final EventPublisher events = new EventPublisher(stream, new Egress(null));
         events.restore(EPOCH, EVENT_SEQUENCE, CHAIN_HASH);
-        new SnapshotPublisher(publication, new YieldingIdleStrategy()).publish(engine, events, stream);
+        new SnapshotPublisher(publication, new YieldingIdleStrategy()).publish(engine, noUsers(engine), events, stream);
         final List<byte[]> messages = new ArrayList<>();
         while (subscription.imageAtIndex(0).position() < publication.position()) {
             subscription.poll((buffer, offset, length, header) -> {
@@ -302,6 +303,10 @@ class GoldenSnapshotTest {
             }, 1);
         }
         return messages;
+    }
+
+    private static Accounts noUsers(final Engine engine) {
+        return new Accounts(engine, Accounts.LENGTH_MAX, (row, isRemoved) -> { });
     }
 
     /** Loads the messages through a real publication and discards any that the loader leaves unread. */
@@ -314,7 +319,7 @@ class GoldenSnapshotTest {
         }
         final SnapshotLoader loader = new SnapshotLoader(image, new EndOfMessages());
         try {
-            loader.load(engine);
+            loader.load(engine, noUsers(engine));
         } finally {
             while (image.position() < publication.position()) {
                 image.poll((buffer, offset, length, header) -> { }, messages.size());

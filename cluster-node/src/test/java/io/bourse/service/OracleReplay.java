@@ -12,6 +12,8 @@ import io.bourse.engine.RuleLevel;
 import io.bourse.engine.oracle.Command;
 import io.bourse.engine.oracle.CommandKind;
 import io.bourse.engine.oracle.Lockstep;
+import io.bourse.schema.AccountCreatedDecoder;
+import io.bourse.schema.AccountsCommandDecoder;
 import io.bourse.schema.AmendOrderDecoder;
 import io.bourse.schema.BlockAccountDecoder;
 import io.bourse.schema.BlockSessionDecoder;
@@ -25,6 +27,7 @@ import io.bourse.schema.CreateAccountDecoder;
 import io.bourse.schema.DeclareExchangeKindDecoder;
 import io.bourse.schema.DefineAssetDecoder;
 import io.bourse.schema.DefineInstrumentDecoder;
+import io.bourse.schema.DepositAppliedDecoder;
 import io.bourse.schema.DepositDecoder;
 import io.bourse.schema.DepositPlayMoneyDecoder;
 import io.bourse.schema.EndSessionDecoder;
@@ -47,8 +50,13 @@ import io.bourse.schema.SetFeeRatesDecoder;
 import io.bourse.schema.SetInstrumentStateDecoder;
 import io.bourse.schema.SetReferencePriceDecoder;
 import io.bourse.schema.StorageReportDecoder;
+import io.bourse.schema.TransferAppliedDecoder;
 import io.bourse.schema.TransferDecoder;
 import io.bourse.schema.UseNonceDecoder;
+import io.bourse.schema.WithdrawalFinishedDecoder;
+import io.bourse.schema.WithdrawalRequestedDecoder;
+import io.bourse.wire.EventFrame;
+import io.bourse.wire.EventPacketReader;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -72,9 +80,62 @@ public final class OracleReplay {
     private final Map<Long, byte[]> principals = new HashMap<>();
     private final UnsafeBuffer message = new UnsafeBuffer(0, 0);
     private final Lockstep lockstep = new Lockstep(EngineLimits.defaults());
+    private final EventPacketReader packet = new EventPacketReader();
+    private Command effect;
     private String difference = "";
     private long commandCount;
     private RuleLevel ruleLevel = RuleLevel.oldest();
+
+    /**
+     * Takes a packet that the service has published for the next entry. The oracle does not know the rules of accounts: it
+     * repeats the command of the engine that their events show.
+     */
+    public void onEvents(final DirectBuffer buffer, final int length) {
+        packet.wrap(buffer, 0, length);
+        while (packet.next()) {
+            final DirectBuffer frame = packet.frame();
+            switch (EventFrame.templateId(frame, 0)) {
+                case AccountCreatedDecoder.TEMPLATE_ID -> {
+                    final var it = new AccountCreatedDecoder().wrapAndApplyHeader(frame, 0, messageHeader);
+                    effect(CommandKind.CREATE_ACCOUNT, 0, it.externalId().high(), it.externalId().low(), it.masterAccountId());
+                }
+                case DepositAppliedDecoder.TEMPLATE_ID -> {
+                    final var it = new DepositAppliedDecoder().wrapAndApplyHeader(frame, 0, messageHeader);
+                    final var id = it.idempotencyId();
+                    effect(CommandKind.DEPOSIT, it.accountId(), it.assetId(), it.amount(), id.high(), id.low());
+                }
+                case TransferAppliedDecoder.TEMPLATE_ID -> {
+                    final var it = new TransferAppliedDecoder().wrapAndApplyHeader(frame, 0, messageHeader);
+                    final var id = it.idempotencyId();
+                    effect(CommandKind.TRANSFER, it.accountId(), it.toAccountId(), it.assetId(), it.amount(), id.high(),
+                        id.low());
+                }
+                case WithdrawalRequestedDecoder.TEMPLATE_ID -> {
+                    final var it = new WithdrawalRequestedDecoder().wrapAndApplyHeader(frame, 0, messageHeader);
+                    final var id = it.idempotencyId();
+                    effect(CommandKind.WITHDRAW, it.accountId(), it.assetId(), it.amount(), id.high(), id.low(), 0);
+                }
+                case WithdrawalFinishedDecoder.TEMPLATE_ID ->
+                    onFinished(new WithdrawalFinishedDecoder().wrapAndApplyHeader(frame, 0, messageHeader));
+                default -> {
+                    // Other events follow from these, or from what was due.
+                }
+            }
+        }
+    }
+
+    private void onFinished(final WithdrawalFinishedDecoder it) {
+        if (effect == null) {
+            effect(CommandKind.FINISH_WITHDRAWAL, 0, it.withdrawalId(), it.outcomeRaw());
+        } else {
+            // It was settled at once.
+            effect.fields()[effect.fields().length - 1] = 1;
+        }
+    }
+
+    private void effect(final CommandKind kind, final long accountId, final long... fields) {
+        effect = new Command(kind, 0, accountId, fields);
+    }
 
     /** Replays one log entry. Entries after the first difference are ignored. */
     public void onEntry(final DirectBuffer buffer, final int offset, final int length) {
@@ -112,6 +173,7 @@ public final class OracleReplay {
                 // Snapshot entries contain no command.
             }
         }
+        effect = null;
     }
 
     /** Describes the first difference and its command. Empty if there is none. */
@@ -151,6 +213,8 @@ public final class OracleReplay {
             report.wrap(message, BODY, messageHeader.blockLength(), messageHeader.version());
             execute(0, new Command(CommandKind.STORAGE, timestampNs, 0,
                 new long[] {Principal.numberOf(principal), report.memberCount(), report.isLow()}));
+        } else if (templateId == AccountsCommandDecoder.TEMPLATE_ID && Principal.kindOf(principal) == Principal.ADMIN) {
+            execute(0, new Command(CommandKind.TIMER, timestampNs, 0, new long[0]));
         } else if (Principal.kindOf(principal) == Principal.GATEWAY && !SchemaVersions.isQuery(templateId) &&
             SchemaVersions.exists(templateId, ruleLevel)) {
             onCommand(Principal.numberOf(principal), templateId, timestampNs);
@@ -173,7 +237,7 @@ public final class OracleReplay {
         } else if (lockstep.lastInSequence(gatewayId) >= 0 &&
             header.inSequence() == lockstep.lastInSequence(gatewayId) + 1) {
             final Command command = command(templateId, timestampNs, header.accountId());
-            execute(gatewayId, new Command(command.kind(), timestampNs, header.accountId(), command.fields(),
+            execute(gatewayId, new Command(command.kind(), timestampNs, command.accountId(), command.fields(),
                 header.clientSessionId(), header.correlationId()));
         }
     }
@@ -251,6 +315,8 @@ public final class OracleReplay {
             }
             case DeclareExchangeKindDecoder.TEMPLATE_ID -> new Command(CommandKind.DECLARE_KIND, timestampNs, accountId,
                 new long[] {new DeclareExchangeKindDecoder().wrapAndApplyHeader(message, 0, messageHeader).kindRaw()});
+            case AccountsCommandDecoder.TEMPLATE_ID ->
+                effect == null ? new Command(CommandKind.MALFORMED, timestampNs, accountId, new long[0]) : effect;
             default -> rareCommand(templateId, timestampNs, accountId);
         };
     }

@@ -81,7 +81,7 @@ final class ServiceBench implements ClientSession {
     /** Fires the engine's timer. */
     void timer() {
         logPosition += 64;
-        ingress.onTimer(timestampNs, logPosition);
+        ingress.onTimer(0, timestampNs, logPosition);
     }
 
     /** Returns the latest event, which is the result of the last command. */

@@ -1,10 +1,12 @@
 package io.bourse.deploy;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.bourse.client.ClusterOperator;
 import io.bourse.deploy.config.HostRole;
 import io.bourse.deploy.config.TargetOption;
-import io.bourse.deploy.servers.Stores;
-import io.bourse.persistence.AuditLog;
+import io.bourse.deploy.servers.RunFile;
+import io.bourse.gateway.users.AuditLog;
+import io.bourse.gateway.users.Registry;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionStrategy;
 import picocli.CommandLine.ParseResult;
@@ -13,19 +15,15 @@ import picocli.CommandLine.RunLast;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
  * Runs a command, and records it in the audit log if it changes a running exchange or copies its users. These commands repair an
- * exchange, so they also run if PostgreSQL does not answer.
+ * exchange, so they also run without a leader.
  */
 final class CommandAudit implements IExecutionStrategy {
     private static final Set<String> AUDITED = Set.of("snapshot", "rebuild", "archive", "import", "export", "kill-leader", "kill",
         "start", "restart", "repair", "replace", "backup", "restore", "shutdown");
-    /** Longest wait for one write. */
-    private static final long TIMEOUT_S = 10;
 
     /** The caller of a command. Its address is the user of the operating system and, in an installation, the host. */
     static AuditLog.Actor actor(final TargetOption target) {
@@ -43,7 +41,7 @@ final class CommandAudit implements IExecutionStrategy {
         final TargetOption target = CommandLine.populateCommand(new TargetOption(), command.getParseResult().matchedOptions()
             .stream().filter(option -> List.of("--data", "--config").contains(option.longestName()))
             .map(option -> option.longestName() + "=" + option.getValue()).toArray(String[]::new));
-        // A restore needs an empty database, so its entry is written only after it has succeeded.
+        // A restore replaces the log, so its entry is written only after it has succeeded.
         final boolean isRestore = command.getCommandName().equals("restore");
         final Optional<Long> early = isRestore ? Optional.empty() : write(target, log -> begin(log, target, parsed));
         int exitCode = CommandLine.ExitCode.SOFTWARE;
@@ -55,7 +53,7 @@ final class CommandAudit implements IExecutionStrategy {
             if (early.isPresent()) {
                 write(target, log -> end(log, early.get(), isDone));
             } else if (isDone && write(target, log -> end(log, begin(log, target, parsed), true)).isEmpty()) {
-                command.getErr().println("bourse: this command is not in the audit log, because PostgreSQL is not available");
+                command.getErr().println("bourse: this command is not in the audit log, because no leader answers");
                 command.getErr().flush();
             }
         }
@@ -73,7 +71,10 @@ final class CommandAudit implements IExecutionStrategy {
 
     /** Returns the id of the entry; empty if it was not written. */
     private static Optional<Long> write(final TargetOption target, final Function<AuditLog, Long> work) {
-        return CompletableFuture.supplyAsync(() -> Optional.of(work.apply(AuditLog.of(Stores.of(target).postgres()))))
-            .orTimeout(TIMEOUT_S, TimeUnit.SECONDS).exceptionally(unavailable -> Optional.empty()).join();
+        try (ClusterOperator members = RunFile.connect(target)) {
+            return Optional.of(work.apply(new AuditLog(Registry.of(members))));
+        } catch (final RuntimeException unavailable) {
+            return Optional.empty();
+        }
     }
 }

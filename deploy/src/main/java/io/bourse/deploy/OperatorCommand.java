@@ -2,18 +2,20 @@ package io.bourse.deploy;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.bourse.deploy.config.ConfigOption;
+import io.bourse.client.ClusterOperator;
 import io.bourse.deploy.config.DataFolder;
-import io.bourse.deploy.config.HostFile;
 import io.bourse.deploy.config.HostRole;
+import io.bourse.deploy.config.Secrets;
 import io.bourse.deploy.config.TargetOption;
 import io.bourse.deploy.local.OperatorAccount;
+import io.bourse.deploy.process.Processes;
 import io.bourse.deploy.process.StartupException;
-import io.bourse.deploy.servers.PostgresServer;
 import io.bourse.deploy.servers.RunFile;
-import io.bourse.persistence.Operators;
-import io.bourse.persistence.Users;
-import org.jooq.exception.DataAccessException;
+import io.bourse.gateway.users.AuditLog;
+import io.bourse.gateway.users.Operators;
+import io.bourse.gateway.users.RefusedException;
+import io.bourse.gateway.users.Registry;
+import io.bourse.gateway.users.Users;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -26,14 +28,19 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.EnumSet;
 import java.util.UUID;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /** Manages the operators of an exchange. Each is a user with a role, a password and an API key. */
 @Command(name = "operator", mixinStandardHelpOptions = true, synopsisSubcommandLabel = "COMMAND",
     description = "Log-ins and API keys of operators; on a host that runs a gateway.")
 final class OperatorCommand implements Runnable {
+    /** Longest wait for an exchange that is starting. */
+    private static final long START_TIMEOUT_MS = 60_000;
+
     @Spec
     private CommandSpec spec;
 
@@ -43,8 +50,8 @@ final class OperatorCommand implements Runnable {
     }
 
     @Command(name = "add", mixinStandardHelpOptions = true,
-        description = "Creates an operator with a password for the operator's page and an API key. The persistence role must " +
-            "have run once: it creates the tables.")
+        description = "Creates an operator with a password for the operator's page and an API key. The exchange must " +
+            "run.")
     int add(@Mixin final TargetOption target,
         @Parameters(paramLabel = "NAME", description = "Log-in name, also shown in the audit log.") final String name,
         @Option(names = "--out", required = true, paramLabel = "FILE",
@@ -73,7 +80,7 @@ final class OperatorCommand implements Runnable {
 
     @Command(name = "list", mixinStandardHelpOptions = true, description = "Shows the operators and their keys without secrets.")
     int list(@Mixin final TargetOption target) {
-        withUsers(target, users -> users.operators().list().forEach(operator -> {
+        withUsers(target, (users, _) -> users.operators().list().forEach(operator -> {
             if (operator.hasPassword()) {
                 System.out.println(operator.username().substring(Operators.PREFIX.length()) + "  logs in as " + operator.role());
             }
@@ -84,7 +91,7 @@ final class OperatorCommand implements Runnable {
     }
 
     @Command(name = "remove", mixinStandardHelpOptions = true,
-        description = "Revokes a key, or the log-in, sessions and keys of an operator, at every gateway within a minute.")
+        description = "Revokes a key, or the log-in, sessions and keys of an operator, at every gateway.")
     int remove(@Mixin final TargetOption target,
         @Parameters(paramLabel = "NAME|KEY", description = "Operator name or key, as shown by ./bourse operator " +
             "list.") final String nameOrKey) {
@@ -141,37 +148,30 @@ final class OperatorCommand implements Runnable {
     /** Runs a change between its two entries in the audit log. */
     private static void audited(
         final TargetOption target, final String action, final String subject, final Consumer<Users> work) {
-        withUsers(target, users -> {
-            final long entryId = users.auditLog().begin(CommandAudit.actor(target), "bourse operator " + action, subject, "{}");
+        withUsers(target, (users, log) -> {
+            final long entryId = log.begin(CommandAudit.actor(target), "bourse operator " + action, subject, "{}");
             try {
                 work.accept(users);
             } catch (final StartupException refused) {
-                users.auditLog().end(entryId, "FAILED", null);
+                log.end(entryId, "FAILED", null);
                 throw refused;
             }
-            users.auditLog().end(entryId, "OK", null);
+            log.end(entryId, "OK", null);
         });
     }
 
-    private static void withUsers(final TargetOption target, final Consumer<Users> work) {
-        try (Users users = target.host().map(OperatorCommand::connect).orElseGet(() -> connect(target.folder()))) {
-            work.accept(users);
+    private static void withUsers(final TargetOption target, final BiConsumer<Users, AuditLog> work) {
+        try (ClusterOperator members = RunFile.connect(target)) {
+            final Registry registry = Registry.of(members);
+            final Path masterKey = target.host().map(host -> host.file(HostRole.GATEWAY, "master-key-file"))
+                .orElseGet(() -> new Secrets(target.folder().secrets()).masterKeyFile());
+            final Users users = new Users(registry, masterKey, Duration.ZERO);
+            Processes.await(registry::isOpen, START_TIMEOUT_MS);
+            work.accept(users, new AuditLog(registry));
         } catch (final IllegalArgumentException e) {
             throw new StartupException(e.getMessage(), e);
-        } catch (final DataAccessException | UncheckedIOException e) {
-            throw new StartupException("the table of users cannot be used: " + e.getMessage(), e);
+        } catch (final IllegalStateException | RefusedException | UncheckedIOException e) {
+            throw new StartupException("the users cannot be read or changed: " + e.getMessage(), e);
         }
-    }
-
-    private static Users connect(final HostFile host) {
-        ConfigOption.trustAuthorities(host, HostRole.GATEWAY);
-        return Users.connect(host.value(HostRole.GATEWAY, "postgres-url").orElse(""),
-            host.value(HostRole.GATEWAY, "postgres-user").orElse(PostgresServer.USER),
-            host.file(HostRole.GATEWAY, "postgres-password-file"), host.file(HostRole.GATEWAY, "master-key-file"));
-    }
-
-    private static Users connect(final DataFolder folder) {
-        return OperatorAccount.connect(folder, RunFile.read(folder).orElseThrow(() -> new StartupException(
-            "no exchange runs on " + folder.root() + "; start it first")).path("postgresUrl").asText());
     }
 }

@@ -21,6 +21,7 @@ import io.bourse.gateway.http.identity.Authenticator;
 import io.bourse.gateway.http.identity.Identity;
 import io.bourse.gateway.http.identity.LoginDelays;
 import io.bourse.gateway.http.identity.SignUpLimit;
+import io.bourse.gateway.http.identity.UserChanges;
 import io.bourse.gateway.http.v1.Api;
 import io.bourse.gateway.http.v1.CustodyWebhook;
 import io.bourse.gateway.http.v1.Freshness;
@@ -29,15 +30,21 @@ import io.bourse.gateway.http.v1.OverviewResource;
 import io.bourse.gateway.http.v1.Services;
 import io.bourse.gateway.http.v3.CompatibleApi;
 import io.bourse.gateway.http.v3.CompatibleStreams;
+import io.bourse.gateway.users.AuditLog;
+import io.bourse.gateway.users.Registry;
+import io.bourse.gateway.users.UserImport;
+import io.bourse.gateway.users.Users;
 import io.bourse.gateway.websocket.AccountEvents;
 import io.bourse.gateway.websocket.PrivateStreams;
 import io.bourse.gateway.websocket.SocketServices;
 import io.bourse.gateway.websocket.StreamHub;
 import io.bourse.gateway.websocket.WebSocketServer;
 import io.bourse.marketdata.MarketDataReader;
+import io.bourse.persistence.EarlierAccounts;
 import io.bourse.persistence.History;
+import io.bourse.persistence.Overview;
+import io.bourse.persistence.Postgres;
 import io.bourse.persistence.SecretFile;
-import io.bourse.persistence.Users;
 import io.netty.channel.EventLoopGroup;
 import io.netty.handler.ssl.SslContext;
 import org.agrona.CloseHelper;
@@ -51,6 +58,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -169,10 +177,8 @@ public final class Gateway implements AutoCloseable {
         final PrincipalKey key = PrincipalKey.read(options.principalKeyFile(), Principal.GATEWAY.named(options.gatewayId()));
         final boolean isDemo = options.identity() == Identity.DEMO;
         final LongSupplier clockMs = System::currentTimeMillis;
-        final Users users = open(Users.connect(
-            options.postgresUrl(), options.postgresUser(), options.postgresPasswordFile(), options.masterKeyFile()));
-        final History history = open(History.connect(
-            options.postgresUrl(), options.postgresUser(), options.postgresPasswordFile()));
+        final Postgres postgres = postgres(options);
+        final History history = open(new History(postgres, InstantSource.system()));
         final Freshness freshness = new Freshness();
         final MarketDataReader reader = open(MarketDataReader.connect(options.redisUrl(), freshness::isFresh));
         final AeronConnection aeron = open(AeronConnection.connect(options.aeronDir(), options.endpoints()));
@@ -181,22 +187,28 @@ public final class Gateway implements AutoCloseable {
             options.endpoints(), aeron, ClusterAgentConfiguration.DEFAULT_REQUEST_DEADLINE_NS);
         final ClusterAgent cluster = open(new ClusterAgent(configuration));
 
+        final Registry registry = Registry.of(cluster.requests());
+        final Users users = new Users(registry, options.masterKeyFile(), options.addressDelay());
+        final EarlierAccounts earlier = new EarlierAccounts(postgres);
         final Workers workers = open(new Workers());
         final Catalogue catalogue = new Catalogue(reader, workers);
         GatewayMetrics.register(cluster.requests(), freshness, reader, history);
 
         final Authenticator authenticator = new Authenticator(users, cluster.requests(), workers, options.identity(), clockMs);
         final Origins origins = new Origins(options.corsOrigins(), isDemo);
-        final Services services = new Services(cluster.requests(), reader, history, users, catalogue, workers,
-            authenticator, new Audit(users.auditLog()), new LoginDelays(clockMs),
+        final Services services = new Services(cluster.requests(), reader, history, open(new Overview(postgres)), registry, users,
+            catalogue, workers, authenticator, new Audit(new AuditLog(registry)), new LoginDelays(clockMs),
             new SignUpLimit(options.signUpsPerHour(), clockMs), freshness, isDemo, options.isAutoSettle(),
             options.addressDelay(), options.compatibility().isMonth1m(),
             options.compatibility().isClientOrderIdUsedOnce() ? open(history.clientIdLocks()) : null);
         final PrivateStreams privateStreams = new PrivateStreams(catalogue);
         final AccountEvents accountEvents = new AccountEvents(services);
-        List.of(catalogue, privateStreams, accountEvents, freshness).forEach(cluster::addEventListener);
+        List.of(new UserChanges(authenticator), catalogue, privateStreams, accountEvents, freshness)
+            .forEach(cluster::addEventListener);
+        cluster.wantMarketSnapshot(catalogue::wantsMarketSnapshot);
+        open(new UserImport(registry, earlier, history::appliedEventSequence)).start(cluster.requests()::isConnected);
         final CompatibleApi compatibleApi = new CompatibleApi(services);
-        final KindOfExchange kind = open(new KindOfExchange(services, onRefused));
+        final KindOfExchange kind = open(new KindOfExchange(services, earlier, onRefused));
         final Router router = new Router(kind.guarded(Api.routes(services)), WebPages.load(options.identity()), authenticator,
             origins, compatibleApi::answer, workers, options.rateLimits());
 
@@ -279,6 +291,14 @@ public final class Gateway implements AutoCloseable {
     private <T extends AutoCloseable> T open(final T closeable) {
         opened.push(closeable);
         return closeable;
+    }
+
+    private static Postgres postgres(final GatewayOptions options) {
+        try {
+            return Postgres.of(options.postgresUrl(), options.postgresUser(), options.postgresPasswordFile());
+        } catch (final IOException ex) {
+            throw new UncheckedIOException(ex.getMessage(), ex);
+        }
     }
 
     private static InetSocketAddress address(final GatewayOptions options) {

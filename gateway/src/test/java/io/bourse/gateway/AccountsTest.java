@@ -9,7 +9,7 @@ import io.bourse.gateway.http.v1.Api;
 import io.bourse.gateway.http.v1.Services;
 import io.bourse.gateway.testing.TestExchange;
 import io.bourse.gateway.testing.WebSocketClient;
-import io.bourse.persistence.SecondFactors;
+import io.bourse.gateway.users.SecondFactors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -365,8 +365,8 @@ class AccountsTest {
         int count = 0;
         RestClient otherSession = null;
         RestClient otherKey = null;
-        for (final Route route : Api.routes(
-            new Services(null, null, null, null, null, null, null, null, null, null, null, false, false, null, false, null))) {
+        for (final Route route : Api.routes(new Services(
+            null, null, null, null, null, null, null, null, null, null, null, null, null, false, false, null, false, null))) {
             if (route.access() == Route.Access.PUBLIC) {
                 continue;
             }

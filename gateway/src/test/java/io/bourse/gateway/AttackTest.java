@@ -6,7 +6,7 @@ import io.bourse.client.rest.RestClient.Answer;
 import io.bourse.gateway.testing.SoftwarePasskey;
 import io.bourse.gateway.testing.TestExchange;
 import io.bourse.gateway.testing.WebSocketClient;
-import io.bourse.persistence.SecondFactors;
+import io.bourse.gateway.users.SecondFactors;
 import io.bourse.testing.FreePorts;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

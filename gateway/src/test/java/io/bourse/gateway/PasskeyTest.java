@@ -9,15 +9,13 @@ import io.bourse.gateway.http.Json;
 import io.bourse.gateway.http.identity.PasskeyVerifier;
 import io.bourse.gateway.testing.SoftwarePasskey;
 import io.bourse.gateway.testing.TestExchange;
-import io.bourse.persistence.SecondFactors;
-import io.bourse.persistence.Users;
+import io.bourse.gateway.users.SecondFactors;
+import io.bourse.gateway.users.Users;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,6 +25,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 import static io.bourse.gateway.testing.TestExchange.ok;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -303,12 +302,11 @@ class PasskeyTest {
         assertEquals(1, ok(other.session.get(PASSKEYS)).json().size());
     }
 
-    /** The database is not asked before the challenge was checked. */
+    /** The cluster is not asked before the challenge was checked. */
     @Test
-    void shouldForgetAChallengeAfterFiveMinutes(@TempDir final Path folder) throws Exception {
+    void shouldForgetAChallengeAfterFiveMinutes() {
         final AtomicLong clock = new AtomicLong(1_000);
-        Users.createMasterKey(folder.resolve("key"));
-        try (Users users = Users.connect(exchange.option("--postgres-url"), "postgres", null, folder.resolve("key"))) {
+        exchange.withUsers(users -> assertDoesNotThrow(() -> {
             final PasskeyVerifier verifier = new PasskeyVerifier(users, clock::get);
             final Users.User user = new Users.User(UUID.randomUUID(), "late", 1, Users.Role.USER, false);
             final Map<String, String> answer = new SoftwarePasskey(origin)
@@ -323,6 +321,7 @@ class PasskeyTest {
             clock.addAndGet(1);
             assertEquals("CHALLENGE_EXPIRED", assertThrows(HttpError.class, () ->
                 verifier.create(user, "", host, clientData, attestation)).code());
-        }
+            return users;
+        }));
     }
 }

@@ -4,7 +4,6 @@ import io.bourse.client.Asset;
 import io.bourse.client.EventCheckpoint;
 import io.bourse.client.EventHandler;
 import io.bourse.client.Instrument;
-import io.bourse.client.InstrumentRule;
 import io.bourse.schema.AssetDefinedDecoder;
 import io.bourse.schema.AuctionIndicatedDecoder;
 import io.bourse.schema.BookDeltaDecoder;
@@ -297,13 +296,8 @@ final class PublicView implements EventHandler {
             case MarketSnapshotInstrumentDecoder.TEMPLATE_ID -> {
                 checkLength(MarketSnapshotInstrumentDecoder.BLOCK_LENGTH, length);
                 final MarketSnapshotInstrumentDecoder event = snapshotInstrument.wrap(buffer, body, blockLength, version);
-                final Instrument.Announcement announcement = event.announcedNs() == 0 ? null
-                    : new Instrument.Announcement(event.announcedNs(), InstrumentRule.decode(event.announcedRules()));
-                restore(new Instrument(event.instrumentId(),
-                    PackedAscii.unpack(event.symbol().word0(), event.symbol().word1()),
-                    asset(event.baseAssetId()), asset(event.quoteAssetId()), event.tickQuoteUnits(), event.lotBaseUnits(),
-                    event.quoteUnitsPerTickLot(), event.maxPriceTicks(), event.state(), InstrumentRule.decode(event.rules()),
-                    announcement, null)).restored(event.updateId());
+                restore(Instrument.ofSnapshot(event, asset(event.baseAssetId()), asset(event.quoteAssetId())))
+                    .restored(event.updateId());
             }
             case MarketSnapshotLevelDecoder.TEMPLATE_ID -> {
                 checkLength(MarketSnapshotLevelDecoder.BLOCK_LENGTH, length);

@@ -15,8 +15,9 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.zip.CRC32;
 import java.util.zip.CheckedInputStream;
 import java.util.zip.Deflater;
@@ -42,20 +43,15 @@ public final class DatabaseExport {
 
     /** Writes all tables to a new file that only its owner may read. Persistence may keep writing. */
     public static ExportHeader write(final Postgres postgres, final Path file) throws IOException, SQLException {
-        return write(postgres, file, table -> true);
+        return write(postgres, file, true);
     }
 
-    /** Like {@link #write}, but only the tables that gateways write: users, keys, addresses and the audit log. */
-    public static ExportHeader writeUsers(final Postgres postgres, final Path file) throws IOException, SQLException {
-        return write(postgres, file, DatabaseExport::isOfUsers);
+    /** Like {@link #write}, but without tables: for a backup that has an earlier export and the events after it. */
+    public static ExportHeader writeHeader(final Postgres postgres, final Path file) throws IOException, SQLException {
+        return write(postgres, file, false);
     }
 
-    /** Whether a table is written by gateways and therefore does not follow from events. */
-    static boolean isOfUsers(final String table) {
-        return !Rebuild.TABLES.contains(table) && !List.of(Rebuild.CHECKPOINT, "imported_klines").contains(table);
-    }
-
-    private static ExportHeader write(final Postgres postgres, final Path file, final Predicate<String> isWanted)
+    private static ExportHeader write(final Postgres postgres, final Path file, final boolean hasTables)
         throws IOException, SQLException {
         try (Connection connection = postgres.openForLongWork("bourse-export");
             Statement statement = connection.createStatement();
@@ -68,7 +64,7 @@ public final class DatabaseExport {
             zip.putNextEntry(new ZipEntry(ExportHeader.ENTRY));
             zip.write(header.encode());
             final OutputStream rows = new BufferedOutputStream(zip, BUFFER_LENGTH);
-            for (final String table : tables(statement).stream().filter(isWanted).toList()) {
+            for (final String table : hasTables ? tables(statement) : List.<String>of()) {
                 zip.putNextEntry(new ZipEntry(table + ".csv"));
                 copies(statement).copyOut("copy (table " + table + ") to stdout" + FORMAT, rows);
                 rows.flush();
@@ -85,13 +81,13 @@ public final class DatabaseExport {
     /**
      * Fills a database that holds no exchange, in one transaction. Persistence continues from there.
      *
-     * @param users export from which to take the tables of {@link #writeUsers}: the same file or a later one
+     * @param users the same file or a later one, whose tables take precedence: in a backup of 0.8.0, those of users
      * @return sequence of the newest event that the database contains now
      * @throws IllegalStateException if the database is in use, or the export is of an unknown version
      * @throws IOException           if the file is damaged or is not an export
      */
     public static long restore(final Postgres postgres, final Path file, final Path users) throws IOException, SQLException {
-        try (ZipFile zip = new ZipFile(file.toFile());
+        try (ZipFile zip = new ZipFile(file.toFile()); ZipFile later = new ZipFile(users.toFile());
             Connection connection = postgres.openForLongWork("bourse-restore");
             Statement statement = connection.createStatement()) {
             if (!tables(statement).isEmpty() && number(statement,
@@ -102,8 +98,11 @@ public final class DatabaseExport {
             Migrations.migrate(postgres, version(zip));
             connection.setAutoCommit(false);
             final List<String> indexes = LargeIndexes.drop(statement);
-            load(statement, file, tables(statement).stream().filter(table -> !isOfUsers(table)).toList());
-            load(statement, users, tables(statement).stream().filter(DatabaseExport::isOfUsers).toList());
+            final Map<Boolean, List<String>> byLater = tables(statement).stream()
+                .collect(Collectors.partitioningBy(
+                    table -> AccountTable.NAMES.contains(table) && later.getEntry(table + ".csv") != null));
+            load(statement, file, byLater.get(false));
+            load(statement, users, byLater.get(true));
             for (final String index : indexes) {
                 statement.execute(index);
             }
@@ -144,8 +143,9 @@ public final class DatabaseExport {
                 throw new IllegalStateException("the export has tables of version " + version(zip) + ", the database of " +
                     version + ": take a newer export, or restore this one into a new database");
             }
+            statement.execute("set " + AccountTable.WRITER + " = on");
             for (final String table : tables.reversed()) {
-                // The audit log refuses even a deletion of no rows.
+                // The audit log of 0.8.0 refuses even a deletion of no rows.
                 if (!texts(statement, "select 1 from " + table + " limit 1").isEmpty()) {
                     statement.execute("delete from " + table);
                 }

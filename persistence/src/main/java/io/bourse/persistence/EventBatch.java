@@ -33,6 +33,7 @@ import io.bourse.schema.OrderListAcceptedDecoder;
 import io.bourse.schema.OrderTriggeredDecoder;
 import io.bourse.schema.PreventedMatchDecoder;
 import io.bourse.schema.QuoteRejectedDecoder;
+import io.bourse.schema.RowChangedDecoder;
 import io.bourse.schema.SessionBlockedDecoder;
 import io.bourse.schema.TradeDecoder;
 import io.bourse.schema.TransferAppliedDecoder;
@@ -84,6 +85,7 @@ final class EventBatch implements EventHandler {
     private final OrderChanges orders = new OrderChanges();
     private final TradeRows trades = new TradeRows();
     private final PreventedMatchRows preventedMatches = new PreventedMatchRows();
+    private final AccountChanges accounts = new AccountChanges();
     private final BalanceChanges balances;
     private EventCheckpoint from = new EventCheckpoint();
     private final EventCheckpoint to = new EventCheckpoint();
@@ -109,6 +111,7 @@ final class EventBatch implements EventHandler {
         trades.clear();
         preventedMatches.clear();
         balances.clear();
+        accounts.clear();
         completeUntilNs = 0;
         eventCount = 0;
         endsCommand = false;
@@ -147,6 +150,11 @@ final class EventBatch implements EventHandler {
         return endsCommand;
     }
 
+    /** Whether the newest event is a piece of a row that has more. The batch cannot end there. */
+    boolean isWithinRow() {
+        return accounts.isWithinRow();
+    }
+
     /** Why the event after {@link #to} was rejected; null if none was. */
     InconsistentEventsException failure() {
         return failure;
@@ -182,6 +190,7 @@ final class EventBatch implements EventHandler {
         trades.write(connection, dsl);
         preventedMatches.write(connection);
         balances.write(connection, dsl);
+        accounts.write(dsl);
     }
 
     private void check(
@@ -240,6 +249,7 @@ final class EventBatch implements EventHandler {
                     commandResult.subjectId(), commandResult.commandTemplateId(), commandResult.orderStatus(), timestampNs);
                 endsCommand = true;
             }
+            case RowChangedDecoder.TEMPLATE_ID -> accounts.onEvent(buffer, offset);
             case GatewayLoggedOnDecoder.TEMPLATE_ID -> endsCommand = true;
             case BookDeltaDecoder.TEMPLATE_ID, AuctionIndicatedDecoder.TEMPLATE_ID -> { /* depth is market-data's */ }
             default -> applyRare(buffer, block, eventSequence, timestampNs);

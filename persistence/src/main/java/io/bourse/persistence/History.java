@@ -26,7 +26,9 @@ import java.util.UUID;
 import java.util.function.Consumer;
 
 import static io.bourse.persistence.jooq.Tables.ACCOUNTS;
+import static io.bourse.persistence.jooq.Tables.ACCOUNTS_STATUS;
 import static io.bourse.persistence.jooq.Tables.BALANCES;
+import static io.bourse.persistence.jooq.Tables.CORRECTIONS;
 import static io.bourse.persistence.jooq.Tables.LEDGER_ENTRIES;
 import static io.bourse.persistence.jooq.Tables.PREVENTED_MATCHES;
 import static io.bourse.persistence.jooq.Tables.TRADES;
@@ -47,7 +49,8 @@ public final class History implements AutoCloseable {
 
     private static final int CONNECTIONS_MAX = 8;
     /** Withdrawals that must not be paid now. */
-    private static final Condition HELD = WITHDRAWAL_TARGETS.NEEDS_APPROVAL.isNotDistinctFrom(true).or(ACCOUNTS.BLOCKED);
+    private static final Condition HELD = WITHDRAWAL_TARGETS.NEEDS_APPROVAL.isNotDistinctFrom(true).or(ACCOUNTS.BLOCKED)
+        .orExists(DSL.selectOne().from(ACCOUNTS_STATUS).where(ACCOUNTS_STATUS.WITHDRAWALS_PAUSED.isNotNull()));
 
     /**
      * An order. Enum values are the names in the schema. {@code clientOrderId} is empty if there is none.
@@ -208,7 +211,8 @@ public final class History implements AutoCloseable {
     private final Klines klines;
     private final OwnTrades ownTrades;
 
-    History(final Postgres postgres, final InstantSource clock) {
+    /** Does not connect yet. */
+    public History(final Postgres postgres, final InstantSource clock) {
         this.postgres = postgres;
         pool = postgres.pool("bourse-history", CONNECTIONS_MAX);
         dsl = Postgres.dsl(pool);
@@ -357,9 +361,17 @@ public final class History implements AutoCloseable {
         final var pages = List.of(TRANSFERS.ACCOUNT_ID, TRANSFERS.TO_ACCOUNT_ID).stream().map(side -> dsl.selectFrom(TRANSFERS)
             .where(side.eq(accountId)).and(TRANSFERS.EVENT_SEQUENCE.lt(beforeId))
             .orderBy(TRANSFERS.EVENT_SEQUENCE.desc()).limit(bounded(limit))).toList();
-        return pages.getFirst().union(pages.getLast()).orderBy(TRANSFERS.EVENT_SEQUENCE.desc()).limit(bounded(limit))
-            .fetch(row -> new TransferEntry(
-                row.getEventSequence(), row.getKind().getLiteral(), row.getStatus().getLiteral(), transferRow(row, null, null)));
+        final var rows =
+            pages.getFirst().union(pages.getLast()).orderBy(TRANSFERS.EVENT_SEQUENCE.desc()).limit(bounded(limit)).fetch();
+        final Map<UUID, Long> corrections = dsl.selectFrom(CORRECTIONS)
+            .where(CORRECTIONS.IDEMPOTENCY_ID.in(rows.getValues(TRANSFERS.IDEMPOTENCY_ID)))
+            .fetchMap(CORRECTIONS.IDEMPOTENCY_ID, CORRECTIONS.AMOUNT);
+        return rows.map(row -> new TransferEntry(row.getEventSequence(),
+            switch (Long.signum(corrections.getOrDefault(row.getIdempotencyId(), 0L))) {
+                case 0 -> row.getKind().getLiteral();
+                case 1 -> "CORRECTION_CREDIT";
+                default -> "CORRECTION_DEBIT";
+            }, row.getStatus().getLiteral(), transferRow(row, null, null)));
     }
 
     /** The fee rates of an account's tier, by instrument id; empty if the account is not stored yet. */
@@ -376,16 +388,15 @@ public final class History implements AutoCloseable {
     /**
      * Withdrawals that are neither settled nor rejected, with ids above {@code afterWithdrawalId}, oldest first.
      *
-     * @param isHeld true for those that need approval or whose account is blocked, false for those that may be paid
+     * @param isHeld true for those that need approval, are paused or whose account is blocked, false for those that may be paid
      */
     public List<TransferRow> pendingWithdrawals(final long afterWithdrawalId, final int limit, final boolean isHeld) {
         return pendingWithdrawals(TRANSFERS.WITHDRAWAL_ID.gt(afterWithdrawalId).and(isHeld ? HELD : HELD.not()), limit);
     }
 
-    /** The next withdrawal that may be paid and of which the custodian's wallet service has to be told now. */
-    public Optional<TransferRow> unreportedWithdrawal() {
-        return pendingWithdrawals(HELD.not()
-            .and(WITHDRAWAL_TARGETS.NEXT_REPORT.le(OffsetDateTime.now(ZoneOffset.UTC))), 1).stream().findFirst();
+    /** The withdrawals that may be paid and of which the custodian's wallet service has to be told now, oldest first. */
+    public List<TransferRow> unreportedWithdrawals(final int limit) {
+        return pendingWithdrawals(HELD.not().and(WITHDRAWAL_TARGETS.NEXT_REPORT.le(OffsetDateTime.now(ZoneOffset.UTC))), limit);
     }
 
     /** The oldest withdrawal that may be paid and that the custodian's wallet service has not confirmed. */
@@ -397,7 +408,7 @@ public final class History implements AutoCloseable {
         return dsl.select()
             .from(TRANSFERS)
             .join(ACCOUNTS).on(ACCOUNTS.ACCOUNT_ID.eq(TRANSFERS.ACCOUNT_ID))
-            .leftJoin(WITHDRAWAL_TARGETS).on(WITHDRAWAL_TARGETS.IDEMPOTENCY_ID.eq(TRANSFERS.IDEMPOTENCY_ID))
+            .leftJoin(WITHDRAWAL_TARGETS).on(WITHDRAWAL_TARGETS.WITHDRAWAL_ID.eq(TRANSFERS.WITHDRAWAL_ID))
             .leftJoin(WITHDRAWAL_ADDRESSES).on(WITHDRAWAL_ADDRESSES.ADDRESS_ID.eq(WITHDRAWAL_TARGETS.ADDRESS_ID))
             .where(TRANSFERS.STATUS.eq(TransferStatus.PENDING))
             .and(wanted)

@@ -89,7 +89,7 @@ public final class HistoryQueries {
         queries.put("ledger: of an asset", () -> history.ledger(account(), 1 + instrument(), 3 * id(), PAGE_ROWS));
         queries.put("transfer", () -> history.transfer(new UUID(random.nextLong(), random.nextLong())));
         queries.put("pendingWithdrawals", () -> history.pendingWithdrawals(0, PAGE_ROWS, false));
-        queries.put("unreportedWithdrawal", history::unreportedWithdrawal);
+        queries.put("unreportedWithdrawals", () -> history.unreportedWithdrawals(1));
         queries.put("oldestUnreportedWithdrawal", history::oldestUnreportedWithdrawal);
         queries.put("feeRates", () -> history.feeRates(account()));
         queries.put("accountSettings", () -> history.accountSettings(account()));

@@ -4,6 +4,7 @@ import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.MigrationInfo;
 import org.flywaydb.core.api.MigrationState;
+import org.jooq.exception.DataAccessException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -12,6 +13,8 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+
+import static io.bourse.persistence.jooq.Tables.ACCOUNTS_STATUS;
 
 /** Migrates the tables of a database to the version of this program. */
 final class Migrations {
@@ -39,6 +42,20 @@ final class Migrations {
         }
     }
 
+    /** Opens a connection. A database that was replaced by an empty or an older one in the meantime is migrated first. */
+    static Connection openMigrated(final Postgres postgres, final String applicationName) throws SQLException {
+        final Connection connection = postgres.open(applicationName);
+        try {
+            if (!SignUps.hasColumn(Postgres.dsl(connection), ACCOUNTS_STATUS.OPENED)) {
+                run(postgres);
+            }
+            return connection;
+        } catch (final IllegalStateException | DataAccessException failure) {
+            connection.close();
+            throw new SQLException(failure.getMessage(), failure);
+        }
+    }
+
     /** Migrates the database to a version, and throws like {@link #run}. */
     static void migrate(final Postgres postgres, final String version) {
         try {
@@ -60,7 +77,7 @@ final class Migrations {
         }
     }
 
-    /** Gives the roles OWNER_gateway and OWNER_reader their privileges, if they exist. Neither may change history. */
+    /** Gives the roles OWNER_gateway and OWNER_reader their privileges, if they exist. Neither may change anything. */
     private static void grant(final Statement statement) throws SQLException {
         // Concurrent grants on one table fail.
         statement.execute("select pg_advisory_xact_lock(" + GRANT_LOCK_KEY + ")");
@@ -76,10 +93,9 @@ final class Migrations {
             statement.execute("grant select on " + String.join(", ", history) + " to " + grantee);
         }
         for (final String grantee : gateway) {
-            for (final String table : DatabaseExport.tables(statement).stream().filter(DatabaseExport::isOfUsers).toList()) {
-                final String privileges = table.startsWith("audit_") ? "select, insert" : "select, insert, update, delete";
-                statement.execute("grant " + privileges + " on " + table + " to " + grantee);
-            }
+            final String accounts = String.join(", ", AccountTable.NAMES);
+            statement.execute("revoke all on " + accounts + " from " + grantee);
+            statement.execute("grant select on " + accounts + " to " + grantee);
         }
     }
 
@@ -94,7 +110,7 @@ final class Migrations {
             if (state == MigrationState.FAILED) {
                 throw new IllegalStateException("the migration of the database " + postgres + " to version " +
                     info.getVersion() + " stopped half-way: restore the backup from before it. Do not start with an " +
-                    "empty database: users, keys, approvals and the audit log cannot be rebuilt from events");
+                    "empty database: releases up to 0.8.0 keep users and keys only there");
             }
         }
     }

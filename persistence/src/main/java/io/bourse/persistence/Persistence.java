@@ -38,7 +38,7 @@ public final class Persistence implements AutoCloseable {
             ended.countDown();
         });
         final PersistenceAgent agent = new PersistenceAgent(
-            () -> postgres.open(APPLICATION_NAME),
+            () -> Migrations.openMigrated(postgres, APPLICATION_NAME),
             ClusterEventSource.opener(aeron.aeron(), options.endpoints(), key),
             SystemNanoClock.INSTANCE, options.batchEvents(), options.commitIntervalNs(), PersistenceAgent.LOCK_KEY);
         runner = new AgentRunner(new BatchingIdleStrategy(PersistenceAgent.POLL_EVENTS_MAX), this::onError, null, agent);

@@ -144,8 +144,7 @@ final class PersistenceAgent implements Agent {
             throw new AgentTerminationException(failure);
         } catch (final EventStreamDivergedException failure) {
             LOGGER.error("stopped behind {}: no member has this event, so the database is of another exchange or ahead of this " +
-                "one; check --postgres-url, or restore members and PostgreSQL to the same point in time. Keep this database: " +
-                "its users and keys cannot be rebuilt from events", batch.from(), failure);
+                "one; check --postgres-url, or restore members and PostgreSQL to the same point in time", batch.from(), failure);
             disconnect();
             throw new AgentTerminationException(failure);
         } catch (final RuntimeException failure) {
@@ -231,13 +230,13 @@ final class PersistenceAgent implements Agent {
             return Math.min(POLL_EVENTS_MAX, targetEvents - eventCount);
         }
         // Poll single events, so that the batch ends at the end of a command.
-        return batch.endsCommand() || eventCount >= BATCH_EVENTS_MAX ? 0 : 1;
+        return batch.endsCommand() || eventCount >= BATCH_EVENTS_MAX && !batch.isWithinRow() ? 0 : 1;
     }
 
     private boolean isComplete(final int targetEvents, final long nowNs) {
         return batch.endsCommand() ?
             batch.eventCount() >= targetEvents || isOldEnough(nowNs) :
-            batch.eventCount() >= BATCH_EVENTS_MAX || nowNs - batchBeganNs >= INCOMPLETE_COMMAND_NS_MAX;
+            !batch.isWithinRow() && (batch.eventCount() >= BATCH_EVENTS_MAX || nowNs - batchBeganNs >= INCOMPLETE_COMMAND_NS_MAX);
     }
 
     private boolean isOldEnough(final long nowNs) {

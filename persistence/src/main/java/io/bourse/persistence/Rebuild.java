@@ -37,13 +37,14 @@ import static io.bourse.persistence.Postgres.texts;
  * them differs, in one transaction; until then, and after any failure, nothing is changed. Persistence may keep running.
  */
 public final class Rebuild {
-    /** Tables derived from events, each after the tables that it references. */
+    /** Tables derived from the engine's events, each after the tables that it references. */
     static final List<String> TABLES = List.of(
         "months", "archived_trades", "archived_ledger", "definition_history", "order_amendments",
         "assets", "instruments", "accounts", "blocked_sessions", "fee_rates",
         "order_lists", "orders", "trades", "prevented_matches", "ledger_entries", "balances", "transfers", "klines");
 
     static final String CHECKPOINT = "consumer_checkpoint";
+    private static final List<String> WITH_ACCOUNTS = Stream.concat(TABLES.stream(), AccountTable.NAMES.stream()).toList();
     private static final String SCHEMA = "rebuild";
     private static final long LOCK_KEY = PersistenceAgent.LOCK_KEY + 1;
     private static final int BATCH_EVENTS = 32_768;
@@ -129,10 +130,13 @@ public final class Rebuild {
                 // The row lock on the checkpoint stops persistence, so that both sets of tables are at the same event.
                 connection.setAutoCommit(false);
                 follow(agent, source, storedSequence(statement, " for update"));
-                final List<Result> results = compare(statement);
+                // Before the import, the users of an earlier release are in no event.
+                final List<String> tables = number(statement, "select count(opened) from " + SCHEMA + ".accounts_status") > 0
+                    ? WITH_ACCOUNTS : TABLES;
+                final List<Result> results = compare(statement, tables);
                 final boolean isDifferent = results.stream().anyMatch(result -> result.differentCount > 0);
                 if (isReplacing && isDifferent) {
-                    replace(statement);
+                    replace(statement, tables);
                 }
                 connection.commit();
                 connection.setAutoCommit(true);
@@ -160,7 +164,7 @@ public final class Rebuild {
         final List<String> byMonth =
             texts(statement, "select partrelid::regclass from pg_partitioned_table where partstrat = 'r'");
         statement.execute("set search_path = " + SCHEMA + ", public");
-        for (final String table : TABLES) {
+        for (final String table : WITH_ACCOUNTS) {
             statement.execute("create table " + SCHEMA + "." + table + " (like public." + table + " including all)" +
                 (byMonth.contains(table) ? " partition by range (timestamp_ns)" : ""));
         }
@@ -170,7 +174,7 @@ public final class Rebuild {
     }
 
     private void load(final Statement statement, final Path export) throws IOException, SQLException {
-        DatabaseExport.load(statement, export, Stream.concat(TABLES.stream(), Stream.of(CHECKPOINT)).toList());
+        DatabaseExport.load(statement, export, Stream.concat(WITH_ACCOUNTS.stream(), Stream.of(CHECKPOINT)).toList());
         if (number(statement, "select count(*) from " + CHECKPOINT + " e join public." + CHECKPOINT + " p" +
             " on e.epoch = p.epoch and e.event_sequence <= p.event_sequence") == 0) {
             throw new IllegalStateException("the export is of another exchange, or newer than the database. Nothing was " +
@@ -218,7 +222,7 @@ public final class Rebuild {
             } else if (nowNs - eventNs > silenceNsMax) {
                 throw new IllegalStateException("PostgreSQL has seen event " + sequence + ", the members have none after " +
                     reached + ": it is of another exchange, or ahead of this one. Nothing was changed. Restore members and " +
-                    "PostgreSQL to the same point in time. Keep this database: its users and keys cannot be rebuilt from events");
+                    "PostgreSQL to the same point in time");
             } else {
                 LockSupport.parkNanos(100_000);
             }
@@ -236,9 +240,9 @@ public final class Rebuild {
             ". Nothing was changed: " + cause.getMessage(), cause);
     }
 
-    private List<Result> compare(final Statement statement) throws SQLException {
+    private List<Result> compare(final Statement statement, final List<String> tables) throws SQLException {
         final List<Result> results = new ArrayList<>();
-        for (final String table : TABLES) {
+        for (final String table : tables) {
             final String digest = "select sum(hashtextextended(t::text, 0)::numeric) from %s." + table + " t";
             final long rowCount = number(statement, "select count(*) from " + SCHEMA + "." + table);
             final boolean isSame = 1 == number(statement, "select ((" + digest.formatted("public") + ") is not distinct from (" +
@@ -253,10 +257,11 @@ public final class Rebuild {
         return results;
     }
 
-    private void replace(final Statement statement) throws SQLException {
+    private void replace(final Statement statement, final List<String> tables) throws SQLException {
         statement.execute("set local search_path = public");
-        statement.execute("truncate public." + String.join(", public.", TABLES));
-        for (final String table : TABLES) {
+        statement.execute("set local " + AccountTable.WRITER + " = on");
+        statement.execute("truncate public." + String.join(", public.", tables));
+        for (final String table : tables) {
             statement.execute("insert into public." + table + " select * from " + SCHEMA + "." + table);
             statement.execute("select update_partitions()");
             progress.accept(table + ": replaced");

@@ -25,10 +25,8 @@ public final class SecretFile {
     private SecretFile() {
     }
 
-    /**
-     * @throws IOException if the file is missing, too long, or readable by others
-     */
-    static byte[] read(final Path file) throws IOException {
+    /** @throws IOException if the file is missing, too long, or readable by others */
+    public static byte[] read(final Path file) throws IOException {
         if (!Files.isRegularFile(file)) {
             throw new IOException("secret file " + file + " does not exist");
         }
@@ -49,7 +47,7 @@ public final class SecretFile {
     }
 
     /** Atomically creates a file that only its owner can read. Returns false and changes nothing if the file exists. */
-    static boolean createIfAbsent(final Path file, final byte[] content) throws IOException {
+    public static boolean createIfAbsent(final Path file, final byte[] content) throws IOException {
         if (Files.exists(file)) {
             return false;
         }

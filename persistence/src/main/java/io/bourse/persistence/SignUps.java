@@ -4,6 +4,7 @@ import io.bourse.persistence.jooq.enums.UserRole;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
+import org.jooq.TableField;
 import org.jooq.impl.DSL;
 
 import static io.bourse.persistence.jooq.Tables.USERS;
@@ -26,9 +27,9 @@ public enum SignUps {
         return hasDemo ? (hasReal ? BOTH : DEMO) : hasReal ? REAL : NONE;
     }
 
-    private static boolean hasColumn(final DSLContext dsl, final Field<?> column) {
+    static boolean hasColumn(final DSLContext dsl, final TableField<?, ?> column) {
         return dsl.fetchExists(DSL.table(DSL.name("information_schema", "columns")),
-            text("table_schema").eq(DSL.currentSchema()), text("table_name").eq(USERS.getName()),
+            text("table_schema").eq(DSL.currentSchema()), text("table_name").eq(column.getTable().getName()),
             text("column_name").eq(column.getName()));
     }
 

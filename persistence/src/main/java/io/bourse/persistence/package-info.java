@@ -1,5 +1,5 @@
 /**
  * Stores the event stream in PostgreSQL. {@link io.bourse.persistence.PersistenceAgent} writes it; gateways read it
- * through {@link io.bourse.persistence.History} and {@link io.bourse.persistence.Users}.
+ * through {@link io.bourse.persistence.History} and {@link io.bourse.gateway.users.Overview}.
  */
 package io.bourse.persistence;

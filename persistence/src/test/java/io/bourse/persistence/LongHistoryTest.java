@@ -126,7 +126,8 @@ class LongHistoryTest {
 
     @Test
     void shouldRestoreAllTablesIntoAnEmptyDatabaseOnly() throws Exception {
-        final String entry = "insert into audit_log (address, action, request) values ('', E'a,\"\\n\\\\.\\n', '{}');";
+        final String entry = "set bourse.projection = on; insert into audit_log (entry_id, address, action, request)" +
+            " values (1, '', E'a,\"\\n\\\\.\\n', '{}');";
         TestPostgres.execute(database, entry + "insert into audit_outcomes (entry_id, outcome) values (1, 'OK')");
         archive();
         final Path export = folder.resolve("export.zip");
@@ -144,7 +145,7 @@ class LongHistoryTest {
         final String indexes = "select array_agg(indexdef order by indexdef)::text from pg_indexes where schemaname = 'public'" +
             " and tablename !~ '_2030_'";
         assertEquals(text(database, indexes), text(restored, indexes));
-        TestPostgres.execute(restored, entry);
+        assertEquals(text(database, "select action from audit_log"), text(restored, "select action from audit_log"));
         market.run(500);
         AgentSteps.apply(restored, log);
         assertTrue(StoredState.read(restored).consistency().holds());
@@ -160,21 +161,24 @@ class LongHistoryTest {
             insert into trades values (1, 1, 1, 10, 2, 20, 1, 2, 1, 2, 0, 0, 'BUY', 1735689600000000000);
             insert into klines values (1, '1m', 1735689600000, 10, 10, 10, 10, 2, 20, 1)""");
         DatabaseExport.write(earlier, folder.resolve("earlier"));
+        TestPostgres.execute(earlier,
+            "delete from klines; insert into audit_log (address, action, request) values ('', '', '{}')");
+        DatabaseExport.write(earlier, folder.resolve("later users"));
         final Postgres restored = TestPostgres.shared().newEmptyDatabase();
 
-        DatabaseExport.restore(restored, folder.resolve("earlier"), folder.resolve("earlier"));
+        DatabaseExport.restore(restored, folder.resolve("earlier"), folder.resolve("later users"));
         Migrations.run(restored);
 
+        assertEquals(1, TestPostgres.count(restored, "select count(*) from audit_log"));
         assertEquals(2, TestPostgres.count(restored, "select taker_buy_lots from klines"));
     }
 
     @Test
-    void shouldRestoreFromAFullExportLaterUsersAndEvents() throws Exception {
+    void shouldRestoreFromAFullExportAndLaterEvents() throws Exception {
         final ExportHeader full = DatabaseExport.write(database, folder.resolve("full"));
-        TestPostgres.execute(database, "insert into audit_log (address, action, request) values ('', 'later', '{}')");
         market.run(500);
         AgentSteps.apply(database, log);
-        final ExportHeader later = DatabaseExport.writeUsers(database, folder.resolve("users"));
+        final ExportHeader later = DatabaseExport.writeHeader(database, folder.resolve("users"));
         assertEquals(Optional.of(later), ExportHeader.of(folder.resolve("users")));
         assertTrue(later.follows(full, Long.MAX_VALUE));
         assertFalse(later.follows(full, 500));
@@ -184,9 +188,9 @@ class LongHistoryTest {
         AgentSteps.apply(restored, log);
 
         assertEquals(digest(database), digest(restored));
-        assertNotEquals(full.origin(), DatabaseExport.writeUsers(restored, folder.resolve("restored")).origin());
+        assertNotEquals(full.origin(), DatabaseExport.writeHeader(restored, folder.resolve("restored")).origin());
         archive();
-        assertFalse(DatabaseExport.writeUsers(database, folder.resolve("archived")).follows(full, Long.MAX_VALUE));
+        assertFalse(DatabaseExport.writeHeader(database, folder.resolve("archived")).follows(full, Long.MAX_VALUE));
     }
 
     @Test
@@ -241,10 +245,11 @@ class LongHistoryTest {
         try (History history = new History(gateway, InstantSource.system())) {
             HistoryQueries.of(history, GeneratedHistory.of(100), new Random(Seeds.seed())).values().forEach(Runnable::run);
         }
-        TestPostgres.execute(gateway, "insert into audit_log (address, action, request) values ('', '', '{}')");
+        assertEquals(0, count(gateway, "select count(*) from audit_log"));
         assertTrue(count(reader, "select count(*) from trades_view") > 0);
         Map.of("update balances set locked = 0", gateway, "delete from trades_2030_04", gateway, "drop table audit_log", gateway,
-            "select archive_month(0)", gateway, "table api_keys", reader, "delete from orders", reader).forEach((sql, role) ->
+            "select archive_month(0)", gateway, "table api_keys", reader, "delete from orders", reader,
+            "set bourse.projection = on; delete from api_keys", gateway).forEach((sql, role) ->
             assertEquals("42501", assertThrows(SQLException.class, () -> TestPostgres.execute(role, sql)).getSQLState(), sql));
     }
 

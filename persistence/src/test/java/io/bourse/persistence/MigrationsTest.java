@@ -1,13 +1,18 @@
 package io.bourse.persistence;
 
+import io.bourse.accounts.data.Row;
 import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
 import org.junit.jupiter.api.Test;
 
 import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.UUID;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -63,17 +68,47 @@ class MigrationsTest {
                 select '', 'POST /api/v1/admin/users/{id}/deposit', jsonb_build_object('asset', 'usdc', 'reference', each)
                 from unnest(array['BANK-1', 'bank-1 ', ' bank-1', null]) each;
             insert into audit_outcomes (entry_id, outcome) values (1, 'INVALID_AMOUNT'), (2, 'OK'), (3, 'OK');
+            insert into users (user_id, account_id, role, demo) values (gen_random_uuid(), 1, 'USER', false);
             set session_replication_role = replica;
             insert into transfers (event_sequence, kind, idempotency_id, account_id, asset_id, amount, status, requested_ns,
                 finished_ns) values (1, 'DEPOSIT', '%s', 1, 1, 5, 'SETTLED', 1, 1)""".formatted(paidTwice));
 
         Migrations.run(database);
 
-        try (Connection connection = database.open("test")) {
-            final PaymentReferences references = new PaymentReferences(DSL.using(connection));
-            assertEquals("bank-1 ", references.spelling("custody", "USDC", "bank-1", new UUID(0, 1)));
-            assertEquals(" bank-1", references.spelling("custody", "USDC", " bank-1", paidTwice));
-            assertEquals("bank-1", references.spelling("fees", "USDC", "bank-1", new UUID(0, 3)));
+        final List<Row> rows = new ArrayList<>();
+        new EarlierAccounts(database).read(rows::add);
+        assertEquals(List.of(new Row.Reference(paidTwice, 1), new Row.Spelling("custody", "USDC", "bank-1", "bank-1 ")),
+            rows.stream().filter(row -> row instanceof Row.Reference || row instanceof Row.Spelling).toList());
+    }
+
+    @Test
+    void shouldOfferWhatAnEarlierReleaseKeptAndRefuseItsLaterChanges() throws Exception {
+        final Postgres database = TestPostgres.shared().newEmptyDatabase();
+        Migrations.migrate(database, "490");
+        TestPostgres.execute(database, """
+            set session_replication_role = replica;
+            insert into users (user_id, account_id, role, demo, session_epoch) values ('%1$s', 1, 'USER', false, 1);
+            insert into sessions select sha256(g::text::bytea), gen_random_uuid(), '%1$s', g, '', '' from generate_series(0, 1) g;
+            insert into withdrawal_targets (idempotency_id, user_id, address_id, asset, amount, needs_approval)
+                values ('%1$s', '%1$s', 3, 'BTC', 5, true);
+            insert into transfers (event_sequence, kind, withdrawal_id, idempotency_id, account_id, asset_id, amount, status,
+                requested_ns) values (1, 'WITHDRAWAL', 9, '%1$s', 1, 1, 5, 'PENDING', 1)""".formatted(new UUID(0, 1)));
+        final EarlierAccounts earlier = new EarlierAccounts(database);
+        assertFalse(earlier.areFrozen());
+
+        Migrations.run(database);
+
+        assertTrue(earlier.areFrozen());
+        final List<Row> rows = new ArrayList<>();
+        earlier.read(rows::add);
+        assertEquals(3, rows.size(), rows::toString);
+        assertEquals(1, ((Row.Session) rows.get(1)).sessionEpoch(), "the other session had ended");
+        final Row.Target target = (Row.Target) rows.getLast();
+        assertEquals(List.of(9L, "PENDING", true), List.of(target.withdrawalId(), target.status(), target.needsApproval()));
+        for (final String change : List.of("update api_keys set revoked = now()", "delete from audit_outcomes",
+            "truncate audit_log", "insert into recovery_codes table recovery_codes")) {
+            assertTrue(assertThrows(SQLException.class, () -> TestPostgres.execute(database, change)).getMessage()
+                .contains("only persistence writes it"), change);
         }
     }
 
@@ -92,6 +127,7 @@ class MigrationsTest {
             dsl.execute(user.formatted(2, "USER", true));
             assertEquals(SignUps.BOTH, SignUps.read(dsl));
             Migrations.run(database);
+            dsl.execute("set bourse.projection = on");
             dsl.execute("update users set sub_account_name = 'desk', master_user_id = (select user_id from users where demo)" +
                 " where account_id = 1");
             assertEquals(SignUps.DEMO, SignUps.read(dsl));

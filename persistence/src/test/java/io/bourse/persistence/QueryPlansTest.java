@@ -68,7 +68,8 @@ class QueryPlansTest {
         database = TestPostgres.shared().newDatabase();
         try (Connection connection = database.openForLongWork("test")) {
             PAST.fill(connection, step -> { });
-            TestPostgres.execute(database, "insert into users (user_id, username, username_key, account_id, role, demo)" +
+            TestPostgres.execute(database, "set bourse.projection = on;" +
+                "insert into users (user_id, username, username_key, account_id, role, demo)" +
                 " select md5(g::text)::uuid, 'u' || g, 'u' || g, g, 'USER', false from generate_series(1, 20000) g;" +
                 "insert into api_keys (api_key, user_id, secret_nonce, secret_ciphertext) select 'k' || g, md5(g::text)::uuid," +
                 " '123456789012', '12345678901234567890' from generate_series(1, 20000) g; analyze");
@@ -100,18 +101,12 @@ class QueryPlansTest {
     }
 
     @Test
-    void shouldFindUsersAndKeysWithoutReadingThroughALargeTable() throws Exception {
-        final Path masterKey = Files.createTempDirectory("query-plans").resolve("master-key");
-        Users.createMasterKey(masterKey);
-        try (Users users = Users.connect(database.url(), database.user(), null, masterKey)) {
+    void shouldFindUsersWithoutReadingThroughALargeTable() throws Exception {
+        try (Overview overview = new Overview(database)) {
             final UUID user = UUID.fromString(TestPostgres.text(database, "select md5('77')::uuid"));
-            assertPlans(dslOf(users), Map.of(
-                "isTaken", () -> users.isTaken("u77"),
-                "keys", () -> users.apiKeys().keys(user),
-                "key", () -> users.apiKeys().key("no such key"),
-                "user", () -> users.user(user),
-                "revokeKeys", () -> users.apiKeys().revokeKeys(user),
-                "endSessions", () -> users.endSessions(user)));
+            assertPlans(dslOf(overview), Map.of(
+                "traders", () -> overview.traders(null, Long.MAX_VALUE, 100),
+                "usernames", () -> overview.usernames(List.of(user))));
         }
     }
 

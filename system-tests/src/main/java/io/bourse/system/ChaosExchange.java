@@ -2,15 +2,18 @@ package io.bourse.system;
 
 import io.aeron.CncFileDescriptor;
 import io.aeron.cluster.service.Cluster;
+import io.bourse.client.ClusterOperator;
 import io.bourse.client.rest.RestClient;
 import io.bourse.client.rest.RestClient.Answer;
+import io.bourse.config.ClusterEndpoints;
 import io.bourse.config.ClusterKey;
 import io.bourse.deploy.demo.DemoCredentials;
 import io.bourse.deploy.demo.DemoCredentials.Credential;
 import io.bourse.deploy.demo.DemoSetup;
 import io.bourse.deploy.metrics.MemberCounters;
 import io.bourse.deploy.servers.ServerBinaries;
-import io.bourse.persistence.Users;
+import io.bourse.gateway.users.Registry;
+import io.bourse.gateway.users.Users;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -154,8 +157,11 @@ final class ChaosExchange implements AutoCloseable {
         try {
             final DemoCredentials credentials = DemoCredentials.open(folder.resolve("demo-credentials.json"));
             final UUID userId = UUID.randomUUID();
-            try (Users users = Users.connect(databaseUrl(), USER, secret("postgres-password"), secret("master-key"))) {
-                users.create(userId, null, null, 0, Users.Role.OPERATOR, false);
+            try (ClusterOperator members = ClusterOperator.connect(
+                new ClusterEndpoints(MEMBERS.stream().map(network::address).toList(), CLUSTER_PORT_BASE),
+                ClusterKey.readOrCreate(secret("cluster-key")).principal("admin-1"))) {
+                final Users users = new Users(Registry.of(members), secret("master-key"), Duration.ZERO);
+                users.create(userId, null, null, Users.Role.OPERATOR);
                 final Users.NewKey key = users.apiKeys().createKey(userId);
                 credentials.put(DemoSetup.OPERATOR, new Credential(userId.toString(), key.apiKey(), key.apiSecret()));
             }

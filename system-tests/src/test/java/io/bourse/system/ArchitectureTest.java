@@ -26,6 +26,8 @@ final class ArchitectureTest {
     private static final String TRADING = "io.bourse.trading..";
     private static final String CLIENT = "io.bourse.client..";
     private static final String ENGINE = "io.bourse.engine..";
+    private static final String ACCOUNTS = "io.bourse.accounts..";
+    private static final String ACCOUNTS_RULES = "io.bourse.accounts";
     private static final String SERVICE = "io.bourse.service..";
     private static final String NODE = "io.bourse.node..";
     private static final String GATEWAY = "io.bourse.gateway..";
@@ -42,8 +44,8 @@ final class ArchitectureTest {
             .withImportOption(location -> !location.contains("/testing/target/"))
             // This module checks the exchange from outside. It is not part of the exchange and may depend on everything.
             .withImportOption(location -> !location.contains("/io/bourse/system/")).importPackages("io.bourse");
-        for (final String name : List.of("engine", "service", "node", "wire", "client", "gateway", "marketdata", "persistence",
-            "deploy")) {
+        for (final String name : List.of("engine", "accounts", "service", "node", "wire", "client", "gateway", "marketdata",
+            "persistence", "deploy")) {
             assertTrue(exchange.stream().anyMatch(type -> type.getPackageName().startsWith("io.bourse." + name)),
                 "no class of io.bourse." + name + " was read: the rules would hold of nothing");
         }
@@ -60,9 +62,19 @@ final class ArchitectureTest {
     }
 
     @Test
+    void shouldKeepTheRulesOfAccountsInTheMembers() {
+        check(classes().that().resideInAPackage(ACCOUNTS).should().onlyDependOnClassesThat()
+            .resideInAnyPackage(ACCOUNTS, ENGINE, "java.."));
+        check(noClasses().that().resideOutsideOfPackages(ACCOUNTS_RULES, SERVICE).should().dependOnClassesThat()
+            .resideInAPackage(ACCOUNTS_RULES));
+        check(noClasses().that().resideInAPackage("io.bourse.accounts.data").should().dependOnClassesThat()
+            .resideInAPackage(ENGINE));
+    }
+
+    @Test
     void shouldLetNeitherEngineNorServiceAskTheClockOrChance() {
         // EventArchive waits for the archive before the log is replayed, so its timeouts cannot affect the state.
-        check(noClasses().that().resideInAnyPackage(ENGINE, SERVICE).and().doNotHaveSimpleName("EventArchive")
+        check(noClasses().that().resideInAnyPackage(ENGINE, ACCOUNTS, SERVICE).and().doNotHaveSimpleName("EventArchive")
             .should().callMethod(System.class, "currentTimeMillis")
             .orShould().callMethod(System.class, "nanoTime")
             .orShould().callMethod(java.util.UUID.class, "randomUUID")

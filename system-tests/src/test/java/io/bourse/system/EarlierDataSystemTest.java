@@ -113,7 +113,8 @@ final class EarlierDataSystemTest {
         startEarlier(exchange);
         // Only a gateway that does not settle them leaves withdrawals pending.
         final Path options = exchange.data().resolve("conf/gateway.conf");
-        Files.writeString(options, Files.readString(options).replaceAll("(--auto-settle\\W+)true", "$1false"));
+        Files.writeString(options, Files.readString(options).replaceAll("(--auto-settle\\W+)true", "$1false") +
+            (release == Release.V0_4_0 ? "" : "\n--address-delay=0\n"));
         earlier(exchange, "cluster", "kill", "gateway");
         earlier(exchange, "cluster", "start", "gateway");
         exchange.awaitReady();

@@ -26,6 +26,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 @Tag("slow")
 class HistorySystemTest {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final String PAUSE = "/api/v1/admin/withdrawal-pause";
     private static final String BALANCES = "/api/v1/user/balances";
 
     @Test
@@ -44,6 +45,7 @@ class HistorySystemTest {
             final JsonNode balances = user.get(BALANCES).ok().json();
             final long eventSequence = exchange.database().appliedEventSequence();
             user.post("/api/v1/user/deposit", Map.of("asset", "ETH", "quantity", "900", "idempotency_key", "mistake")).ok();
+            final String lostWithdrawal = withdraw(user);
             exchange.command("load", "fill", "--accounts", "10").ok();
             exchange.command("snapshot").ok();
             exchange.command(backUp).ok();
@@ -59,7 +61,9 @@ class HistorySystemTest {
             assertTrue(exchange.database().appliedEventSequence() >= eventSequence, "ready before history has caught up");
             assertTrue(exchange.command(backUp).output().contains("from before a restore: choose a new folder"));
             assertEquals(balances, user.get(BALANCES).ok().json());
-            RestClient.anonymous(exchange.url()).newUser().get(BALANCES).ok();
+            assertTrue(Long.parseLong(withdraw(RestClient.anonymous(exchange.url()).newUser())) > Long.parseLong(lostWithdrawal));
+            assertEquals("Withdrawals Are Paused", exchange.operator().get(PAUSE).ok().text("status"));
+            assertEquals("Withdrawals Run", exchange.operator().delete(PAUSE).ok().text("status"));
             assertEquals(List.of("bourse_gateway"), exchange.database().texts(
                 "select distinct usename from pg_stat_activity where application_name = 'bourse-history'"));
             exchange.command("reconcile", "--metrics-file", data + ".prom").ok();
@@ -68,6 +72,7 @@ class HistorySystemTest {
             exchange.command("export", "ledger", "--out", data + ".parquet").ok();
             assertTrue(Files.readString(Path.of(data + ".parquet"), StandardCharsets.ISO_8859_1).endsWith("PAR1"));
             assertTrue(exchange.command("archive", "--keep-months", "1", "--to", backup).ok().output().contains("0 months"));
+            exchange.operator().get("/api/v1/admin/audit").ok();
             assertEquals(List.of("bourse rebuild OK", "bourse export OK", "bourse archive OK"), exchange.database().texts(
                 "select action || ' ' || outcome from audit_log join audit_outcomes using (entry_id)" +
                     " where address like 'shell of %' and action not like '%backup' order by entry_id"));
@@ -103,6 +108,11 @@ class HistorySystemTest {
             picture.lines().filter(line -> line.matches("(ask|bid) .*")).map(line -> line.split(" +"))
                 .map(words -> words[0] + " " + words[1]).toList());
         assertTrue(picture.contains("#".repeat(40)), picture);
+    }
+
+    private static String withdraw(final RestClient user) {
+        return user.post("/api/v1/user/withdraw", Map.of("asset", "USDC", "quantity", "7", "idempotency_key", "out")).ok()
+            .text("withdrawal_id");
     }
 
     private static long units(final JsonNode number, final JsonNode unit) {

@@ -5,24 +5,31 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.RequestOptions;
+import io.bourse.accounts.data.Command;
+import io.bourse.client.ClusterOperator;
 import io.bourse.client.rest.RestClient;
 import io.bourse.client.rest.RestClient.Answer;
 import io.bourse.client.trading.TradingClient;
 import io.bourse.client.trading.TradingClientConfiguration;
 import io.bourse.client.trading.TradingListener;
-import io.bourse.persistence.SecondFactors;
+import io.bourse.deploy.config.TargetOption;
+import io.bourse.deploy.servers.RunFile;
+import io.bourse.gateway.users.Registry;
+import io.bourse.gateway.users.SecondFactors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import picocli.CommandLine;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
@@ -149,11 +156,7 @@ final class OperatorPageSystemTest {
         act(row(first, "USDC"), "Limits", "approval_above", "100");
         first.navigate(url + "/#user?id=" + trader.userId());
         act(panel(first, "User walter"), "Credit a deposit", "asset", "USDC", "quantity", "900", "reference", "payment-1");
-        final String address = RestClient.JSON.readTree(first.request().post(exchange.url() + "/api/v1/user/addresses",
-            session(exchange.url(), "walter", PASSWORD).setData(Map.of("asset", "USDC", "address", "bank-1"))).text())
-            .path("address_id").asText();
-        // Skip the one-day waiting period of a new address.
-        exchange.database().number("update withdrawal_addresses set usable = now() - interval '1 hour' returning 1");
+        final String address = addressWithoutDelay(trader.userId());
         trader.post("/api/v1/user/withdraw",
             Map.of("asset", "USDC", "quantity", "500", "address_id", address, "idempotency_key", "out")).ok();
 
@@ -231,5 +234,16 @@ final class OperatorPageSystemTest {
 
     private static RequestOptions session(final String at, final String name, final String password) {
         return RequestOptions.create().setHeader("Authorization", "Bearer " + logIn(at, name, password).ok().text("token"));
+    }
+
+    /** Saves an address for USDC at the members, since the gateway would have it wait for a day. */
+    private static String addressWithoutDelay(final String userId) {
+        final int assetId = (int) exchange.database().number("select asset_id from assets where symbol = 'USDC'");
+        try (ClusterOperator members =
+            RunFile.connect(CommandLine.populateCommand(new TargetOption(), "--data=" + exchange.data()))) {
+            return Long.toString(
+                Registry.of(members).execute(new Command.AddAddress(UUID.fromString(userId), assetId, "bank-1", "", 0))
+                    .subjectId());
+        }
     }
 }

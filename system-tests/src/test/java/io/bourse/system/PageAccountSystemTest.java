@@ -10,7 +10,7 @@ import io.bourse.client.rest.RestClient;
 import io.bourse.config.ClusterKey;
 import io.bourse.gateway.Gateway;
 import io.bourse.gateway.GatewayOptions;
-import io.bourse.persistence.SecondFactors;
+import io.bourse.gateway.users.SecondFactors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;

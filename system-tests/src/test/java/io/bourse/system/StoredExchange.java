@@ -20,6 +20,7 @@ final class StoredExchange {
     private static final String API = "/api/v1";
     private static final Map<String, String> LOG_IN = Map.of("username", "carol", "password", "a long password");
     private static final Map<String, String> DEPOSIT = Map.of("asset", "USDC", "quantity", "777", "idempotency_key", "once");
+    private static final Map<String, String> PAYMENT = Map.of("asset", "USDC", "quantity", "5", "reference", "bank-1");
     /** What follows from events, in the columns that all releases have. */
     private static final List<String> HISTORY = List.of(
         "select (instrument_id, trade_id, price_ticks, quantity_lots, maker_order_id, taker_order_id, maker_fee, taker_fee, " +
@@ -37,6 +38,8 @@ final class StoredExchange {
     private final List<String> withdrawals = new ArrayList<>();
     private final List<String> queue = new ArrayList<>();
     private String stopId;
+    private String addressId;
+    private String heldId;
 
     /** Answers and rows at one moment. */
     record State(Map<Request, JsonNode> answers, List<List<String>> history) {
@@ -63,8 +66,34 @@ final class StoredExchange {
             withdrawals.add(bob.post(API + "/user/withdraw", Map.of("asset", "USDC", "quantity", "12.5", "idempotency_key", key))
                 .ok().text("withdrawal_id"));
         }
+        if (release != Release.V0_4_0) {
+            holdWithdrawal(session);
+        }
         trade(exchange);
         rest();
+    }
+
+    /** Stores what the release kept only in PostgreSQL: an address, limits, a reference, and half of an approval. */
+    private void holdWithdrawal(final RestClient session) {
+        operator.post(API + "/admin/assets/USDC/withdrawal-limit", Map.of("per_day", "300", "approval_above", "100")).ok();
+        operator.post(API + "/admin/users/" + carol.userId() + "/deposit", PAYMENT).ok();
+        addressId = session.post(API + "/user/addresses", Map.of("asset", "USDC", "address", "bank")).ok().text("address_id");
+        heldId = withdraw(carol, "held").ok().text("withdrawal_id");
+        Await.until("an approval", Duration.ofSeconds(30),
+            () -> operator.post(API + "/admin/approvals/" + heldId, Map.of()).status() == 200);
+    }
+
+    private RestClient.Answer withdraw(final RestClient user, final String key) {
+        return user.post(API + "/user/withdraw",
+            Map.of("asset", "USDC", "quantity", "200", "idempotency_key", key, "address_id", addressId));
+    }
+
+    private void assertCustodyGoesOn(final RestClient custodian, final RestClient user) {
+        assertEquals("DAILY_LIMIT", withdraw(user, "more").text("code"));
+        custodian.post(API + "/admin/users/" + bob.userId() + "/deposit", PAYMENT).refused(409);
+        assertEquals("APPROVAL_NEEDED",
+            custodian.post(API + "/admin/withdrawals/" + heldId, Map.of("outcome", "settle")).text("code"));
+        assertEquals(1, custodian.post(API + "/admin/approvals/" + heldId, Map.of()).ok().json().path("approved_by").size());
     }
 
     /** Adds trades in every way an order can take, and ended orders of every status. */
@@ -121,11 +150,18 @@ final class StoredExchange {
         Stream.of("/assets", "/markets", "/depth?symbol=SOL_USDC", "/trades?symbol=SOL_USDC",
             "/klines?symbol=SOL_USDC&interval=1min&endTime=" + System.currentTimeMillis(), "/admin/totals?asset=USDC",
             "/admin/totals?asset=SOL").forEach(path -> ask.accept(operator, path));
+        if (release != Release.V0_4_0) {
+            ask.accept(carol, "/user/addresses");
+            Stream.of("/admin/approvals", "/admin/withdrawals", "/admin/withdrawal-limits", "/admin/audit?before=8")
+                .forEach(path -> ask.accept(operator, path));
+        }
         return new State(answers, history(exchange));
     }
 
     /** Checks that every answer has all that it had, and that the same keys and passwords are valid. */
     void assertWhole(final ExchangeProcess exchange, final State before) {
+        // A restore pauses withdrawals.
+        operator.at(exchange.url()).delete(API + "/admin/withdrawal-pause").ok();
         assertHistory(exchange, before);
         before.answers.forEach((request, answer) -> assertContains(
             request.path, answer, request.client.at(exchange.url()).get(API + request.path).ok().json()));
@@ -148,6 +184,9 @@ final class StoredExchange {
 
         final String takerId = order(bob.at(exchange.url()), "BUY price=151 quantity=4");
         final RestClient custodian = operator.at(exchange.url());
+        if (heldId != null) {
+            assertCustodyGoesOn(custodian, depositor);
+        }
         custodian.post(API + "/admin/withdrawals/" + withdrawals.get(0), Map.of("outcome", "settle")).ok();
         custodian.post(API + "/admin/withdrawals/" + withdrawals.get(1), Map.of("outcome", "reject")).ok();
         awaitStored(exchange);
@@ -156,7 +195,7 @@ final class StoredExchange {
             database.texts("select maker_order_id::text from trades where taker_order_id = " + takerId + " order by trade_id"));
         assertEquals("FILLED", depositor.get(API + "/order?order_id=" + stopId).ok().text("order_status"));
         assertEquals(List.of("SETTLED", "REJECTED"),
-            database.texts("select status::text from transfers where withdrawal_id > 0 order by withdrawal_id"));
+            database.texts("select status::text from transfers where withdrawal_id in (1, 2) order by withdrawal_id"));
         exchange.bourse("reconcile", "--data", exchange.data().toString()).ok();
     }
 

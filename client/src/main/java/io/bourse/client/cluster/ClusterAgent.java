@@ -11,6 +11,7 @@ import org.slf4j.LoggerFactory;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /**
  * The only thread that communicates with the cluster. Create it, add listeners, then call {@link #start()}.
@@ -79,6 +80,11 @@ public final class ClusterAgent implements AutoCloseable {
         }
         follower.sessionListener(listener, recentLength);
         agent.clientSessionListener(listener);
+    }
+
+    /** Requests market snapshots in the event stream while the condition holds. Call it before {@link #start()}. */
+    public void wantMarketSnapshot(final BooleanSupplier isWanted) {
+        agent.wantMarketSnapshot(isWanted);
     }
 
     /** Starts the agent's thread and returns. The agent connects in the background and reconnects when necessary. */

@@ -125,6 +125,10 @@ final class ClusterConnection implements AutoCloseable {
 
     /** Returns false if the message cannot be sent now. True does not guarantee that the message arrives. */
     boolean send(final DirectBuffer message, final int offset, final int length) {
+        if (isOpen() && length > InFlightWindow.MESSAGE_LENGTH_MAX) {
+            // It may need several frames.
+            return session.offer(message, offset, length) > 0;
+        }
         if (!isOpen() || session.tryClaim(length, claim) <= 0) {
             return false;
         }

@@ -1,5 +1,7 @@
 package io.bourse.client.cluster;
 
+import io.bourse.client.AccountsReply;
+import io.bourse.schema.AccountsCommandEncoder;
 import io.bourse.schema.AmendOrderEncoder;
 import io.bourse.schema.CancelAllEncoder;
 import io.bourse.schema.CancelOrderEncoder;
@@ -14,6 +16,7 @@ import io.bourse.schema.MessageHeaderEncoder;
 import io.bourse.schema.NewOrderEncoder;
 import io.bourse.schema.NewOrderListEncoder;
 import io.bourse.schema.OrderListType;
+import io.bourse.schema.QueryAccountsEncoder;
 import io.bourse.schema.QueryAssetTotalsEncoder;
 import io.bourse.schema.QueryBalancesEncoder;
 import io.bourse.schema.QueryExchangeKindEncoder;
@@ -342,6 +345,31 @@ public final class ClusterRequests {
         return query(ExchangeKind.class, QueryExchangeKindEncoder.BLOCK_LENGTH, (buffer, correlationId) ->
             header(new QueryExchangeKindEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder()).header(),
                 correlationId, OPERATOR));
+    }
+
+    /** Queries users or custody; the module {@code accounts} encodes it. A leader of release 0.8 does not answer. */
+    public CompletableFuture<AccountsReply> queryAccounts(final byte[] find) {
+        final int length = QueryAccountsEncoder.BLOCK_LENGTH + QueryAccountsEncoder.findHeaderLength() + find.length;
+        return query(AccountsReply.class, length, (buffer, correlationId) -> {
+            final QueryAccountsEncoder message =
+                new QueryAccountsEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
+            header(message.header(), correlationId, OPERATOR);
+            message.putFind(find, 0, find.length);
+        });
+    }
+
+    /**
+     * Changes users or custody. Send it only after {@link #queryAccounts} has had an answer: a leader of release 0.8 drops it,
+     * and then executes no later command of this gateway.
+     */
+    public CompletableFuture<Outcome> changeAccounts(final byte[] command) {
+        final int length = AccountsCommandEncoder.BLOCK_LENGTH + AccountsCommandEncoder.commandHeaderLength() + command.length;
+        return command(length, (buffer, correlationId) -> {
+            final AccountsCommandEncoder message =
+                new AccountsCommandEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
+            header(message.header(), correlationId, OPERATOR);
+            message.putCommand(command, 0, command.length);
+        });
     }
 
     /** Operator: queries a hash of the engine's state. */

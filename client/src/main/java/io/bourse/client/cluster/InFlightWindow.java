@@ -16,7 +16,7 @@ import java.util.Arrays;
 final class InFlightWindow {
     /** Maximum number of messages in flight. */
     static final int CAPACITY = 8_192;
-    /** Longest message in bytes. */
+    /** Longest message that fits into a slot, in bytes. A longer one, which is rare, gets memory of its own. */
     static final int MESSAGE_LENGTH_MAX = 640;
 
     private static final long ANSWERED = 0;
@@ -24,6 +24,7 @@ final class InFlightWindow {
         MessageHeaderEncoder.ENCODED_LENGTH + CommandHeaderEncoder.inSequenceEncodingOffset();
 
     private final UnsafeBuffer messages;
+    private final UnsafeBuffer[] longMessages;
     private final int[] lengths;
     private final long[] correlationIds;
     private final long[] deadlinesNs;
@@ -42,6 +43,7 @@ final class InFlightWindow {
         }
         this.capacity = capacity;
         this.messages = new UnsafeBuffer(new byte[capacity * MESSAGE_LENGTH_MAX]);
+        this.longMessages = new UnsafeBuffer[capacity];
         this.lengths = new int[capacity];
         this.correlationIds = new long[capacity];
         this.deadlinesNs = new long[capacity];
@@ -70,12 +72,10 @@ final class InFlightWindow {
      * Copies a message into the slot of number {@link #nextSequence()}. It is not part of the window until {@link #commit}.
      */
     void stage(final DirectBuffer message, final int offset, final int length) {
-        if (length > MESSAGE_LENGTH_MAX) {
-            throw new IllegalArgumentException("message length=" + length + " above " + MESSAGE_LENGTH_MAX);
-        }
+        longMessages[slot(nextSequence)] = length > MESSAGE_LENGTH_MAX ? new UnsafeBuffer(new byte[length]) : null;
         final int index = messageOffset(nextSequence);
-        messages.putBytes(index, message, offset, length);
-        messages.putLong(index + SEQUENCE_OFFSET, nextSequence, ByteOrder.LITTLE_ENDIAN);
+        buffer(nextSequence).putBytes(index, message, offset, length);
+        buffer(nextSequence).putLong(index + SEQUENCE_OFFSET, nextSequence, ByteOrder.LITTLE_ENDIAN);
         lengths[slot(nextSequence)] = length;
     }
 
@@ -116,6 +116,7 @@ final class InFlightWindow {
     /** Removes a message whose answer will never arrive. */
     void release(final long sequence) {
         correlationIds[slot(sequence)] = ANSWERED;
+        longMessages[slot(sequence)] = null;
         while (headSequence < nextSequence && correlationIds[slot(headSequence)] == ANSWERED) {
             headSequence++;
         }
@@ -129,12 +130,12 @@ final class InFlightWindow {
         answeredSequenceMax = 0;
     }
 
-    DirectBuffer buffer() {
-        return messages;
+    UnsafeBuffer buffer(final long sequence) {
+        return longMessages[slot(sequence)] == null ? messages : longMessages[slot(sequence)];
     }
 
     int messageOffset(final long sequence) {
-        return slot(sequence) * MESSAGE_LENGTH_MAX;
+        return longMessages[slot(sequence)] == null ? slot(sequence) * MESSAGE_LENGTH_MAX : 0;
     }
 
     int messageLength(final long sequence) {

@@ -1,11 +1,13 @@
 package io.bourse.client.cluster;
 
+import io.bourse.client.AccountsReply;
 import io.bourse.client.cluster.ClusterRequests.AssetTotals;
 import io.bourse.client.cluster.ClusterRequests.Balance;
 import io.bourse.client.cluster.ClusterRequests.Balances;
 import io.bourse.client.cluster.ClusterRequests.OpenOrder;
 import io.bourse.client.cluster.ClusterRequests.OrderPage;
 import io.bourse.client.cluster.ClusterRequests.StateHash;
+import io.bourse.schema.AccountsReplyDecoder;
 import io.bourse.schema.AssetTotalsReplyDecoder;
 import io.bourse.schema.BalancesReplyDecoder;
 import io.bourse.schema.ExchangeKindReplyDecoder;
@@ -34,7 +36,7 @@ final class ReplyAdapter {
 
     /** Whether a message is a reply; other messages contain event frames. */
     static boolean isReply(final int templateId) {
-        return templateId >= GatewayLogonReplyDecoder.TEMPLATE_ID && templateId <= ExchangeKindReplyDecoder.TEMPLATE_ID;
+        return templateId >= GatewayLogonReplyDecoder.TEMPLATE_ID && templateId <= AccountsReplyDecoder.TEMPLATE_ID;
     }
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -45,6 +47,7 @@ final class ReplyAdapter {
     private final AssetTotalsReplyDecoder assetTotalsReply = new AssetTotalsReplyDecoder();
     private final StateHashReplyDecoder stateHashReply = new StateHashReplyDecoder();
     private final ExchangeKindReplyDecoder kindReply = new ExchangeKindReplyDecoder();
+    private final AccountsReplyDecoder accountsReply = new AccountsReplyDecoder();
     private final Listener listener;
 
     ReplyAdapter(final Listener listener) {
@@ -66,6 +69,8 @@ final class ReplyAdapter {
                 onStateHash(stateHashReply.wrapAndApplyHeader(buffer, offset, header));
             case ExchangeKindReplyDecoder.TEMPLATE_ID ->
                 listener.onAnswer(kindReply.wrapAndApplyHeader(buffer, offset, header).correlationId(), kindReply.kind());
+            case AccountsReplyDecoder.TEMPLATE_ID -> listener.onAnswer(
+                accountsReply.wrapAndApplyHeader(buffer, offset, header).correlationId(), AccountsReply.of(accountsReply));
             default -> throw new IllegalArgumentException("no reply has templateId=" + templateId);
         }
     }

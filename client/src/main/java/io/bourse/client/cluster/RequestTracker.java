@@ -71,8 +71,7 @@ final class RequestTracker implements ResultAdapter.Listener {
     int resend() {
         int workCount = 0;
         while (resendSequence < window.nextSequence()) {
-            if (window.isUnanswered(resendSequence) && !connection.send(
-                window.buffer(), window.messageOffset(resendSequence), window.messageLength(resendSequence))) {
+            if (window.isUnanswered(resendSequence) && !send(resendSequence)) {
                 break;
             }
             resendSequence++;
@@ -179,7 +178,7 @@ final class RequestTracker implements ResultAdapter.Listener {
             return ControlledMessageHandler.Action.ABORT;
         }
         window.stage(buffer, index, length);
-        if (!connection.send(window.buffer(), window.messageOffset(window.nextSequence()), length)) {
+        if (!send(window.nextSequence())) {
             return ControlledMessageHandler.Action.ABORT;
         }
         window.stageDeadline(request.deadlineNs());
@@ -196,12 +195,16 @@ final class RequestTracker implements ResultAdapter.Listener {
             return ControlledMessageHandler.Action.ABORT;
         }
         window.stage(buffer, index, length);
-        if (!connection.send(window.buffer(), window.messageOffset(window.nextSequence()), length)) {
+        if (!send(window.nextSequence())) {
             return ControlledMessageHandler.Action.ABORT;
         }
         window.stageDeadline(buffer.getLong(index - RequestQueue.DEADLINE_LENGTH, ByteOrder.LITTLE_ENDIAN));
         window.commit(-buffer.getLong(index + CORRELATION_OFFSET, ByteOrder.LITTLE_ENDIAN));
         return ControlledMessageHandler.Action.CONTINUE;
+    }
+
+    private boolean send(final long sequence) {
+        return connection.send(window.buffer(sequence), window.messageOffset(sequence), window.messageLength(sequence));
     }
 
     /** Removes expired requests from the queue while none can be sent. */

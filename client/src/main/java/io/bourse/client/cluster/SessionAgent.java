@@ -18,6 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /**
  * The duty cycle of the thread that communicates with the cluster. After a change of leader or session, it queries the last
@@ -49,6 +50,7 @@ final class SessionAgent implements Agent, ReplyAdapter.Listener {
     private final ReplyAdapter replies = new ReplyAdapter(this);
     private final SessionPublisher publisher;
     private ClientSessionListener clientSessions;
+    private BooleanSupplier isSnapshotWanted = () -> false;
 
     private volatile SessionState state = SessionState.DISCONNECTED;
     private volatile Leader leader;
@@ -97,6 +99,10 @@ final class SessionAgent implements Agent, ReplyAdapter.Listener {
     void clientSessionListener(final ClientSessionListener listener) {
         clientSessions = listener;
         tracker.clientSessionListener(listener);
+    }
+
+    void wantMarketSnapshot(final BooleanSupplier isWanted) {
+        isSnapshotWanted = isWanted;
     }
 
     /** Whether new requests are sent to the cluster. May be called from any thread. */
@@ -209,8 +215,8 @@ final class SessionAgent implements Agent, ReplyAdapter.Listener {
     }
 
     private int active() {
-        if (clientSessions != null && clientSessions.wantsMarketSnapshot() && nowNs - snapshotNs >= 0 &&
-            publisher.sendMarketSnapshotRequest()) {
+        if ((clientSessions != null && clientSessions.wantsMarketSnapshot() || isSnapshotWanted.getAsBoolean()) &&
+            nowNs - snapshotNs >= 0 && publisher.sendMarketSnapshotRequest()) {
             snapshotNs = nowNs + SNAPSHOT_INTERVAL_NS;
         }
         final int workCount = pollSession();

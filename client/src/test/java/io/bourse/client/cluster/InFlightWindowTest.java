@@ -9,7 +9,6 @@ import java.nio.ByteOrder;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 final class InFlightWindowTest {
@@ -29,8 +28,8 @@ final class InFlightWindowTest {
         assertEquals(2, send(101));
 
         final int offset = MessageHeaderDecoder.ENCODED_LENGTH + CommandHeaderDecoder.inSequenceEncodingOffset();
-        assertEquals(1, window.buffer().getLong(window.messageOffset(1) + offset, ByteOrder.LITTLE_ENDIAN));
-        assertEquals(2, window.buffer().getLong(window.messageOffset(2) + offset, ByteOrder.LITTLE_ENDIAN));
+        assertEquals(1, window.buffer(1).getLong(window.messageOffset(1) + offset, ByteOrder.LITTLE_ENDIAN));
+        assertEquals(2, window.buffer(2).getLong(window.messageOffset(2) + offset, ByteOrder.LITTLE_ENDIAN));
         assertEquals(LENGTH, window.messageLength(2));
     }
 
@@ -105,8 +104,13 @@ final class InFlightWindowTest {
     }
 
     @Test
-    void shouldRefuseMessagesThatDoNotFit() {
+    void shouldKeepMessagesThatDoNotFitIntoASlot() {
         final UnsafeBuffer tooLong = new UnsafeBuffer(new byte[InFlightWindow.MESSAGE_LENGTH_MAX + 1]);
-        assertThrows(IllegalArgumentException.class, () -> window.stage(tooLong, 0, tooLong.capacity()));
+        tooLong.putByte(InFlightWindow.MESSAGE_LENGTH_MAX, (byte) 7);
+        window.stage(tooLong, 0, tooLong.capacity());
+        window.commit(1);
+        window.stage(new UnsafeBuffer(new byte[InFlightWindow.MESSAGE_LENGTH_MAX]), 0, InFlightWindow.MESSAGE_LENGTH_MAX);
+
+        assertEquals(7, window.buffer(1).getByte(window.messageOffset(1) + window.messageLength(1) - 1));
     }
 }

@@ -137,7 +137,7 @@ public final class RecordingCut {
         }
     }
 
-    private static void read(
+    static void read(
         final Path archive, final Recording recording, final long from, final long to, final RecordingReader.FrameHandler handler)
         throws IOException {
         try (RecordingReader reader = new RecordingReader(archive, recording)) {
@@ -148,7 +148,7 @@ public final class RecordingCut {
         }
     }
 
-    private static void truncate(final Path archive, final Recording recording, final long end) throws IOException {
+    static void truncate(final Path archive, final Recording recording, final long end) throws IOException {
         try (RecordingReader reader = new RecordingReader(archive, recording);
             ArchiveCatalog catalog = ArchiveCatalog.open(archive, true)) {
             if (end < recording.stopPosition()) {

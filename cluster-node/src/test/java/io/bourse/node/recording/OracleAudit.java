@@ -1,5 +1,6 @@
 package io.bourse.node.recording;
 
+import io.bourse.engine.Engine;
 import io.bourse.service.LogReplay;
 import io.bourse.service.OracleReplay;
 import org.agrona.DirectBuffer;
@@ -61,10 +62,11 @@ public final class OracleAudit {
         final OracleReplay oracle = new OracleReplay();
         final States states = new States(oracle);
         final LogReplay service = new LogReplay(memberCount, auditInterval, states);
+        states.engine = service.engine();
         try (RecordingReader reader = member.reader(member.log().recording())) {
             reader.read(0, member.log().end(), MemberRecordings.assembling((buffer, offset, length, position) -> {
-                oracle.onEntry(buffer, offset, length);
                 service.onEntry(buffer, offset, length, position);
+                oracle.onEntry(buffer, offset, length);
             }));
         }
         progress.accept("played " + oracle.commandCount() + " commands of the log of member " + member.memberId() +
@@ -83,6 +85,7 @@ public final class OracleAudit {
     private static final class States implements LogReplay.Listener {
         private final OracleReplay oracle;
         private final List<String> differences = new ArrayList<>();
+        private Engine engine;
         private int compared;
 
         private States(final OracleReplay oracle) {
@@ -92,10 +95,12 @@ public final class OracleAudit {
         @Override
         public void onEvents(final DirectBuffer buffer, final int length, final long begin, final long end) {
             // ClusterAudit compares the events with the recording.
+            oracle.onEvents(buffer, length);
         }
 
         @Override
-        public void onSnapshot(final long logPosition, final long stateHash) {
+        public void onSnapshot(final long logPosition, final long hashWithAccounts) {
+            final long stateHash = engine.stateHash();
             compared++;
             if (stateHash != oracle.stateHash()) {
                 differences.add("at log position " + logPosition + " the service is in state " + Long.toHexString(stateHash) +

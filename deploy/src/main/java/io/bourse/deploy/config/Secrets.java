@@ -2,7 +2,7 @@ package io.bourse.deploy.config;
 
 import io.bourse.config.ClusterKey;
 import io.bourse.deploy.process.StartupException;
-import io.bourse.persistence.Users;
+import io.bourse.gateway.users.Users;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,7 +17,7 @@ public record Secrets(Path folder) {
 
     private static final int LENGTH = 32;
 
-    /** File with the key that encrypts API secrets in PostgreSQL. */
+    /** File with the key that encrypts API secrets and second factors. */
     public Path masterKeyFile() {
         final Path file = folder.resolve("master-key");
         try {

@@ -34,8 +34,8 @@ final class Demo implements AutoCloseable {
             final DemoCredentials credentials = DemoCredentials.open(settings.folder().credentials());
             final DemoSetup setup = new DemoSetup(RestClient.anonymous(settings.httpUrl()), credentials);
             FolderKind.markIfMissing(settings, servers);
+            OperatorAccount.ensure(credentials, settings);
             if (!credentials.isComplete()) {
-                OperatorAccount.ensure(credentials, settings, servers);
                 if (settings.identity() == Identity.DEMO) {
                     setup.run();
                     if (settings.demoBot()) {
@@ -48,8 +48,6 @@ final class Demo implements AutoCloseable {
                     progress.step("operator and custodian made; their keys: " + settings.folder().credentials());
                 }
             }
-            OperatorAccount.ensureCustodian(credentials, settings, servers);
-            OperatorAccount.ensureLogIn(settings, servers);
             if (!settings.hasBotAndWallet()) {
                 return new Demo(null, null);
             }

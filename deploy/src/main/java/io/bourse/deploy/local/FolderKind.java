@@ -1,13 +1,16 @@
 package io.bourse.deploy.local;
 
 import io.bourse.deploy.config.DataFolder;
+import io.bourse.deploy.config.Secrets;
 import io.bourse.deploy.config.Settings;
 import io.bourse.deploy.process.StartupException;
+import io.bourse.deploy.servers.PostgresServer;
 import io.bourse.deploy.servers.ServerAddresses;
 import io.bourse.deploy.servers.Servers;
 import io.bourse.gateway.http.identity.Identity;
+import io.bourse.persistence.EarlierAccounts;
+import io.bourse.persistence.Postgres;
 import io.bourse.persistence.SignUps;
-import io.bourse.persistence.Users;
 
 import java.nio.file.Files;
 import java.util.Optional;
@@ -73,8 +76,7 @@ public final class FolderKind {
     }
 
     private static SignUps signUps(final DataFolder folder, final ServerAddresses servers) {
-        try (Users users = OperatorAccount.connect(folder, servers.postgresUrl())) {
-            return users.signUps();
-        }
+        return new EarlierAccounts(new Postgres(servers.postgresUrl(), PostgresServer.USER,
+            Secrets.read(new Secrets(folder.secrets()).postgresPasswordFile()))).signUps();
     }
 }

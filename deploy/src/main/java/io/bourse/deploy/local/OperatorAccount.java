@@ -1,25 +1,27 @@
 package io.bourse.deploy.local;
 
+import io.bourse.client.ClusterOperator;
+import io.bourse.config.ClusterEndpoints;
 import io.bourse.deploy.config.DataFolder;
 import io.bourse.deploy.config.Secrets;
 import io.bourse.deploy.config.Settings;
 import io.bourse.deploy.demo.DemoCredentials;
 import io.bourse.deploy.demo.DemoCredentials.Credential;
 import io.bourse.deploy.demo.DemoSetup;
-import io.bourse.deploy.servers.PostgresServer;
-import io.bourse.deploy.servers.ServerAddresses;
-import io.bourse.persistence.Operators;
-import io.bourse.persistence.Users;
+import io.bourse.deploy.servers.RunFile;
+import io.bourse.gateway.users.Registry;
+import io.bourse.gateway.users.Users;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.EnumSet;
 import java.util.UUID;
 
 /**
- * The first operators. They are created in the database, because no user exists yet that could request them through the
+ * The first operators. They are created directly at the members, because no user exists yet that could request them through the
  * public interface.
  */
 public final class OperatorAccount {
@@ -34,49 +36,37 @@ public final class OperatorAccount {
     private OperatorAccount() {
     }
 
-    /** Creates the operator, its key and the key of a custodian if they do not exist. */
-    static void ensure(final DemoCredentials credentials, final Settings settings, final ServerAddresses servers)
-        throws IOException {
-        try (Users users = connect(settings.folder(), servers.postgresUrl())) {
-            final boolean hasKey = credentials.of(DemoSetup.OPERATOR).filter(c -> users.apiKeys()
-                .key(c.apiKey()).isPresent()).isPresent();
-            if (!hasKey) {
+    /** Creates what the folder lacks: the key of the operator, that of a custodian, and a log-in for the operator's page. */
+    static void ensure(final DemoCredentials credentials, final Settings settings) throws IOException {
+        if (credentials.isComplete() && credentials.of(DemoSetup.CUSTODIAN).isPresent() && Files.exists(passwordFile(settings))) {
+            return;
+        }
+        try (ClusterOperator members =
+            RunFile.connect(settings.folder(), new ClusterEndpoints(settings.clusterHosts(), settings.clusterPortBase()))) {
+            final Users users =
+                new Users(Registry.of(members), new Secrets(settings.folder().secrets()).masterKeyFile(), Duration.ZERO);
+            final boolean isNew = !credentials.isComplete() &&
+                credentials.of(DemoSetup.OPERATOR).flatMap(each -> users.apiKeys().key(each.apiKey())).isEmpty();
+            if (isNew) {
                 credentials.put(DemoSetup.OPERATOR, credential(newKey(users, Users.KeyTerms.ALL)));
+            }
+            // The credentials of data format 2 have no custodian.
+            if (isNew || credentials.of(DemoSetup.CUSTODIAN).isEmpty()) {
                 credentials.put(DemoSetup.CUSTODIAN, credential(newKey(users, CUSTODIAN)));
             }
-        }
-    }
-
-    /** Creates the key of a custodian if the credentials have none, as those of data format 2. */
-    static void ensureCustodian(final DemoCredentials credentials, final Settings settings, final ServerAddresses servers)
-        throws IOException {
-        if (credentials.of(DemoSetup.CUSTODIAN).isEmpty()) {
-            try (Users users = connect(settings.folder(), servers.postgresUrl())) {
-                credentials.put(DemoSetup.CUSTODIAN, credential(newKey(users, CUSTODIAN)));
-            }
-        }
-    }
-
-    /** Creates a log-in for the operator's page, or replaces it, if the file with its password is missing. */
-    static void ensureLogIn(final Settings settings, final ServerAddresses servers) throws IOException {
-        if (!Files.exists(passwordFile(settings))) {
-            try (Users users = connect(settings.folder(), servers.postgresUrl())) {
+            if (!Files.exists(passwordFile(settings))) {
                 final String password = users.secondFactors().newSecret();
                 users.operators().remove(LOG_IN);
                 users.operators().add(LOG_IN, Users.Role.OPERATOR, password);
                 DataFolder.writeAtomically(passwordFile(settings), password + "\n", "rw-------");
             }
+        } catch (final IllegalStateException noLeader) {
+            throw new IOException(noLeader.getMessage(), noLeader);
         }
     }
 
     public static String howToLogIn(final Settings settings) {
         return settings.operatorUrl() + "/ (name " + LOG_IN + ", password in " + passwordFile(settings) + ")";
-    }
-
-    /** The users of an exchange on this machine. */
-    public static Users connect(final DataFolder folder, final String postgresUrl) {
-        final Secrets secrets = new Secrets(folder.secrets());
-        return Users.connect(postgresUrl, PostgresServer.USER, secrets.postgresPasswordFile(), secrets.masterKeyFile());
     }
 
     private static Path passwordFile(final Settings settings) {
@@ -86,7 +76,7 @@ public final class OperatorAccount {
     /** Creates a key, and the user if it does not exist. */
     public static Users.NewKey newKey(final Users users, final Users.KeyTerms terms) {
         if (users.user(USER_ID).isEmpty()) {
-            users.create(USER_ID, null, null, Operators.ACCOUNT_ID, Users.Role.OPERATOR, false);
+            users.create(USER_ID, null, null, Users.Role.OPERATOR);
         }
         return users.apiKeys().createKey(USER_ID, terms, null);
     }

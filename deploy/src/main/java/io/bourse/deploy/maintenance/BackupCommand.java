@@ -96,14 +96,14 @@ public final class BackupCommand implements Callable<Integer> {
         Files.deleteIfExists(export);
         final ExportHeader full = ExportHeader.of(backup.database()).orElse(null);
         if (full != null) {
-            final ExportHeader users = DatabaseExport.writeUsers(postgres, export);
+            final ExportHeader users = DatabaseExport.writeHeader(postgres, export);
             if (!users.origin().equals(full.origin())) {
                 Files.delete(export);
                 throw new StartupException(
                     copy + " is a backup of another exchange, or from before a restore: choose a new folder");
             }
             if (isOnce && users.follows(full, fullAfterEvents)) {
-                progress.step("incremental: copied users and keys; history is that of event " + full.eventSequence());
+                progress.step("incremental: the copy of PostgreSQL stays that of event " + full.eventSequence());
                 copyMembers(backup, export, backup.users());
                 if (backup.hasEventsOf(full)) {
                     return users;

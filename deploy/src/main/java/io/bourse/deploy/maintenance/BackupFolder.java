@@ -26,12 +26,12 @@ record BackupFolder(Path root) {
         return root.resolve("postgres.zip");
     }
 
-    /** The export of users after an incremental backup. */
+    /** The header of an incremental backup; in one of release 0.8.0, also the users. */
     Path users() {
         return root.resolve("users.zip");
     }
 
-    /** The export with the newest users. */
+    /** The export of the latest run. */
     Path newestExport() {
         return Files.exists(users()) ? users() : database();
     }

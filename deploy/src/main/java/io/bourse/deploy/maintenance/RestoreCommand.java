@@ -17,6 +17,7 @@ import io.bourse.deploy.servers.Stores;
 import io.bourse.node.BackupNode;
 import io.bourse.node.exit.NodeException;
 import io.bourse.node.recording.RecordingCut;
+import io.bourse.node.recording.RestoreMark;
 import io.bourse.persistence.DatabaseExport;
 import io.bourse.persistence.ExportHeader;
 import io.bourse.persistence.Postgres;
@@ -55,8 +56,8 @@ public final class RestoreCommand implements Callable<Integer> {
             "./bourse export database is also accepted.")
     private String source;
 
-    @Option(names = "--until", paramLabel = "TIME", description = "Restores orders, balances and history as they were at a " +
-        "time such as 2026-03-01T14:05:00Z. Users and keys are those of the last backup before it. Default: the newest state")
+    @Option(names = "--until", paramLabel = "TIME", description = "Restores the exchange as it was at a time such as " +
+        "2026-03-01T14:05:00Z. Default: the newest state")
     private Instant until;
 
     @Option(names = "--work-dir", paramLabel = "DIR", defaultValue = "${sys:java.io.tmpdir}",
@@ -84,6 +85,10 @@ public final class RestoreCommand implements Callable<Integer> {
                 restoreInstallation(target.host().get(), temporary.resolve("member"));
             } else {
                 restoreFolder();
+            }
+            if (only != Part.POSTGRES) {
+                progress.say("Withdrawals are paused. Compare them with the wallet, then " +
+                    "DELETE /api/v1/admin/withdrawal-pause; see docs/BACKUP.md.");
             }
         } catch (final IOException | SQLException | NodeException | IllegalStateException e) {
             throw new StartupException("cannot restore from " + source + ": " + e.getMessage(), e);
@@ -159,7 +164,7 @@ public final class RestoreCommand implements Callable<Integer> {
         }
         store.extract(times.floor(time), Predicate.not(BackupFolder::isOfMembers), folder);
         store.extract(times.ceiling(time), BackupFolder::isOfMembers, folder);
-        progress.step("fetched users and keys of " + times.floor(time) + " and the log until " + times.ceiling(time));
+        progress.step("fetched PostgreSQL of " + times.floor(time) + " and the log until " + times.ceiling(time));
     }
 
     private void restoreInstallation(final HostFile host, final Path member) throws IOException, SQLException {
@@ -170,6 +175,7 @@ public final class RestoreCommand implements Callable<Integer> {
                 }
             }
             BackupNode.restore(members.root(), member);
+            RestoreMark.append(member, Instant.now());
         }
         if (only != Part.MEMBERS) {
             restoreDatabase(Stores.of(target).postgres());
@@ -187,6 +193,10 @@ public final class RestoreCommand implements Callable<Integer> {
         try (AutoCloseable _ = folder.lock(); Servers servers = new Servers(folder)) {
             if (only != Part.POSTGRES) {
                 restoreMembers(members, folder);
+                final Instant now = Instant.now();
+                for (int member = 0; member < folder.members().orElseThrow(); member++) {
+                    RestoreMark.append(folder.member(member), now);
+                }
                 folder.markIdentity(saved.identity());
             }
             if (only != Part.MEMBERS) {

@@ -3,10 +3,15 @@ package io.bourse.deploy.servers;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.bourse.client.ClusterOperator;
+import io.bourse.config.ClusterEndpoints;
 import io.bourse.config.Principal;
+import io.bourse.config.PrincipalKey;
+import io.bourse.deploy.config.ConfigOption;
 import io.bourse.deploy.config.DataFolder;
 import io.bourse.deploy.config.Secrets;
 import io.bourse.deploy.config.Settings;
+import io.bourse.deploy.config.TargetOption;
 import io.bourse.deploy.process.StartupException;
 
 import java.io.IOException;
@@ -65,6 +70,21 @@ public final class RunFile {
 
     public static List<String> clusterHosts(final JsonNode run) {
         return run.path("clusterHosts").valueStream().map(JsonNode::asText).toList();
+    }
+
+    /** Opens a connection to the members of the exchange that a command is for. The caller must close it. */
+    public static ClusterOperator connect(final TargetOption target) {
+        return target.host().map(host -> ConfigOption.connect(ConfigOption.operator(host))).orElseGet(() -> {
+            final JsonNode run = require(target.folder());
+            return connect(target.folder(), new ClusterEndpoints(clusterHosts(run), run.path("clusterPortBase").asInt()));
+        });
+    }
+
+    /** The same for an exchange on this machine that may not be ready yet. */
+    public static ClusterOperator connect(final DataFolder folder, final ClusterEndpoints endpoints) {
+        return ClusterOperator.connect(endpoints,
+            PrincipalKey.read(new Secrets(folder.secrets()).principalKeyFile(Principal.ADMIN.named(1)),
+                Principal.ADMIN.prefix()));
     }
 
     public static void delete(final DataFolder folder) {

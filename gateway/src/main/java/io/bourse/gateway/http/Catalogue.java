@@ -3,6 +3,7 @@ package io.bourse.gateway.http;
 import io.bourse.client.Asset;
 import io.bourse.client.Instrument;
 import io.bourse.client.cluster.ClusterEventListener;
+import io.bourse.marketdata.MarketDataException;
 import io.bourse.marketdata.MarketDataReader;
 import io.bourse.schema.AssetDefinedDecoder;
 import io.bourse.schema.AuctionIndicatedDecoder;
@@ -10,6 +11,11 @@ import io.bourse.schema.FeeRatesChangedDecoder;
 import io.bourse.schema.InstrumentChangedDecoder;
 import io.bourse.schema.InstrumentDefinedDecoder;
 import io.bourse.schema.InstrumentStateChangedDecoder;
+import io.bourse.schema.MarketSnapshotAssetDecoder;
+import io.bourse.schema.MarketSnapshotBeginDecoder;
+import io.bourse.schema.MarketSnapshotEndDecoder;
+import io.bourse.schema.MarketSnapshotInstrumentDecoder;
+import io.bourse.schema.MarketSnapshotOrderDecoder;
 import io.bourse.schema.MaxPriceChangedDecoder;
 import io.bourse.schema.MessageHeaderDecoder;
 import io.bourse.wire.EventFrame;
@@ -29,11 +35,14 @@ import java.util.stream.Collectors;
 
 /**
  * In-memory catalogue of assets and instruments. It is loaded from Redis at start and when an unknown name is requested, and
- * updated from the events of the cluster. Thread-safe; a method blocks only if it says so.
+ * updated from the events of the cluster. Without Redis it is loaded from a market snapshot in the event stream. Thread-safe; a
+ * method blocks only if it says so.
  */
 public final class Catalogue implements ClusterEventListener {
     private static final Logger LOG = LoggerFactory.getLogger(Catalogue.class);
     private static final long REFRESH_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
+    /** Maximum wait for a market snapshot. */
+    private static final long SNAPSHOT_WAIT_MS = 2_000;
 
     private final MarketDataReader reader;
     private final Workers workers;
@@ -45,10 +54,16 @@ public final class Catalogue implements ClusterEventListener {
     private final AuctionIndicatedDecoder auctionIndicated = new AuctionIndicatedDecoder();
     private final FeeRatesChangedDecoder feeRatesChanged = new FeeRatesChangedDecoder();
     private final MaxPriceChangedDecoder maxPriceChanged = new MaxPriceChangedDecoder();
+    private final MarketSnapshotAssetDecoder snapshotAsset = new MarketSnapshotAssetDecoder();
+    private final MarketSnapshotInstrumentDecoder snapshotInstrument = new MarketSnapshotInstrumentDecoder();
+    /** Done when a whole market snapshot has passed; from then on the events alone keep the catalogue complete. */
+    private final CompletableFuture<Void> snapshotEnd = new CompletableFuture<>();
     private final Object refreshLock = new Object();
     private long lastRefreshNs = System.nanoTime() - REFRESH_INTERVAL_NS;
     private CompletableFuture<Void> lastRefresh = CompletableFuture.completedFuture(null);
     private volatile boolean isRead;
+    private volatile boolean hasMissedRedis;
+    private boolean isInSnapshot;
     private volatile Contents contents = new Contents(Map.of(), Map.of(), 0);
 
     /** Creates an empty catalogue; {@link #refresh} fills it. */
@@ -164,8 +179,27 @@ public final class Catalogue implements ClusterEventListener {
         return begun;
     }
 
-    /** Reloads the catalogue from Redis; blocks. */
+    /** Whether the catalogue cannot be loaded without a market snapshot. */
+    public boolean wantsMarketSnapshot() {
+        return hasMissedRedis && !isRead;
+    }
+
+    /** Reloads the catalogue from Redis, or else waits for a market snapshot; blocks. */
     public void refresh() {
+        try {
+            readRedis();
+        } catch (final MarketDataException unavailable) {
+            hasMissedRedis = true;
+            if (wantsMarketSnapshot()) {
+                snapshotEnd.copy().completeOnTimeout(null, SNAPSHOT_WAIT_MS, TimeUnit.MILLISECONDS).join();
+            }
+            if (!snapshotEnd.isDone()) {
+                throw unavailable;
+            }
+        }
+    }
+
+    private void readRedis() {
         // Read first, so that assets and instruments are at least as new as this number.
         final long appliedEventSequence = reader.appliedEventSequence();
         final List<Asset> assets = reader.assets();
@@ -189,6 +223,10 @@ public final class Catalogue implements ClusterEventListener {
     @Override
     public void onEvent(final DirectBuffer buffer, final int offset, final int length) {
         final int templateId = EventFrame.templateId(buffer, offset);
+        if (isInSnapshot || templateId == MarketSnapshotBeginDecoder.TEMPLATE_ID && wantsMarketSnapshot()) {
+            onSnapshot(templateId, buffer, offset);
+            return;
+        }
         if (templateId != AssetDefinedDecoder.TEMPLATE_ID && templateId != InstrumentDefinedDecoder.TEMPLATE_ID &&
             templateId != InstrumentStateChangedDecoder.TEMPLATE_ID && templateId != FeeRatesChangedDecoder.TEMPLATE_ID &&
             templateId != InstrumentChangedDecoder.TEMPLATE_ID && templateId != AuctionIndicatedDecoder.TEMPLATE_ID &&
@@ -229,6 +267,28 @@ public final class Catalogue implements ClusterEventListener {
                 }
             }
             contents = new Contents(next.assets, next.instruments, EventFrame.eventSequence(buffer, offset));
+        }
+    }
+
+    private synchronized void onSnapshot(final int templateId, final DirectBuffer buffer, final int offset) {
+        // Any other event follows a loss of the stream.
+        isInSnapshot =
+            templateId >= MarketSnapshotBeginDecoder.TEMPLATE_ID && templateId < MarketSnapshotEndDecoder.TEMPLATE_ID ||
+            templateId == MarketSnapshotOrderDecoder.TEMPLATE_ID;
+        if (templateId == MarketSnapshotAssetDecoder.TEMPLATE_ID) {
+            snapshotAsset.wrapAndApplyHeader(buffer, offset, header);
+            add(new Asset(snapshotAsset.assetId(),
+                PackedAscii.unpack(snapshotAsset.symbol().word0(), snapshotAsset.symbol().word1()),
+                snapshotAsset.decimals()));
+        } else if (templateId == MarketSnapshotInstrumentDecoder.TEMPLATE_ID) {
+            final Contents next = contents.copy();
+            next.instruments.put(snapshotInstrument.wrapAndApplyHeader(buffer, offset, header).instrumentId(),
+                Instrument.ofSnapshot(
+                snapshotInstrument, asset(snapshotInstrument.baseAssetId()), asset(snapshotInstrument.quoteAssetId())));
+            contents = new Contents(next.assets, next.instruments, EventFrame.eventSequence(buffer, offset));
+        } else if (templateId == MarketSnapshotEndDecoder.TEMPLATE_ID) {
+            isRead = true;
+            snapshotEnd.complete(null);
         }
     }
 

@@ -2,8 +2,8 @@ package io.bourse.gateway.http;
 
 import io.bourse.client.cluster.ClusterUnavailableException;
 import io.bourse.client.cluster.Outcome;
+import io.bourse.gateway.users.RefusedException;
 import io.bourse.marketdata.MarketDataException;
-import io.bourse.persistence.Users;
 import io.bourse.schema.ResultCode;
 
 import java.sql.SQLException;
@@ -26,10 +26,8 @@ public final class HttpErrors {
         return switch (cause) {
             case final HttpError error -> error;
             case final ClusterUnavailableException unavailable -> of(unavailable);
-            case final Users.UsernameTakenException ignored ->
-                HttpError.conflict("USERNAME_TAKEN", "Another user has this name.");
-            case final Users.TooManyKeysException ignored ->
-                HttpError.conflict("TOO_MANY_KEYS", "A user can have at most " + Users.KEYS_MAX + " keys; revoke one first.");
+            case final RefusedException refused -> refused.refusal() == null ? of(refused.code())
+                : Refusals.of(refused.refusal());
             case final TimeoutException ignored -> HttpError.unavailable("OUTCOME_UNKNOWN",
                 "There was no answer in time; the request may have been carried out.");
             case final MarketDataException ignored -> HttpError.unavailable("MARKET_DATA_UNAVAILABLE",

@@ -6,7 +6,7 @@ import io.bourse.gateway.http.Json;
 import io.bourse.gateway.http.StrictJson;
 import io.bourse.gateway.http.v3.CompatibleApi;
 import io.bourse.gateway.http.v3.SocketRequest;
-import io.bourse.persistence.Users.Scope;
+import io.bourse.gateway.users.Users.Scope;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -43,12 +43,30 @@ final class SharedPostgres {
 
     /** Creates a database with all tables, empty, and returns its URL. */
     String newDatabase() throws SQLException {
+        return server.getJdbcUrl(USER, copy("template1"));
+    }
+
+    /** Copies a database, whose connections end, and returns the name of the copy. */
+    String copy(final String source) throws SQLException {
         final String name = "exchange" + ++databaseCount;
+        execute("alter database " + source + " allow_connections false",
+            "select pg_terminate_backend(pid, 5000) from pg_stat_activity where datname = '" + source + "'",
+            "create database " + name + " template " + source, "alter database " + source + " allow_connections true");
+        return name;
+    }
+
+    /** Replaces a database, whose connections end, by a copy of another one. */
+    void replace(final String name, final String source) throws SQLException {
+        execute("drop database " + name + " with (force)", "create database " + name + " template " + source);
+    }
+
+    private void execute(final String... commands) throws SQLException {
         try (Connection connection = server.getPostgresDatabase().getConnection();
             Statement statement = connection.createStatement()) {
-            statement.execute("create database " + name);
+            for (final String command : commands) {
+                statement.execute(command);
+            }
         }
-        return server.getJdbcUrl(USER, name);
     }
 
     /** Sends a signal to all processes of the server. */

@@ -1,15 +1,19 @@
 package io.bourse.gateway.testing;
 
+import io.bourse.client.ClusterOperator;
 import io.bourse.client.rest.RestClient;
+import io.bourse.config.ClusterEndpoints;
 import io.bourse.config.ClusterKey;
 import io.bourse.gateway.Gateway;
 import io.bourse.gateway.GatewayOptions;
+import io.bourse.gateway.users.Registry;
+import io.bourse.gateway.users.Users;
 import io.bourse.marketdata.MarketData;
 import io.bourse.marketdata.MarketDataOptions;
 import io.bourse.node.ClusterNode;
 import io.bourse.persistence.Persistence;
 import io.bourse.persistence.PersistenceOptions;
-import io.bourse.persistence.Users;
+import io.bourse.persistence.Rebuild;
 import io.bourse.testing.FreePorts;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
@@ -18,6 +22,11 @@ import redis.embedded.RedisServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -28,9 +37,11 @@ import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A whole exchange in this JVM: one member, a database, Redis, market-data, persistence and a gateway. */
 public final class TestExchange implements AutoCloseable {
@@ -42,6 +53,7 @@ public final class TestExchange implements AutoCloseable {
     private final String[] persistenceArguments;
     private final String[] marketDataArguments;
     private final Deque<AutoCloseable> consumers = new ArrayDeque<>();
+    private final RedisServer redis;
     private final Gateway gateway;
     private final RestClient operator;
     private ClusterNode member;
@@ -50,7 +62,7 @@ public final class TestExchange implements AutoCloseable {
         this.folder = folder;
         final String postgresUrl = SharedPostgres.instance().newDatabase();
         final int redisPort = FreePorts.tcp();
-        final RedisServer redis = RedisServer.newRedisServer().port(redisPort).setting("save \"\"")
+        redis = RedisServer.newRedisServer().port(redisPort).setting("save \"\"")
             .setting("bind 127.0.0.1").build();
         redis.start();
         opened.push(redis::stop);
@@ -78,18 +90,39 @@ public final class TestExchange implements AutoCloseable {
             masterKey.toString(), "--principal-key-file", keyFile("gw-1"),
             "--http-port", "0", "--identity", identity, "--connections-per-address", "200"));
         gateway = open(Gateway.launch(GatewayOptions.parse(gatewayOptions.toArray(String[]::new))));
+        awaitHealth(gateway);
         operator = newOperator(gateway.port());
     }
 
     /** A client of a new operator. */
     public RestClient newOperator(final int port) {
-        try (Users users = Users.connect(
-            option("--postgres-url"), "postgres", null, Path.of(option("--master-key-file")))) {
+        return withUsers(users -> {
             final UUID userId = UUID.randomUUID();
-            users.create(userId, null, null, 0, Users.Role.OPERATOR, false);
+            users.create(userId, null, null, Users.Role.OPERATOR);
             final Users.NewKey key = users.apiKeys().createKey(userId);
             return client(port).signedBy(key.apiKey(), key.apiSecret());
+        });
+    }
+
+    /** Works on the users as an operator's tool does. */
+    public <T> T withUsers(final Function<Users, T> work) {
+        try (ClusterOperator members = members()) {
+            return work.apply(new Users(Registry.of(members), Path.of(option("--master-key-file")), Duration.ZERO));
         }
+    }
+
+    /** Returns when the member has taken a snapshot. */
+    public void snapshot() {
+        try (ClusterOperator members = members()) {
+            members.snapshot();
+            Registry.of(members).eventSequence();
+        }
+    }
+
+    private ClusterOperator members() {
+        return ClusterOperator.connect(
+            new ClusterEndpoints(List.of("localhost"), Integer.parseInt(option("--cluster-port-base"))),
+            clusterKey.principal("admin-1"));
     }
 
     /** The value of an option of the gateways. */
@@ -104,9 +137,7 @@ public final class TestExchange implements AutoCloseable {
 
     /** The same with the identity of its first gateway, which decides the kind of the exchange. */
     public static TestExchange startAs(final String identity, final String... memberOptions) throws Exception {
-        final TestExchange exchange = new TestExchange(Files.createTempDirectory("bourse-gateway-test"), identity, memberOptions);
-        awaitHealth(exchange.gateway);
-        return exchange;
+        return new TestExchange(Files.createTempDirectory("bourse-gateway-test"), identity, memberOptions);
     }
 
     public void startMember() throws Exception {
@@ -188,11 +219,15 @@ public final class TestExchange implements AutoCloseable {
 
     /** Starts another gateway, with options of name and value, and waits until it is healthy. It ends with the exchange. */
     public Gateway gateway(final int id, final String... options) throws Exception {
-        final List<String> all = new ArrayList<>(List.of(options));
-        all.addAll(List.of("--gateway-id", Integer.toString(id), "--principal-key-file", keyFile("gw-" + id)));
-        final Gateway other = open(Gateway.launch(GatewayOptions.parse(gatewayOptions(all.toArray(String[]::new)))));
+        final Gateway other = open(launchGateway(id, options));
         awaitHealth(other);
         return other;
+    }
+
+    /** Starts another gateway, which the caller must close. */
+    public Gateway launchGateway(final int id, final String... options) throws IOException {
+        return Gateway.launch(GatewayOptions.parse(gatewayOptions(
+            with(List.of(options), "--gateway-id", Integer.toString(id), "--principal-key-file", keyFile("gw-" + id)))));
     }
 
     /** Starts another gateway with TLS at its binary port, and waits until it is healthy. */
@@ -217,6 +252,45 @@ public final class TestExchange implements AutoCloseable {
 
     public void resumePostgres() throws Exception {
         SharedPostgres.instance().signal("CONT");
+    }
+
+    public void stopRedis() throws IOException {
+        redis.stop();
+    }
+
+    public void startRedis() throws IOException {
+        redis.start();
+    }
+
+    /** Copies the database, as a backup or a standby does, and returns the name of the copy. */
+    public String copyDatabase() throws Exception {
+        return SharedPostgres.instance().copy(databaseName());
+    }
+
+    /** Puts a copy of another database in the place of the exchange's. */
+    public void replaceDatabase(final String source) throws Exception {
+        SharedPostgres.instance().replace(databaseName(), source);
+    }
+
+    private String databaseName() {
+        return option("--postgres-url").replaceAll(".*/(\\w+).*", "$1");
+    }
+
+    /** The rows of all tables as text. */
+    public String allRows() throws SQLException {
+        try (Connection connection = DriverManager.getConnection(option("--postgres-url"));
+            ResultSet rows = connection.createStatement().executeQuery("select schema_to_xml('public', true, true, '')")) {
+            rows.next();
+            return rows.getString(1);
+        }
+    }
+
+    /** The tables that differ from what the events lead to. */
+    public List<String> tablesThatARebuildChanges() throws Exception {
+        final List<Rebuild.Result> results =
+            Rebuild.run(PersistenceOptions.parse(persistenceArguments), null, false, step -> { });
+        assertTrue(results.stream().anyMatch(result -> result.table().equals("api_keys") && result.rowCount() > 0));
+        return results.stream().filter(result -> result.differentCount() > 0).map(Rebuild.Result::table).toList();
     }
 
     /** Whether the member has a recording without its first segment. */

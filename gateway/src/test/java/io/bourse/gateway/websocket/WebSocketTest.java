@@ -80,7 +80,8 @@ public class WebSocketTest {
     }
 
     private CompatibleStreams streams(final Catalogue catalogue) {
-        return new CompatibleStreams(new Services(null, null, null, null, catalogue, null, null, null, null, null, null,
+        return new CompatibleStreams(
+            new Services(null, null, null, null, null, null, catalogue, null, null, null, null, null, null,
             false, false, null, false, null), hub::hasReaders, hub::onUpdate);
     }
 

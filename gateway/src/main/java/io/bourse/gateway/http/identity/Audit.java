@@ -3,7 +3,7 @@ package io.bourse.gateway.http.identity;
 import io.bourse.gateway.http.HttpAnswer;
 import io.bourse.gateway.http.HttpErrors;
 import io.bourse.gateway.http.Json;
-import io.bourse.persistence.AuditLog;
+import io.bourse.gateway.users.AuditLog;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -12,12 +12,10 @@ import java.util.function.Supplier;
 
 /**
  * Writes an entry to the audit log before accounts or the exchange are changed, and adds the outcome afterwards. Without an
- * entry the change is refused, unless it is urgent.
+ * entry the change is refused.
  */
 public final class Audit {
     private static final Logger LOG = LoggerFactory.getLogger(Audit.class);
-
-    private static final long NO_ENTRY = 0;
 
     private final AuditLog log;
 
@@ -33,9 +31,8 @@ public final class Audit {
      * @param action   method and path
      * @param subject  user or object that is changed; null for none
      * @param request  its fields, without secrets
-     * @param isUrgent whether it is executed even if the entry cannot be written
      */
-    public record Demand(AuditLog.Actor actor, String action, String subject, Map<String, ?> request, boolean isUrgent) {
+    public record Demand(AuditLog.Actor actor, String action, String subject, Map<String, ?> request) {
     }
 
     /**
@@ -44,7 +41,7 @@ public final class Audit {
      * @param before filled by the request with the previous values
      */
     public HttpAnswer around(final Demand demand, final Map<String, Object> before, final Supplier<HttpAnswer> work) {
-        final long entryId = begin(demand);
+        final long entryId = log.begin(demand.actor, demand.action, demand.subject, Json.text(demand.request));
         try {
             final HttpAnswer answer = work.get();
             end(entryId, "OK", before);
@@ -55,22 +52,7 @@ public final class Audit {
         }
     }
 
-    private long begin(final Demand demand) {
-        try {
-            return log.begin(demand.actor, demand.action, demand.subject, Json.text(demand.request));
-        } catch (final RuntimeException failure) {
-            if (!demand.isUrgent) {
-                throw failure;
-            }
-            LOG.warn("done without an entry in the audit log: {}", demand);
-            return NO_ENTRY;
-        }
-    }
-
     private void end(final long entryId, final String outcome, final Map<String, Object> before) {
-        if (entryId == NO_ENTRY) {
-            return;
-        }
         try {
             log.end(entryId, outcome, before.isEmpty() ? null : Json.text(before));
         } catch (final RuntimeException failure) {

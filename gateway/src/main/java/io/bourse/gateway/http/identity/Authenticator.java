@@ -1,13 +1,14 @@
 package io.bourse.gateway.http.identity;
 
+import io.bourse.accounts.data.Row;
 import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.gateway.http.HttpError;
 import io.bourse.gateway.http.RawRequest;
 import io.bourse.gateway.http.Work;
 import io.bourse.gateway.http.Workers;
 import io.bourse.gateway.http.identity.Replays.Policy;
-import io.bourse.persistence.UserSessions;
-import io.bourse.persistence.Users;
+import io.bourse.gateway.users.UserSessions;
+import io.bourse.gateway.users.Users;
 import io.netty.handler.codec.http.HttpHeaders;
 
 import java.nio.charset.StandardCharsets;
@@ -21,6 +22,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Authenticates requests. A method that returns a principal may block; event loops use {@link #submit}. */
@@ -139,7 +141,8 @@ public final class Authenticator {
     }
 
     private Optional<Users.ApiKey> find(final String apiKey, final String address) {
-        return find(keys, apiKey, address, () -> users.apiKeys().key(apiKey));
+        return find(keys, apiKey, address, () -> users.apiKeys().key(apiKey))
+            .filter(key -> key.terms().expires() == null || key.terms().expires().toEpochMilli() > clockMs.getAsLong());
     }
 
     private <V> Optional<V> find(
@@ -185,7 +188,8 @@ public final class Authenticator {
         if (name == null) {
             return caller;
         }
-        final Users.User user = people.find(caller.userId() + '/' + name, () -> users.subAccount(caller.user().userId(), name))
+        final Users.User user = people
+            .find(caller.userId() + '/' + name, () -> users.subAccounts().find(caller.user().userId(), name))
             .join().orElseThrow(() -> HttpError.notFound("UNKNOWN_SUB_ACCOUNT", "The caller has no such sub_account."));
         return new Principal(user, caller.scopes(), caller.isFreshLogin(), caller.apiKey());
     }
@@ -193,7 +197,8 @@ public final class Authenticator {
     /** Authenticates the token of a session. */
     public Principal token(final String token, final String address) {
         final UserSessions.Session session = find(sessions, token, address, () -> users.sessions().find(token))
-            .filter(open -> !open.user().blocked()).orElseThrow(HttpError::notAuthenticated);
+            .filter(open -> !open.user().blocked() && open.opened().plus(Row.Session.LIFE).toEpochMilli() > clockMs.getAsLong())
+            .orElseThrow(HttpError::notAuthenticated);
         return Principal.person(session.user(),
             clockMs.getAsLong() - session.opened().toEpochMilli() < UserSessions.FRESH.toMillis());
     }
@@ -290,15 +295,25 @@ public final class Authenticator {
             "accepted. Start the exchange with --identity signed to serve others.");
     }
 
-    /** Removes a key from the cache after it was revoked here. */
+    /** Removes a key from the cache. A request that has revoked it does not wait for the event. */
     public void forgetKey(final String apiKey) {
         keys.forget(apiKey);
     }
 
-    /** Removes a user from the cache after the sessions were ended here. */
+    /** Removes a user with its keys and sessions from the cache. */
     public void forgetUser(final UUID userId) {
-        people.forget(userId.toString());
-        sessions.forgetIf(session -> session.user().userId().equals(userId));
+        forgetIf(user -> user.userId().equals(userId));
+    }
+
+    /** Removes a user and its sub-accounts from the cache. */
+    public void forgetFamily(final Users.User master) {
+        forgetIf(user -> user.masterAccountId() == master.masterAccountId());
+    }
+
+    void forgetIf(final Predicate<Users.User> which) {
+        people.forgetIf(which);
+        keys.forgetIf(key -> which.test(key.user()));
+        sessions.forgetIf(session -> which.test(session.user()));
     }
 
     private void checkTimestamp(final String timestamp) {

@@ -1,7 +1,7 @@
 package io.bourse.gateway.http.identity;
 
-import io.bourse.persistence.Users.Algorithm;
-import io.bourse.persistence.Users.ApiKey;
+import io.bourse.gateway.users.Users.Algorithm;
+import io.bourse.gateway.users.Users.ApiKey;
 
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;

@@ -1,7 +1,7 @@
 package io.bourse.gateway.http.identity;
 
 import io.bourse.gateway.http.HttpError;
-import io.bourse.persistence.Users;
+import io.bourse.gateway.users.Users;
 
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;

@@ -1,7 +1,7 @@
 package io.bourse.gateway.http.identity;
 
+import io.bourse.accounts.data.Row;
 import io.bourse.gateway.http.HttpError;
-import io.bourse.persistence.Users;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -82,7 +82,7 @@ public final class LoginDelays {
     }
 
     private static String name(final String username, final String network) {
-        final String key = Users.usernameKey(username);
+        final String key = Row.User.keyOf(username);
         return network + ' ' + key.substring(0, Math.min(key.length(), NAME_LENGTH_MAX));
     }
 

@@ -19,11 +19,13 @@ import com.webauthn4j.data.client.CollectedClientData;
 import com.webauthn4j.data.client.Origin;
 import com.webauthn4j.server.ServerProperty;
 import com.webauthn4j.verifier.exception.MaliciousCounterValueException;
+import io.bourse.accounts.data.Row;
 import io.bourse.gateway.http.HttpError;
 import io.bourse.gateway.http.Json;
-import io.bourse.persistence.Passkeys;
-import io.bourse.persistence.Passkeys.Passkey;
-import io.bourse.persistence.Users;
+import io.bourse.gateway.users.Passkeys;
+import io.bourse.gateway.users.Passkeys.Passkey;
+import io.bourse.gateway.users.RefusedException;
+import io.bourse.gateway.users.Users;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -86,7 +88,7 @@ public final class PasskeyVerifier {
             "challenge", newChallenge(user.userId().toString()),
             "pubKeyCredParams", Library.ALGORITHMS.stream().map(each ->
                 Json.object("type", "public-key", "alg", each.getAlg().getValue())).toList(),
-            "timeout", Passkeys.CHALLENGE_LIFE.toMillis(),
+            "timeout", Row.Challenge.LIFE.toMillis(),
             "excludeCredentials", descriptors(existing),
             "authenticatorSelection", Json.object("residentKey", "preferred", "userVerification", "preferred"),
             "attestation", "none");
@@ -94,14 +96,14 @@ public final class PasskeyVerifier {
 
     /** Options for {@code navigator.credentials.get()}, to log in without a password. */
     public Map<String, Object> logInOptions() {
-        return Json.object("challenge", newChallenge(ANYBODY), "timeout", Passkeys.CHALLENGE_LIFE.toMillis(),
+        return Json.object("challenge", newChallenge(ANYBODY), "timeout", Row.Challenge.LIFE.toMillis(),
             "userVerification", "required");
     }
 
     /** Options for {@code navigator.credentials.get()}, to confirm a log-in with one of these passkeys of the user. */
     public Map<String, Object> secondFactorOptions(final Users.User user, final List<Passkey> passkeys) {
         return Json.object("challenge", newChallenge(user.userId().toString()),
-            "timeout", Passkeys.CHALLENGE_LIFE.toMillis(), "userVerification", "discouraged",
+            "timeout", Row.Challenge.LIFE.toMillis(), "userVerification", "discouraged",
             "allowCredentials", descriptors(passkeys));
     }
 
@@ -126,15 +128,20 @@ public final class PasskeyVerifier {
         final var authenticatorData = data.getAttestationObject().getAuthenticatorData();
         final AttestedCredentialData credential = authenticatorData.getAttestedCredentialData();
         final UUID passkeyId = UUID.randomUUID();
-        return switch (users.passkeys().add(user.userId(), passkeyId, name, new Passkeys.Credential(
-            credential.getCredentialId(), Library.CREDENTIALS.convert(credential), client.getOrigin().toString(),
-            authenticatorData.getSignCount()), challenge)) {
-            case ADDED -> passkeyId;
-            case CHALLENGE_USED -> throw challengeExpired();
-            case ALREADY_KNOWN -> throw HttpError.conflict("PASSKEY_KNOWN", "This passkey is already in use.");
-            case TOO_MANY -> throw HttpError.conflict("TOO_MANY_PASSKEYS",
-                "A user can have at most " + Passkeys.PASSKEYS_MAX + " passkeys; remove one first.");
-        };
+        try {
+            users.passkeys().add(user.userId(), passkeyId, name, new Passkeys.Credential(
+                credential.getCredentialId(), Library.CREDENTIALS.convert(credential), client.getOrigin().toString(),
+                authenticatorData.getSignCount()), challenge);
+            return passkeyId;
+        } catch (final RefusedException refused) {
+            throw switch (refused.refusal()) {
+                case USED -> challengeExpired();
+                case ALREADY_KNOWN -> HttpError.conflict("PASSKEY_KNOWN", "This passkey is already in use.");
+                case TOO_MANY -> HttpError.conflict("TOO_MANY_PASSKEYS",
+                    "A user can have at most " + Row.Passkey.PER_USER_MAX + " passkeys; remove one first.");
+                case null, default -> refused;
+            };
+        }
     }
 
     /**
@@ -203,7 +210,7 @@ public final class PasskeyVerifier {
     private String newChallenge(final String subject) {
         final byte[] bytes = new byte[CHALLENGE_RANDOM_BYTES];
         random.nextBytes(bytes);
-        final String content = clockMs.getAsLong() + Passkeys.CHALLENGE_LIFE.toMillis() + "." + base64(bytes);
+        final String content = clockMs.getAsLong() + Row.Challenge.LIFE.toMillis() + "." + base64(bytes);
         return base64((content + '.' + tag(subject, content)).getBytes(StandardCharsets.US_ASCII));
     }
 

@@ -2,9 +2,9 @@ package io.bourse.gateway.http.identity;
 
 import io.bourse.gateway.http.HttpError;
 import io.bourse.gateway.http.Route;
-import io.bourse.persistence.UserSessions;
-import io.bourse.persistence.Users;
-import io.bourse.persistence.Users.Scope;
+import io.bourse.gateway.users.UserSessions;
+import io.bourse.gateway.users.Users;
+import io.bourse.gateway.users.Users.Scope;
 
 import java.util.Set;
 

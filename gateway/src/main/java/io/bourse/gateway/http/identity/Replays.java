@@ -4,7 +4,7 @@ import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.client.cluster.Outcome;
 import io.bourse.gateway.http.HttpError;
 import io.bourse.gateway.http.HttpErrors;
-import io.bourse.persistence.Users.Scope;
+import io.bourse.gateway.users.Users.Scope;
 import io.bourse.schema.ResultCode;
 
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,5 @@
 package io.bourse.gateway.http.identity;
 
-import io.bourse.gateway.http.HttpErrors;
 import io.bourse.gateway.http.Workers;
 
 import java.util.HashMap;
@@ -8,25 +7,21 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Caches keys and users from PostgreSQL, so that a busy client does not cost a query per request, and active users can
- * continue to trade while PostgreSQL does not answer. A key that is revoked at this gateway is refused at once. A key that is
- * revoked at another gateway is refused after a second, or while PostgreSQL is unavailable after {@link #HELD_MAX_MS}.
+ * Caches keys, sessions and users, so that a known client costs no query. {@link UserChanges} removes what has changed. An entry
+ * in use is also read again from time to time, in the background, which bounds the harm of a stalled event stream.
  */
 final class UserCache<V> {
     /** Maximum number of entries; the least recently used is dropped first. */
     static final int ENTRIES_MAX = 10_000;
-    /** Age after which an entry is read again from PostgreSQL. */
-    static final long AGE_MAX_MS = 1_000;
-    /** Age up to which an entry is used while PostgreSQL does not answer. */
+    /** Age after which an entry is read again. */
+    static final long AGE_MAX_MS = 10_000;
+    /** Age up to which an entry is used while it is read again. */
     static final long HELD_MAX_MS = 60_000;
-    /** Time to wait for PostgreSQL if there is an entry that can be used instead. */
-    static final long PATIENCE_MS = 200;
 
     private final Map<String, Entry<V>> entries = new LinkedHashMap<>(16, 0.75f, true);
     /** Reads in progress, one per name. Each occupies a worker, which bounds their number. */
@@ -39,7 +34,7 @@ final class UserCache<V> {
         this.clockMs = clockMs;
     }
 
-    /** Finds a value by name, with a reader that may block. If PostgreSQL does not answer, the cached value is used. */
+    /** Finds a value by name, with a reader that may block. */
     CompletableFuture<Optional<V>> find(final String name, final Supplier<Optional<V>> reader) {
         final long nowMs = clockMs.getAsLong();
         final Entry<V> entry;
@@ -53,7 +48,7 @@ final class UserCache<V> {
         }
         final Reading<V> current = reading == null ? read(name, reader, nowMs) : reading;
         return entry == null || nowMs - entry.readMs >= HELD_MAX_MS ? current.answer :
-            current.answerOr(entry.value, nowMs);
+            CompletableFuture.completedFuture(entry.value);
     }
 
     synchronized boolean has(final String name) {
@@ -108,19 +103,5 @@ final class UserCache<V> {
     }
 
     private record Reading<V>(CompletableFuture<Optional<V>> answer, long beganMs) {
-        CompletableFuture<Optional<V>> answerOr(final Optional<V> held, final long nowMs) {
-            final long patienceMs = beganMs + PATIENCE_MS - nowMs;
-            if (patienceMs <= 0 && !answer.isDone()) {
-                return CompletableFuture.completedFuture(held);
-            }
-            return answer.copy().completeOnTimeout(held, Math.max(0, patienceMs), TimeUnit.MILLISECONDS)
-                .exceptionally(failure -> {
-                    // Busy or without a database: the entry may still be valid.
-                    if (HttpErrors.of(failure).status() == 503) {
-                        return held;
-                    }
-                    throw HttpErrors.of(failure);
-                });
-        }
     }
 }

@@ -1,16 +1,13 @@
 package io.bourse.gateway.http.v1;
 
-import io.bourse.client.cluster.Outcome;
 import io.bourse.gateway.http.AnswerSchema;
 import io.bourse.gateway.http.Field;
 import io.bourse.gateway.http.HttpAnswer;
 import io.bourse.gateway.http.HttpCall;
 import io.bourse.gateway.http.HttpError;
-import io.bourse.gateway.http.HttpErrors;
 import io.bourse.gateway.http.Json;
 import io.bourse.gateway.http.Route;
-import io.bourse.persistence.SubAccounts;
-import io.bourse.schema.ResultCode;
+import io.bourse.gateway.users.SubAccounts;
 
 import java.util.List;
 import java.util.UUID;
@@ -36,23 +33,14 @@ final class AccountResource {
                 .answering(AnswerSchema.of("status")));
     }
 
-    /** Both steps are idempotent, so a repeated request completes one that failed between them. */
     private HttpAnswer create(final HttpCall call) {
         final String name = call.parameters().required("name");
         if (!SubAccounts.isName(name)) {
             throw HttpError.badRequest("BAD_NAME", "The name of a sub-account must have 1 to 32 letters, digits, _ or -.");
         }
-        if (call.principal().isOperator()) {
-            throw noMaster();
-        }
         final UUID master = call.principal().user().userId();
         final UUID userId = SubAccounts.userId(master, name);
-        final Outcome outcome = services.cluster().createAccount(userId, call.principal().accountId()).join();
-        if (outcome.code() == ResultCode.UNKNOWN_ACCOUNT) {
-            throw noMaster();
-        }
-        HttpErrors.requireOk(outcome.code());
-        services.users().subAccounts().add(master, name, outcome.subjectId());
+        services.users().subAccounts().add(master, name);
         return HttpAnswer.ok(Json.object("status", "Created Sub-Account", "name", name, "user_id", userId.toString()));
     }
 
@@ -66,9 +54,5 @@ final class AccountResource {
         final boolean isInQuote = Boolean.parseBoolean(call.parameters().required("in_quote"));
         awaitOk(services.cluster().setFeeAsset(call.principal().accountId(), isInQuote));
         return HttpAnswer.ok(Json.object("status", "Set Fee Asset"));
-    }
-
-    private static HttpError noMaster() {
-        return HttpError.forbidden("NOT_AUTHORISED", "Operators and sub-accounts cannot have sub-accounts.");
     }
 }

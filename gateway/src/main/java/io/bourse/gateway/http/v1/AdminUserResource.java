@@ -1,5 +1,6 @@
 package io.bourse.gateway.http.v1;
 
+import io.bourse.accounts.data.Command;
 import io.bourse.client.cluster.OperatorRequests.Block;
 import io.bourse.client.cluster.Outcome;
 import io.bourse.gateway.http.AnswerSchema;
@@ -10,7 +11,7 @@ import io.bourse.gateway.http.HttpError;
 import io.bourse.gateway.http.Json;
 import io.bourse.gateway.http.Parameters;
 import io.bourse.gateway.http.Route;
-import io.bourse.persistence.Users;
+import io.bourse.gateway.users.Users;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -19,7 +20,7 @@ import java.util.function.Function;
 import static io.bourse.gateway.http.HttpErrors.awaitOk;
 import static io.bourse.gateway.http.Route.Access.OPERATE;
 
-/** Routes of operators for users: block, new password and settings. */
+/** Routes of operators for users: block, new password, settings and erasure. */
 final class AdminUserResource {
     private static final int FEE_TIER_MAX = 7;
     private static final AnswerSchema DONE = AnswerSchema.of("status", "user_id", "cancelled_orders");
@@ -39,7 +40,9 @@ final class AdminUserResource {
                 .optionalBody().answering(AnswerSchema.of("status", "user_id", "password")),
             Route.post("/api/v1/admin/users/{id}/settings", OPERATE, this::set, Field.integer("trade_group"),
                 Field.integer("fee_tier"), Field.integer("max_open_orders"), Field.integer("max_open_notional"))
-                .answering(DONE));
+                .answering(DONE),
+            Route.post("/api/v1/admin/users/{id}/erase", OPERATE, this::erase).optionalBody()
+                .answering(AnswerSchema.of("status", "user_id")));
     }
 
     private HttpAnswer block(final HttpCall call) {
@@ -62,12 +65,15 @@ final class AdminUserResource {
         if (user.username() == null) {
             throw HttpError.conflict("NO_USERNAME", "The user was made without a name, and has no password.");
         }
-        SecurityResource.setPassword(services, call, user.userId(), password);
-        if (!keepsSecondFactor) {
-            services.users().secondFactors().remove(user.userId());
-            services.users().passkeys().removeAll(user.userId());
-        }
+        SecurityResource.setPassword(services, call, user.userId(), password, !keepsSecondFactor);
         return HttpAnswer.ok(Json.object("status", "Reset Password", "user_id", user.userId().toString(), "password", password));
+    }
+
+    private HttpAnswer erase(final HttpCall call) {
+        final Users.User user = UserLookup.byId(services, UserLookup.id(call.parameters().required("id")));
+        services.registry().execute(new Command.Erase(user.userId()));
+        services.authenticator().forgetFamily(user);
+        return HttpAnswer.ok(Json.object("status", "Erased User", "user_id", user.userId().toString()));
     }
 
     private HttpAnswer set(final HttpCall call) {
@@ -92,6 +98,7 @@ final class AdminUserResource {
         final HttpCall call, final String status, final Function<Users.User, CompletableFuture<Outcome>> command) {
         final Users.User user = UserLookup.byId(services, UserLookup.id(call.parameters().required("id")));
         final Outcome outcome = awaitOk(command.apply(user));
+        services.authenticator().forgetFamily(user);
         return HttpAnswer.ok(Json.object(
             "status", status, "user_id", user.userId().toString(), "cancelled_orders", outcome.count()));
     }

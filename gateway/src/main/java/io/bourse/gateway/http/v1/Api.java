@@ -6,23 +6,18 @@ import io.bourse.gateway.http.HttpError;
 import io.bourse.gateway.http.Route;
 import io.bourse.gateway.http.identity.Audit;
 import io.bourse.gateway.http.identity.Principal;
-import io.bourse.persistence.AuditLog;
+import io.bourse.gateway.users.AuditLog;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The route table of {@code /api/v1}, combined from the resources. */
 public final class Api {
-    /** Routes that stop trading. They work without PostgreSQL. */
-    private static final Set<String> STOPPING = Set.of(
-        "POST /api/v1/admin/markets/{symbol}/state", "POST /api/v1/admin/users/{id}/block", "DELETE /api/v1/order");
-
     /** What the operator's port has of this API. */
     private static final Pattern OF_OPERATORS =
         Pattern.compile("/api/v1/(admin/.*|markets|assets|sessions?|user/password|user/second-factor)");
@@ -65,6 +60,7 @@ public final class Api {
         routes.addAll(new FundsResource(services).routes());
         routes.addAll(new CustodyResource(services).routes());
         routes.addAll(new ApprovalResource(services).routes());
+        routes.addAll(new CorrectionResource(services).routes());
         routes.addAll(new OrderResource(services).routes());
         routes.addAll(new OrderListResource(services).routes());
         routes.addAll(new OrderBatchResource(services).routes());
@@ -86,8 +82,7 @@ public final class Api {
         final Map<String, Object> before = new LinkedHashMap<>();
         return services.audit().around(new Audit.Demand(
             new AuditLog.Actor(principal.user().userId(), principal.apiKey(), call.request().remoteAddress()),
-            route.method() + ' ' + route.path(), subject(shown, principal), shown,
-            STOPPING.contains(route.method() + ' ' + route.path())), before,
+            route.method() + ' ' + route.path(), subject(shown, principal), shown), before,
             () -> route.handler().handle(new HttpCall(call.request(), call.parameters(), principal, before)));
     }
 

@@ -1,16 +1,16 @@
 package io.bourse.gateway.http.v1;
 
+import io.bourse.accounts.data.Command;
+import io.bourse.accounts.data.Index;
+import io.bourse.accounts.data.Row;
 import io.bourse.gateway.http.AnswerSchema;
 import io.bourse.gateway.http.Field;
 import io.bourse.gateway.http.HttpAnswer;
 import io.bourse.gateway.http.HttpCall;
-import io.bourse.gateway.http.HttpError;
-import io.bourse.gateway.http.HttpErrors;
 import io.bourse.gateway.http.Json;
 import io.bourse.gateway.http.Route;
-import io.bourse.persistence.PendingWithdrawals;
-import io.bourse.schema.ResultCode;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
 
@@ -36,16 +36,14 @@ final class ApprovalResource {
 
     private HttpAnswer approve(final HttpCall call) {
         final long id = CustodyResource.withdrawalId(call);
-        final UUID operator = call.principal().user().userId();
-        final List<UUID> operators = services.users().pendingWithdrawals().approve(id, operator)
-            .orElseThrow(() -> HttpErrors.of(ResultCode.UNKNOWN_WITHDRAWAL));
-        if (!operators.contains(operator)) {
-            throw HttpError.conflict("NO_APPROVAL_NEEDED",
-                "This withdrawal needs no approval, or the caller is its owner and cannot approve it.");
-        }
+        final List<Row.Target> targets = services.registry().list(Row.Target.class, Index.TARGET_BY_WITHDRAWAL.path(id));
+        services.registry().execute(new Command.Approve(id, call.principal().user().userId()));
+        final List<UUID> operators = targets.stream()
+            .flatMap(target -> services.registry().list(Row.Approval.class, Index.APPROVAL.path(target.idempotencyId())).stream())
+            .sorted(Comparator.comparing(Row.Approval::approved)).map(Row::userId).toList();
         auditOthers(call, operators);
         return HttpAnswer.ok(Json.object(
-            "status", operators.size() < PendingWithdrawals.APPROVALS ? "Waits for Another Approval" : "Approved Withdrawal",
+            "status", operators.size() < Row.Approval.NEEDED ? "Waits for Another Approval" : "Approved Withdrawal",
             "withdrawal_id", Long.toString(id), "approved_by", operators.stream().map(UUID::toString).toList()));
     }
 

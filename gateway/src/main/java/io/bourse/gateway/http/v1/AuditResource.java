@@ -1,12 +1,13 @@
 package io.bourse.gateway.http.v1;
 
+import io.bourse.accounts.data.Row;
 import io.bourse.gateway.http.AnswerSchema;
 import io.bourse.gateway.http.Field;
 import io.bourse.gateway.http.HttpAnswer;
 import io.bourse.gateway.http.HttpCall;
 import io.bourse.gateway.http.Json;
 import io.bourse.gateway.http.Route;
-import io.bourse.persistence.AuditLog;
+import io.bourse.persistence.Overview;
 
 import java.util.List;
 import java.util.UUID;
@@ -33,17 +34,20 @@ final class AuditResource {
     private HttpAnswer entries(final HttpCall call) {
         final UUID actor = call.parameters().text("actor") == null ? null : UserLookup.id(call.parameters().text("actor"));
         final long before = OrdersResource.id(call, "before", Long.MAX_VALUE);
-        final int limit = call.parameters().count("limit", ENTRIES, AuditLog.LIMIT_MAX);
-        return HttpAnswer.ok(services.users().auditLog()
-            .entries(before, actor, call.parameters().text("subject"), limit).stream().map(AuditResource::text).toList());
+        final int limit = call.parameters().count("limit", ENTRIES, Overview.ENTRIES_MAX);
+        ReadYourWrites.awaitAll(services);
+        return HttpAnswer.ok(services.overview()
+            .audit(before, actor, call.parameters().text("subject"), limit).stream().map(AuditResource::text).toList());
     }
 
-    private static Object text(final AuditLog.Entry entry) {
+    private static Object text(final Overview.Audited audited) {
+        final Row.AuditEntry entry = audited.entry();
+        final Row.AuditOutcome end = audited.outcome();
         return Json.object(
             "entry_id", Long.toString(entry.entryId()), "timestamp", entry.time().toEpochMilli(),
-            "actor", entry.actor().userId() == null ? null : entry.actor().userId().toString(),
-            "api_key", entry.actor().apiKey(), "address", entry.actor().address(), "action", entry.action(),
-            "subject", entry.subject(), "request", Json.raw(entry.request()), "outcome", entry.outcome(),
-            "before", entry.before() == null ? null : Json.raw(entry.before()));
+            "actor", entry.userId() == null ? null : entry.userId().toString(),
+            "api_key", entry.apiKey(), "address", entry.address(), "action", entry.action(),
+            "subject", entry.subject(), "request", Json.raw(entry.request()), "outcome", end == null ? null : end.outcome(),
+            "before", end == null || end.before() == null ? null : Json.raw(end.before()));
     }
 }

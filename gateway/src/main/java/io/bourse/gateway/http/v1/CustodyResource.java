@@ -1,7 +1,11 @@
 package io.bourse.gateway.http.v1;
 
+import io.bourse.accounts.data.Command;
+import io.bourse.accounts.data.Index;
+import io.bourse.accounts.data.Refusal;
+import io.bourse.accounts.data.Row;
 import io.bourse.client.Asset;
-import io.bourse.client.cluster.ClusterRequests.Balances;
+import io.bourse.client.cluster.Outcome;
 import io.bourse.gateway.http.AnswerSchema;
 import io.bourse.gateway.http.Field;
 import io.bourse.gateway.http.HttpAnswer;
@@ -9,21 +13,23 @@ import io.bourse.gateway.http.HttpCall;
 import io.bourse.gateway.http.HttpError;
 import io.bourse.gateway.http.HttpErrors;
 import io.bourse.gateway.http.Json;
+import io.bourse.gateway.http.Refusals;
 import io.bourse.gateway.http.Route;
+import io.bourse.gateway.users.Registry;
+import io.bourse.gateway.users.Users;
 import io.bourse.persistence.History;
-import io.bourse.persistence.PendingWithdrawals;
-import io.bourse.persistence.Users;
 import io.bourse.schema.ResultCode;
 import io.bourse.schema.WithdrawalOutcome;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
-import static io.bourse.gateway.http.HttpErrors.awaitOk;
 import static io.bourse.gateway.http.Route.Access.CUSTODY;
+import static io.bourse.gateway.http.Route.Access.INSPECT;
 import static io.bourse.gateway.http.Route.Access.OPERATE;
 
 /** Deposits and withdrawals, for operators and for custodians with a key of scope CUSTODY. */
@@ -31,10 +37,10 @@ final class CustodyResource {
     static final AnswerSchema WITHDRAWAL =
         AnswerSchema.of("withdrawal_id", "asset", "quantity", "timestamp").optional("user_id", "address");
 
-    /** Account for a query of the newest event; any would do. */
-    private static final long OPERATOR = 0;
     private static final int WITHDRAWALS = 100;
     private static final int WITHDRAWALS_MAX = 1_000;
+    private static final String PAUSE = "/api/v1/admin/withdrawal-pause";
+    private static final AnswerSchema PAUSED = AnswerSchema.of("status").optional("paused_since");
     private static final AnswerSchema PAID = AnswerSchema.of("status", "user_id", "asset", "quantity", "reference");
 
     private final Services services;
@@ -47,78 +53,89 @@ final class CustodyResource {
 
     List<Route> routes() {
         return List.of(
-            Route.post("/api/v1/admin/users/{id}/deposit", CUSTODY, this::deposit, Field.text("asset"),
+            Route.post("/api/v1/admin/users/{id}/deposit", CUSTODY, call -> pay(call, false), Field.text("asset"),
                 Field.decimal("quantity"), Field.id("reference")).failing("Failed to Deposit").answering(PAID),
-            Route.post("/api/v1/admin/users/{id}/fees", OPERATE, this::payFees, Field.text("asset"), Field.decimal("quantity"),
-                Field.id("reference")).failing("Failed to Transfer Fees").answering(PAID),
+            Route.post("/api/v1/admin/users/{id}/fees", OPERATE, call -> pay(call, true), Field.text("asset"),
+                Field.decimal("quantity"), Field.id("reference")).failing("Failed to Transfer Fees").answering(PAID),
             Route.get("/api/v1/admin/withdrawals", CUSTODY, call -> pending(services, call, false), Field.id("after"),
                 Field.integer("limit")).answering(WITHDRAWAL.as(AnswerSchema.Form.LIST)),
             Route.post("/api/v1/admin/withdrawals/{id}", CUSTODY, this::finish, Field.text("outcome"))
-                .answering(AnswerSchema.of("status", "withdrawal_id")));
+                .answering(AnswerSchema.of("status", "withdrawal_id")),
+            Route.get(PAUSE, INSPECT, this::pause).answering(PAUSED),
+            Route.delete(PAUSE, OPERATE, this::resume).answering(PAUSED));
     }
 
-    /** The reference identifies the external payment. Each payment is credited once, to one user. */
-    private HttpAnswer deposit(final HttpCall call) {
-        return pay(call, "custody", "Deposited", (accountId, asset, amount, id) -> transfers.once(
-            new IdempotentTransfers.Transfer(id, accountId, 0, asset, amount), () -> {
-                requireApproved(call, asset, amount, id);
-                return services.cluster().deposit(accountId, asset.assetId(), amount, id).join();
-            }));
-    }
-
-    /** Counts the caller's request as an approval of a large deposit, and fails while it is the only one. */
-    private void requireApproved(final HttpCall call, final Asset asset, final long amount, final UUID id) {
-        final Long approvalAbove = services.users().withdrawalAddresses().limit(asset.symbol()).depositApprovalAbove();
-        if (approvalAbove == null || amount <= approvalAbove) {
-            return;
-        }
-        final UUID operator = call.principal().user().userId();
-        final List<UUID> operators = services.users().paymentReferences().approve(id, amount, operator);
-        if (operators.size() < PendingWithdrawals.APPROVALS) {
-            throw HttpError.conflict("APPROVAL_NEEDED", "A deposit above " + asset.amountText(approvalAbove) + " " +
-                asset.symbol() + " is credited when a second operator sends it with the same user, quantity and reference.");
-        }
-        ApprovalResource.auditOthers(call, operators);
-    }
-
-    /** Transfers fees that the exchange has earned to a user, who may withdraw them. */
-    private HttpAnswer payFees(final HttpCall call) {
-        return pay(call, "fees", "Transferred Fees", (accountId, asset, amount, id) ->
-            awaitOk(services.cluster().operator().transferFees(accountId, asset.assetId(), amount, id)));
-    }
-
-    private HttpAnswer pay(final HttpCall call, final String kind, final String status, final Payment payment) {
-        final String reference = IdempotencyIds.checked("reference", call.parameters().required("reference"));
-        if (reference.isBlank()) {
-            throw HttpError.badRequest("BAD_IDEMPOTENCY_KEY", "The reference has only blanks.");
-        }
+    /**
+     * Credits a deposit, or transfers fees that the exchange has earned to a user, who may withdraw them. The reference
+     * identifies the payment, which is made once, to one user.
+     */
+    private HttpAnswer pay(final HttpCall call, final boolean isOfFees) {
+        final String reference = reference(call);
         call.parameters().required("quantity");
         final Asset asset = services.catalogue().asset(call.parameters().required("asset"));
         final Users.User user = UserLookup.byId(services, UserLookup.id(call.parameters().required("id")));
         final long amount = FundsResource.amount(call, asset);
-        final UUID id = IdempotencyIds.of(kind, asset.symbol(), reference);
-        final String spelling = services.users().paymentReferences().spelling(kind, asset.symbol(), reference, id);
-        if (!spelling.equals(reference)) {
-            throw HttpError.conflict("IDEMPOTENCY_MISMATCH", "This reference was already sent as '" + spelling +
-                "'. Repeat that payment in the same spelling, or give another payment another reference.");
+        final Command.Pay pay =
+            new Command.Pay(IdempotencyIds.of(Command.Pay.kind(isOfFees), asset.symbol(), reference), isOfFees,
+            user.userId(), asset.assetId(), amount, reference, IdempotencyIds.plain(reference), call.principal().user().userId());
+        if (isOfFees) {
+            send(call, asset, pay);
+        } else {
+            transfers.once(new IdempotentTransfers.Transfer(pay.idempotencyId(), user.accountId(), 0, asset, amount),
+                () -> send(call, asset, pay));
         }
-        if (!services.users().paymentReferences().claim(id, user.accountId())) {
-            throw HttpError.conflict("IDEMPOTENCY_MISMATCH", "This reference was used for another user.");
-        }
-        payment.make(user.accountId(), asset, amount, id);
-        return HttpAnswer.ok(Json.object("status", status, "user_id", user.userId().toString(),
+        return HttpAnswer.ok(
+            Json.object("status", isOfFees ? "Transferred Fees" : "Deposited", "user_id", user.userId().toString(),
             "asset", asset.symbol(), "quantity", asset.amountText(amount), "reference", reference));
     }
 
-    /** A payment to a user; returns when it is executed. */
-    private interface Payment {
-        void make(long accountId, Asset asset, long amount, UUID idempotencyId);
+    /** The request counts as an approval of a large deposit, and fails while it is the only one. */
+    private Outcome send(final HttpCall call, final Asset asset, final Command.Pay pay) {
+        final Registry registry = services.registry();
+        final byte[] spelling = Index.SPELLING.path(Command.Pay.kind(pay.isOfFees()), asset.symbol(), pay.plain());
+        final Outcome outcome = Refusals.explain(Refusal.OTHER_SPELLING, () -> HttpError.conflict("IDEMPOTENCY_MISMATCH",
+            "This reference was already sent as '" + registry.get(Row.Spelling.class, spelling).orElseThrow().reference() +
+                "'. Repeat that payment in the same spelling, or give another payment another reference."),
+            () -> registry.execute(pay));
+        if (outcome.count() > 0) {
+            throw HttpError.conflict("APPROVAL_NEEDED", "A deposit above " +
+                asset.amountText(WithdrawalAddressResource.limitOf(services, asset).depositApprovalAbove()) + " " +
+                asset.symbol() + " is credited when a second operator sends it with the same user, quantity and reference.");
+        }
+        final List<UUID> operators = registry
+            .list(Row.DepositApproval.class, Index.DEPOSIT_APPROVAL.path(pay.idempotencyId(), pay.amount())).stream()
+            .map(Row::userId).toList();
+        if (!operators.isEmpty()) {
+            ApprovalResource.auditOthers(call, operators);
+        }
+        return outcome;
     }
 
-    /** Lists pending withdrawals: those that are held for approval or by a block, or those that may be paid. */
+    static String reference(final HttpCall call) {
+        final String reference = IdempotencyIds.checked("reference", call.parameters().required("reference"));
+        if (reference.isBlank()) {
+            throw HttpError.badRequest("BAD_IDEMPOTENCY_KEY", "The reference has only blanks.");
+        }
+        return reference;
+    }
+
+    private HttpAnswer pause(final HttpCall call) {
+        final Instant since = services.registry().get(Row.Status.class, Index.STATUS.path()).orElseThrow().withdrawalsPaused();
+        return HttpAnswer.ok(Json.object("status", since == null ? "Withdrawals Run" : "Withdrawals Are Paused",
+            "paused_since", since == null ? null : since.toEpochMilli()));
+    }
+
+    private HttpAnswer resume(final HttpCall call) {
+        services.registry().execute(new Command.ResumeWithdrawals());
+        return pause(call);
+    }
+
+    /** Lists pending withdrawals: those that are held for approval, by a block or by a pause, or those that may be paid. */
     static HttpAnswer pending(final Services services, final HttpCall call, final boolean isHeld) {
         final int limit = call.parameters().count("limit", WITHDRAWALS, WITHDRAWALS_MAX);
         final long after = OrdersResource.id(call, "after", 0);
+        // A list from before a failover of PostgreSQL could show a withdrawal that was rejected since.
+        ReadYourWrites.awaitAll(services);
         return HttpAnswer.ok(services.history()
             .pendingWithdrawals(after, limit, isHeld).stream().map(row -> withdrawal(services, row)).toList());
     }
@@ -142,33 +159,10 @@ final class CustodyResource {
             case "reject" -> WithdrawalOutcome.REJECTED;
             default -> throw HttpError.badRequest("INVALID_OUTCOME", "The outcome must be settle or reject.");
         };
-        if (outcome == WithdrawalOutcome.SETTLED) {
-            requirePayable(id);
-        }
-        awaitOk(services.cluster().operator().finishWithdrawal(id, outcome));
+        services.registry().execute(new Command.Finish(id, outcome == WithdrawalOutcome.SETTLED, services.isDemo()));
         return HttpAnswer.ok(Json.object(
             "status", outcome == WithdrawalOutcome.SETTLED ? "Settled Withdrawal" : "Rejected Withdrawal",
             "withdrawal_id", Long.toString(id)));
-    }
-
-    /**
-     * Fails if a withdrawal is held or has no address. Waits until PostgreSQL contains every withdrawal of the engine.
-     */
-    private void requirePayable(final long id) {
-        final Balances now = services.cluster().balances(OPERATOR).join();
-        ReadYourWrites.await(services.history(), now.eventSequence());
-        for (final History.TransferRow held : services.history().pendingWithdrawals(id - 1, 1, true)) {
-            if (held.withdrawalId() == id) {
-                throw held.userId() != null && UserLookup.byId(services, held.userId()).blocked()
-                    ? HttpError.conflict("ACCOUNT_BLOCKED", "The user is blocked: lift the block, or reject the withdrawal.")
-                    : HttpError.conflict("APPROVAL_NEEDED", "This withdrawal needs the approval of two operators.");
-            }
-        }
-        // A withdrawal without an address was not checked against the limits.
-        if (!services.isDemo() && services.history().pendingWithdrawals(id - 1, 1, false).stream()
-            .anyMatch(row -> row.withdrawalId() == id && row.target() == null)) {
-            throw HttpError.conflict("NO_ADDRESS", "This withdrawal has no address: reject it.");
-        }
     }
 
     static long withdrawalId(final HttpCall call) {

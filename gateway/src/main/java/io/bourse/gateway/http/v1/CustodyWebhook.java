@@ -1,7 +1,9 @@
 package io.bourse.gateway.http.v1;
 
+import io.bourse.accounts.data.Command;
 import io.bourse.gateway.http.Json;
 import io.bourse.gateway.http.identity.RequestSignature;
+import io.bourse.gateway.users.RefusedException;
 import io.bourse.persistence.History;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Metrics;
@@ -16,7 +18,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
@@ -29,7 +30,7 @@ import java.util.concurrent.TimeoutException;
 /**
  * Reports withdrawals that may be paid to the wallet service of a custodian, each until it is received. Reports are sent
  * side by side, so one that stalls does not hold up the others.
- * PostgreSQL holds what is still to be reported, so nothing is lost with a gateway, and several gateways can share the work.
+ * The history shows what is to be reported, and the cluster gives each report to one gateway, if the withdrawal is still due.
  */
 public final class CustodyWebhook implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CustodyWebhook.class);
@@ -39,6 +40,7 @@ public final class CustodyWebhook implements AutoCloseable {
     private static final Duration PAUSE_MAX = Duration.ofHours(1);
     private static final int DOUBLINGS_MAX = 12;
     private static final int CALLS_MAX = 16;
+    private static final int BATCH_MAX = 1_000;
     private static final int REASONS_MAX = 100;
 
     private final ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor(
@@ -91,10 +93,11 @@ public final class CustodyWebhook implements AutoCloseable {
             if (isFailing() && oldestRequestedNs == 0) {
                 onRecovery();
             }
-            Optional<History.TransferRow> next = services.history().unreportedWithdrawal();
-            while (next.isPresent() && !executor.isShutdown()) {
-                begin(next.get());
-                next = services.history().unreportedWithdrawal();
+            if (!services.freshness().isFresh(services.history().appliedEventSequence())) {
+                return;
+            }
+            for (final History.TransferRow withdrawal : services.history().unreportedWithdrawals(BATCH_MAX)) {
+                begin(withdrawal);
             }
         } catch (final RuntimeException failure) {
             onFailure("withdrawals", failure.toString());
@@ -105,8 +108,10 @@ public final class CustodyWebhook implements AutoCloseable {
 
     /** Waits for a free call, which takes at most {@link #ANSWER_LIMIT}: less than the time for which the report is ours. */
     private void begin(final History.TransferRow withdrawal) throws InterruptedException {
-        final int attempt = services.users().pendingWithdrawals().beginReport(withdrawal.idempotencyId());
-        if (attempt == 0) {
+        final int attempt;
+        try {
+            attempt = services.registry().execute(new Command.BeginReport(withdrawal.withdrawalId())).count();
+        } catch (final RefusedException notDue) {
             return;
         }
         calls.acquire();
@@ -127,12 +132,12 @@ public final class CustodyWebhook implements AutoCloseable {
         event.putAll(CustodyResource.withdrawal(services, withdrawal));
         final String failure = send(Json.bytes(event));
         if (failure == null) {
-            services.users().pendingWithdrawals().endReport(withdrawal.idempotencyId());
+            services.registry().execute(new Command.EndReport(withdrawal.withdrawalId(), null));
         } else {
             onFailure("withdrawal " + withdrawal.withdrawalId(), failure);
             final Duration pause = Duration.ofSeconds(1L << Math.min(attempt - 1, DOUBLINGS_MAX));
-            services.users().pendingWithdrawals().repeatReport(
-                withdrawal.idempotencyId(), pause.compareTo(PAUSE_MAX) < 0 ? pause : PAUSE_MAX);
+            services.registry().execute(
+                new Command.EndReport(withdrawal.withdrawalId(), Math.min(pause.toMillis(), PAUSE_MAX.toMillis())));
         }
     }
 

@@ -1,11 +1,12 @@
 package io.bourse.gateway.http.v1;
 
+import io.bourse.accounts.data.Command;
+import io.bourse.accounts.data.Refusal;
+import io.bourse.accounts.data.Row;
 import io.bourse.client.Asset;
 import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.client.cluster.ClusterRequests.Balance;
 import io.bourse.client.cluster.ClusterRequests.Balances;
-import io.bourse.client.cluster.ClusterUnavailableException;
-import io.bourse.client.cluster.ClusterUnavailableException.Reason;
 import io.bourse.client.cluster.Outcome;
 import io.bourse.gateway.http.AnswerSchema;
 import io.bourse.gateway.http.Field;
@@ -14,26 +15,23 @@ import io.bourse.gateway.http.HttpCall;
 import io.bourse.gateway.http.HttpError;
 import io.bourse.gateway.http.HttpErrors;
 import io.bourse.gateway.http.Json;
+import io.bourse.gateway.http.Refusals;
 import io.bourse.gateway.http.Route;
 import io.bourse.gateway.http.v1.IdempotentTransfers.Result;
 import io.bourse.gateway.http.v1.IdempotentTransfers.Transfer;
+import io.bourse.gateway.users.RefusedException;
 import io.bourse.persistence.History;
-import io.bourse.schema.ResultCode;
 
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import static io.bourse.gateway.http.Route.Access.READ;
 import static io.bourse.gateway.http.Route.Access.TRADE;
 import static io.bourse.gateway.http.Route.Access.WITHDRAW;
-import static io.bourse.gateway.http.v1.WithdrawalAddressResource.external;
-import static io.bourse.gateway.http.v1.WithdrawalAddressResource.ofUser;
-import static io.bourse.gateway.http.v1.WithdrawalAddressResource.reserve;
 
 /** Deposits, withdrawals, transfers and balances of the caller. */
 final class FundsResource {
@@ -94,33 +92,17 @@ final class FundsResource {
         // On a demo instance an address chooses the way of real money, through the play wallet.
         final AtomicBoolean isSettled = new AtomicBoolean(services.isAutoSettle() && !(services.isDemo() && addressId != null));
         final Transfer withdrawal = read("withdrawal", call, 0);
-        requireSameAddress(withdrawal, addressId);
-        final Result result = transfers.once(withdrawal, () -> {
-            if (addressId != null && reserve(services, call, withdrawal, external(services, call, addressId))) {
-                isSettled.set(false);
-            }
-            final CompletableFuture<Outcome> command = services.cluster().requestWithdrawal(withdrawal.accountId(),
-                withdrawal.asset().assetId(), withdrawal.amount(), withdrawal.id(), isSettled.get());
-            return addressId == null ? command.join() : awaitOrRelease(withdrawal, command);
+        final long address = addressId == null ? 0 : WithdrawalAddressResource.id(addressId);
+        final Result result = transfers.once(withdrawal, address, () -> {
+            final Outcome outcome = send(new Command.Withdraw(withdrawal.id(), call.principal().user().userId(),
+                withdrawal.asset().assetId(), withdrawal.amount(), address, isSettled.get()));
+            isSettled.set(outcome.count() == 1);
+            return outcome;
         });
         final Map<String, Object> answer =
             answer(isSettled.get() ? "Withdrawn" : "Requested Withdrawal", call, withdrawal, result);
         answer.put("withdrawal_id", Long.toString(result.withdrawalId()));
         return HttpAnswer.ok(answer);
-    }
-
-    /** The engine knows no addresses, so it cannot compare this field of a repeated withdrawal. */
-    private void requireSameAddress(final Transfer withdrawal, final String addressId) {
-        if (services.isDemo() && addressId != null) {
-            // Only the history shows an earlier withdrawal without an address.
-            ReadYourWrites.awaitAccount(services, withdrawal.accountId());
-        }
-        // In this order, because an address is recorded before its withdrawal is executed.
-        final boolean isExecuted = services.history().transfer(withdrawal.id()).isPresent();
-        final String first = services.users().withdrawalAddresses().addressOf(withdrawal.id()).map(String::valueOf).orElse(null);
-        if ((isExecuted || first != null) && !Objects.equals(first, addressId)) {
-            throw HttpErrors.of(ResultCode.IDEMPOTENCY_MISMATCH);
-        }
     }
 
     private HttpAnswer transfer(final HttpCall call) {
@@ -130,30 +112,30 @@ final class FundsResource {
             if (!services.isDemo()) {
                 transferLimit.onTransfer(call.principal().accountId());
             }
-            // Otherwise a thief would avoid the rules of withdrawals by way of an own account.
-            final boolean isLimited =
-                !services.isDemo() && !services.users().subAccounts().isFamily(call.principal().user().userId(), toUserId);
-            if (isLimited && reserve(services, call, transfer, ofUser(services, call, toUserId, transfer.asset()))) {
-                services.users().withdrawalAddresses().release(transfer.id());
-                throw HttpError.conflict("APPROVAL_NEEDED", "This quantity needs the approval of operators: withdraw it.");
+            final Command command = new Command.Transfer(transfer.id(), call.principal().user().userId(), toUserId,
+                transfer.asset().assetId(), transfer.amount(), services.isDemo());
+            try {
+                return send(command);
+            } catch (final RefusedException refused) {
+                throw switch (refused.refusal()) {
+                    case UNKNOWN_ADDRESS -> HttpError.notFound("UNKNOWN_ADDRESS", "Save the address " + Row.Address.OF_USER +
+                        toUserId + " for this asset first: POST " + WithdrawalAddressResource.PATH +
+                        ". A sub-account transfers to other users through its master.");
+                    case APPROVAL_NEEDED ->
+                        HttpError.conflict("APPROVAL_NEEDED", "This quantity needs the approval of operators: withdraw it.");
+                    case null, default -> refused;
+                };
             }
-            final CompletableFuture<Outcome> command = services.cluster().transfer(transfer.accountId(), transfer.toAccountId(),
-                transfer.asset().assetId(), transfer.amount(), transfer.id());
-            return isLimited ? awaitOrRelease(transfer, command) : command.join();
         });
         final Map<String, Object> answer = answer("Transferred", call, transfer, result);
         answer.put("to_user_id", toUserId.toString());
         return HttpAnswer.ok(answer);
     }
 
-    /** Waits for a command. Its amount no longer counts towards the daily limit if it was rejected or never sent. */
-    private Outcome awaitOrRelease(final Transfer transfer, final CompletableFuture<Outcome> command) {
-        final boolean mayHaveExecuted = command.handle((outcome, failure) -> failure == null ? outcome.isOk() :
-            !(failure instanceof final ClusterUnavailableException none) || none.reason() == Reason.OUTCOME_UNKNOWN).join();
-        if (!mayHaveExecuted) {
-            services.users().withdrawalAddresses().release(transfer.id());
-        }
-        return command.join();
+    private Outcome send(final Command command) {
+        return Refusals.explain(Refusal.TOO_MANY, () -> HttpError.of(422, "LIMIT_REACHED", "A user can have at most " +
+            Row.Target.PER_USER_MAX + " withdrawals and transfers to others that are pending or less than 24 hours old."),
+            () -> services.registry().execute(command));
     }
 
     private Transfer read(final String kind, final HttpCall call, final long toAccountId) {

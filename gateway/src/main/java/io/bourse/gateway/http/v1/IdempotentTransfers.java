@@ -13,8 +13,8 @@ import java.util.UUID;
 import java.util.function.Supplier;
 
 /**
- * Executes each transfer id once. The engine knows the newest ids and PostgreSQL all of them, so a request that is repeated
- * after a year does not move money again.
+ * Answers repeated transfers. The engine executes an id once, but forgets old answers, and release 0.4.0 forgot the ids too. The
+ * history has both.
  */
 final class IdempotentTransfers {
     private final Services services;
@@ -36,8 +36,16 @@ final class IdempotentTransfers {
 
     /** Sends the command unless the id was executed before; 409 if the id was used for another transfer. */
     Result once(final Transfer transfer, final Supplier<Outcome> command) {
+        return once(transfer, null, command);
+    }
+
+    /** The same for a withdrawal, which must also have the same address, or 0 for none. */
+    Result once(final Transfer transfer, final Long addressId, final Supplier<Outcome> command) {
         final Optional<History.TransferRow> earlier = services.history().transfer(transfer.id);
         if (earlier.isPresent()) {
+            if (addressId != null && addressId != services.overview().addressOf(transfer.id)) {
+                throw HttpErrors.of(ResultCode.IDEMPOTENCY_MISMATCH);
+            }
             return again(transfer, earlier.get());
         }
         final Outcome outcome = command.get();

@@ -1,5 +1,7 @@
 package io.bourse.gateway.http.v1;
 
+import io.bourse.accounts.data.Refusal;
+import io.bourse.accounts.data.Row;
 import io.bourse.gateway.http.AnswerSchema;
 import io.bourse.gateway.http.Field;
 import io.bourse.gateway.http.HttpAnswer;
@@ -7,12 +9,13 @@ import io.bourse.gateway.http.HttpCall;
 import io.bourse.gateway.http.HttpError;
 import io.bourse.gateway.http.Json;
 import io.bourse.gateway.http.Parameters;
+import io.bourse.gateway.http.Refusals;
 import io.bourse.gateway.http.Route;
 import io.bourse.gateway.http.identity.KeySignatures;
 import io.bourse.gateway.http.identity.Networks;
-import io.bourse.persistence.Users;
-import io.bourse.persistence.Users.KeyTerms;
-import io.bourse.persistence.Users.Scope;
+import io.bourse.gateway.users.Users;
+import io.bourse.gateway.users.Users.KeyTerms;
+import io.bourse.gateway.users.Users.Scope;
 
 import java.time.Instant;
 import java.util.EnumSet;
@@ -63,7 +66,10 @@ final class KeyResource {
     private HttpAnswer create(final HttpCall call) {
         final KeyTerms terms = terms(call.parameters(), call.principal().user().role());
         final byte[] publicKey = publicKey(call.parameters().text("public_key"));
-        final Users.NewKey key = services.users().apiKeys().createKey(userId(call), terms, publicKey);
+        final Users.NewKey key = Refusals.explain(Refusal.TOO_MANY,
+            () -> HttpError.conflict("TOO_MANY_KEYS",
+                "A user can have at most " + Row.Key.PER_USER_MAX + " keys; revoke one first."),
+            () -> services.users().apiKeys().createKey(userId(call), terms, publicKey));
         final Map<String, Object> answer = Json.object("status", "Created Key", "api_key", key.apiKey());
         if (publicKey == null) {
             answer.put("api_secret", key.apiSecret());
@@ -82,23 +88,22 @@ final class KeyResource {
     }
 
     private HttpAnswer revokeAll(final HttpCall call) {
-        return HttpAnswer.ok(Json.object("status", "Revoked All Keys", "count", revokeAll(userId(call))));
+        return HttpAnswer.ok(Json.object("status", "Revoked All Keys", "count", revokeAll(call.principal().user())));
     }
 
     /** Revokes all keys and sessions of a user whose keys or password are compromised. Only another log-in gives access then. */
     private HttpAnswer lockOut(final HttpCall call) {
         final UUID userId = UserLookup.id(call.parameters().required("id"));
-        UserLookup.byId(services, userId);
-        services.users().endSessions(userId);
-        services.authenticator().forgetUser(userId);
+        final Users.User user = UserLookup.byId(services, userId);
+        services.users().sessions().endAll(userId);
         return HttpAnswer.ok(Json.object(
-            "status", "Revoked All Keys", "user_id", userId.toString(), "count", revokeAll(userId)));
+            "status", "Revoked All Keys", "user_id", userId.toString(), "count", revokeAll(user)));
     }
 
-    private int revokeAll(final UUID userId) {
-        final List<String> revoked = services.users().apiKeys().revokeKeys(userId);
-        revoked.forEach(services.authenticator()::forgetKey);
-        return revoked.size();
+    private int revokeAll(final Users.User user) {
+        final int count = services.users().apiKeys().revokeKeys(user.userId());
+        services.authenticator().forgetFamily(user);
+        return count;
     }
 
     private static UUID userId(final HttpCall call) {

@@ -5,6 +5,7 @@ import io.bourse.gateway.http.HttpAnswer;
 import io.bourse.gateway.http.HttpError;
 import io.bourse.gateway.http.HttpErrors;
 import io.bourse.gateway.http.Route;
+import io.bourse.persistence.EarlierAccounts;
 import io.bourse.schema.ExchangeKind;
 import io.bourse.schema.ResultCode;
 import org.slf4j.Logger;
@@ -29,12 +30,14 @@ public final class KindOfExchange implements AutoCloseable {
     private final ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor(
         Thread.ofPlatform().daemon().name("kind-of-exchange").factory());
     private final Services services;
+    private final EarlierAccounts earlier;
     private final Runnable onRefused;
     private volatile ExchangeKind known = ExchangeKind.UNDECIDED;
     private boolean hasFailed;
 
     /** Begins to ask. {@code onRefused} runs if this is a demo gateway and the exchange is real. */
-    public KindOfExchange(final Services services, final Runnable onRefused) {
+    public KindOfExchange(final Services services, final EarlierAccounts earlier, final Runnable onRefused) {
+        this.earlier = earlier;
         this.services = services;
         this.onRefused = onRefused;
         executor.scheduleWithFixedDelay(this::poll, POLL_MS, POLL_MS, TimeUnit.MILLISECONDS);
@@ -82,7 +85,7 @@ public final class KindOfExchange implements AutoCloseable {
     }
 
     private ExchangeKind declare() {
-        final boolean isDemo = services.users().signUps().isDemo(services.isDemo());
+        final boolean isDemo = earlier.signUps().isDemo(services.isDemo());
         final Outcome outcome =
             services.cluster().operator().declareExchangeKind(isDemo ? ExchangeKind.DEMO : ExchangeKind.REAL).join();
         // Another gateway may have been first.

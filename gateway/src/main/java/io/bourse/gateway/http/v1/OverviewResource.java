@@ -1,15 +1,16 @@
 package io.bourse.gateway.http.v1;
 
+import io.bourse.accounts.data.Row;
 import io.bourse.gateway.http.Field;
 import io.bourse.gateway.http.HttpAnswer;
 import io.bourse.gateway.http.HttpCall;
 import io.bourse.gateway.http.HttpError;
 import io.bourse.gateway.http.Json;
 import io.bourse.gateway.http.Route;
+import io.bourse.gateway.users.Users;
 import io.bourse.persistence.History;
 import io.bourse.persistence.Overview;
-import io.bourse.persistence.UserSessions;
-import io.bourse.persistence.Users;
+import io.bourse.persistence.Overview.Person;
 
 import java.util.List;
 import java.util.Map;
@@ -36,7 +37,7 @@ public final class OverviewResource {
         final Services services, final Supplier<Map<String, Object>> cluster,
         final IntFunction<List<Map<String, Object>>> connections) {
         this.services = services;
-        this.overview = services.users().overview();
+        this.overview = services.overview();
         this.cluster = cluster;
         this.connections = connections;
     }
@@ -62,8 +63,9 @@ public final class OverviewResource {
     }
 
     private HttpAnswer sessions(final HttpCall call) {
+        ReadYourWrites.awaitAll(services);
         return HttpAnswer.ok(Json.object("gateway", services.cluster().gatewayId(), "connections", connections.apply(ROWS_MAX),
-            "log_ins", logIns(services.users().sessions().newest(ROWS_MAX))));
+            "log_ins", overview.logIns(ROWS_MAX).stream().map(each -> text(each.person(), each.session())).toList()));
     }
 
     private HttpAnswer fees(final HttpCall call) {
@@ -76,23 +78,26 @@ public final class OverviewResource {
         if (search != null && search.chars().anyMatch(Character::isISOControl)) {
             throw HttpError.badRequest("BAD_USERNAME", "The search must not contain control characters.");
         }
+        ReadYourWrites.awaitAll(services);
         return HttpAnswer.ok(overview.traders(search, OrdersResource.id(call, "before", Long.MAX_VALUE), ROWS_MAX).stream()
             .map(OverviewResource::text).toList());
     }
 
     private HttpAnswer user(final HttpCall call) {
         final Users.User user = UserLookup.byId(services, UserLookup.id(call.parameters().required("id")));
-        final Map<String, Object> answer = text(user);
+        final Person person = new Person(user.userId(), user.username(), user.accountId(), user.blocked(), user.tradingBlocked());
+        final Map<String, Object> answer = text(person);
         services.history().accountSettings(user.accountId()).ifPresent(settings -> answer.putAll(Json.object(
             "fee_tier", settings.feeTier(), "trade_group", Long.toString(settings.tradeGroup()),
             "max_open_orders", settings.maxOpenOrders(), "max_open_notional", Long.toString(settings.maxOpenNotional()))));
         answer.put("balances", new FundsResource(services).balancesOf(user.accountId()).json());
         answer.put("keys", services.users().apiKeys().keys(user.userId()).stream().map(KeyResource::entry).toList());
-        answer.put("log_ins", logIns(services.users().sessions().list(user.userId())));
+        answer.put("log_ins", services.users().sessions().list(user.userId()).stream().map(each -> text(person, each)).toList());
         return HttpAnswer.ok(answer);
     }
 
     private List<Map<String, Object>> withdrawals(final boolean needsApproval) {
+        ReadYourWrites.awaitAll(services);
         final List<History.TransferRow> rows = services.history().pendingWithdrawals(0, ROWS_MAX, needsApproval);
         final Map<UUID, String> names = overview.usernames(rows.stream().map(row -> row.userId()).toList());
         final Map<Long, List<String>> approvers = overview.approvers(rows.stream().map(row -> row.withdrawalId()).toList());
@@ -112,15 +117,13 @@ public final class OverviewResource {
                 .keys(each.userId()).size())).toList());
     }
 
-    private static List<Map<String, Object>> logIns(final List<UserSessions.Session> sessions) {
-        return sessions.stream().map(session -> {
-            final Map<String, Object> text = text(session.user());
-            text.putAll(SecurityResource.text(session));
-            return text;
-        }).toList();
+    private static Map<String, Object> text(final Person user, final Row.Session session) {
+        final Map<String, Object> text = text(user);
+        text.putAll(SecurityResource.text(session));
+        return text;
     }
 
-    private static Map<String, Object> text(final Users.User user) {
+    private static Map<String, Object> text(final Person user) {
         return Json.object(
             "user_id", user.userId(), "username", user.username(), "account_id", user.accountId(),
             "blocked", user.blocked() || user.tradingBlocked(), "trading_only", user.tradingBlocked());

@@ -8,8 +8,8 @@ import io.bourse.gateway.http.HttpError;
 import io.bourse.gateway.http.Json;
 import io.bourse.gateway.http.Route;
 import io.bourse.gateway.http.identity.PasskeyVerifier;
-import io.bourse.persistence.Passkeys;
-import io.bourse.persistence.Users;
+import io.bourse.gateway.users.Passkeys;
+import io.bourse.gateway.users.Users;
 
 import java.util.List;
 import java.util.UUID;
@@ -42,11 +42,11 @@ final class PasskeyResource {
 
     private HttpAnswer list(final HttpCall call) {
         return HttpAnswer.ok(
-            services.users().passkeys().list(user(call).userId()).stream().map(PasskeyResource::text).toList());
+            services.users().passkeys().list(user(call)).stream().map(PasskeyResource::text).toList());
     }
 
     private HttpAnswer offer(final HttpCall call) {
-        return HttpAnswer.ok(verifier.creationOptions(user(call), services.users().passkeys().list(user(call).userId())));
+        return HttpAnswer.ok(verifier.creationOptions(user(call), services.users().passkeys().list(user(call))));
     }
 
     private HttpAnswer create(final HttpCall call) {
@@ -55,7 +55,6 @@ final class PasskeyResource {
         final byte[] attestation = call.parameters().data("attestation");
         final String host = call.request().header("Host");
         final UUID passkeyId = verifier.create(user(call), name, host, clientData, attestation);
-        SecurityResource.delayWithdrawals(services, user(call).userId());
         return HttpAnswer.ok(Json.object("status", "Created Passkey", "passkey_id", passkeyId.toString(), "name", name));
     }
 
@@ -65,7 +64,6 @@ final class PasskeyResource {
             !services.users().passkeys().remove(user(call).userId(), UUID.fromString(id))) {
             throw HttpError.notFound("UNKNOWN_PASSKEY", "There is no such passkey of this user.");
         }
-        SecurityResource.delayWithdrawals(services, user(call).userId());
         return HttpAnswer.ok(Json.object("status", "Removed Passkey", "passkey_id", id));
     }
 

@@ -27,6 +27,11 @@ public final class ReadYourWrites {
         await(services.history(), page.eventSequence());
     }
 
+    /** Blocks until PostgreSQL contains everything that the members have done so far. */
+    static void awaitAll(final Services services) {
+        await(services.history(), services.registry().eventSequence());
+    }
+
     /** Blocks until PostgreSQL contains an event. */
     public static void await(final History history, final long eventSequence) {
         final long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(WAIT_MS);

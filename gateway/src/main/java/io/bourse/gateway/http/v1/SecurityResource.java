@@ -1,5 +1,6 @@
 package io.bourse.gateway.http.v1;
 
+import io.bourse.accounts.data.Row;
 import io.bourse.gateway.http.AnswerSchema;
 import io.bourse.gateway.http.Field;
 import io.bourse.gateway.http.HttpAnswer;
@@ -8,9 +9,8 @@ import io.bourse.gateway.http.HttpError;
 import io.bourse.gateway.http.Json;
 import io.bourse.gateway.http.Route;
 import io.bourse.gateway.http.identity.Audit;
-import io.bourse.persistence.AuditLog;
-import io.bourse.persistence.UserSessions;
-import io.bourse.persistence.Users;
+import io.bourse.gateway.users.AuditLog;
+import io.bourse.gateway.users.Users;
 
 import java.util.List;
 import java.util.Map;
@@ -52,21 +52,16 @@ final class SecurityResource {
     private HttpAnswer changePassword(final HttpCall call) {
         final String newPassword = SignUpResource.checkedPassword(call.parameters().required("new_password"));
         final UUID userId = confirmPassword(call);
-        setPassword(services, call, userId, newPassword);
+        setPassword(services, call, userId, newPassword, false);
         return done("Changed Password", call);
     }
 
     /** Sets a password, ends all sessions and delays withdrawals. */
-    static void setPassword(final Services services, final HttpCall call, final UUID userId, final String password) {
+    static void setPassword(
+        final Services services, final HttpCall call, final UUID userId, final String password, final boolean removesFactors) {
         final String hash = services.workers().hashPassword(call.request().network(), () -> services.users().hash(password));
-        delayWithdrawals(services, userId);
-        services.users().changePassword(userId, hash);
+        services.users().changePassword(userId, hash, removesFactors);
         services.authenticator().forgetUser(userId);
-    }
-
-    /** Must follow every change of the ways to log in. The owner then has time to react if a thief has made the change. */
-    static void delayWithdrawals(final Services services, final UUID userId) {
-        services.users().withdrawalAddresses().suspend(userId, services.addressDelay());
     }
 
     private HttpAnswer renewRecoveryCodes(final HttpCall call) {
@@ -84,11 +79,10 @@ final class SecurityResource {
         final String attempt = "reset " + username;
         services.loginDelays().onAttempt(attempt, network);
         return services.audit().around(new Audit.Demand(new AuditLog.Actor(null, null, call.request().remoteAddress()),
-            "POST " + RESET, Users.usernameKey(username), Map.of("username", username), false), Map.of(), () -> {
+            "POST " + RESET, Row.User.keyOf(username), Map.of("username", username)), Map.of(), () -> {
                 final String hash = services.workers().hashPassword(network, () -> services.users().hash(newPassword));
                 final UUID userId = services.users().recoveryCodes().resetPassword(username, code, hash).orElseThrow(() ->
                     HttpError.of(401, "WRONG_RECOVERY_CODE", "The username or the code is wrong, or the code was used before."));
-                delayWithdrawals(services, userId);
                 services.authenticator().forgetUser(userId);
                 services.loginDelays().onSuccess(attempt, network);
                 return HttpAnswer.ok(Json.object("status", "Reset Password", "user_id", userId.toString()));
@@ -122,12 +116,10 @@ final class SecurityResource {
             call.principal().user().userId(), secret, code, System.currentTimeMillis())) {
             throw HttpError.badRequest("WRONG_CODE", "The code does not match the secret at the current time.");
         }
-        delayWithdrawals(services, call.principal().user().userId());
         return done("Set Second Factor", call);
     }
 
     private HttpAnswer removeSecondFactor(final HttpCall call) {
-        delayWithdrawals(services, call.principal().user().userId());
         services.users().secondFactors().remove(call.principal().user().userId());
         return done("Removed Second Factor", call);
     }
@@ -138,7 +130,7 @@ final class SecurityResource {
     }
 
     private HttpAnswer endSessions(final HttpCall call) {
-        services.users().endSessions(call.principal().user().userId());
+        services.users().sessions().endAll(call.principal().user().userId());
         services.authenticator().forgetUser(call.principal().user().userId());
         return done("Closed All Sessions", call);
     }
@@ -153,7 +145,7 @@ final class SecurityResource {
         return done("Closed Session", call);
     }
 
-    static Map<String, Object> text(final UserSessions.Session session) {
+    static Map<String, Object> text(final Row.Session session) {
         return Json.object("session_id", session.sessionId().toString(), "opened", session.opened().toEpochMilli(),
             "used", session.used().toEpochMilli(), "address", session.address(), "client", session.client());
     }

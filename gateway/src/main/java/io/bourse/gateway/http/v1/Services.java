@@ -7,10 +7,12 @@ import io.bourse.gateway.http.identity.Audit;
 import io.bourse.gateway.http.identity.Authenticator;
 import io.bourse.gateway.http.identity.LoginDelays;
 import io.bourse.gateway.http.identity.SignUpLimit;
+import io.bourse.gateway.users.Registry;
+import io.bourse.gateway.users.Users;
 import io.bourse.marketdata.MarketDataReader;
 import io.bourse.persistence.ClientIdLocks;
 import io.bourse.persistence.History;
-import io.bourse.persistence.Users;
+import io.bourse.persistence.Overview;
 
 import java.time.Duration;
 
@@ -20,7 +22,9 @@ import java.time.Duration;
  * @param cluster       commands and queries of the engine
  * @param reader        public data in Redis
  * @param history       in PostgreSQL
- * @param users         in PostgreSQL
+ * @param overview      in PostgreSQL
+ * @param registry      of users and custody in the cluster
+ * @param users         with their credentials
  * @param catalogue     of assets and instruments
  * @param workers       for everything that blocks
  * @param authenticator of requests
@@ -35,7 +39,8 @@ import java.time.Duration;
  * @param clientIdLocks null if a client order id may be used again after its order has ended, see {@link OrderEntry}
  */
 public record Services(
-    ClusterRequests cluster, MarketDataReader reader, History history, Users users, Catalogue catalogue, Workers workers,
-    Authenticator authenticator, Audit audit, LoginDelays loginDelays, SignUpLimit signUpLimit, Freshness freshness,
-    boolean isDemo, boolean isAutoSettle, Duration addressDelay, boolean isMonth1m, ClientIdLocks clientIdLocks) {
+    ClusterRequests cluster, MarketDataReader reader, History history, Overview overview, Registry registry, Users users,
+    Catalogue catalogue, Workers workers, Authenticator authenticator, Audit audit, LoginDelays loginDelays,
+    SignUpLimit signUpLimit, Freshness freshness, boolean isDemo, boolean isAutoSettle, Duration addressDelay, boolean isMonth1m,
+    ClientIdLocks clientIdLocks) {
 }

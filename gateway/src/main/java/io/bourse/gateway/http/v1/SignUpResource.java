@@ -1,30 +1,27 @@
 package io.bourse.gateway.http.v1;
 
+import io.bourse.accounts.data.Refusal;
 import io.bourse.client.Asset;
-import io.bourse.client.cluster.Outcome;
 import io.bourse.gateway.http.AnswerSchema;
 import io.bourse.gateway.http.Field;
 import io.bourse.gateway.http.HttpAnswer;
 import io.bourse.gateway.http.HttpCall;
 import io.bourse.gateway.http.HttpError;
 import io.bourse.gateway.http.Json;
+import io.bourse.gateway.http.Refusals;
 import io.bourse.gateway.http.Route;
 import io.bourse.gateway.http.identity.Audit;
 import io.bourse.gateway.http.identity.Authenticator;
-import io.bourse.persistence.AuditLog;
-import io.bourse.persistence.Users;
+import io.bourse.gateway.users.AuditLog;
+import io.bourse.gateway.users.Users;
 
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
-import static io.bourse.gateway.http.HttpErrors.awaitOk;
 import static io.bourse.gateway.http.Route.Access.PUBLIC;
 
-/**
- * Creates users. The user and its key are written last, in one transaction: a failed sign-up does not reserve a name, and
- * leaves at most an unused account in the engine.
- */
+/** Creates users. A user, its account and its first key are one command. */
 final class SignUpResource {
     private static final int PASSWORD_LENGTH_MIN = 8;
 
@@ -68,7 +65,7 @@ final class SignUpResource {
         checkedPassword(password);
         services.signUpLimit().onSignUp(network);
         if (services.users().isTaken(username)) {
-            throw HttpError.conflict("USERNAME_TAKEN", "Another user has this name.");
+            throw Refusals.of(Refusal.USERNAME_TAKEN);
         }
         return signUp(call, username, services.workers().hashPassword(network, () -> services.users().hash(password)));
     }
@@ -76,17 +73,15 @@ final class SignUpResource {
     private HttpAnswer signUp(final HttpCall call, final String username, final String passwordHash) {
         final UUID userId = UUID.randomUUID();
         return services.audit().around(new Audit.Demand(new AuditLog.Actor(null, null, call.request().remoteAddress()),
-            "POST /api/v1/users", userId.toString(), username == null ? Map.of() : Map.of("username", username), false),
+            "POST /api/v1/users", userId.toString(), username == null ? Map.of() : Map.of("username", username)),
             Map.of(), () -> createUser(userId, username, passwordHash));
     }
 
     private HttpAnswer createUser(final UUID userId, final String username, final String passwordHash) {
-        final Outcome account = awaitOk(services.cluster().createAccount(userId));
+        final Users.NewKey key = services.users().signUp(userId, username, passwordHash, services.isDemo());
         if (services.isDemo()) {
-            depositPlayMoney(userId, account.subjectId());
+            depositPlayMoney(userId, UserLookup.byId(services, userId).accountId());
         }
-        final Users.NewKey key =
-            services.users().signUp(userId, username, passwordHash, account.subjectId(), services.isDemo());
         return HttpAnswer.ok(Json.object("status", "Created User", "user_id", userId.toString(),
             "api_key", key.apiKey(), "api_secret", key.apiSecret()));
     }

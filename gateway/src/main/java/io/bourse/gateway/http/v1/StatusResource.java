@@ -46,11 +46,12 @@ final class StatusResource {
 
     HttpAnswer health(final HttpCall call) {
         final boolean isConnected = services.cluster().isConnected();
+        final boolean isOpen = services.registry().isKnownToBeOpen();
         // The exchange is healthy only if clients can also read its markets and receive updates.
         final Map<String, Object> marketData = services.reader().isSubscribed()
             ? projection(services.reader()::appliedEventSequence) : unreachable();
         final Map<String, Object> history = projection(services.history()::appliedEventSequence);
-        final boolean isWell = isConnected && isFresh(marketData) && isFresh(history) && areMarketsRead();
+        final boolean isWell = isConnected && isOpen && isFresh(marketData) && isFresh(history) && areMarketsRead();
         final Map<String, Object> answer = Json.object(
             "status", isWell ? "ok" : "unavailable",
             "version", Version.TEXT,
@@ -60,7 +61,9 @@ final class StatusResource {
             "persistence", history);
         if (!isWell) {
             answer.put("code", "UNHEALTHY");
-            answer.put("reason", "A part of the exchange does not work or is behind; the other fields say which.");
+            answer.put("reason", isConnected && !isOpen && isFresh(history)
+                ? "The users are not in the log yet; the log of the gateway says what that waits for."
+                : "A part of the exchange does not work or is behind; the other fields say which.");
         }
         return HttpAnswer.json(isWell ? 200 : 503, answer);
     }

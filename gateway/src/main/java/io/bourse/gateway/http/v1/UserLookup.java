@@ -1,7 +1,7 @@
 package io.bourse.gateway.http.v1;
 
 import io.bourse.gateway.http.HttpError;
-import io.bourse.persistence.Users;
+import io.bourse.gateway.users.Users;
 
 import java.util.UUID;
 

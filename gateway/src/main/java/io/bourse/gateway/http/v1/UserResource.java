@@ -1,5 +1,6 @@
 package io.bourse.gateway.http.v1;
 
+import io.bourse.accounts.data.Row;
 import io.bourse.client.cluster.Outcome;
 import io.bourse.gateway.http.AnswerSchema;
 import io.bourse.gateway.http.Field;
@@ -11,11 +12,11 @@ import io.bourse.gateway.http.Json;
 import io.bourse.gateway.http.Route;
 import io.bourse.gateway.http.identity.Audit;
 import io.bourse.gateway.http.identity.PasskeyVerifier;
-import io.bourse.persistence.AuditLog;
-import io.bourse.persistence.Operators;
-import io.bourse.persistence.Passkeys;
-import io.bourse.persistence.UserSessions;
-import io.bourse.persistence.Users;
+import io.bourse.gateway.users.AuditLog;
+import io.bourse.gateway.users.Operators;
+import io.bourse.gateway.users.Passkeys;
+import io.bourse.gateway.users.UserSessions;
+import io.bourse.gateway.users.Users;
 import io.bourse.schema.ResultCode;
 
 import java.util.Arrays;
@@ -77,7 +78,7 @@ final class UserResource {
         final String network = call.request().network();
         services.loginDelays().onAttempt(username, network);
         final Map<String, Object> user = new LinkedHashMap<>();
-        return services.audit().around(demand(call, Users.usernameKey(username), Map.of("username", username)), user, () -> {
+        return services.audit().around(demand(call, Row.User.keyOf(username), Map.of("username", username)), user, () -> {
             final Users.User found = services.workers().hashPassword(
                 network, () -> services.users().authenticate(username, password))
                 .filter(each -> isForOperators || each.role() == Users.Role.USER).orElseThrow(HttpError::notAuthenticated);
@@ -94,7 +95,7 @@ final class UserResource {
         services.loginDelays().onAttempt(name, call.request().network());
         final Map<String, Object> user = new LinkedHashMap<>();
         final Optional<Passkeys.Passkey> found = services.users().passkeys().find(passkey.credentialId());
-        final Audit.Demand demand = demand(call, found.map(each -> Users.usernameKey(each.user().username())).orElse(null),
+        final Audit.Demand demand = demand(call, found.map(each -> Row.User.keyOf(each.user().username())).orElse(null),
             Map.of("passkey", found.map(each -> each.passkeyId().toString()).orElse("unknown")));
         return services.audit().around(demand, user, () -> {
             final Users.User owner = passkeys.logIn(passkey, found);
@@ -105,7 +106,7 @@ final class UserResource {
 
     private static Audit.Demand demand(final HttpCall call, final String subject, final Map<String, String> request) {
         return new Audit.Demand(new AuditLog.Actor(null, null, call.request().remoteAddress()), "POST " + SESSION, subject,
-            request, false);
+            request);
     }
 
     /** Requires a code or a passkey from users who have an authenticator app or a passkey. */
@@ -125,7 +126,7 @@ final class UserResource {
             services.loginDelays().onSuccess(user.username(), everywhere);
             return;
         }
-        final List<Passkeys.Passkey> own = services.users().passkeys().list(user.userId());
+        final List<Passkeys.Passkey> own = services.users().passkeys().list(user);
         final Map<String, Object> options =
             own.isEmpty() ? Map.of() : Map.of("passkey_options", passkeys.secondFactorOptions(user, own));
         if (hasApp) {
@@ -143,9 +144,10 @@ final class UserResource {
         }
         final String client = call.request().headers().get("User-Agent", "");
         return HttpAnswer.ok(Json.object(
-            "token", services.users().sessions().open(user, call.request().remoteAddress(), client),
-            "user_id", user.userId().toString(), "username", user.username(), "idle_ms", UserSessions.IDLE.toMillis(),
-            "life_ms", UserSessions.LIFE.toMillis(), "fresh_ms", UserSessions.FRESH.toMillis()));
+            "token", services.users().sessions().open(user, call.request().remoteAddress(), client)
+                .orElseThrow(HttpError::notAuthenticated),
+            "user_id", user.userId().toString(), "username", user.username(), "idle_ms", Row.Session.IDLE.toMillis(),
+            "life_ms", Row.Session.LIFE.toMillis(), "fresh_ms", UserSessions.FRESH.toMillis()));
     }
 
     private HttpAnswer logOut(final HttpCall call) {
@@ -162,8 +164,8 @@ final class UserResource {
         };
         // Every request of an operator is audited already.
         return call.principal().isOperator() ? work.get() : services.audit().around(new Audit.Demand(
-            new AuditLog.Actor(userId, null, call.request().remoteAddress()), "DELETE " + SESSION, userId.toString(), Map.of(),
-            true), Map.of(), work);
+            new AuditLog.Actor(userId, null, call.request().remoteAddress()), "DELETE " + SESSION, userId.toString(), Map.of()),
+            Map.of(), work);
     }
 
     /** Sets the dead man's timer: it cancels all orders of the user unless the client restarts it in time. */

@@ -12,9 +12,9 @@ import io.bourse.gateway.http.identity.Principal;
 import io.bourse.gateway.http.v1.ReadYourWrites;
 import io.bourse.gateway.http.v1.Services;
 import io.bourse.gateway.http.v3.CompatibleApi.Endpoint;
+import io.bourse.gateway.users.Users.Scope;
 import io.bourse.persistence.FeeRates;
 import io.bourse.persistence.History;
-import io.bourse.persistence.Users.Scope;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;

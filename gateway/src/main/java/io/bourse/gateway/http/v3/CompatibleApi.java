@@ -12,7 +12,7 @@ import io.bourse.gateway.http.Work;
 import io.bourse.gateway.http.identity.Principal;
 import io.bourse.gateway.http.identity.Replays.Policy;
 import io.bourse.gateway.http.v1.Services;
-import io.bourse.persistence.Users.Scope;
+import io.bourse.gateway.users.Users.Scope;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

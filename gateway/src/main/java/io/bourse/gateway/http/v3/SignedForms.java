@@ -5,7 +5,7 @@ import io.bourse.gateway.http.RawRequest;
 import io.bourse.gateway.http.identity.Authenticator;
 import io.bourse.gateway.http.identity.Principal;
 import io.bourse.gateway.http.identity.Replays.Policy;
-import io.bourse.persistence.Users.Scope;
+import io.bourse.gateway.users.Users.Scope;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

@@ -2,8 +2,8 @@ package io.bourse.gateway.http.identity;
 
 import io.bourse.gateway.http.HttpError;
 import io.bourse.gateway.http.Workers;
-import io.bourse.persistence.Users;
-import org.jooq.exception.DataAccessException;
+import io.bourse.gateway.testing.TestExchange;
+import io.bourse.gateway.users.Users;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
@@ -11,7 +11,6 @@ import java.nio.charset.StandardCharsets;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.Signature;
-import java.sql.SQLException;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
@@ -207,16 +206,16 @@ class IdentityTest {
     }
 
     @Test
-    void shouldNotLetAKeyCountThatPostgresSaysIsGone() throws Exception {
+    void shouldNotLetAKeyCountThatIsGone() throws Exception {
         final AtomicLong clockMs = new AtomicLong(1_000_000);
         try (Workers workers = new Workers()) {
             final UserCache<String> cache = new UserCache<>(workers, clockMs::get);
             get(cache.find("key", () -> Optional.of("good")));
             clockMs.addAndGet(UserCache.AGE_MAX_MS);
             assertEquals(Optional.of("good"), get(cache.find("key", () -> {
-                throw new DataAccessException("refused", new SQLException());
+                throw new IllegalStateException("no leader");
             })));
-            assertEquals(Optional.empty(), get(cache.find("key", Optional::empty)));
+            TestExchange.await(() -> get(cache.find("key", Optional::empty)).isEmpty());
             assertEquals(Optional.empty(), get(cache.find("key", Optional::empty)));
 
             get(cache.find("revoked", () -> Optional.of("good")));

@@ -7,7 +7,7 @@ import io.bourse.gateway.http.v1.Services;
 import io.bourse.gateway.http.v3.CompatibleApi.Endpoint;
 import io.bourse.gateway.testing.TestExchange;
 import io.bourse.gateway.testing.WebSocketClient;
-import io.bourse.persistence.Users.Scope;
+import io.bourse.gateway.users.Users.Scope;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
@@ -49,7 +49,8 @@ class AuthorisationTest {
                 "reader", anybody.signedBy(key.text("api_key"), key.text("api_secret")), "operator", exchange.operator());
 
             final Map<String, Endpoint> endpoints = new CompatibleApi(
-                new Services(null, null, null, null, null, null, null, null, null, null, null, false, false, null, false, null))
+                new Services(null, null, null, null, null, null, null, null, null, null, null, null, null, false, false, null,
+                    false, null))
                 .endpoints();
             for (final String caller : callers.keySet()) {
                 final RestClient client = callers.get(caller);

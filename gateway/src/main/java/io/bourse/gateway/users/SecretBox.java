@@ -1,4 +1,6 @@
-package io.bourse.persistence;
+package io.bourse.gateway.users;
+
+import io.bourse.persistence.SecretFile;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

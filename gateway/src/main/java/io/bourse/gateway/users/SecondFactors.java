@@ -1,8 +1,11 @@
-package io.bourse.persistence;
+package io.bourse.gateway.users;
 
 import com.eatthepath.otp.TimeBasedOneTimePasswordGenerator;
+import io.bourse.accounts.data.Command;
+import io.bourse.accounts.data.Index;
+import io.bourse.accounts.data.Refusal;
+import io.bourse.accounts.data.Row;
 import org.apache.commons.codec.binary.Base32;
-import org.jooq.DSLContext;
 
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
@@ -10,8 +13,6 @@ import java.time.Instant;
 import java.util.Locale;
 import java.util.UUID;
 import javax.crypto.spec.SecretKeySpec;
-
-import static io.bourse.persistence.jooq.Tables.SECOND_FACTORS;
 
 /**
  * Second factor for log-in: time-based one-time passwords (RFC 6238) from authenticator apps. A code has six digits and
@@ -26,12 +27,14 @@ public final class SecondFactors {
     private static final long STEP_MS = TOTP.getTimeStep().toMillis();
 
     private final SecureRandom random = new SecureRandom();
-    private final DSLContext dsl;
+    private final Registry registry;
     private final SecretBox secrets;
+    private final long delayMs;
 
-    SecondFactors(final DSLContext dsl, final SecretBox secrets) {
-        this.dsl = dsl;
+    SecondFactors(final Registry registry, final SecretBox secrets, final long delayMs) {
+        this.registry = registry;
         this.secrets = secrets;
+        this.delayMs = delayMs;
     }
 
     /** Creates a secret for an authenticator app, in Base32. It is not stored before {@link #set}. */
@@ -43,7 +46,7 @@ public final class SecondFactors {
 
     /** Whether the user must enter codes. */
     public boolean isSet(final UUID userId) {
-        return dsl.fetchExists(SECOND_FACTORS, SECOND_FACTORS.USER_ID.eq(userId));
+        return registry.get(Row.Factor.class, Index.FACTOR.path(userId)).isPresent();
     }
 
     /**
@@ -57,29 +60,22 @@ public final class SecondFactors {
             return false;
         }
         final SecretBox.Sealed sealed = secrets.seal(secret, owner(userId));
-        dsl.insertInto(SECOND_FACTORS)
-            .set(SECOND_FACTORS.USER_ID, userId)
-            .set(SECOND_FACTORS.SECRET_NONCE, sealed.nonce())
-            .set(SECOND_FACTORS.SECRET_CIPHERTEXT, sealed.ciphertext())
-            .set(SECOND_FACTORS.LAST_STEP, step)
-            .onConflict(SECOND_FACTORS.USER_ID).doUpdate().setAllToExcluded()
-            .execute();
+        registry.execute(new Command.SetFactor(userId, sealed.nonce(), sealed.ciphertext(), step, delayMs));
         return true;
     }
 
     /** Checks a code of a user and marks it as used. Returns false if it is wrong or was used before. */
     public boolean use(final UUID userId, final String code, final long nowMs) {
-        return dsl.selectFrom(SECOND_FACTORS).where(SECOND_FACTORS.USER_ID.eq(userId)).fetchOptional().filter(row -> {
-            final long step = step(secrets.open(
-                new SecretBox.Sealed(row.getSecretNonce(), row.getSecretCiphertext()), owner(userId)), code, nowMs);
-            return step >= 0 && dsl.update(SECOND_FACTORS).set(SECOND_FACTORS.LAST_STEP, step)
-                .where(SECOND_FACTORS.USER_ID.eq(userId)).and(SECOND_FACTORS.LAST_STEP.lt(step)).execute() == 1;
+        return registry.get(Row.Factor.class, Index.FACTOR.path(userId)).filter(row -> {
+            final long step =
+                step(secrets.open(new SecretBox.Sealed(row.secretNonce(), row.secretCiphertext()), owner(userId)), code, nowMs);
+            return step >= 0 && registry.executeUnless(Refusal.USED, new Command.UseFactor(userId, step));
         }).isPresent();
     }
 
     /** Removes the secret; the user no longer needs codes. */
     public void remove(final UUID userId) {
-        dsl.deleteFrom(SECOND_FACTORS).where(SECOND_FACTORS.USER_ID.eq(userId)).execute();
+        registry.execute(new Command.RemoveFactor(userId, delayMs));
     }
 
     /** Returns the code for a Base32 secret at a time. */

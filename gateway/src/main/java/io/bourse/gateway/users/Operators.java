@@ -1,26 +1,25 @@
-package io.bourse.persistence;
+package io.bourse.gateway.users;
 
-import io.bourse.persistence.jooq.enums.UserRole;
-import org.jooq.DSLContext;
+import io.bourse.accounts.data.Command;
+import io.bourse.accounts.data.Index;
+import io.bourse.accounts.data.Refusal;
+import io.bourse.accounts.data.Row;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
-
-import static io.bourse.persistence.jooq.Tables.USERS;
 
 /** The users who run the exchange. Their usernames have a prefix that no trader can sign up with. */
 public final class Operators {
     /** Start of the username of an operator. */
     public static final String PREFIX = "operator:";
-    /** The engine's own account, which all operators use. */
-    public static final long ACCOUNT_ID = 0;
 
-    private final DSLContext dsl;
+    private final Registry registry;
     private final Users users;
 
-    Operators(final DSLContext dsl, final Users users) {
-        this.dsl = dsl;
+    Operators(final Registry registry, final Users users) {
+        this.registry = registry;
         this.users = users;
     }
 
@@ -30,7 +29,7 @@ public final class Operators {
 
     /** The id follows from the name, so that an operator who is removed and added again cannot approve a withdrawal twice. */
     public static UUID userId(final String name) {
-        return UUID.nameUUIDFromBytes(Users.usernameKey(PREFIX + name).getBytes(StandardCharsets.UTF_8));
+        return UUID.nameUUIDFromBytes(Row.User.keyOf(PREFIX + name).getBytes(StandardCharsets.UTF_8));
     }
 
     /**
@@ -47,26 +46,23 @@ public final class Operators {
             throw new IllegalArgumentException("the role of an operator must be operator, custodian or viewer");
         }
         if (users.user(userId(name)).isEmpty()) {
-            users.create(userId(name), PREFIX + name, password, ACCOUNT_ID, role, false);
+            users.create(userId(name), PREFIX + name, password, role);
             return true;
         }
-        return dsl.update(USERS).set(USERS.PASSWORD_HASH, users.hash(password)).set(USERS.ROLE, UserRole.valueOf(role.name()))
-            .where(USERS.USER_ID.eq(userId(name))).and(USERS.PASSWORD_HASH.isNull()).execute() > 0;
+        return registry.executeUnless(
+            Refusal.ALREADY_KNOWN, new Command.ReturnOperator(userId(name), users.hash(password), role.name()));
     }
 
     /** Ends password, sessions, keys and second factor; false for an unknown name. The user stays, for the audit log. */
     public boolean remove(final String name) {
-        final UUID userId = userId(name);
-        users.changePassword(userId, null);
-        users.apiKeys().revokeKeys(userId);
-        users.secondFactors().remove(userId);
-        return users.user(userId).isPresent();
+        return registry.executeUnless(Refusal.UNKNOWN_USER, new Command.RemoveOperator(userId(name)));
     }
 
     /** All operators by name, including removed ones. */
     public List<Operator> list() {
-        return dsl.selectFrom(USERS).where(USERS.ACCOUNT_ID.eq(ACCOUNT_ID)).orderBy(USERS.USERNAME_KEY).fetch(row ->
-            new Operator(row.getUserId(), row.getUsername(), Users.Role.valueOf(row.getRole().getLiteral()),
-                row.getPasswordHash() != null));
+        return registry.list(Row.User.class, Index.OPERATOR.path()).stream()
+            .sorted(Comparator.comparing(Row.User::usernameKey, Comparator.nullsLast(Comparator.naturalOrder())))
+            .map(row -> new Operator(row.userId(), row.username(), Users.Role.valueOf(row.role()), row.passwordHash() != null))
+            .toList();
     }
 }

@@ -1,11 +1,12 @@
-package io.bourse.persistence;
+package io.bourse.gateway.users;
 
+import io.bourse.accounts.data.Command;
+import io.bourse.accounts.data.Index;
+import io.bourse.accounts.data.Refusal;
+import io.bourse.accounts.data.Row;
 import io.bourse.config.FileSync;
-import io.bourse.persistence.SecretBox.Sealed;
-import org.jooq.Cursor;
-import org.jooq.DSLContext;
-import org.jooq.TableField;
-import org.jooq.UpdatableRecord;
+import io.bourse.gateway.users.SecretBox.Sealed;
+import io.bourse.persistence.SecretFile;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,21 +15,16 @@ import java.nio.file.StandardCopyOption;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.UUID;
-import java.util.function.Function;
 
-import static io.bourse.persistence.SecretBox.KEY_LENGTH;
-import static io.bourse.persistence.jooq.Tables.API_KEYS;
-import static io.bourse.persistence.jooq.Tables.SECOND_FACTORS;
+import static io.bourse.gateway.users.SecretBox.KEY_LENGTH;
 
 /** Replaces the master key in two steps. Between them the key file has both keys, and all gateways are restarted with it. */
 public final class MasterKeyRotation {
-    private static final int FETCH_ROWS = 1_000;
-
-    private final DSLContext dsl;
+    private final Registry registry;
     private final SecretBox secrets;
 
-    MasterKeyRotation(final DSLContext dsl, final SecretBox secrets) {
-        this.dsl = dsl;
+    MasterKeyRotation(final Registry registry, final SecretBox secrets) {
+        this.registry = registry;
         this.secrets = secrets;
     }
 
@@ -48,14 +44,16 @@ public final class MasterKeyRotation {
      * Encrypts all secrets with the new key and removes the previous key from the key file. May be repeated after a failure.
      *
      * @return a new file with both keys, which older backups need
-     * @throws IOException if {@link #begin} was not called before {@link Users#connect}, or a file cannot be written
+     * @throws IOException if {@link #begin} was not called before the key file was read, or a file cannot be written
      */
     public Path finish() throws IOException {
         if (!secrets.hasPreviousKey()) {
             throw new IOException("no rotation of " + secrets.file() + " has begun");
         }
-        encrypt(API_KEYS.SECRET_NONCE, API_KEYS.SECRET_CIPHERTEXT, row -> ApiKeys.owner(row.getApiKey(), row.getUserId()));
-        encrypt(SECOND_FACTORS.SECRET_NONCE, SECOND_FACTORS.SECRET_CIPHERTEXT, row -> SecondFactors.owner(row.getUserId()));
+        registry.forEach(Row.Key.class, Index.KEY.path(), row -> encrypt(row.userId(), row.apiKey(),
+            new Sealed(row.secretNonce(), row.secretCiphertext()), ApiKeys.owner(row.apiKey(), row.userId())));
+        registry.forEach(Row.Factor.class, Index.FACTOR.path(), row -> encrypt(row.userId(), null,
+            new Sealed(row.secretNonce(), row.secretCiphertext()), SecondFactors.owner(row.userId())));
         final byte[] both = SecretFile.read(secrets.file());
         final Path retired = Path.of(secrets.file() + ".until-" + System.currentTimeMillis());
         SecretFile.createIfAbsent(retired, both);
@@ -63,19 +61,11 @@ public final class MasterKeyRotation {
         return retired;
     }
 
-    private <R extends UpdatableRecord<R>> void encrypt(
-        final TableField<R, byte[]> nonce, final TableField<R, byte[]> ciphertext, final Function<R, String> owner) {
-        dsl.transaction(transaction -> {
-            try (Cursor<R> rows = transaction.dsl().selectFrom(nonce.getTable()).forUpdate().fetchSize(FETCH_ROWS).fetchLazy()) {
-                for (final R row : rows) {
-                    final byte[] secret = secrets.open(new Sealed(row.get(nonce), row.get(ciphertext)), owner.apply(row));
-                    final Sealed sealed = secrets.seal(secret, owner.apply(row));
-                    row.set(nonce, sealed.nonce());
-                    row.set(ciphertext, sealed.ciphertext());
-                    row.update();
-                }
-            }
-        });
+    /** A secret that has changed in the meantime has the new key already. */
+    private void encrypt(final UUID userId, final String apiKey, final Sealed former, final String owner) {
+        final Sealed sealed = secrets.seal(secrets.open(former, owner), owner);
+        registry.executeUnless(
+            Refusal.UNKNOWN, new Command.Reseal(userId, apiKey, former.nonce(), sealed.nonce(), sealed.ciphertext()));
     }
 
     private void replaceFile(final byte[] content) throws IOException {

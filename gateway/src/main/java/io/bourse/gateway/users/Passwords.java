@@ -1,4 +1,4 @@
-package io.bourse.persistence;
+package io.bourse.gateway.users;
 
 import com.password4j.Argon2Function;
 import com.password4j.SaltGenerator;
