@@ -10,6 +10,7 @@ import io.aeron.cluster.codecs.SessionCloseEventDecoder;
 import io.aeron.cluster.codecs.SessionMessageHeaderDecoder;
 import io.aeron.cluster.codecs.SessionOpenEventDecoder;
 import io.aeron.cluster.codecs.TimerEventDecoder;
+import io.bourse.accounts.Accounts;
 import io.bourse.engine.Engine;
 import io.bourse.engine.EngineLimits;
 import io.bourse.engine.RuleLevel;
@@ -143,6 +144,20 @@ public final class LogReplay implements StateAuditListener {
         return engine;
     }
 
+    /** Users and custody in their state after the log so far; read-only. */
+    public Accounts accounts() {
+        return ingress.accounts();
+    }
+
+    /** The newest event as a consumer stores it. {@code startPosition} is -1 if it is from before the loaded snapshot. */
+    public record NewestEvent(long epoch, long eventSequence, long startPosition, long nextPosition, int chainHash) {
+    }
+
+    /** The newest event. */
+    public NewestEvent newestEvent() {
+        return new NewestEvent(events.epoch(), events.eventSequence(), stream.startPosition, stream.position, events.chainHash());
+    }
+
     /**
      * Replays a log entry.
      *
@@ -271,6 +286,7 @@ public final class LogReplay implements StateAuditListener {
     /** Computes positions as in the recorded stream and passes packets to the listener. */
     private final class Stream extends EventStream {
         private final UnsafeBuffer view = new UnsafeBuffer(0, 0);
+        private long startPosition = -1;
         private long position;
 
         private Stream() {
@@ -289,7 +305,8 @@ public final class LogReplay implements StateAuditListener {
             final long end = EventPosition.end(position, length, EventFrame.TERM_LENGTH);
             view.wrap(packet, 0, length);
             position = end;
-            listener.onEvents(view, length, end - EventPosition.alignedLength(length), end);
+            startPosition = end - EventPosition.alignedLength(length);
+            listener.onEvents(view, length, startPosition, end);
         }
     }
 }

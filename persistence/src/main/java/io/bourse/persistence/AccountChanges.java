@@ -36,8 +36,12 @@ final class AccountChanges {
     void onEvent(final DirectBuffer buffer, final int offset) {
         final byte[] row = events.onEvent(buffer, offset);
         if (row != null) {
-            changes.add(new Change(Codec.decode(row, Row.class), events.isRemoved()));
+            onRow(Codec.decode(row, Row.class), events.isRemoved());
         }
+    }
+
+    void onRow(final Row row, final boolean isRemoved) {
+        changes.add(new Change(row, isRemoved));
     }
 
     /** Whether the batch must not end here: the next one could not read the rest of the row. */

@@ -139,7 +139,8 @@ final class PersistenceAgent implements Agent {
             onRefused(failure);
         } catch (final EventsRemovedException failure) {
             LOGGER.error("stopped behind {}: the members have removed the events after it, which PostgreSQL lacks; restore a " +
-                "backup of it that is younger", batch.from(), failure);
+                "backup of it that is younger, or provide an empty database and run ./bourse rebuild postgres --from-state",
+                    batch.from(), failure);
             disconnect();
             throw new AgentTerminationException(failure);
         } catch (final EventStreamDivergedException failure) {

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -78,7 +79,37 @@ class HistorySystemTest {
                     " where address like 'shell of %' and action not like '%backup' order by entry_id"));
             assertExampleFeedsASecondDatabase(exchange);
             assertOrdersLeadToTheBook(exchange);
+            assertHistoryBeginsAgainFromTheState(exchange, user);
         }
+    }
+
+    /** The lock keeps persistence from the first events, as their removal would. */
+    private static void assertHistoryBeginsAgainFromTheState(final ExchangeProcess exchange, final RestClient user)
+        throws Exception {
+        final Database database = exchange.database();
+        final String order = user.post("/api/v1/order", Map.of("market", "SOL_USDC", "side", "BUY", "type", "STOP_LOSS",
+            "stop_price", "200", "quantity", "1", "client_order_id", "kept")).ok().text("order_id");
+        assertTrue(exchange.command("rebuild", "postgres", "--from-state").output().contains("provide an empty one"));
+        final String writer = "from pg_stat_activity where application_name = 'bourse-persistence'";
+        try (Connection holder = database.connect()) {
+            Await.until("the lock of persistence", PATIENCE, () -> {
+                final ResultSet locked = holder.createStatement().executeQuery(
+                    "select pg_try_advisory_lock(x'626F75727365'::bigint), (select count(pg_terminate_backend(pid, 1000)) " +
+                        writer + ")");
+                return locked.next() && locked.getBoolean(1);
+            });
+            Await.until("persistence to stand by", PATIENCE,
+                () -> database.number("select count(*) " + writer + " and query like '%advisory%'") == 1);
+            holder.createStatement().execute("drop schema public cascade; create schema public");
+
+            exchange.command("rebuild", "postgres", "--from-state").ok();
+        }
+
+        Await.until("new trades", PATIENCE, () -> !database.trades().isEmpty());
+        exchange.command("reconcile").ok();
+        user.delete("/api/v1/orders").ok();
+        Await.until("the order in the history", PATIENCE, () -> user.get("/api/v1/order?order_id=" + order).body().contains("CANCELLED"));
+        assertEquals(1, database.number("select count(*) from users where user_id = '" + user.userId() + "'"));
     }
 
     private static void assertOrdersLeadToTheBook(final ExchangeProcess exchange) throws Exception {

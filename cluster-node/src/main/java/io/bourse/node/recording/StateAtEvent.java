@@ -33,6 +33,7 @@ public final class StateAtEvent {
     private final Visitor visitor;
     private final int memberCount;
     private int next;
+    private LogReplay reached;
 
     /** Receives the engine, which it must not change. */
     @FunctionalInterface
@@ -66,6 +67,15 @@ public final class StateAtEvent {
      * @throws NodeException if no member has the required snapshot and log; the message says why
      */
     public static void visit(final List<Path> memberFolders, final List<Long> eventSequences, final Visitor visitor) {
+        run(memberFolders, eventSequences, visitor);
+    }
+
+    /** Returns the replay that has executed the command of an event, and no later one. It fails like {@link #visit}. */
+    public static LogReplay replayTo(final List<Path> memberFolders, final long eventSequence) {
+        return run(memberFolders, List.of(eventSequence), (wanted, reachedSequence, engine) -> { }).reached;
+    }
+
+    private static StateAtEvent run(final List<Path> memberFolders, final List<Long> eventSequences, final Visitor visitor) {
         final StateAtEvent visit = new StateAtEvent(eventSequences, memberFolders.size(), visitor);
         final List<String> reasons = new ArrayList<>();
         for (int i = 0; i < memberFolders.size() && visit.next < eventSequences.size(); i++) {
@@ -85,6 +95,7 @@ public final class StateAtEvent {
             throw new NodeException("no member can reconstruct the state at event " + eventSequences.get(visit.next) + ": " +
                 (reasons.isEmpty() ? "none has recorded anything" : String.join("; ", reasons)));
         }
+        return visit;
     }
 
     /** Whether a member's log leads to its state without a snapshot: it is complete, and all of it follows the present rules. */
@@ -148,6 +159,7 @@ public final class StateAtEvent {
     private void visitReached(final LogReplay replay) {
         while (next < eventSequences.size() && replay.eventSequence() >= eventSequences.get(next)) {
             visitor.onState(eventSequences.get(next), replay.eventSequence(), replay.engine());
+            reached = replay;
             next++;
             if (next == 1 && visitor instanceof EventVisitor) {
                 replay.marketSnapshot(new Events());

@@ -1,13 +1,21 @@
 package io.bourse.deploy.history;
 
+import io.bourse.client.ClusterOperator;
+import io.bourse.client.EventCheckpoint;
 import io.bourse.deploy.config.TargetOption;
 import io.bourse.deploy.process.Progress;
 import io.bourse.deploy.process.StartupException;
+import io.bourse.deploy.servers.RunFile;
 import io.bourse.deploy.servers.Stores;
+import io.bourse.gateway.users.Registry;
 import io.bourse.marketdata.MarketDataException;
 import io.bourse.marketdata.RebuildRequest;
+import io.bourse.node.exit.NodeException;
+import io.bourse.node.recording.StateAtEvent;
+import io.bourse.persistence.FirstState;
 import io.bourse.persistence.PersistenceOptions;
 import io.bourse.persistence.Rebuild;
+import io.bourse.service.LogReplay;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -25,8 +33,8 @@ import java.util.concurrent.TimeUnit;
 @Command(
     name = "rebuild", mixinStandardHelpOptions = true,
     description = "Rebuilds the data in PostgreSQL or Redis from the first event while the exchange runs. PostgreSQL's tables " +
-        "are built alongside the existing ones, compared row by row, and replaced in one transaction if they differ; users and " +
-        "keys are not touched. Exit code 0: done, 4: rows differ (with --check), 1: failed, nothing was changed.")
+        "are built alongside the existing ones, compared row by row, and replaced in one transaction if they differ. " +
+        "Exit code 0: done, 4: rows differ (with --check), 1: failed, nothing was changed.")
 public final class RebuildCommand implements Callable<Integer> {
     private static final int DIFFERENT = 4;
     private static final long REDIS_NS_MAX = TimeUnit.HOURS.toNanos(1);
@@ -47,11 +55,19 @@ public final class RebuildCommand implements Callable<Integer> {
         "database, or postgres.zip of a backup. The members need only the events after it.")
     private Path export;
 
+    @Option(names = "--from-state", description = "PostgreSQL only: fill an empty database from the present state of the " +
+        "members, if they have removed the first events and there is no recent export. The history then begins now.")
+    private boolean isFromState;
+
     @Override
     public Integer call() {
         final Stores stores = Stores.of(target);
         final Progress progress = new Progress(System.out);
-        return store == Store.REDIS ? redis(stores, progress) : postgres(stores, progress);
+        if (isFromState && (store == Store.REDIS || isCheck || export != null)) {
+            throw new StartupException("--from-state is for postgres, without --check and --from");
+        }
+        return isFromState ? fromState(stores, progress) : store == Store.REDIS ? redis(stores, progress)
+            : postgres(stores, progress);
     }
 
     private int redis(final Stores stores, final Progress progress) {
@@ -63,6 +79,32 @@ public final class RebuildCommand implements Callable<Integer> {
             progress.step("Redis holds everything again, to event " + eventSequence);
             return 0;
         } catch (final MarketDataException e) {
+            throw new StartupException(e.getMessage(), e);
+        }
+    }
+
+    private int fromState(final Stores stores, final Progress progress) {
+        final long eventSequence;
+        try (ClusterOperator members = RunFile.connect(target)) {
+            eventSequence = Registry.of(members).eventSequence();
+        }
+        try {
+            final LogReplay state = StateAtEvent.replayTo(target.memberFolders(), eventSequence);
+            final LogReplay.NewestEvent event = state.newestEvent();
+            if (event.startPosition() < 0) {
+                throw new StartupException("a snapshot was taken at the same moment; run it again");
+            }
+            progress.step("read the state at event " + eventSequence);
+            final long rowCount = FirstState.write(stores.postgres(), new EventCheckpoint(
+                event.epoch(), event.eventSequence(), event.startPosition(), event.nextPosition(), event.chainHash()), first -> {
+                    state.accounts().accept(first::onRow);
+                    StateRecords.forEach(state.engine(), (kind, fields) -> first.onRecord(kind.name(), fields));
+                }, progress::step);
+            progress.say(String.format(Locale.ROOT, "wrote %,d rows; start persistence if it has stopped", rowCount));
+            return 0;
+        } catch (final SQLException e) {
+            throw new StartupException("PostgreSQL refuses; nothing was changed: " + e.getMessage(), e);
+        } catch (final NodeException | IllegalStateException e) {
             throw new StartupException(e.getMessage(), e);
         }
     }

@@ -3,11 +3,12 @@ package io.bourse.deploy.history;
 import io.bourse.engine.Engine;
 import io.bourse.engine.RecordKind;
 import io.bourse.engine.StateVisitor;
+import io.bourse.persistence.FirstState;
 
 import java.util.Arrays;
 
 /** Iterates over the records of an engine's state and provides their fields by name. */
-final class StateRecords implements StateVisitor {
+final class StateRecords implements StateVisitor, FirstState.Fields {
     private static final int FIELDS = 64;
 
     private String[] names = new String[FIELDS];
@@ -32,14 +33,15 @@ final class StateRecords implements StateVisitor {
         records.end();
     }
 
-    /** Value of a field of the current record. */
-    long get(final String name) {
+    @Override
+    public Long find(final String name, final int nth) {
+        int left = nth;
         for (int i = 0; i < fieldCount; i++) {
-            if (names[i].equals(name)) {
+            if (names[i].equals(name) && left-- == 0) {
                 return values[i];
             }
         }
-        throw new IllegalArgumentException(kind + " has no field " + name);
+        return null;
     }
 
     @Override
