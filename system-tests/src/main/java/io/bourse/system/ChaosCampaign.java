@@ -69,6 +69,8 @@ final class ChaosCampaign {
     private final List<String> notes = new ArrayList<>();
     private ChaosFaults injector;
     private ChaosInvariants invariants;
+    private ChaosCustomers customers;
+    private Thread customerThread;
     private volatile boolean isWatchingLeader = true;
     /** Start of the traders. */
     private long flowNs = startNs;
@@ -99,6 +101,9 @@ final class ChaosCampaign {
             isWatchingLeader = false;
             watches.forEach(MarketWatch::stop);
             exchange.close();
+            if (customers != null) {
+                customers.close();
+            }
         }
         final ChaosReport report = report();
         write(report);
@@ -113,10 +118,12 @@ final class ChaosCampaign {
         say("exchange serves, setting up " + plan.load().traders() + " traders and " + plan.load().binaryTraders() +
             " of the binary protocol");
         final RestClient operator = exchange.setUp();
-        injector = new ChaosFaults(exchange, random);
+        injector = new ChaosFaults(exchange, random, plan.kinds());
         Thread.ofPlatform().daemon().name("leader-watch").start(this::watchLeader);
         flowNs = System.nanoTime();
         startTraders(operator);
+        customers = new ChaosCustomers(ChaosExchange.GATEWAYS.stream().map(exchange::gatewayUrl).toList(), operator, plan.seed());
+        customerThread = Thread.ofPlatform().daemon().name("customers").start(customers);
         for (final String gateway : ChaosExchange.GATEWAYS) {
             final MarketWatch watch = new MarketWatch(exchange.gatewayUrl(gateway));
             watches.add(watch);
@@ -188,9 +195,11 @@ final class ChaosCampaign {
         final FaultRecord.ColdStart coldStart = kind.isColdStart() ? awaitColdStart(kind, beganNs) : null;
         final long acknowledged = progress.acknowledgements();
         final String[] ailment = {""};
+        // A database that has lost rows may have to store the whole run again.
+        final Duration patience = kind.losesRows() ? wellWithin.plusNanos((beganNs - flowNs) / 2) : wellWithin;
         boolean isWell = true;
         try {
-            Await.until("all roles to be healthy", wellWithin, () -> {
+            Await.until("all roles to be healthy", patience, () -> {
                 ailment[0] = "no answer";
                 ailment[0] = exchange.ailment();
                 noteAilment(ailment[0], healingNs);
@@ -214,11 +223,12 @@ final class ChaosCampaign {
             coldStart == null ? "" : ", leader " + coldStart.leaderMs() + " ms after the last start, gateways " +
                 coldStart.gatewaysMs() + " ms later"));
         if (!isWell) {
-            violate("I14 not recovered " + wellWithin.toSeconds() + " s after fault " + fault.number() + " " + kind.text() + " " +
+            violate("I14 not recovered " + patience.toSeconds() + " s after fault " + fault.number() + " " + kind.text() + " " +
                 fault.text() + ": " + (ailment[0].isEmpty() ? "no orders are acknowledged" : ailment[0]));
             return false;
         }
         check(invariants::quick);
+        check(customers::quick);
         check(injector::violations);
         return true;
     }
@@ -284,6 +294,9 @@ final class ChaosCampaign {
         }
         Await.until("all roles to be healthy", PATIENCE, () -> exchange.ailment().isEmpty());
         check(invariants::quick);
+        Await.until("the last answer to a customer", PATIENCE, () -> !customerThread.isAlive());
+        check(customers::atRest);
+        notes.add(customers.summary());
         final Observed observed = invariants.observe();
         check(() -> invariants.atRest(observed));
         check(() -> invariants.publicData(observed));
@@ -301,6 +314,7 @@ final class ChaosCampaign {
     }
 
     private void stopTraders() {
+        customers.stop();
         traders.forEach(isDecided() ? ChaosTrader::abandon : ChaosTrader::stop);
         for (final Thread thread : traderThreads) {
             try {

@@ -300,7 +300,7 @@ final class ChaosExchange implements AutoCloseable {
             for (final String member : MEMBERS) {
                 addDisk(member, memberFolder(member), member.equals("m1") ? "xfs" : "ext4", MEMBER_DISK);
             }
-            for (final String name : List.of("postgres-password", "redis-password")) {
+            for (final String name : List.of("postgres-password", "redis-password", "webhook-secret")) {
                 final byte[] secret = new byte[32];
                 new SecureRandom().nextBytes(secret);
                 Files.writeString(secret(name), HexFormat.of().formatHex(secret) + "\n");
@@ -351,7 +351,9 @@ final class ChaosExchange implements AutoCloseable {
             final String gatewayId = gateway.substring(1);
             java(gateway, "io.bourse.gateway.Gateway", "--gateway-id=" + gatewayId, principalKey("gw-" + gatewayId),
                 "--http-host=" + network.address(gateway), "--http-port=" + HTTP_PORT, "--binary-port=" + BINARY_PORT,
-                "--identity=signed", "--auto-settle=true", "--master-key-file=" + secret("master-key"), redisOption(),
+                "--identity=signed", "--address-delay=0", "--custody-webhook-secret-file=" + secret("webhook-secret"),
+                "--custody-webhook=http://" + ChaosNetwork.CLIENT_ADDRESS + ":" + ChaosWallet.PORT + "/",
+                "--master-key-file=" + secret("master-key"), redisOption(),
                 postgresUrl(), postgresUser(), postgresPassword(), "--connections-per-address=500", "--sign-ups-per-hour=1000",
                 "--request-weight-per-minute=10000000", "--orders-per-10-seconds=1000000");
         }
@@ -387,9 +389,11 @@ final class ChaosExchange implements AutoCloseable {
         processes.put(host, new ChaosProcess(host, command, folder.resolve("log").resolve(host + ".log")));
     }
 
-    private void createDatabase() throws java.sql.SQLException {
+    /** Creates the database, in place of any earlier one. */
+    void createDatabase() throws java.sql.SQLException {
         try (java.sql.Connection connection = new Database(databaseUrl().replaceFirst("/bourse$", "/postgres"),
             secret("postgres-password")).connect(); java.sql.Statement statement = connection.createStatement()) {
+            statement.execute("drop database if exists bourse with (force)");
             statement.execute("create database bourse");
         }
     }

@@ -39,12 +39,17 @@ final class ChaosFaults {
     private final ChaosExchange exchange;
     private final ChaosNetwork network;
     private final Random random;
+    private final DatabaseLosses losses;
     private final List<String> violations = new ArrayList<>();
 
-    ChaosFaults(final ChaosExchange exchange, final Random random) {
+    ChaosFaults(final ChaosExchange exchange, final Random random, final List<FaultKind> kinds) {
         this.exchange = exchange;
         this.network = exchange.network();
         this.random = random;
+        losses = new DatabaseLosses(exchange);
+        if (kinds.contains(FaultKind.POSTGRES_RESTORE)) {
+            losses.backUp();
+        }
     }
 
     /** Violations that were detected while injecting faults. */
@@ -84,6 +89,9 @@ final class ChaosFaults {
             case REDIS_FLUSH -> flushRedis();
             case POSTGRES_KILL -> kill(ChaosExchange.POSTGRES);
             case POSTGRES_PAUSE -> pause(ChaosExchange.POSTGRES, PAUSES_MS);
+            case POSTGRES_FAILOVER -> new Injected(losses.failOver(1_000 + random.nextInt(3_000)), 0, NOTHING);
+            case POSTGRES_RESTORE -> new Injected(losses.restore(), 0, NOTHING);
+            case POSTGRES_DROP -> new Injected(losses.drop(), 0, NOTHING);
             case KILL_IN_TRANSACTION -> killInTransaction();
             case KILL_IN_SNAPSHOT -> killInSnapshot();
             case KILL_AFTER_SNAPSHOT -> killAfterSnapshot();

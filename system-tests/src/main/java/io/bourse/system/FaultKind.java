@@ -11,7 +11,8 @@ enum FaultKind {
     LOSS, DUPLICATES, LINK_FLAP,
     DISK_FULL, DISK_ERROR, TORN_TAIL, FLIPPED_BYTE, LOST_DISK,
     CLOCK_STEP, KILL_IN_SNAPSHOT, KILL_AFTER_SNAPSHOT,
-    REDIS_KILL, REDIS_PAUSE, REDIS_FLUSH, POSTGRES_KILL, POSTGRES_PAUSE, KILL_IN_TRANSACTION;
+    REDIS_KILL, REDIS_PAUSE, REDIS_FLUSH, POSTGRES_KILL, POSTGRES_PAUSE, KILL_IN_TRANSACTION,
+    POSTGRES_FAILOVER, POSTGRES_RESTORE, POSTGRES_DROP;
 
     /** Name on the command line, such as {@code kill-leader}. */
     String text() {
@@ -23,12 +24,17 @@ enum FaultKind {
         return this == KILL_MEMBERS || this == KILL_EVERYTHING || this == POWER_LOSS;
     }
 
+    /** Whether PostgreSQL loses rows that it had committed. */
+    boolean losesRows() {
+        return this == POSTGRES_FAILOVER || this == POSTGRES_RESTORE || this == POSTGRES_DROP;
+    }
+
     /** Whether a member is killed, paused or disconnected from another one, so that it must catch up with the log afterwards. */
     boolean takesMemberAway() {
         return switch (this) {
             case KILL_GATEWAY, KILL_MARKET_DATA, KILL_PERSISTENCE, PAUSE_GATEWAY, PAUSE_MARKET_DATA, PAUSE_PERSISTENCE,
                 ISOLATE_GATEWAY, DUPLICATES, REDIS_KILL, REDIS_PAUSE, REDIS_FLUSH, POSTGRES_KILL, POSTGRES_PAUSE,
-                KILL_IN_TRANSACTION -> false;
+                KILL_IN_TRANSACTION, POSTGRES_FAILOVER, POSTGRES_RESTORE, POSTGRES_DROP -> false;
             default -> true;
         };
     }

@@ -19,12 +19,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 @Timeout(value = 900, unit = TimeUnit.SECONDS)
 @Tag("slow")
 final class ChaosTest {
-    private static final int FAULTS = 6;
+    private static final int FAULTS = 9;
     private static final int POWER_LOSSES = 2;
     /** This seed draws one power loss of the members alone and one of all hosts. */
     private static final long POWER_SEED = 1;
     private static final String SHORT_KINDS =
-        "kill-leader,kill-gateway,kill-in-transaction,torn-tail,redis-flush,kill-in-snapshot";
+        "kill-leader,kill-gateway,kill-in-transaction,torn-tail,redis-flush,kill-in-snapshot,postgres-failover," +
+            "postgres-restore,postgres-drop";
 
     @Test
     void shouldKeepEveryPromiseUnderAFewFaults() throws IOException, InterruptedException {
@@ -40,7 +41,7 @@ final class ChaosTest {
     @Test
     void shouldKeepEveryPromiseUnderFaultsOfAllKinds() throws IOException, InterruptedException {
         ChaosRun.onlyWhenRequired("all-kinds");
-        check("all-kinds", Seeds.seed(), 2 * FAULTS);
+        check("all-kinds", Seeds.seed(), 12);
     }
 
     private static void check(final String name, final long seed, final int faults, final String... more)

@@ -1,0 +1,238 @@
+package io.bourse.system;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.bourse.client.rest.RestClient;
+import io.bourse.client.rest.RestClient.Answer;
+
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/**
+ * Users who sign up, make and revoke keys, deposit and withdraw, in an asset that nobody trades. One thread acts for them and for
+ * the custodian, and repeats each request until it knows the outcome, so it knows exactly what must be true (I17, I18).
+ */
+final class ChaosCustomers implements Runnable, AutoCloseable {
+    private static final String ASSET = "COIN";
+    private static final String PASSWORD = "correct horse";
+    private static final String BALANCES = "/api/v1/user/balances";
+    private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(150);
+    private static final Duration PATIENCE = Duration.ofMinutes(10);
+    /** Below the number of unknown keys for which a gateway holds back all requests of this address. */
+    private static final int KEYS_PER_CHECK = 8;
+
+    private final ChaosWallet wallet = new ChaosWallet();
+    private final List<String> urls;
+    private final RestClient operator;
+    private final Random random;
+    private final List<Customer> customers = new ArrayList<>();
+    private final List<RestClient> revoked = new CopyOnWriteArrayList<>();
+    private final List<String> violations = new CopyOnWriteArrayList<>();
+    private volatile boolean isRunning = true;
+    private int revokedAtLastCheck;
+    private int paymentCount;
+    private int withdrawalCount;
+    private String url;
+
+    private static final class Customer {
+        private Map<String, String> logIn;
+        private String userId;
+        private RestClient session;
+        private RestClient key;
+        private String addressId;
+        private long deposited;
+        private long paid;
+    }
+
+    ChaosCustomers(final List<String> urls, final RestClient operator, final long seed) {
+        this.urls = urls;
+        this.operator = operator;
+        random = new Random(seed);
+        operator.post("/api/v1/admin/assets", Map.of("symbol", ASSET, "decimals", 0)).ok();
+    }
+
+    @Override
+    public void run() {
+        try {
+            while (isRunning) {
+                step();
+                tellOutcomes();
+                Await.pause(PAUSE_NS);
+            }
+        } catch (final RuntimeException | AssertionError failure) {
+            violations.add("I18 the customers cannot go on: " + failure);
+        }
+    }
+
+    void stop() {
+        isRunning = false;
+    }
+
+    /** For a healthy exchange, while the customers act: the keys that were revoked before the previous check do not work. */
+    List<String> quick() {
+        for (final RestClient key : revoked.stream().limit(revokedAtLastCheck)
+            .skip(Math.max(0, revokedAtLastCheck - KEYS_PER_CHECK)).toList()) {
+            urls.stream().filter(each -> key.at(each).get(BALANCES).isOk())
+                .forEach(each -> violations.add("I18 the revoked key " + key.apiKey() + " works at " + each));
+        }
+        revokedAtLastCheck = revoked.size();
+        return all();
+    }
+
+    /** After {@link #run} has returned: compares every customer and the totals with the books of the wallet. */
+    List<String> atRest() {
+        try {
+            Await.until("the end of all withdrawals", Duration.ofSeconds(90), () -> {
+                tellOutcomes();
+                return answer(at -> operator.at(at).get("/api/v1/admin/withdrawals")).json().isEmpty();
+            });
+        } catch (final AssertionError late) {
+            violations.add("I17 never paid: " + answer(at -> operator.at(at).get("/api/v1/admin/withdrawals")).body());
+        }
+        for (final Customer it : customers) {
+            final JsonNode balance = answer(at -> it.key.at(at).get(BALANCES)).json().path(0);
+            final String name = it.logIn.get("username");
+            if (balance.path("available").asLong() != it.deposited - it.paid || balance.path("locked").asLong() != 0 ||
+                wallet.paidTo(name) != it.paid) {
+                violations.add("I17 " + name + " has deposited " + it.deposited + " and withdrawn " + it.paid + ", was paid " +
+                    wallet.paidTo(name) + ", and has " + balance);
+            }
+        }
+        revoked.forEach(key -> answer(at -> key.at(at).get(BALANCES), 401));
+        final Answer totals = answer(at -> operator.at(at).get("/api/v1/admin/totals?asset=" + ASSET));
+        if (totals.json().path("accounts_total").asLong() != wallet.holding()) {
+            violations.add("I17 the wallet holds " + wallet.holding() + ", the exchange " + totals.body());
+        }
+        return all();
+    }
+
+    String summary() {
+        return customers.size() + " customers made " + (paymentCount - withdrawalCount) + " deposits and " + withdrawalCount +
+            " withdrawals, and revoked " + revoked.size() + " keys";
+    }
+
+    @Override
+    public void close() {
+        stop();
+        wallet.close();
+    }
+
+    private List<String> all() {
+        final List<String> all = new ArrayList<>(violations);
+        all.addAll(wallet.violations());
+        return all;
+    }
+
+    private void step() {
+        final int dice = random.nextInt(100);
+        if (customers.isEmpty() || dice < 3) {
+            customers.add(signUp());
+            return;
+        }
+        final Customer it = customers.get(random.nextInt(customers.size()));
+        final long quantity = 1 + random.nextInt(100);
+        if (dice < 10) {
+            replaceKey(it);
+        } else if (dice < 45 || quantity > it.deposited - it.paid) {
+            final Map<String, ?> deposit = Map.of("asset", ASSET, "quantity", 10 * quantity, "reference", "in " + ++paymentCount);
+            wallet.receive(10 * quantity);
+            answer(at -> operator.at(at).post("/api/v1/admin/users/" + it.userId + "/deposit", deposit));
+            it.deposited += 10 * quantity;
+        } else {
+            final Map<String, ?> withdrawal = Map.of(
+                "asset", ASSET, "quantity", quantity, "address_id", it.addressId, "idempotency_key", "out " + ++paymentCount);
+            // Withdrawals that the wallet will refuse hold money until then.
+            if (answer(at -> it.key.at(at).post("/api/v1/user/withdraw", withdrawal), 200, 422).isOk()) {
+                it.paid += ChaosWallet.pays(quantity) ? quantity : 0;
+            }
+            withdrawalCount++;
+        }
+    }
+
+    private Customer signUp() {
+        final Customer it = new Customer();
+        final String name = "customer" + customers.size();
+        it.logIn = Map.of("username", name, "password", PASSWORD);
+        answer(at -> RestClient.anonymous(at).post("/api/v1/users", it.logIn), 200, 409);
+        logIn(it);
+        it.addressId = ofSession(it, session -> session.post("/api/v1/user/addresses", Map.of("asset", ASSET, "address", name)))
+            .text("address_id");
+        it.key = newKey(it);
+        return it;
+    }
+
+    /** Both gateways have the key in their caches when it is revoked. */
+    private void replaceKey(final Customer it) {
+        final RestClient old = it.key;
+        it.key = newKey(it);
+        urls.forEach(each -> attempt(at -> old.at(at).get(BALANCES), each));
+        ofSession(it, session -> session.delete("/api/v1/keys/" + old.apiKey()), 200, 404);
+        revoked.add(old);
+    }
+
+    private RestClient newKey(final Customer it) {
+        final Answer key = ofSession(it, session -> session.post("/api/v1/keys", Map.of("scopes", "READ,WITHDRAW")));
+        return RestClient.signed(url, it.userId, key.text("api_key"), key.text("api_secret"));
+    }
+
+    /** Logs in again if the session has ended, or is too old to change keys. */
+    private Answer ofSession(final Customer it, final Function<RestClient, Answer> request, final Integer... statuses) {
+        return answer(at -> {
+            final Answer first = request.apply(it.session.at(at));
+            if (first.status() != 401 && first.status() != 403) {
+                return first;
+            }
+            logIn(it);
+            return request.apply(it.session.at(at));
+        }, statuses);
+    }
+
+    private void logIn(final Customer it) {
+        final Answer session = answer(at -> RestClient.anonymous(at).post("/api/v1/session", it.logIn));
+        it.userId = session.text("user_id");
+        it.session = RestClient.anonymous(url).withToken(session.text("token"));
+    }
+
+    private void tellOutcomes() {
+        for (final JsonNode event : wallet.takeUntold()) {
+            final Map<String, ?> outcome =
+                Map.of("outcome", ChaosWallet.pays(event.path("quantity").asLong()) ? "settle" : "reject");
+            answer(at -> operator.at(at).post("/api/v1/admin/withdrawals/" + event.path("withdrawal_id").asText(), outcome),
+                200, 404);
+        }
+    }
+
+    /** Repeats a request at any gateway until its outcome is known. Without statuses it must succeed. */
+    private Answer answer(final Function<String, Answer> request, final Integer... statuses) {
+        final Answer[] last = new Answer[1];
+        Await.until("an answer to a customer", PATIENCE, () -> {
+            url = urls.get(random.nextInt(urls.size()));
+            last[0] = attempt(request, url);
+            if (last[0] == null || last[0].status() == 503 || last[0].status() == 429) {
+                Await.pause(PAUSE_NS);
+                return false;
+            }
+            return true;
+        });
+        if (!(statuses.length == 0 ? last[0].isOk() : Set.of(statuses).contains(last[0].status()))) {
+            throw new IllegalStateException("unexpected answer of " + url + ": " + last[0]);
+        }
+        return last[0];
+    }
+
+    /** Null if the gateway does not answer. */
+    private static Answer attempt(final Function<String, Answer> request, final String url) {
+        try {
+            return request.apply(url);
+        } catch (final UncheckedIOException noAnswer) {
+            return null;
+        }
+    }
+}
