@@ -193,6 +193,32 @@
       <validValue name="SETTLED">1</validValue>
       <validValue name="REJECTED">2</validValue>
     </enum>
+    <enum name="Limit" encodingType="uint8">
+      <validValue name="ACCOUNTS">1</validValue>
+      <validValue name="ASSETS">2</validValue>
+      <validValue name="INSTRUMENTS">3</validValue>
+      <validValue name="OPEN_ORDERS">4</validValue>
+      <validValue name="OPEN_ORDERS_PER_ACCOUNT">5</validValue>
+      <validValue name="LEVELS">6</validValue>
+      <validValue name="GATEWAYS">7</validValue>
+      <validValue name="REMEMBERED_TRANSFERS">8</validValue>
+      <validValue name="REMEMBERED_TRANSFERS_PER_ACCOUNT">9</validValue>
+      <validValue name="TRANSFER_IDS">10</validValue>
+      <validValue name="TRANSFER_IDS_PER_ACCOUNT">11</validValue>
+      <validValue name="PENDING_WITHDRAWALS">12</validValue>
+      <validValue name="BLOCKED_SESSIONS">13</validValue>
+      <validValue name="TRAILING_ORDERS">14</validValue>
+      <validValue name="EXPIRIES_PER_COMMAND">15</validValue>
+      <validValue name="TRIGGERS_PER_COMMAND">16</validValue>
+      <validValue name="SUB_ACCOUNTS">17</validValue>
+      <validValue name="PENDING_WITHDRAWALS_PER_ACCOUNT">18</validValue>
+      <validValue name="TRAILING_ORDERS_PER_ACCOUNT">19</validValue>
+      <validValue name="SUPPLY_SHARES">20</validValue>
+      <validValue name="NONCES">21</validValue>
+      <validValue name="NONCES_PER_ACCOUNT">22</validValue>
+      <validValue name="CLIENT_SESSIONS">23</validValue>
+      <validValue name="QUOTE_SETS">24</validValue>
+    </enum>
     <enum name="ExchangeKind" encodingType="uint8" description="Whether the money of the exchange is real">
       <validValue name="UNDECIDED">0</validValue>
       <validValue name="DEMO">1</validValue>
@@ -506,6 +532,15 @@
     <field name="header" id="1" type="commandHeader"/>
     <data name="command" id="2" type="bytes"/>
   </sbe:message>
+  <sbe:message name="RemoveInstrument" id="64" description="Operator only. It must never have accepted an order">
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="instrumentId" id="2" type="int32"/>
+  </sbe:message>
+  <sbe:message name="SetLimit" id="65" description="Operator only">
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="value" id="2" type="int32"/>
+    <field name="which" id="3" type="Limit"/>
+  </sbe:message>
 
   <!-- ======== queries: through the log, so that they see everything acknowledged before; change nothing ======== -->
 
@@ -535,6 +570,10 @@
   <sbe:message name="QueryAccounts" id="36" description="Reads rows of users or custody. Not answered while a member of 0.8 leads">
     <field name="header" id="1" type="commandHeader"/>
     <data name="find" id="2" type="bytes"/>
+  </sbe:message>
+  <sbe:message name="QueryLimit" id="37" description="Not answered while a member of 0.8 leads">
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="which" id="2" type="Limit"/>
   </sbe:message>
 
   <!-- ======== messages of other principals: attributed to the session, not sequenced, not answered ======== -->
@@ -644,6 +683,12 @@
     <field name="count" id="4" type="int32"/>
     <field name="resultCode" id="5" type="ResultCode"/>
     <data name="page" id="6" type="bytes"/>
+  </sbe:message>
+  <sbe:message name="LimitReply" id="58">
+    <field name="correlationId" id="1" type="int64"/>
+    <field name="value" id="2" type="int32" description="0: there is no such limit"/>
+    <field name="used" id="3" type="int32" description="-1: it has no single count"/>
+    <field name="max" id="4" type="int32" description="Highest value that can be set"/>
   </sbe:message>
 
   <!-- ======== events: recorded in packets, one or more for a command; each by itself in the egress answer ======== -->
@@ -996,6 +1041,14 @@
     <field name="isRemoved" id="4" type="uint8"/>
     <field name="length" id="5" type="uint8" description="Bytes of the piece that are used"/>
     <field name="piece" id="6" type="rowPiece"/>
+  </sbe:message>
+  <sbe:message name="AssetRemoved" id="134" description="It was never used. Only by the rules of 0.9">
+    <field name="header" id="1" type="eventHeader"/>
+    <field name="assetId" id="2" type="int32"/>
+  </sbe:message>
+  <sbe:message name="InstrumentRemoved" id="135" description="It was never used. Only by the rules of 0.9">
+    <field name="header" id="1" type="eventHeader"/>
+    <field name="instrumentId" id="2" type="int32"/>
   </sbe:message>
   <sbe:message name="CommandResult" id="120" description="Ends every sequenced command, accepted or rejected: exactly one, always last">
     <field name="header" id="1" type="eventHeader"/>

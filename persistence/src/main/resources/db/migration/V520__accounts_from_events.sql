@@ -21,6 +21,9 @@ comment on column withdrawal_targets.status is 'PENDING, SETTLED or REJECTED';
 comment on column withdrawal_targets.requests is 'Only gateways of release 0.8 read it';
 create index withdrawal_targets_withdrawal on withdrawal_targets (withdrawal_id);
 
+alter table withdrawal_limits add transfer_step bigint;
+comment on column withdrawal_limits.transfer_step is 'Deposits and withdrawals are multiples of it, minor units';
+
 create table accounts_status (
     id integer primary key,
     opened timestamptz,

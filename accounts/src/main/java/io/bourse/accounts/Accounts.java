@@ -27,9 +27,6 @@ import java.util.function.Consumer;
  * movement of money are one step. The output depends only on the loaded rows, the engine and the commands. For one thread.
  */
 public final class Accounts {
-    /** Default for the memory that the rows of users may take, in bytes. */
-    public static final long LENGTH_MAX = 1_536L << 20;
-
     /** A page ends before its rows have more bytes than this. */
     private static final int PAGE_LENGTH = 5_000;
 
@@ -40,21 +37,23 @@ public final class Accounts {
     private final Credentials credentials;
     private final Sessions sessions;
     private final Addresses addresses;
+    private final Assets assets;
     private final Withdrawals withdrawals;
     private final Payments payments;
 
-    /** @param lengthMax see {@link #LENGTH_MAX}; the same on every member */
-    public Accounts(final Engine engine, final long lengthMax, final AccountsListener listener) {
+    /** Creates the state without rows. */
+    public Accounts(final Engine engine, final AccountsListener listener) {
         this.engine = engine;
         rows = new Rows(listener);
         register = new Register(rows);
-        final Owners owners = new Owners(rows, engine, lengthMax);
+        final Owners owners = new Owners(rows, engine);
         addresses = new Addresses(rows, owners, register);
+        assets = new Assets(rows, owners);
         sessions = new Sessions(rows, owners);
         credentials = new Credentials(rows, owners, addresses);
         users = new Users(rows, owners, credentials, sessions, addresses);
-        withdrawals = new Withdrawals(rows, owners, register, addresses);
-        payments = new Payments(rows, owners, addresses);
+        withdrawals = new Withdrawals(rows, owners, register, addresses, assets);
+        payments = new Payments(rows, owners, assets);
     }
 
     /**
@@ -86,7 +85,7 @@ public final class Accounts {
     public void onRestored(final CommandHeader header) {
         engine.accounts().compose(header, funds -> {
             begin();
-            funds.skipWithdrawalIds(register.onRestored());
+            funds.skipIds(register.onRestored());
             return null;
         });
     }
@@ -160,7 +159,9 @@ public final class Accounts {
             case final Command.EndSessions it -> sessions.end(it);
             case final Command.AddAddress it -> result.subjectId = addresses.add(it);
             case final Command.RemoveAddress it -> addresses.remove(it);
-            case final Command.SetLimit it -> addresses.setLimit(it);
+            case final Command.SetLimit it -> assets.setLimit(it);
+            case final Command.DefineAsset it -> assets.define(it, funds);
+            case final Command.RemoveAsset it -> assets.remove(it, funds);
             case final Command.Withdraw it -> withdrawals.request(it, funds);
             case final Command.Transfer it -> withdrawals.transfer(it, funds);
             case final Command.Approve it -> withdrawals.approve(it, funds);

@@ -4,17 +4,13 @@ import io.bourse.accounts.data.Command;
 import io.bourse.accounts.data.Index;
 import io.bourse.accounts.data.Refusal;
 import io.bourse.accounts.data.Row.Address;
-import io.bourse.accounts.data.Row.Limit;
-import io.bourse.engine.RejectReason;
 
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.UUID;
-import java.util.stream.Stream;
 
-/** Where users may send money and from when on, and the limits of assets. */
+/** Where users may send money and from when on. */
 final class Addresses {
     /** A longer delay is as good as for ever. */
     private static final long DELAY_MAX_MS = Duration.ofDays(36_500).toMillis();
@@ -75,18 +71,6 @@ final class Addresses {
             .findFirst().orElse(null), Refusal.UNKNOWN_ADDRESS));
     }
 
-    void setLimit(final Command.SetLimit it) {
-        final Limit was = limit(owners.symbol(it.assetId()));
-        Refused.require(Stream.of(it.perDay(), it.approvalAbove(), it.depositApprovalAbove())
-            .allMatch(amount -> amount == null || amount >= 0), RejectReason.INVALID_AMOUNT);
-        rows.put(new Limit(was.asset(), or(it.perDay(), was.perDay()), or(it.approvalAbove(), was.approvalAbove()),
-            or(it.depositApprovalAbove(), was.depositApprovalAbove())));
-    }
-
-    Limit limit(final String asset) {
-        return Objects.requireNonNullElse(rows.get(Limit.class, Index.LIMIT.path(asset)), new Limit(asset, null, null, null));
-    }
-
     private Address usable(final Address address) {
         Refused.require(!address.usable().isAfter(rows.now()), Refusal.ADDRESS_TOO_NEW);
         return address;
@@ -99,9 +83,5 @@ final class Addresses {
 
     private List<Address> of(final UUID userId) {
         return rows.list(Address.class, Index.ADDRESS.path(userId));
-    }
-
-    private static Long or(final Long given, final Long otherwise) {
-        return given == null ? otherwise : given;
     }
 }

@@ -10,6 +10,7 @@ import io.bourse.engine.AccountBlock;
 import io.bourse.engine.Asset;
 import io.bourse.engine.Engine;
 import io.bourse.engine.ExchangeKind;
+import io.bourse.engine.Limit;
 import io.bourse.engine.RejectReason;
 
 import java.util.List;
@@ -22,16 +23,16 @@ final class Owners {
     /** Bytes that a user may hold while the last third of the memory is in use. */
     static final int CROWDED_SHARE = 4_096;
 
+    /** The rows of users may take this many bytes for each account that the engine allows. */
+    private static final long LENGTH_PER_ACCOUNT = 1_600;
     private static final List<Index> OWNED = List.of(Index.KEY_OF_USER, Index.PASSKEY_OF_USER, Index.ADDRESS);
 
     private final Rows rows;
     private final Engine engine;
-    private final long lengthMax;
 
-    Owners(final Rows rows, final Engine engine, final long lengthMax) {
+    Owners(final Rows rows, final Engine engine) {
         this.rows = rows;
         this.engine = engine;
-        this.lengthMax = lengthMax;
     }
 
     static Standing standing(final Engine engine, final User user) {
@@ -83,12 +84,12 @@ final class Owners {
     }
 
     boolean isCrowded() {
-        return rows.length() >= lengthMax / 3 * 2;
+        return rows.length() >= lengthMax() / 3 * 2;
     }
 
     /** Refuses a new user while the memory is full. */
     void requireRoom() {
-        Refused.require(rows.length() < lengthMax, Refusal.STORE_FULL);
+        Refused.require(rows.length() < lengthMax(), Refusal.STORE_FULL);
     }
 
     /** Keeps the last third of the memory for users who hold little. Operators always have room. */
@@ -98,6 +99,10 @@ final class Owners {
             final User master = user.masterUserId() == null ? user : user(user.masterUserId());
             Refused.require(family(master).stream().mapToLong(this::length).sum() < CROWDED_SHARE, Refusal.STORE_FULL);
         }
+    }
+
+    private long lengthMax() {
+        return engine.limit(Limit.ACCOUNTS) * LENGTH_PER_ACCOUNT;
     }
 
     private long length(final Row owner) {

@@ -22,12 +22,12 @@ final class Payments {
 
     private final Rows rows;
     private final Owners owners;
-    private final Addresses addresses;
+    private final Assets assets;
 
-    Payments(final Rows rows, final Owners owners, final Addresses addresses) {
+    Payments(final Rows rows, final Owners owners, final Assets assets) {
         this.rows = rows;
         this.owners = owners;
-        this.addresses = addresses;
+        this.assets = assets;
     }
 
     /** The engine executes an id once per account, and a reference belongs to one account: so it is paid once in all. */
@@ -41,12 +41,15 @@ final class Payments {
         final long low = it.idempotencyId().getLeastSignificantBits();
         // Release 0.8.0 paid every spelling. Each of these payments can still be repeated.
         final boolean isRepeat = funds.isUsed(accountId, high, low);
+        if (!isRepeat && !it.isOfFees()) {
+            assets.requireStep(asset, it.amount());
+        }
         final String kind = Command.Pay.kind(it.isOfFees());
         final Spelling spelling = rows.get(Spelling.class, Index.SPELLING.path(kind, asset, it.plain()));
         Refused.require(isRepeat || spelling == null || spelling.reference().equals(it.reference()), Refusal.OTHER_SPELLING);
         final Reference reference = rows.get(Reference.class, Index.REFERENCE.path(it.idempotencyId()));
         Refused.require(isRepeat || reference == null || reference.accountId() == accountId, Refusal.OTHER_USER);
-        final Long approvalAbove = addresses.limit(asset).depositApprovalAbove();
+        final Long approvalAbove = assets.limit(asset).depositApprovalAbove();
         final boolean isLarge = !isRepeat && !it.isOfFees() && approvalAbove != null && it.amount() > approvalAbove;
         final List<UUID> others = rows.list(DepositApproval.class, Index.DEPOSIT_APPROVAL.path(it.idempotencyId(), it.amount()))
             .stream().map(DepositApproval::userId).filter(each -> !each.equals(it.operatorId())).toList();

@@ -26,12 +26,14 @@ final class Withdrawals {
     private final Owners owners;
     private final Register register;
     private final Addresses addresses;
+    private final Assets assets;
 
-    Withdrawals(final Rows rows, final Owners owners, final Register register, final Addresses addresses) {
+    Withdrawals(final Rows rows, final Owners owners, final Register register, final Addresses addresses, final Assets assets) {
         this.rows = rows;
         this.owners = owners;
         this.register = register;
         this.addresses = addresses;
+        this.assets = assets;
     }
 
     void request(final Command.Withdraw it, final Funds funds) {
@@ -49,6 +51,7 @@ final class Withdrawals {
             return;
         }
         Refused.require(it.addressId() != 0 || owners.isDemo(), Refusal.UNKNOWN_ADDRESS);
+        assets.requireStep(asset, it.amount());
         final boolean hasAddress = it.addressId() != 0;
         if (hasAddress) {
             addresses.external(user.userId(), it.addressId(), asset);
@@ -145,7 +148,7 @@ final class Withdrawals {
         Refused.require(same == null || same.userId().equals(user.userId()), RejectReason.IDEMPOTENCY_MISMATCH);
         Refused.require(rows.from(Index.TARGET_OF_USER.path(user.userId()), null).count() < Target.PER_USER_MAX,
             Refusal.TOO_MANY);
-        final Long perDay = addresses.limit(asset).perDay();
+        final Long perDay = assets.limit(asset).perDay();
         if (perDay != null) {
             long left = perDay - amount;
             for (final Target other : rows.list(Target.class, Index.TARGET_OF_USER.path(user.userId(), asset))) {
@@ -158,7 +161,7 @@ final class Withdrawals {
     }
 
     private boolean needsApproval(final String asset, final long amount) {
-        final Long approvalAbove = addresses.limit(asset).approvalAbove();
+        final Long approvalAbove = assets.limit(asset).approvalAbove();
         return approvalAbove != null && amount > approvalAbove;
     }
 

@@ -5,6 +5,7 @@ import io.bourse.accounts.data.Command;
 import io.bourse.accounts.data.Index;
 import io.bourse.accounts.data.Row;
 import io.bourse.engine.AccountBlock;
+import io.bourse.engine.Limit;
 import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
@@ -48,7 +49,7 @@ class AccountsTest {
 
     @Test
     void shouldImportOnceAndContinueTheIds() {
-        final Bench fresh = new Bench(Accounts.LENGTH_MAX);
+        final Bench fresh = new Bench();
         final Command earlier = new Command.Import(List.of(
             new Row.User(alice, null, null, null, 0, "OPERATOR", false, PAST, 0, null, null),
             new Row.Key("old", alice, new byte[0], new byte[0], PAST, PAST, "", List.of(), null, "HMAC", List.of(), 0),
@@ -123,7 +124,8 @@ class AccountsTest {
 
     @Test
     void shouldKeepTheEndOfTheMemoryForUsersWhoHoldLittle() {
-        final Bench small = new Bench(30_000);
+        final Bench small = new Bench();
+        small.engine.markets().setLimit(small.next(), Limit.ACCOUNTS.code(), 19);
         small.run(new Command.Open());
         final UUID admin = small.user(0, "OPERATOR");
         final List<UUID> greedy = List.of(small.user(1, Row.User.TRADER), small.user(2, Row.User.TRADER));

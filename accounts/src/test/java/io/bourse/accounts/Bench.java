@@ -34,11 +34,9 @@ public final class Bench {
     public Accounts accounts;
     public CommandResult result;
     private final CommandHeader header = new CommandHeader();
-    private final long lengthMax;
 
     /** It is not open yet. */
-    public Bench(final long lengthMax) {
-        this.lengthMax = lengthMax;
+    public Bench() {
         accounts = empty();
         header.gatewayId = 1;
         header.timestampNs = nowNs;
@@ -48,7 +46,7 @@ public final class Bench {
     }
 
     public static Bench open() {
-        final Bench bench = new Bench(Accounts.LENGTH_MAX);
+        final Bench bench = new Bench();
         bench.run(new Command.Open());
         return bench;
     }
@@ -95,7 +93,7 @@ public final class Bench {
     }
 
     private Accounts empty() {
-        return new Accounts(engine, lengthMax, (row, isRemoved) -> {
+        return new Accounts(engine, (row, isRemoved) -> {
             if (!isRemoved) {
                 published.add(Codec.decode(row, Row.class));
             }

@@ -86,7 +86,7 @@ public final class CustodyRun implements LongFunction<String> {
             case 1 -> random.nextInt(4) == 0 ? new Command.RemoveAddress(user, id)
                 : new Command.SetPassword(user, "hash", false, 6 * HOUR_MS * random.nextInt(2));
             case 2 -> new Command.SetLimit(ASSET, random.nextBoolean() ? null : amount + 10, random.nextBoolean() ? null : amount,
-                random.nextBoolean() ? null : amount);
+                random.nextBoolean() ? null : amount, null);
             case 3, 4, 5, 6, 7 -> new Command.Withdraw(new UUID(5, step), user, ASSET, amount, 1 + random.nextInt(5), false);
             case 8, 9 -> new Command.Transfer(new UUID(5, step), user, other, ASSET, amount, random.nextBoolean());
             case 10, 11, 12 -> new Command.Approve(id, operator);

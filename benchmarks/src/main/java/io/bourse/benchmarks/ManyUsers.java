@@ -21,7 +21,7 @@ final class ManyUsers {
     }
 
     static Accounts of(final Engine engine, final int count) {
-        final Accounts accounts = new Accounts(engine, Accounts.LENGTH_MAX, (row, isRemoved) -> { });
+        final Accounts accounts = new Accounts(engine, (row, isRemoved) -> { });
         final Random random = new Random(count);
         for (int i = 1; i <= count; i++) {
             final UUID userId = new UUID(random.nextLong(), random.nextLong());

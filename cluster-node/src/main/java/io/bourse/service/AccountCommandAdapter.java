@@ -18,11 +18,13 @@ import io.bourse.schema.FinishWithdrawalDecoder;
 import io.bourse.schema.Id128Decoder;
 import io.bourse.schema.MessageHeaderDecoder;
 import io.bourse.schema.Packed2Decoder;
+import io.bourse.schema.RemoveInstrumentDecoder;
 import io.bourse.schema.RequestWithdrawalDecoder;
 import io.bourse.schema.SetAccountSettingsDecoder;
 import io.bourse.schema.SetFeeAssetDecoder;
 import io.bourse.schema.SetFeeRatesDecoder;
 import io.bourse.schema.SetInstrumentStateDecoder;
+import io.bourse.schema.SetLimitDecoder;
 import io.bourse.schema.SetReferencePriceDecoder;
 import io.bourse.schema.TransferDecoder;
 import io.bourse.schema.UseNonceDecoder;
@@ -57,6 +59,8 @@ final class AccountCommandAdapter {
     private final SetReferencePriceDecoder setReferencePrice = new SetReferencePriceDecoder();
     private final ChangeInstrumentDecoder changeInstrument = new ChangeInstrumentDecoder();
     private final ChangeMaxPriceDecoder changeMaxPrice = new ChangeMaxPriceDecoder();
+    private final RemoveInstrumentDecoder removeInstrument = new RemoveInstrumentDecoder();
+    private final SetLimitDecoder setLimit = new SetLimitDecoder();
     private final InstrumentChange change = new InstrumentChange();
     private final InstrumentDefinition definition = new InstrumentDefinition();
     private final Engine engine;
@@ -181,6 +185,10 @@ final class AccountCommandAdapter {
                 engine.markets().setFeeRates(header, setFeeRates.instrumentId(), setFeeRates.feeTier(), setFeeRates.makerFeePpm(),
                     setFeeRates.takerFeePpm());
             }
+            case RemoveInstrumentDecoder.TEMPLATE_ID -> engine.markets().removeInstrument(
+                header, removeInstrument.wrap(message, HEADER_LENGTH, blockLength, version).instrumentId());
+            case SetLimitDecoder.TEMPLATE_ID -> engine.markets().setLimit(
+                header, setLimit.wrap(message, HEADER_LENGTH, blockLength, version).whichRaw(), setLimit.value());
             default -> {
                 return false;
             }

@@ -20,6 +20,7 @@ import io.bourse.engine.book.Side;
 import io.bourse.schema.AccountChangedEncoder;
 import io.bourse.schema.AccountCreatedEncoder;
 import io.bourse.schema.AssetDefinedEncoder;
+import io.bourse.schema.AssetRemovedEncoder;
 import io.bourse.schema.AuctionIndicatedEncoder;
 import io.bourse.schema.BalanceChangedEncoder;
 import io.bourse.schema.BookDeltaEncoder;
@@ -30,6 +31,7 @@ import io.bourse.schema.FeeRatesChangedEncoder;
 import io.bourse.schema.GatewayLoggedOnEncoder;
 import io.bourse.schema.InstrumentChangedEncoder;
 import io.bourse.schema.InstrumentDefinedEncoder;
+import io.bourse.schema.InstrumentRemovedEncoder;
 import io.bourse.schema.InstrumentState;
 import io.bourse.schema.InstrumentStateChangedEncoder;
 import io.bourse.schema.MaxPriceChangedEncoder;
@@ -63,6 +65,8 @@ final class EventPublisher implements EngineListener, AccountsListener {
     private final TransferAppliedEncoder transferApplied = new TransferAppliedEncoder();
     private final InstrumentChangedEncoder instrumentChanged = new InstrumentChangedEncoder();
     private final AuctionIndicatedEncoder auctionIndicated = new AuctionIndicatedEncoder();
+    private final AssetRemovedEncoder assetRemoved = new AssetRemovedEncoder();
+    private final InstrumentRemovedEncoder instrumentRemoved = new InstrumentRemovedEncoder();
     private final RowChangedEncoder rowChanged = new RowChangedEncoder();
     private final EventFrames frames;
     private final OrderEventPublisher orders;
@@ -162,6 +166,20 @@ final class EventPublisher implements EngineListener, AccountsListener {
             .priceBandBasisPoints(instrument.priceBandBasisPoints())
             .priceBandMode((short) instrument.priceBandMode())
             .referenceWindowMs((int) instrument.rule(InstrumentRule.REFERENCE_WINDOW_MS));
+        frames.publish(false);
+    }
+
+    @Override
+    public void onAssetRemoved(final Asset asset) {
+        frames.head(assetRemoved.wrapAndApplyHeader(frames.clear(), 0, frames.messageHeader()).header());
+        assetRemoved.assetId(asset.assetId());
+        frames.publish(false);
+    }
+
+    @Override
+    public void onInstrumentRemoved(final Instrument instrument) {
+        frames.head(instrumentRemoved.wrapAndApplyHeader(frames.clear(), 0, frames.messageHeader()).header());
+        instrumentRemoved.instrumentId(instrument.instrumentId());
         frames.publish(false);
     }
 

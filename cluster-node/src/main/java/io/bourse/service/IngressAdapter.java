@@ -16,6 +16,7 @@ import io.bourse.schema.QueryAccountsDecoder;
 import io.bourse.schema.QueryAssetTotalsDecoder;
 import io.bourse.schema.QueryBalancesDecoder;
 import io.bourse.schema.QueryExchangeKindDecoder;
+import io.bourse.schema.QueryLimitDecoder;
 import io.bourse.schema.QueryOpenOrdersDecoder;
 import io.bourse.schema.QueryOrderDecoder;
 import io.bourse.schema.QueryStateHashDecoder;
@@ -40,6 +41,7 @@ final class IngressAdapter {
     private final GatewayLogonDecoder gatewayLogon = new GatewayLogonDecoder();
     private final QueryOrderDecoder queryOrder = new QueryOrderDecoder();
     private final QueryOpenOrdersDecoder queryOpenOrders = new QueryOpenOrdersDecoder();
+    private final QueryLimitDecoder queryLimit = new QueryLimitDecoder();
     private final QueryAssetTotalsDecoder queryAssetTotals = new QueryAssetTotalsDecoder();
 
     private final CommandHeader header = new CommandHeader();
@@ -63,7 +65,7 @@ final class IngressAdapter {
         orderCommands = new OrderCommandAdapter(engine);
         accountCommands = new AccountCommandAdapter(engine);
         principalMessages = new PrincipalMessages(engine, events, view);
-        accounts = new Accounts(engine, Accounts.LENGTH_MAX, events);
+        accounts = new Accounts(engine, events);
         accountsMessages = new AccountsAdapter(accounts, events, egress);
         this.events = events;
         this.replies = replies;
@@ -249,6 +251,8 @@ final class IngressAdapter {
             }
             case QueryStateHashDecoder.TEMPLATE_ID -> replies.stateHash(session, header, accounts);
             case QueryExchangeKindDecoder.TEMPLATE_ID -> replies.exchangeKind(session, header);
+            case QueryLimitDecoder.TEMPLATE_ID ->
+                replies.limit(session, header, queryLimit.wrap(message, HEADER_LENGTH, blockLength, version).whichRaw());
             case QueryAccountsDecoder.TEMPLATE_ID -> accountsMessages.find(session, header, message, blockLength);
             default -> throw new IllegalStateException("templateId=" + templateId);
         }

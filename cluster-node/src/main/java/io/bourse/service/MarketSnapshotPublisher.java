@@ -65,7 +65,9 @@ final class MarketSnapshotPublisher implements StateVisitor {
         begin.assetCount(engine.assetCount()).instrumentCount(engine.instrumentCount());
         frames.publish(false);
         for (int assetId = 1; assetId <= engine.assetCount(); assetId++) {
-            publish(engine.asset(assetId));
+            if (engine.asset(assetId) != null) {
+                publish(engine.asset(assetId));
+            }
         }
         engine.accept(this);
         endOrder();
@@ -150,7 +152,10 @@ final class MarketSnapshotPublisher implements StateVisitor {
 
     private void publishInstrumentsThrough(final int id) {
         while (publishedInstrumentId < id) {
-            publish(engine.instrument(++publishedInstrumentId));
+            final Instrument instrument = engine.instrument(++publishedInstrumentId);
+            if (instrument != null) {
+                publish(instrument);
+            }
         }
     }
 

@@ -7,12 +7,14 @@ import io.bourse.engine.AssetTotals;
 import io.bourse.engine.ClientOrderId;
 import io.bourse.engine.CommandHeader;
 import io.bourse.engine.Engine;
+import io.bourse.engine.Limit;
 import io.bourse.engine.Order;
 import io.bourse.schema.AssetTotalsReplyEncoder;
 import io.bourse.schema.BalancesReplyEncoder;
 import io.bourse.schema.ExchangeKind;
 import io.bourse.schema.ExchangeKindReplyEncoder;
 import io.bourse.schema.GatewayLogonReplyEncoder;
+import io.bourse.schema.LimitReplyEncoder;
 import io.bourse.schema.MessageHeaderEncoder;
 import io.bourse.schema.OrderType;
 import io.bourse.schema.OrdersReplyEncoder;
@@ -26,8 +28,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /** Encodes replies of the cluster to one gateway. They are read from the engine, sent by egress and never recorded. */
 final class ReplyPublisher {
-    /** Maximum number of balances in a reply; for an account with more, it has those with the lowest asset ids. */
-    static final int BALANCES_MAX = 380;
+    /** Maximum number of balances in a reply. */
+    static final int BALANCES_MAX = Limit.ASSETS.max();
     private static final int HEADER_LENGTH = MessageHeaderEncoder.ENCODED_LENGTH;
     /** Maximum number of orders in a page, limited by the length of a message. */
     private static final int ORDERS_PER_PAGE = (Egress.MAX_LENGTH - HEADER_LENGTH - OrdersReplyEncoder.BLOCK_LENGTH -
@@ -42,6 +44,7 @@ final class ReplyPublisher {
     private final OrdersReplyEncoder ordersReply = new OrdersReplyEncoder();
     private final AssetTotalsReplyEncoder assetTotalsReply = new AssetTotalsReplyEncoder();
     private final StateHashReplyEncoder stateHashReply = new StateHashReplyEncoder();
+    private final LimitReplyEncoder limitReply = new LimitReplyEncoder();
     private final ExchangeKindReplyEncoder kindReply = new ExchangeKindReplyEncoder();
     private final AssetTotals totals = new AssetTotals();
     private final Engine engine;
@@ -174,6 +177,16 @@ final class ReplyPublisher {
             .correlationId(header.correlationId)
             .kind(ExchangeKind.get((short) engine.exchangeKind().code()));
         egress.send(session, buffer, HEADER_LENGTH + kindReply.encodedLength());
+    }
+
+    void limit(final ClientSession session, final CommandHeader header, final int code) {
+        final Limit limit = Limit.of(code);
+        limitReply.wrapAndApplyHeader(buffer, 0, messageHeader)
+            .correlationId(header.correlationId)
+            .value(limit == null ? 0 : engine.limit(limit))
+            .used(limit == null ? -1 : engine.used(limit))
+            .max(limit == null ? 0 : limit.max());
+        egress.send(session, buffer, HEADER_LENGTH + limitReply.encodedLength());
     }
 
     private boolean hasBalance(final long accountId, final int assetId) {

@@ -28,9 +28,11 @@ import io.bourse.schema.QueryAccountsDecoder;
 import io.bourse.schema.QueryAssetTotalsDecoder;
 import io.bourse.schema.QueryBalancesDecoder;
 import io.bourse.schema.QueryExchangeKindDecoder;
+import io.bourse.schema.QueryLimitDecoder;
 import io.bourse.schema.QueryOpenOrdersDecoder;
 import io.bourse.schema.QueryOrderDecoder;
 import io.bourse.schema.QueryStateHashDecoder;
+import io.bourse.schema.RemoveInstrumentDecoder;
 import io.bourse.schema.ReplaceOrderDecoder;
 import io.bourse.schema.RequestWithdrawalDecoder;
 import io.bourse.schema.ResetProtectionDecoder;
@@ -39,6 +41,7 @@ import io.bourse.schema.SetDeadManTimerDecoder;
 import io.bourse.schema.SetFeeAssetDecoder;
 import io.bourse.schema.SetFeeRatesDecoder;
 import io.bourse.schema.SetInstrumentStateDecoder;
+import io.bourse.schema.SetLimitDecoder;
 import io.bourse.schema.SetReferencePriceDecoder;
 import io.bourse.schema.TransferDecoder;
 import io.bourse.schema.UseNonceDecoder;
@@ -81,7 +84,7 @@ final class SchemaVersions {
 
     /** Whether a message of a gateway is a query. All others but the logon are sequenced. */
     static boolean isQuery(final int templateId) {
-        return templateId >= QueryBalancesDecoder.TEMPLATE_ID && templateId <= QueryAccountsDecoder.TEMPLATE_ID;
+        return templateId >= QueryBalancesDecoder.TEMPLATE_ID && templateId <= QueryLimitDecoder.TEMPLATE_ID;
     }
 
     /** Whether a message of a gateway exists at a level of rules. Members of 0.8 drop the others, so all members must. */
@@ -121,6 +124,9 @@ final class SchemaVersions {
             case ChangeMaxPriceDecoder.TEMPLATE_ID -> ChangeMaxPriceDecoder.BLOCK_LENGTH;
             case AccountsCommandDecoder.TEMPLATE_ID -> AccountsCommandDecoder.BLOCK_LENGTH;
             case QueryAccountsDecoder.TEMPLATE_ID -> QueryAccountsDecoder.BLOCK_LENGTH;
+            case RemoveInstrumentDecoder.TEMPLATE_ID -> RemoveInstrumentDecoder.BLOCK_LENGTH;
+            case SetLimitDecoder.TEMPLATE_ID -> SetLimitDecoder.BLOCK_LENGTH;
+            case QueryLimitDecoder.TEMPLATE_ID -> QueryLimitDecoder.BLOCK_LENGTH;
             default -> UNKNOWN;
         };
     }

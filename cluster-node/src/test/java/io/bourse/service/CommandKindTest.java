@@ -31,7 +31,8 @@ class CommandKindTest {
         Map.entry("UseNonce", CommandKind.USE_NONCE), Map.entry("DepositPlayMoney", CommandKind.PLAY_MONEY),
         Map.entry("DeclareExchangeKind", CommandKind.DECLARE_KIND), Map.entry("ChangeMaxPrice", CommandKind.CHANGE_MAX_PRICE),
         Map.entry("SetFeeAsset", CommandKind.FEE_ASSET), Map.entry("SetReferencePrice", CommandKind.REFERENCE_PRICE),
-        Map.entry("ChangeInstrument", CommandKind.CHANGE_INSTRUMENT),
+        Map.entry("ChangeInstrument", CommandKind.CHANGE_INSTRUMENT), Map.entry("SetLimit", CommandKind.SET_LIMIT),
+        Map.entry("RemoveInstrument", CommandKind.REMOVE_INSTRUMENT),
         Map.entry("SetAccountSettings", CommandKind.ACCOUNT_SETTINGS), Map.entry("SetFeeRates", CommandKind.FEE_RATES));
 
     @Test

@@ -101,6 +101,7 @@ class EventPublisherTest {
         setUp();
         orders();
         auctionAndChange();
+        removals();
         accounts();
         final Set<String> all = Arrays.stream(EngineListener.class.getMethods()).map(Method::getName).collect(Collectors.toSet());
         assertEquals(new TreeSet<>(all), told, "not told");
@@ -111,27 +112,8 @@ class EventPublisherTest {
         engine.markets().defineAsset(header, 'A', 0, 4);
         begin(0);
         engine.markets().defineAsset(header, 'B', 0, 2);
-        final InstrumentDefinition definition = new InstrumentDefinition();
-        definition.symbol0 = 'C';
-        definition.tickQuoteUnits = 20;
-        definition.lotBaseUnits = 1_000;
-        definition.minQuantityLots = 1;
-        definition.maxQuantityLots = 5_000;
-        definition.maxPriceTicks = 6_000;
-        definition.minNotional = 7;
-        definition.maxNotional = 8_000_000;
-        definition.baseAssetId = 1;
-        definition.quoteAssetId = 2;
-        definition.makerFeePpm = 1_000;
-        definition.takerFeePpm = 2_000;
-        definition.priceRangeBasisPoints = 9_000;
-        definition.priceBandBasisPoints = 8_000;
-        definition.priceBandMode = 1;
-        definition.referenceWindowMs = 60;
-        definition.referencePriceTicks = 150;
-        definition.initialState = 1;
         begin(0);
-        engine.markets().defineInstrument(header, definition);
+        engine.markets().defineInstrument(header, definition('C'));
         begin(0);
         engine.markets().setInstrumentState(header, 1, 2);
         for (int account = 1; account <= 2; account++) {
@@ -235,6 +217,40 @@ class EventPublisherTest {
         change.effectiveNs = header.timestampNs + 100;
         begin(0);
         engine.markets().changeInstrument(header, change);
+    }
+
+    private static InstrumentDefinition definition(final char symbol) {
+        final InstrumentDefinition definition = new InstrumentDefinition();
+        definition.symbol0 = symbol;
+        definition.tickQuoteUnits = 20;
+        definition.lotBaseUnits = 1_000;
+        definition.minQuantityLots = 1;
+        definition.maxQuantityLots = 5_000;
+        definition.maxPriceTicks = 6_000;
+        definition.minNotional = 7;
+        definition.maxNotional = 8_000_000;
+        definition.baseAssetId = 1;
+        definition.quoteAssetId = 2;
+        definition.makerFeePpm = 1_000;
+        definition.takerFeePpm = 2_000;
+        definition.priceRangeBasisPoints = 9_000;
+        definition.priceBandBasisPoints = 8_000;
+        definition.priceBandMode = 1;
+        definition.referenceWindowMs = 60;
+        definition.referencePriceTicks = 150;
+        definition.initialState = 1;
+        return definition;
+    }
+
+    private void removals() {
+        begin(0);
+        engine.markets().defineInstrument(header, definition('D'));
+        begin(0);
+        engine.markets().removeInstrument(header, 2);
+        begin(0);
+        engine.markets().defineAsset(header, 'Z', 0, 3);
+        begin(0);
+        engine.markets().removeAsset(header, 3);
     }
 
     private static InstrumentChange change() {
@@ -353,6 +369,8 @@ class EventPublisherTest {
                 fields.putAll(named("instrumentId effectiveNs isEffective", 1, ((InstrumentChange) it[0]).effectiveNs, it[1]));
                 yield fields;
             }
+            case "onAssetRemoved" -> named("assetId", 3);
+            case "onInstrumentRemoved" -> named("instrumentId", 2);
             case "onMaxPriceChanged" -> named("instrumentId maxPriceTicks", 1, 6_600);
             case "onSessionBlocked" -> named("accountId sessionId blocked", it[0], it[1], it[2]);
             case "onDeadManTimerSet" -> named("accountId deadlineNs", it[0], it[1]);
@@ -395,7 +413,8 @@ class EventPublisherTest {
             fields.putAll(named("symbol.word0 symbol.word1 tickQuoteUnits lotBaseUnits quoteUnitsPerTickLot minQuantityLots " +
                 "maxQuantityLots maxPriceTicks minNotional maxNotional baseAssetId quoteAssetId makerFeePpm takerFeePpm " +
                 "priceRangeBasisPoints referencePriceTicks priceBandBasisPoints priceBandMode referenceWindowMs",
-                (int) 'C', 0, 20, 1_000, 2, 1, 5_000, 6_000, 7, 8_000_000, 1, 2, 1_000, 2_000, 9_000, 150, 8_000, 1, 60));
+                instrument.symbol0(), 0, 20, 1_000, 2, 1, 5_000, 6_000, 7, 8_000_000, 1, 2, 1_000, 2_000, 9_000, 150, 8_000, 1,
+                    60));
         }
         return fields;
     }

@@ -10,6 +10,7 @@ import io.bourse.client.AeronConnection;
 import io.bourse.config.ClusterEndpoints;
 import io.bourse.engine.Engine;
 import io.bourse.engine.GoldenState;
+import io.bourse.engine.Limit;
 import io.bourse.engine.RecordKind;
 import io.bourse.engine.RuleLevel;
 import io.bourse.engine.StateDump;
@@ -46,7 +47,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  */
 @Timeout(120)
 class GoldenSnapshotTest {
-    private static final Path FILE = Path.of("src/test/resources/snapshots/golden-9.bin");
+    private static final Path FILE = Path.of("src/test/resources/snapshots/golden-10.bin");
     /** Written by release 0.8.0. */
     private static final Path FILE_OF_0_8 = Path.of("src/test/resources/snapshots/golden-8.bin");
     /** A snapshot without a checksum, in an older record format. */
@@ -57,6 +58,7 @@ class GoldenSnapshotTest {
     private static final Path BEFORE_QUOTES_FILE = Path.of("src/test/resources/snapshots/golden-5.bin");
     private static final Path BEFORE_AUCTIONS_FILE = Path.of("src/test/resources/snapshots/golden-6.bin");
     private static final Path BEFORE_NONCES_FILE = Path.of("src/test/resources/snapshots/golden-7.bin");
+    private static final Path BEFORE_LIMITS_FILE = Path.of("src/test/resources/snapshots/golden-9.bin");
     private static final Path DOCUMENT = Path.of("../docs/SNAPSHOT.md");
     private static final long EPOCH = 77;
     private static final long EVENT_SEQUENCE = 7;
@@ -158,6 +160,15 @@ class GoldenSnapshotTest {
         final StateDump dump = new StateDump();
         engine.accept(dump);
         assertTrue(dump.text().contains("instrumentChangeCount=1 nonceCount=0 operatorNonceFloorMs=0"), dump.text());
+    }
+
+    @Test
+    void shouldLoadFormat9WithTheFirstLimits() throws IOException {
+        final Engine engine = GoldenState.emptyEngine();
+        load(read(BEFORE_LIMITS_FILE), engine);
+
+        assertEquals(RuleLevel.V0_9, engine.ruleLevel());
+        assertEquals(GoldenState.emptyEngine().limit(Limit.ACCOUNTS), engine.limit(Limit.ACCOUNTS));
     }
 
     @Test
@@ -306,7 +317,7 @@ class GoldenSnapshotTest {
     }
 
     private static Accounts noUsers(final Engine engine) {
-        return new Accounts(engine, Accounts.LENGTH_MAX, (row, isRemoved) -> { });
+        return new Accounts(engine, (row, isRemoved) -> { });
     }
 
     /** Loads the messages through a real publication and discards any that the loader leaves unread. */

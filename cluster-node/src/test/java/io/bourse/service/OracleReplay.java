@@ -15,6 +15,8 @@ import io.bourse.engine.oracle.Lockstep;
 import io.bourse.schema.AccountCreatedDecoder;
 import io.bourse.schema.AccountsCommandDecoder;
 import io.bourse.schema.AmendOrderDecoder;
+import io.bourse.schema.AssetDefinedDecoder;
+import io.bourse.schema.AssetRemovedDecoder;
 import io.bourse.schema.BlockAccountDecoder;
 import io.bourse.schema.BlockSessionDecoder;
 import io.bourse.schema.CancelAllDecoder;
@@ -40,6 +42,7 @@ import io.bourse.schema.MessageHeaderDecoder;
 import io.bourse.schema.NewOrderDecoder;
 import io.bourse.schema.NewOrderListDecoder;
 import io.bourse.schema.OpenSessionDecoder;
+import io.bourse.schema.RemoveInstrumentDecoder;
 import io.bourse.schema.ReplaceOrderDecoder;
 import io.bourse.schema.RequestWithdrawalDecoder;
 import io.bourse.schema.ResetProtectionDecoder;
@@ -48,6 +51,7 @@ import io.bourse.schema.SetDeadManTimerDecoder;
 import io.bourse.schema.SetFeeAssetDecoder;
 import io.bourse.schema.SetFeeRatesDecoder;
 import io.bourse.schema.SetInstrumentStateDecoder;
+import io.bourse.schema.SetLimitDecoder;
 import io.bourse.schema.SetReferencePriceDecoder;
 import io.bourse.schema.StorageReportDecoder;
 import io.bourse.schema.TransferAppliedDecoder;
@@ -115,6 +119,12 @@ public final class OracleReplay {
                     final var id = it.idempotencyId();
                     effect(CommandKind.WITHDRAW, it.accountId(), it.assetId(), it.amount(), id.high(), id.low(), 0);
                 }
+                case AssetDefinedDecoder.TEMPLATE_ID -> {
+                    final var it = new AssetDefinedDecoder().wrapAndApplyHeader(frame, 0, messageHeader);
+                    effect(CommandKind.DEFINE_ASSET, 0, it.symbol().word0(), it.symbol().word1(), it.decimals());
+                }
+                case AssetRemovedDecoder.TEMPLATE_ID -> effect(
+                    CommandKind.REMOVE_ASSET, 0, new AssetRemovedDecoder().wrapAndApplyHeader(frame, 0, messageHeader).assetId());
                 case WithdrawalFinishedDecoder.TEMPLATE_ID ->
                     onFinished(new WithdrawalFinishedDecoder().wrapAndApplyHeader(frame, 0, messageHeader));
                 default -> {
@@ -434,10 +444,30 @@ public final class OracleReplay {
                 kind = CommandKind.DEFINE_INSTRUMENT;
                 fields = instrument();
             }
+            default -> {
+                return controlCommand(templateId, timestampNs, accountId);
+            }
+        }
+        return new Command(kind, timestampNs, accountId, fields);
+    }
+
+    private Command controlCommand(final int templateId, final long timestampNs, final long accountId) {
+        final CommandKind kind;
+        final long[] fields;
+        switch (templateId) {
             case SetInstrumentStateDecoder.TEMPLATE_ID -> {
                 final var it = new SetInstrumentStateDecoder().wrapAndApplyHeader(message, 0, messageHeader);
                 kind = CommandKind.INSTRUMENT_STATE;
                 fields = new long[] {it.instrumentId(), it.stateRaw()};
+            }
+            case RemoveInstrumentDecoder.TEMPLATE_ID -> {
+                kind = CommandKind.REMOVE_INSTRUMENT;
+                fields = new long[] {new RemoveInstrumentDecoder().wrapAndApplyHeader(message, 0, messageHeader).instrumentId()};
+            }
+            case SetLimitDecoder.TEMPLATE_ID -> {
+                final SetLimitDecoder it = new SetLimitDecoder().wrapAndApplyHeader(message, 0, messageHeader);
+                kind = CommandKind.SET_LIMIT;
+                fields = new long[] {it.whichRaw(), it.value()};
             }
             default -> throw new IllegalArgumentException("no command: templateId=" + templateId);
         }

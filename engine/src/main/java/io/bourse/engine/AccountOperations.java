@@ -12,14 +12,14 @@ public final class AccountOperations {
 
     AccountOperations(
         final CommandCycle cycle, final Ledger ledger, final AccountCommands accountCommands, final Transfers transfers,
-        final Rules rules) {
+        final Rules rules, final Funds funds) {
         this.cycle = cycle;
         this.ledger = ledger;
         this.accountCommands = accountCommands;
         this.transfers = transfers;
         this.rules = rules;
         result = cycle.result;
-        funds = new Funds(cycle, ledger, accountCommands, transfers);
+        this.funds = funds;
     }
 
     /**

@@ -8,12 +8,12 @@ import io.bourse.engine.collection.IntrusiveList;
 final class BlockedSessions {
     private final Hashing hashing;
     private final HashTable<BlockedSession> byId = new HashTable<>();
-    private final int limit;
+    private final Limits limits;
     private final IntrusiveList<BlockedSession> byAge = new IntrusiveList<>();
     private BlockedSession free;
 
-    BlockedSessions(final int limit, final Hashing hashing) {
-        this.limit = limit;
+    BlockedSessions(final Limits limits, final Hashing hashing) {
+        this.limits = limits;
         this.hashing = hashing;
     }
 
@@ -22,7 +22,7 @@ final class BlockedSessions {
     }
 
     boolean isFull() {
-        return byId.size() >= limit;
+        return byId.size() >= limits.of(Limit.BLOCKED_SESSIONS);
     }
 
     BlockedSession oldest() {

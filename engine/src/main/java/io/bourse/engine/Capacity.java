@@ -5,7 +5,7 @@ import io.bourse.engine.book.Side;
 
 /** Checks the limits of the engine. An original that is to be replaced counts as gone. */
 final class Capacity {
-    private final EngineLimits limits;
+    private final Limits limits;
     private final OpenOrders orders;
     private final Rules rules;
     private final Shares shares;
@@ -14,7 +14,7 @@ final class Capacity {
     /** The trailing stops among them. */
     int listedTrailing;
 
-    Capacity(final EngineLimits limits, final OpenOrders orders, final Rules rules, final Shares shares) {
+    Capacity(final Limits limits, final OpenOrders orders, final Rules rules, final Shares shares) {
         this.limits = limits;
         this.orders = orders;
         this.rules = rules;
@@ -32,14 +32,15 @@ final class Capacity {
     /** Whether the account may have one more open order. */
     boolean hasOrder(final Account account, final Order original) {
         final int limit = account.maxOpenOrders == 0
-            ? limits.openOrdersPerAccount() : Math.min(account.maxOpenOrders, limits.openOrdersPerAccount());
+            ? limits.of(Limit.OPEN_ORDERS_PER_ACCOUNT)
+                : Math.min(account.maxOpenOrders, limits.of(Limit.OPEN_ORDERS_PER_ACCOUNT));
         return account.master.openOrderCount + listedOrders - (original == null ? 0 : 1) < limit;
     }
 
     /** Whether the exchange may hold one more open order of this account. */
     boolean hasOrderInTotal(final Account account, final Order original) {
-        return original != null ? orders.count() - 1 < limits.openOrders()
-            : allows(account, orders.count() + listedOrders, limits.openOrders());
+        return original != null ? orders.count() - 1 < limits.of(Limit.OPEN_ORDERS)
+            : allows(account, orders.count() + listedOrders, limits.of(Limit.OPEN_ORDERS));
     }
 
     /** Whether the book has a level of this price, or a new one is possible. */
@@ -59,8 +60,8 @@ final class Capacity {
             final boolean frees = original != null && original.location == OrderLocation.PARKED &&
                 original.details.trailingDeltaBasisPoints != 0;
             final int others = listedOrders - (frees ? 1 : 0);
-            return instrument.stops.trailingCount() + others < limits.trailingOrders() &&
-                instrument.stops.trailingCount(account.master) + others < limits.trailingOrdersPerAccount();
+            return instrument.stops.trailingCount() + others < limits.of(Limit.TRAILING_ORDERS) &&
+                instrument.stops.trailingCount(account.master) + others < limits.of(Limit.TRAILING_ORDERS_PER_ACCOUNT);
         }
         return hasRoom(account, original) || instrument.stops.parked.level(StopBook.side(rising), triggerTicks) != OrderBook.NONE;
     }
@@ -72,18 +73,19 @@ final class Capacity {
         final StopBook stops = instrument.stops;
         final int others = listedTrailing - (frees ? 1 : 0);
         final int ofFamily = stops.trailingCount(account.master) + stops.pendingTrailingCount(account.master) + others;
-        return ofFamily < limits.trailingOrdersPerAccount() &&
-            shares.allows(stops.trailingCount() + stops.pendingTrailingCount() + others, limits.trailingOrders(),
-                frees ? 0 : ofFamily, limits.trailingOrdersPerAccount());
+        return ofFamily < limits.of(Limit.TRAILING_ORDERS_PER_ACCOUNT) &&
+            shares.allows(stops.trailingCount() + stops.pendingTrailingCount() + others, limits.of(Limit.TRAILING_ORDERS),
+                frees ? 0 : ofFamily, limits.of(Limit.TRAILING_ORDERS_PER_ACCOUNT));
     }
 
     /** A family's share of orders and of levels is measured by its open orders. */
     private boolean allows(final Account account, final int count, final int limit) {
-        return shares.allows(count, limit, account.master.openOrderCount + listedOrders, limits.openOrdersPerAccount());
+        return shares.allows(count, limit, account.master.openOrderCount + listedOrders,
+            limits.of(Limit.OPEN_ORDERS_PER_ACCOUNT));
     }
 
     private boolean hasRoom(final Account account, final Order original) {
-        return allows(account, orders.books.levelCount() + listedOrders, limits.levels()) ||
+        return allows(account, orders.books.levelCount() + listedOrders, limits.of(Limit.LEVELS)) ||
             original != null && original.isInLevel() && isAloneInLevel(original);
     }
 

@@ -9,8 +9,6 @@ import io.bourse.engine.collection.IntrusiveList;
 final class ClientSessions {
     /** Maximum number of sessions of one account. */
     static final int PER_ACCOUNT_MAX = 16;
-    /** Maximum number of sessions of all accounts. */
-    static final int MAX = 65_536;
     /** After this time without use, a session can be replaced by a new one of its account. */
     static final long KEPT_NS = 86_400_000_000_000L;
     /** How long clients of a gateway that is gone have to connect to another one. */
@@ -20,10 +18,12 @@ final class ClientSessions {
     private final MassCancels massCancels;
     private final IntrusiveList<ClientSession> byAge = new IntrusiveList<>();
     private final Shares shares;
+    private final Limits limits;
     /** No session that is disconnected was last used before this time. Derived: it only saves searches. */
     private long unusedSinceNs;
 
-    ClientSessions(final Gateways gateways, final MassCancels massCancels, final Shares shares) {
+    ClientSessions(final Gateways gateways, final MassCancels massCancels, final Shares shares, final Limits limits) {
+        this.limits = limits;
         this.gateways = gateways;
         this.massCancels = massCancels;
         this.shares = shares;
@@ -148,7 +148,7 @@ final class ClientSessions {
 
     /** If the table is half full, removes the sessions that are disconnected and were not used after a time. */
     void reclaim(final long untilNs) {
-        if (count() < MAX / 2 || unusedSinceNs > untilNs) {
+        if (count() < limits.of(Limit.CLIENT_SESSIONS) / 2 || unusedSinceNs > untilNs) {
             return;
         }
         unusedSinceNs = Long.MAX_VALUE;
@@ -166,7 +166,8 @@ final class ClientSessions {
 
     /** Adds a session from a snapshot behind all others; null if it exists already or there are too many. */
     ClientSession restore(final Account account, final int sessionId) {
-        return count() == MAX || countOf(account) == PER_ACCOUNT_MAX || find(account, sessionId) != null
+        return count() == limits.of(Limit.CLIENT_SESSIONS) || countOf(account) == PER_ACCOUNT_MAX ||
+            find(account, sessionId) != null
             ? null : add(account, sessionId);
     }
 
@@ -211,7 +212,8 @@ final class ClientSessions {
         for (Account member = account.master; member != null; member = member.nextOfFamily) {
             ofFamily += countOf(member);
         }
-        if (countOf(account) < PER_ACCOUNT_MAX && shares.allowsFree(count(), MAX, account, ofFamily < Shares.FEW)) {
+        if (countOf(account) < PER_ACCOUNT_MAX &&
+            shares.allowsFree(count(), limits.of(Limit.CLIENT_SESSIONS), account, ofFamily < Shares.FEW)) {
             return true;
         }
         ClientSession unused = account.firstClientSession;

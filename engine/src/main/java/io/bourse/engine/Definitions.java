@@ -2,7 +2,7 @@ package io.bourse.engine;
 
 import java.util.Arrays;
 
-/** Commands of the operator that define assets and instruments and set the rates of fee tiers. */
+/** Commands of the operator that define and remove assets and instruments, and set the rates of fee tiers. */
 final class Definitions {
     private static final int DECIMALS_MAX = 18;
 
@@ -64,10 +64,39 @@ final class Definitions {
             return RejectReason.LIMIT_REACHED;
         }
         final Instrument instrument = instrumentOf(definition, quoteUnitsPerTickLot, state);
+        instrument.isUnused = rules.since(RuleLevel.V0_9);
         instruments.add(instrument);
         instrument.referenceWindow(definition.referenceWindowMs);
         result.subjectId = instrument.instrumentId;
         listener.onInstrumentDefined(instrument);
+        return null;
+    }
+
+    RejectReason removeAsset(final int assetId, final CommandResult result) {
+        final Asset asset = ledger.asset(assetId);
+        if (asset == null) {
+            return RejectReason.UNKNOWN_ASSET;
+        }
+        if (asset.depositsTotal != 0 || instruments.trades(assetId)) {
+            return RejectReason.INVALID_STATE;
+        }
+        ledger.removeAsset(asset);
+        result.subjectId = assetId;
+        listener.onAssetRemoved(asset);
+        return null;
+    }
+
+    RejectReason removeInstrument(final int instrumentId, final CommandResult result) {
+        final Instrument instrument = instruments.get(instrumentId);
+        if (instrument == null) {
+            return RejectReason.UNKNOWN_INSTRUMENT;
+        }
+        if (!instrument.isUnused) {
+            return RejectReason.INVALID_STATE;
+        }
+        instruments.remove(instrument);
+        result.subjectId = instrumentId;
+        listener.onInstrumentRemoved(instrument);
         return null;
     }
 

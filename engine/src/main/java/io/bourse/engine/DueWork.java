@@ -5,7 +5,7 @@ final class DueWork {
     /** After this time without use, client sessions and quote sets are removed from a crowded table. It outlasts holidays. */
     private static final long UNUSED_NS = 7 * 86_400_000_000_000L;
 
-    private final int limit;
+    private final Limits limits;
     private final Expiries expiries;
     private final TriggeredStops triggered;
     private final OrderLifecycle lifecycle;
@@ -17,10 +17,10 @@ final class DueWork {
     private final Rules rules;
 
     DueWork(
-        final EngineLimits limits, final Expiries expiries, final TriggeredStops triggered, final OrderLifecycle lifecycle,
+        final Limits limits, final Expiries expiries, final TriggeredStops triggered, final OrderLifecycle lifecycle,
         final AccountCommands accountCommands, final ClientSessions clientSessions, final InstrumentTable instruments,
         final InstrumentCommands instrumentCommands, final QuoteSets quoteSets, final Rules rules) {
-        limit = limits.expiriesPerCommand();
+        this.limits = limits;
         this.expiries = expiries;
         this.triggered = triggered;
         this.lifecycle = lifecycle;
@@ -34,7 +34,7 @@ final class DueWork {
 
     /** Processes the work that is due at engine time, up to the limit per command. The next command continues. */
     void run() {
-        int left = limit;
+        int left = limits.of(Limit.EXPIRIES_PER_COMMAND);
         Order order = expiries.firstDue();
         while (order != null && left > 0) {
             lifecycle.expire(order, Expiries.reason(order));

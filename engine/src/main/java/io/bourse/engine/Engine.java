@@ -25,6 +25,8 @@ public final class Engine {
 
     private final EngineListener listener;
     private final Rules rules;
+    private final Limits limits;
+    private final LimitCommands limitCommands;
     private final Hashing hashing = new Hashing();
     private final OpenOrders orders = new OpenOrders(hashing);
     private final InstrumentTable instruments;
@@ -63,21 +65,22 @@ public final class Engine {
     }
 
     /** Creates an engine without state, to replay commands that were executed by the rules of a level. */
-    public Engine(final EngineLimits limits, final EngineListener listener, final RuleLevel level) {
+    public Engine(final EngineLimits firstLimits, final EngineListener listener, final RuleLevel level) {
+        limits = new Limits(firstLimits);
         this.listener = listener;
         rules = new Rules(level);
         final Shares shares = new Shares(rules);
-        instruments = new InstrumentTable(limits.instruments(), orders, listener, expiries);
-        gateways = new Gateways(limits.gateways());
+        instruments = new InstrumentTable(limits, orders, listener, expiries);
+        gateways = new Gateways(limits);
         ledger = new Ledger(limits, listener, hashing, shares);
-        triggered = new TriggeredStops(instruments, limits.triggersPerCommand());
+        triggered = new TriggeredStops(instruments, limits);
         final TouchedBooks touched = new TouchedBooks();
         final UnexpiredOrders live = new UnexpiredOrders(expiries, orders);
         final Capacity capacity = new Capacity(limits, orders, rules, shares);
         final OrderLists lists = new OrderLists(orders);
         final OrderLifecycle lifecycle = new OrderLifecycle(listener, ledger, orders, expiries, triggered, touched, lists);
         final MassCancels massCancels = new MassCancels(orders, lifecycle);
-        quoteSets = new QuoteSets(massCancels, instruments, orders, expiries, rules, shares);
+        quoteSets = new QuoteSets(massCancels, instruments, orders, expiries, rules, shares, limits);
         final Trades trades = new Trades(listener, ledger, lifecycle, quoteSets, expiries, rules);
         matcher = new Matcher(
             listener, instruments, orders, lifecycle, expiries, triggered, trades, touched, live, capacity, quoteSets);
@@ -85,8 +88,8 @@ public final class Engine {
         final InstrumentCommands instrumentCommands = new InstrumentCommands(
             listener, instruments, ledger, orders, lifecycle, expiries,
             new Auctions(listener, orders, lifecycle, expiries, touched, trades, quoteSets, triggered), rules);
-        blockedSessions = new BlockedSessions(limits.blockedSessions(), hashing);
-        clientSessions = new ClientSessions(gateways, massCancels, shares);
+        blockedSessions = new BlockedSessions(limits, hashing);
+        clientSessions = new ClientSessions(gateways, massCancels, shares, limits);
         accountCommands = new AccountCommands(
             listener, ledger, instruments, orders, massCancels, blockedSessions, deadManTimers, clientSessions);
         dueWork = new DueWork(limits, expiries, triggered, lifecycle, accountCommands, clientSessions, instruments,
@@ -105,10 +108,14 @@ public final class Engine {
         nonces = new Nonces(limits, ledger, hashing);
         cycle = new CommandCycle(listener, gateways, expiries, dueWork, triggered, activations, matcher);
         result = cycle.result;
-        accounts = new AccountOperations(cycle, ledger, accountCommands, transfers, rules);
-        markets = new MarketOperations(cycle, new Definitions(listener, ledger, instruments, rules), instrumentCommands);
+        final Definitions definitions = new Definitions(listener, ledger, instruments, rules);
+        limitCommands = new LimitCommands(
+            limits, ledger, instruments, orders, gateways, transfers, blockedSessions, clientSessions, quoteSets);
+        accounts = new AccountOperations(cycle, ledger, accountCommands, transfers, rules,
+            new Funds(cycle, ledger, accountCommands, transfers, definitions, matcher));
+        markets = new MarketOperations(cycle, definitions, instrumentCommands, limitCommands, rules);
         state = new EngineState(ledger, instruments, orders, matcher, transfers, gateways,
-            blockedSessions, clientSessions, storage, nonces, rules);
+            blockedSessions, clientSessions, storage, nonces, rules, limits);
     }
 
     /** The rules by which commands are executed. */
@@ -129,6 +136,16 @@ public final class Engine {
     /** What {@link AccountOperations#declareExchangeKind} has declared. */
     public ExchangeKind exchangeKind() {
         return transfers.exchangeKind;
+    }
+
+    /** The value of a limit that is in force. */
+    public int limit(final Limit limit) {
+        return limits.of(limit);
+    }
+
+    /** How much of a limit is in use; -1 if it has no single count, like a limit of each account. */
+    public int used(final Limit limit) {
+        return limitCommands.used(limit);
     }
 
     /** The commands for accounts and money. */
@@ -400,22 +417,22 @@ public final class Engine {
         return account == null || ledger.asset(assetId) == null ? 0 : account.locked(assetId);
     }
 
-    /** Number of assets; their ids are 1 to this. */
+    /** Number of assets that were ever defined; their ids are 1 to this. */
     public int assetCount() {
         return ledger.assetCount();
     }
 
-    /** An asset, or null. Read only. */
+    /** An asset; null if it is unknown or was removed. Read only. */
     public Asset asset(final int assetId) {
         return ledger.asset(assetId);
     }
 
-    /** Number of instruments; their ids are 1 to this. */
+    /** Number of instruments that were ever defined; their ids are 1 to this. */
     public int instrumentCount() {
         return instruments.count();
     }
 
-    /** An instrument, or null. Read only. */
+    /** An instrument; null if it is unknown or was removed. Read only. */
     public Instrument instrument(final int instrumentId) {
         return instruments.get(instrumentId);
     }
@@ -479,7 +496,7 @@ public final class Engine {
             ledger, instruments, new OrderLoader(ledger, instruments, orders, expiries, triggered, matcher),
             matcher, transfers, gateways, blockedSessions, clientSessions, deadManTimers, hashing, storage, nonces);
         final HashedRecords records = new HashedRecords(source);
-        cycle.timestampNs = loader.load(records);
+        cycle.timestampNs = loader.load(records, limits);
         rules.level = loader.ruleLevel();
         olderFormatHash = loader.formatVersion() == state.formatVersion() ? 0 : records.hash();
         expiries.nowNs = cycle.timestampNs;

@@ -1,9 +1,9 @@
 package io.bourse.engine;
 
 /**
- * Limits of what the engine holds. A command that would exceed a limit is rejected. Memory grows in chunks with actual use. All
- * members of a cluster must use the same limits, also to replay a log: rejects are part of the outcome. An account shares its
- * limits with its sub-accounts, except that of stored answers.
+ * The first {@link Limit limits} of what the engine holds. A command that would exceed a limit is rejected. Memory grows in
+ * chunks with actual use. All members of a cluster must begin with the same limits, also to replay a log: rejects are part of
+ * the outcome. An account shares its limits with its sub-accounts, except that of stored answers.
  *
  * @param accounts             accounts
  * @param assets               assets

@@ -16,6 +16,16 @@ public interface EngineListener {
     /** An instrument has been defined. */
     void onInstrumentDefined(Instrument instrument);
 
+    /** An asset that was never used has been removed. */
+    default void onAssetRemoved(final Asset asset) {
+        // Listeners of release 0.8 never send the command that causes this.
+    }
+
+    /** An instrument that was never used has been removed. */
+    default void onInstrumentRemoved(final Instrument instrument) {
+        // Listeners of release 0.8 never send the command that causes this.
+    }
+
     /** The state of an instrument has changed. */
     void onInstrumentStateChanged(Instrument instrument);
 

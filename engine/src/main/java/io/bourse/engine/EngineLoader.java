@@ -29,6 +29,10 @@ final class EngineLoader extends RecordReader {
     private long formatVersion;
     private RuleLevel ruleLevel = RuleLevel.V0_8;
     private long usedTransferIdCount;
+    private Limits limits;
+    /** Highest ids, including those that were removed; 0 in formats without gaps. */
+    private int lastAssetId;
+    private int lastInstrumentId;
 
     EngineLoader(
         final Ledger ledger, final InstrumentTable instruments, final OrderLoader orders, final Matcher matcher,
@@ -51,7 +55,8 @@ final class EngineLoader extends RecordReader {
     }
 
     /** Loads all records and returns the engine time. */
-    long load(final StateSource records) {
+    long load(final StateSource records, final Limits limitsOfEngine) {
+        limits = limitsOfEngine;
         require(ledger.assetCount() == 0 && ledger.accountCount() == 0 && gateways.count() == 0, "the engine is not new");
         begin(records);
         orders.begin(records);
@@ -79,6 +84,8 @@ final class EngineLoader extends RecordReader {
         }
         require(formatVersion <= EngineState.ANSWERS_UNTIL || transfers.window().usedIdCount() == usedTransferIdCount,
             "used ids of transfers expected=" + usedTransferIdCount + " read=" + transfers.window().usedIdCount());
+        ledger.skipAssetIds(lastAssetId);
+        instruments.skipIds(lastInstrumentId);
         instruments.updateDeadline();
         orders.link();
         orders.countExposures();
@@ -165,6 +172,20 @@ final class EngineLoader extends RecordReader {
             require(transfers.exchangeKind != null, "the kind of the exchange is not known");
             require(transfers.window().recentIds.restore(nextInt(), nextInt(), timestampNs), "the recent ids are not possible");
         }
+        if (formatVersion >= EngineState.LIMITS_SINCE) {
+            lastIdsAndLimits();
+        }
+    }
+
+    private void lastIdsAndLimits() {
+        lastAssetId = nextInt();
+        lastInstrumentId = nextInt();
+        for (final Limit limit : Limit.ALL) {
+            final int value = nextInt();
+            require(value == 0 || limits.set(limit, value), "limit code=", limit.code(), " is out of its range");
+        }
+        require(lastAssetId <= limits.of(Limit.ASSETS), "more assets than the limit");
+        require(lastInstrumentId <= limits.of(Limit.INSTRUMENTS), "more instruments than the limit");
     }
 
     private void gateway() {
@@ -182,6 +203,7 @@ final class EngineLoader extends RecordReader {
     private void asset() {
         require(!ledger.isFullOfAssets(), "more assets than the limit");
         final int assetId = nextInt();
+        ledger.skipAssetIds(Math.max(1, Math.min(assetId, lastAssetId)) - 1);
         final Asset asset = ledger.addAsset(next(), next(), nextInt());
         require(asset.assetId == assetId, "assetId=" + assetId + " follows " + (asset.assetId - 1));
         asset.feesCollected = next();
@@ -193,6 +215,7 @@ final class EngineLoader extends RecordReader {
     private void instrument() {
         require(!instruments.isFull(), "more instruments than the limit");
         final int instrumentId = nextInt();
+        instruments.skipIds(Math.max(1, Math.min(instrumentId, lastInstrumentId)) - 1);
         final Instrument instrument = new Instrument();
         instrument.symbol0 = next();
         instrument.symbol1 = next();
@@ -230,6 +253,7 @@ final class EngineLoader extends RecordReader {
         } else {
             instrument.reference.lastTicks = instrument.lastTradePriceTicks;
         }
+        instrument.isUnused = formatVersion >= EngineState.LIMITS_SINCE && next() != 0;
     }
 
     private void stepsAndProtection(final Instrument instrument) {
@@ -307,7 +331,7 @@ final class EngineLoader extends RecordReader {
     }
 
     private void transfer() {
-        final Transfer transfer = transfers.window().remember(nextAccount(), next(), next());
+        final Transfer transfer = transfers.window().add(nextAccount(), next(), next());
         transfer.assetId = nextInt();
         transfer.amount = next();
         transfer.withdrawalId = next();
@@ -374,6 +398,9 @@ final class EngineLoader extends RecordReader {
     private void checkMoney() {
         for (int assetId = 1; assetId <= ledger.assetCount(); assetId++) {
             final Asset asset = ledger.asset(assetId);
+            if (asset == null) {
+                continue;
+            }
             require(held[assetId] + asset.feesCollected == asset.depositsTotal - asset.withdrawalsTotal,
                 "assetId=" + assetId + " does not add up: held=" + held[assetId] + " fees=" + asset.feesCollected +
                 " deposits=" + asset.depositsTotal + " withdrawals=" + asset.withdrawalsTotal);

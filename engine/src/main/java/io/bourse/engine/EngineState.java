@@ -2,7 +2,7 @@ package io.bourse.engine;
 
 /** Writes the state, record by record in the order of {@link RecordKind}. {@link EngineLoader} reads the same records. */
 final class EngineState {
-    static final long FORMAT_VERSION = 9;
+    static final long FORMAT_VERSION = 10;
     /** The oldest format that is still read. */
     static final long OLDEST_FORMAT_VERSION = 2;
     /** First format with disk space reports. */
@@ -17,6 +17,8 @@ final class EngineState {
     static final long NONCES_SINCE = 8;
     /** First format with the level of rules, the kind of the exchange, ids by period and the last use of quote sets. */
     static final long RULES_SINCE = 9;
+    /** First format with limits, and with assets and instruments that were removed. */
+    static final long LIMITS_SINCE = 10;
     /** Last format with answers to orders and with ended orders. */
     static final long ANSWERS_UNTIL = 3;
 
@@ -34,13 +36,15 @@ final class EngineState {
     private final DiskSpaceReports storage;
     private final Nonces nonces;
     private final Rules rules;
+    private final Limits limits;
 
     EngineState(
         final Ledger ledger, final InstrumentTable instruments,
         final OpenOrders orders, final Matcher matcher, final Transfers transfers,
         final Gateways gateways, final BlockedSessions blockedSessions,
         final ClientSessions clientSessions, final DiskSpaceReports storage,
-        final Nonces nonces, final Rules rules) {
+        final Nonces nonces, final Rules rules, final Limits limits) {
+        this.limits = limits;
         this.ledger = ledger;
         this.instruments = instruments;
         this.orders = orders;
@@ -63,14 +67,15 @@ final class EngineState {
     }
 
     void accept(final long timestampNs, final StateVisitor visitor) {
+        final Instrument[] listed = instruments.listed();
         visitor.record(RecordKind.ENGINE);
         visitor.field("formatVersion", formatVersion());
         visitor.field("timestampNs", timestampNs);
         visitor.field("lastOrderId", matcher.lastOrderId);
         visitor.field("lastWithdrawalId", transfers.lastWithdrawalId);
         visitor.field("gatewayCount", gateways.count());
-        visitor.field("assetCount", ledger.assetCount());
-        visitor.field("instrumentCount", instruments.count());
+        visitor.field("assetCount", assetCount());
+        visitor.field("instrumentCount", listed.length);
         visitor.field("accountCount", ledger.accountCount());
         visitor.field("openOrderCount", orders.count());
         visitor.field("transferCount", transfers.window().count());
@@ -81,22 +86,27 @@ final class EngineState {
         visitor.field("storageMemberCount", storage.memberCount());
         visitor.field("clientSessionCount", clientSessions.count());
         visitor.field("quoteSetCount", matcher.quoteSets.count());
-        visitor.field("instrumentChangeCount", instrumentChangeCount());
+        visitor.field("instrumentChangeCount", instrumentChangeCount(listed));
         visitor.field("nonceCount", nonces.count());
         visitor.field("operatorNonceFloorMs", nonces.operators.floorMs);
         if (rules.since(RuleLevel.V0_9)) {
             visitor.field("ruleLevel", rules.level.code());
             visitor.field("exchangeKind", transfers.exchangeKind.code());
             recentIds(transfers.window().recentIds, visitor);
+            visitor.field("lastAssetId", ledger.assetCount());
+            visitor.field("lastInstrumentId", instruments.count());
+            for (final Limit limit : Limit.ALL) {
+                visitor.field("limit", limits.isSet(limit) ? limits.of(limit) : 0);
+            }
         }
         gateways(visitor);
         assets(visitor);
-        for (int i = 1; i <= instruments.count(); i++) {
-            instrument(instruments.get(i), visitor);
+        for (final Instrument instrument : listed) {
+            instrument(instrument, visitor);
         }
         accounts(visitor);
-        for (int i = 1; i <= instruments.count(); i++) {
-            OrderRecords.accept(instruments.get(i), orders, visitor);
+        for (final Instrument instrument : listed) {
+            OrderRecords.accept(instrument, orders, visitor);
         }
         transfers(visitor);
         withdrawals(visitor);
@@ -104,7 +114,7 @@ final class EngineState {
         usedTransferIds(visitor);
         clientSessions(visitor);
         quoteSets(visitor);
-        instrumentChanges(visitor);
+        instrumentChanges(listed, visitor);
         nonces(visitor);
     }
 
@@ -133,9 +143,20 @@ final class EngineState {
         }
     }
 
+    private int assetCount() {
+        int count = 0;
+        for (int i = 1; i <= ledger.assetCount(); i++) {
+            count += ledger.asset(i) == null ? 0 : 1;
+        }
+        return count;
+    }
+
     private void assets(final StateVisitor visitor) {
         for (int i = 1; i <= ledger.assetCount(); i++) {
             final Asset asset = ledger.asset(i);
+            if (asset == null) {
+                continue;
+            }
             visitor.record(RecordKind.ASSET);
             visitor.field("assetId", i);
             visitor.field("symbol0", asset.symbol0);
@@ -147,7 +168,7 @@ final class EngineState {
         }
     }
 
-    private static void instrument(final Instrument instrument, final StateVisitor visitor) {
+    private void instrument(final Instrument instrument, final StateVisitor visitor) {
         visitor.record(RecordKind.INSTRUMENT);
         visitor.field("instrumentId", instrument.instrumentId);
         visitor.field("symbol0", instrument.symbol0);
@@ -187,22 +208,25 @@ final class EngineState {
         visitor.field("referenceSummedMs", instrument.reference.summedMs);
         visitor.field("referenceSumQuotient", instrument.reference.sumQuotient);
         visitor.field("referenceSumRemainder", instrument.reference.sumRemainder);
+        if (rules.since(RuleLevel.V0_9)) {
+            visitor.field("isUnused", instrument.isUnused ? 1 : 0);
+        }
     }
 
-    private int instrumentChangeCount() {
+    private static int instrumentChangeCount(final Instrument[] listed) {
         int count = 0;
-        for (int i = 1; i <= instruments.count(); i++) {
-            count += instruments.get(i).announcedChange() == null ? 0 : 1;
+        for (final Instrument instrument : listed) {
+            count += instrument.announcedChange() == null ? 0 : 1;
         }
         return count;
     }
 
-    private void instrumentChanges(final StateVisitor visitor) {
-        for (int i = 1; i <= instruments.count(); i++) {
-            final InstrumentChange change = instruments.get(i).announcedChange();
+    private static void instrumentChanges(final Instrument[] listed, final StateVisitor visitor) {
+        for (final Instrument instrument : listed) {
+            final InstrumentChange change = instrument.announcedChange();
             if (change != null) {
                 visitor.record(RecordKind.INSTRUMENT_CHANGE);
-                visitor.field("instrumentId", i);
+                visitor.field("instrumentId", instrument.instrumentId);
                 visitor.field("effectiveNs", change.effectiveNs);
                 for (final InstrumentRule rule : InstrumentRule.ALL) {
                     visitor.field("value", change.get(rule));

@@ -1,17 +1,23 @@
 package io.bourse.engine;
 
 /**
- * The accounts and their money, for rules that an application adds to the engine: see {@link AccountOperations#compose}.
- * Each operation works like its namesake in {@link AccountOperations}, fills {@link #result} and returns the reason of a reject,
- * or null. Valid only within {@link Step#run}.
+ * Assets, accounts and their money, for rules that an application adds to the engine: see {@link AccountOperations#compose}.
+ * Each operation works like its namesake among the commands of the engine, fills {@link #result} and returns the reason of a
+ * reject, or null. Valid only within {@link Step#run}.
  */
 public final class Funds {
     private final CommandCycle cycle;
     private final Ledger ledger;
     private final AccountCommands accountCommands;
     private final Transfers transfers;
+    private final Definitions definitions;
+    private final Matcher matcher;
 
-    Funds(final CommandCycle cycle, final Ledger ledger, final AccountCommands accountCommands, final Transfers transfers) {
+    Funds(
+        final CommandCycle cycle, final Ledger ledger, final AccountCommands accountCommands, final Transfers transfers,
+        final Definitions definitions, final Matcher matcher) {
+        this.definitions = definitions;
+        this.matcher = matcher;
         this.cycle = cycle;
         this.ledger = ledger;
         this.accountCommands = accountCommands;
@@ -19,7 +25,6 @@ public final class Funds {
     }
 
     /** The body of a command. */
-    @FunctionalInterface
     public interface Step {
         /** Returns why the command is rejected; null if it is executed. It must be deterministic. */
         RejectReason run(Funds funds);
@@ -28,6 +33,16 @@ public final class Funds {
     /** The result that the listener will receive. */
     public CommandResult result() {
         return cycle.result;
+    }
+
+    /** Defines an asset. */
+    public RejectReason defineAsset(final long symbol0, final long symbol1, final int decimals) {
+        return definitions.defineAsset(symbol0, symbol1, decimals, cycle.result);
+    }
+
+    /** Removes an asset that was never used. */
+    public RejectReason removeAsset(final int assetId) {
+        return definitions.removeAsset(assetId, cycle.result);
     }
 
     /** Opens an account. */
@@ -76,8 +91,9 @@ public final class Funds {
         return transfers.accountOfPending(withdrawalId);
     }
 
-    /** Makes all later withdrawal ids higher than this one. */
-    public void skipWithdrawalIds(final long throughId) {
+    /** Makes the ids of all later withdrawals and orders higher than this one. */
+    public void skipIds(final long throughId) {
+        matcher.lastOrderId = Math.max(matcher.lastOrderId, throughId);
         transfers.lastWithdrawalId = Math.max(transfers.lastWithdrawalId, throughId);
     }
 }

@@ -1,5 +1,7 @@
 package io.bourse.engine;
 
+import java.util.Arrays;
+
 /**
  * The position of each gateway in its sequence of commands. Sorted by gateway id and searched linearly, because there are few.
  */
@@ -8,21 +10,18 @@ final class Gateways {
     /** Instead of a time: no client has to reconnect. */
     static final long NO_ORPHANS = 0;
 
-    private final int[] gatewayIds;
-    private final long[] epochs;
-    private final long[] lastInSequences;
+    private final Limits limits;
+    private int[] gatewayIds = {};
+    private long[] epochs = {};
+    private long[] lastInSequences = {};
     /** When clients that have not reconnected are treated as disconnected, see {@link ClientSessions}. */
-    private final long[] orphansDueNs;
+    private long[] orphansDueNs = {};
     /** The gateway has no connection with the cluster. */
-    private final boolean[] closed;
+    private boolean[] closed = {};
     private int count;
 
-    Gateways(final int limit) {
-        gatewayIds = new int[limit];
-        epochs = new long[limit];
-        lastInSequences = new long[limit];
-        orphansDueNs = new long[limit];
-        closed = new boolean[limit];
+    Gateways(final Limits limits) {
+        this.limits = limits;
     }
 
     int count() {
@@ -96,10 +95,15 @@ final class Gateways {
 
     /** Adds a gateway in order of id; false if the table is full. */
     boolean insert(final int gatewayId, final long epoch, final long lastInSequence) {
-        if (count == gatewayIds.length) {
+        if (count >= limits.of(Limit.GATEWAYS)) {
             return false;
         }
         int index = count++;
+        gatewayIds = Arrays.copyOf(gatewayIds, count);
+        epochs = Arrays.copyOf(epochs, count);
+        lastInSequences = Arrays.copyOf(lastInSequences, count);
+        orphansDueNs = Arrays.copyOf(orphansDueNs, count);
+        closed = Arrays.copyOf(closed, count);
         while (index > 0 && gatewayIds[index - 1] > gatewayId) {
             gatewayIds[index] = gatewayIds[index - 1];
             epochs[index] = epochs[index - 1];

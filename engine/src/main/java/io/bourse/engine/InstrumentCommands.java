@@ -116,6 +116,9 @@ final class InstrumentCommands {
     void runDue() {
         for (int i = 1; i <= instruments.count(); i++) {
             final Instrument instrument = instruments.get(i);
+            if (instrument == null) {
+                continue;
+            }
             if (isDue(instrument.announced.effectiveNs)) {
                 applyAnnounced(instrument);
             }

@@ -1,5 +1,7 @@
 package io.bourse.engine;
 
+import java.util.Arrays;
+
 /** The instruments, by id and symbol, with their states and deadlines. */
 final class InstrumentTable {
     /** Finding the price of an auction visits every crossed level, so it is not done for each order. */
@@ -7,24 +9,27 @@ final class InstrumentTable {
 
     private final EngineListener listener;
     private final Expiries clock;
-    private final Instrument[] instruments;
+    private final Limits limits;
     private final OpenOrders orders;
+    /** By id; null for one that was removed. */
+    private Instrument[] instruments = new Instrument[1];
     private int count;
     private long nextDeadlineNs = Long.MAX_VALUE;
 
-    InstrumentTable(final int limit, final OpenOrders orders, final EngineListener listener, final Expiries clock) {
+    InstrumentTable(final Limits limits, final OpenOrders orders, final EngineListener listener, final Expiries clock) {
         this.listener = listener;
         this.clock = clock;
         this.orders = orders;
-        instruments = new Instrument[limit + 1];
+        this.limits = limits;
     }
 
+    /** The highest id so far. */
     int count() {
         return count;
     }
 
     boolean isFull() {
-        return count >= instruments.length - 1;
+        return count >= limits.of(Limit.INSTRUMENTS);
     }
 
     /** The instrument with this id, or null. */
@@ -32,9 +37,21 @@ final class InstrumentTable {
         return instrumentId > 0 && instrumentId <= count ? instruments[instrumentId] : null;
     }
 
+    /** Those that were not removed, by id. It allocates. */
+    Instrument[] listed() {
+        final Instrument[] listed = new Instrument[count];
+        int length = 0;
+        for (final Instrument instrument : instruments) {
+            if (instrument != null) {
+                listed[length++] = instrument;
+            }
+        }
+        return Arrays.copyOf(listed, length);
+    }
+
     Instrument bySymbol(final long symbol0, final long symbol1) {
         for (int i = 1; i <= count; i++) {
-            if (instruments[i].symbol0 == symbol0 && instruments[i].symbol1 == symbol1) {
+            if (instruments[i] != null && instruments[i].symbol0 == symbol0 && instruments[i].symbol1 == symbol1) {
                 return instruments[i];
             }
         }
@@ -43,12 +60,34 @@ final class InstrumentTable {
 
     /** Adds an instrument and assigns its id. */
     void add(final Instrument instrument) {
-        instrument.instrumentId = ++count;
+        skipIds(count + 1);
+        instrument.instrumentId = count;
         instrument.announced.instrumentId = count;
         instrument.book = orders.books.newBook();
         instrument.stops = new StopBook(orders);
         instrument.reference = new ReferencePrice(clock);
         instruments[count] = instrument;
+    }
+
+    /** Uses up the ids up to this one. */
+    void skipIds(final int throughId) {
+        count = Math.max(count, throughId);
+        instruments = Arrays.copyOf(instruments, count + 1);
+    }
+
+    void remove(final Instrument instrument) {
+        instruments[instrument.instrumentId] = null;
+        updateDeadline();
+    }
+
+    /** Whether an instrument has this base or quote asset. */
+    boolean trades(final int assetId) {
+        for (final Instrument instrument : instruments) {
+            if (instrument != null && (instrument.baseAssetId == assetId || instrument.quoteAssetId == assetId)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Sets and reports the state of an instrument; auctionEndNs is 0 unless an auction ends by itself. */
@@ -82,10 +121,12 @@ final class InstrumentTable {
     /** Must be called after a deadline of an instrument has changed. */
     void updateDeadline() {
         nextDeadlineNs = Long.MAX_VALUE;
-        for (int i = 1; i <= count; i++) {
-            includeDeadline(instruments[i].announced.effectiveNs);
-            includeDeadline(instruments[i].auctionEndNs);
-            includeDeadline(instruments[i].indicationNs);
+        for (final Instrument instrument : instruments) {
+            if (instrument != null) {
+                includeDeadline(instrument.announced.effectiveNs);
+                includeDeadline(instrument.auctionEndNs);
+                includeDeadline(instrument.indicationNs);
+            }
         }
     }
 

@@ -17,21 +17,19 @@ final class Ledger {
     private final EngineListener listener;
     private final Hashing hashing;
     private final HashTable<Account> byExternalId = new HashTable<>();
-    private final int accountLimit;
-    private final int subAccountLimit;
+    private final Limits limits;
     private final Shares shares;
-    private final Asset[] assets;
+    /** By id; null for one that was removed. */
+    private Asset[] assets = new Asset[1];
     private Account[] accounts = new Account[INITIAL_ACCOUNTS];
     private int accountCount;
     private int assetCount;
 
-    Ledger(final EngineLimits limits, final EngineListener listener, final Hashing hashing, final Shares shares) {
+    Ledger(final Limits limits, final EngineListener listener, final Hashing hashing, final Shares shares) {
         this.listener = listener;
         this.hashing = hashing;
         this.shares = shares;
-        accountLimit = limits.accounts();
-        subAccountLimit = limits.subAccounts();
-        assets = new Asset[limits.assets() + 1];
+        this.limits = limits;
     }
 
     int accountCount() {
@@ -39,7 +37,7 @@ final class Ledger {
     }
 
     boolean isFullOfAccounts() {
-        return accountCount >= accountLimit;
+        return accountCount >= limits.of(Limit.ACCOUNTS);
     }
 
     boolean isFullOfSubAccounts(final Account master) {
@@ -47,7 +45,8 @@ final class Ledger {
         for (Account member = master.nextOfFamily; member != null; member = member.nextOfFamily) {
             count++;
         }
-        return count >= subAccountLimit || !shares.allowsFree(accountCount, accountLimit, master, false);
+        return count >= limits.of(Limit.SUB_ACCOUNTS) ||
+            !shares.allowsFree(accountCount, limits.of(Limit.ACCOUNTS), master, false);
     }
 
     /** The account of an id, or null. */
@@ -79,7 +78,7 @@ final class Ledger {
     }
 
     boolean isFullOfAssets() {
-        return assetCount >= assets.length - 1;
+        return assetCount >= limits.of(Limit.ASSETS);
     }
 
     /** The asset of an id, or null. */
@@ -89,7 +88,7 @@ final class Ledger {
 
     Asset assetBySymbol(final long symbol0, final long symbol1) {
         for (int i = 1; i <= assetCount; i++) {
-            if (assets[i].symbol0 == symbol0 && assets[i].symbol1 == symbol1) {
+            if (assets[i] != null && assets[i].symbol0 == symbol0 && assets[i].symbol1 == symbol1) {
                 return assets[i];
             }
         }
@@ -98,12 +97,23 @@ final class Ledger {
 
     Asset addAsset(final long symbol0, final long symbol1, final int decimals) {
         final Asset asset = new Asset();
-        asset.assetId = ++assetCount;
+        skipAssetIds(assetCount + 1);
+        asset.assetId = assetCount;
         asset.symbol0 = symbol0;
         asset.symbol1 = symbol1;
         asset.decimals = decimals;
         assets[assetCount] = asset;
         return asset;
+    }
+
+    /** Uses up the ids of assets up to this one. */
+    void skipAssetIds(final int throughId) {
+        assetCount = Math.max(assetCount, throughId);
+        assets = Arrays.copyOf(assets, assetCount + 1);
+    }
+
+    void removeAsset(final Asset asset) {
+        assets[asset.assetId] = null;
     }
 
     /** Sum of available and locked balances over all accounts. */

@@ -70,6 +70,7 @@ final class Matcher implements BookListener {
 
     private void accept(final Order order) {
         order.orderId = ++lastOrderId;
+        order.instrument.isUnused = false;
         order.locked = 0;
         order.report();
         listener.onOrderAccepted(order);

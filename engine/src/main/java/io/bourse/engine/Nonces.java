@@ -43,12 +43,12 @@ final class Nonces {
     final Window operators = new Window(0);
     private final HashTable<Nonce> byValue = new HashTable<>();
     private final IntrusiveList<Nonce> byAge = new IntrusiveList<>();
-    private final EngineLimits limits;
+    private final Limits limits;
     private final Ledger ledger;
     private final Hashing hashing;
     private Nonce free;
 
-    Nonces(final EngineLimits limits, final Ledger ledger, final Hashing hashing) {
+    Nonces(final Limits limits, final Ledger ledger, final Hashing hashing) {
         this.limits = limits;
         this.ledger = ledger;
         this.hashing = hashing;
@@ -77,10 +77,10 @@ final class Nonces {
         for (int i = 0; i < DROPS_PER_COMMAND && timestampMs - oldest().timestampMs >= RETENTION_MS; i++) {
             dropOldest(oldest().window);
         }
-        if (window.count > limits.noncesPerAccount()) {
+        if (window.count > limits.of(Limit.NONCES_PER_ACCOUNT)) {
             dropOldest(window);
         }
-        if (count() > limits.nonces()) {
+        if (count() > limits.of(Limit.NONCES)) {
             dropOldest(oldest().window);
         }
         return null;

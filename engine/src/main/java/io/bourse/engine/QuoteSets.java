@@ -10,8 +10,6 @@ import io.bourse.engine.collection.IntrusiveList;
 final class QuoteSets {
     /** Maximum number of quote sets of one account. */
     static final int PER_ACCOUNT_MAX = 16;
-    /** Maximum number of quote sets of all accounts. */
-    static final int MAX = 65_536;
     /** Longest window, ns. */
     static final long WINDOW_MAX_NS = 3_600_000_000_000L;
     /** After this time without use, a set without quotes can be replaced by a new one of its account. */
@@ -23,6 +21,7 @@ final class QuoteSets {
     private final Expiries clock;
     private final Rules rules;
     private final Shares shares;
+    private final Limits limits;
     /** In no visible order: a snapshot changes it. */
     private final IntrusiveList<QuoteSet> all = new IntrusiveList<>();
     /** No set was last used before this time. Derived: it only saves searches. */
@@ -33,7 +32,8 @@ final class QuoteSets {
 
     QuoteSets(
         final MassCancels massCancels, final InstrumentTable instruments, final OpenOrders orders, final Expiries clock,
-        final Rules rules, final Shares shares) {
+        final Rules rules, final Shares shares, final Limits limits) {
+        this.limits = limits;
         this.massCancels = massCancels;
         this.instruments = instruments;
         this.orders = orders;
@@ -85,7 +85,7 @@ final class QuoteSets {
             ofAccount++;
             last = set;
         }
-        if (ofAccount == PER_ACCOUNT_MAX || count() == MAX) {
+        if (ofAccount == PER_ACCOUNT_MAX || count() == limits.of(Limit.QUOTE_SETS)) {
             return null;
         }
         final QuoteSet set = new QuoteSet(account, quoteSetId);
@@ -107,7 +107,7 @@ final class QuoteSets {
 
     /** If the table is half full, removes the sets that have no quotes and were not used after a time. */
     void reclaim(final long untilNs) {
-        if (count() < MAX / 2 || unusedSinceNs > untilNs) {
+        if (count() < limits.of(Limit.QUOTE_SETS) / 2 || unusedSinceNs > untilNs) {
             return;
         }
         unusedSinceNs = clock.nowNs;
@@ -135,7 +135,8 @@ final class QuoteSets {
                 ofFamily++;
             }
         }
-        if (ofAccount < PER_ACCOUNT_MAX && shares.allowsFree(count(), MAX, account, ofFamily < Shares.FEW)) {
+        if (ofAccount < PER_ACCOUNT_MAX &&
+            shares.allowsFree(count(), limits.of(Limit.QUOTE_SETS), account, ofFamily < Shares.FEW)) {
             return true;
         }
         for (QuoteSet set = account.firstQuoteSet; set != null && rules.since(RuleLevel.V0_9); set = set.nextOfAccount) {
@@ -149,8 +150,9 @@ final class QuoteSets {
 
     private boolean hasQuotes(final QuoteSet set) {
         for (int i = 1; set.account.master.openOrderCount > 0 && i <= instruments.count(); i++) {
-            if (orders.quote(set.account, set.quoteSetId, instruments.get(i), Side.BUY) != null ||
-                orders.quote(set.account, set.quoteSetId, instruments.get(i), Side.SELL) != null) {
+            final Instrument instrument = instruments.get(i);
+            if (instrument != null && (orders.quote(set.account, set.quoteSetId, instrument, Side.BUY) != null ||
+                orders.quote(set.account, set.quoteSetId, instrument, Side.SELL) != null)) {
                 return true;
             }
         }

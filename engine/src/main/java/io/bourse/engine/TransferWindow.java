@@ -14,7 +14,7 @@ final class TransferWindow {
 
     private final Hashing hashing;
     private final HashTable<Transfer> byId = new HashTable<>();
-    private final EngineLimits limits;
+    private final Limits limits;
     private final Expiries clock;
     private final Rules rules;
     private final Shares shares;
@@ -23,7 +23,7 @@ final class TransferWindow {
     private long usedIdCount;
 
     TransferWindow(
-        final EngineLimits limits, final Hashing hashing, final Expiries clock, final Rules rules, final Shares shares) {
+        final Limits limits, final Hashing hashing, final Expiries clock, final Rules rules, final Shares shares) {
         this.limits = limits;
         this.hashing = hashing;
         this.clock = clock;
@@ -72,15 +72,16 @@ final class TransferWindow {
         }
         if (rules.since(RuleLevel.V0_9)) {
             final int recent = account.master.recentIds.at(clock.nowNs);
-            return !isByUser || recent < limits.transferIdsPerAccount() &&
-                shares.allows(recentIds.at(clock.nowNs), limits.transferIds(), recent, limits.transferIdsPerAccount())
+            return !isByUser || recent < limits.of(Limit.TRANSFER_IDS_PER_ACCOUNT) &&
+                shares.allows(recentIds.at(clock.nowNs), limits.of(Limit.TRANSFER_IDS), recent,
+                    limits.of(Limit.TRANSFER_IDS_PER_ACCOUNT))
                 ? null : RejectReason.LIMIT_REACHED;
         }
         int ofFamily = 0;
         for (Account member = account.master; member != null; member = member.nextOfFamily) {
             ofFamily += member.transferCount + (member.usedTransferIds == null ? 0 : member.usedTransferIds.count());
         }
-        return ofFamily >= limits.transferIdsPerAccount() || byId.size() + usedIdCount >= limits.transferIds()
+        return ofFamily >= limits.of(Limit.TRANSFER_IDS_PER_ACCOUNT) || byId.size() + usedIdCount >= limits.of(Limit.TRANSFER_IDS)
             ? RejectReason.LIMIT_REACHED : null;
     }
 
@@ -94,11 +95,16 @@ final class TransferWindow {
 
     /** Stores a new id. The caller sets the other fields. */
     Transfer remember(final Account account, final long high, final long low) {
-        if (account.transferCount >= limits.rememberedTransfersPerAccount()) {
+        if (account.transferCount >= limits.of(Limit.REMEMBERED_TRANSFERS_PER_ACCOUNT)) {
             forget(account.oldestTransfer);
-        } else if (byId.size() >= limits.rememberedTransfers()) {
+        } else if (byId.size() >= limits.of(Limit.REMEMBERED_TRANSFERS)) {
             forget(oldest());
         }
+        return add(account, high, low);
+    }
+
+    /** Stores an id beyond the limits too, which a snapshot has after they were lowered. */
+    Transfer add(final Account account, final long high, final long low) {
         final Transfer transfer = free == null ? new Transfer() : free;
         free = transfer.nextFree;
         transfer.nextFree = null;

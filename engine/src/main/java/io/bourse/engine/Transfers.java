@@ -8,7 +8,7 @@ final class Transfers {
     private final EngineListener listener;
     private final Ledger ledger;
     private final TransferWindow window;
-    private final EngineLimits limits;
+    private final Limits limits;
     private final Rules rules;
     private final Shares shares;
     private final Long2ObjectHashMap<Withdrawal> pendingById = new Long2ObjectHashMap<>();
@@ -19,7 +19,7 @@ final class Transfers {
     ExchangeKind exchangeKind = ExchangeKind.UNDECIDED;
 
     Transfers(
-        final EngineLimits limits, final EngineListener listener, final Ledger ledger, final TransferWindow window,
+        final Limits limits, final EngineListener listener, final Ledger ledger, final TransferWindow window,
         final Rules rules, final Shares shares) {
         this.listener = listener;
         this.ledger = ledger;
@@ -86,7 +86,7 @@ final class Transfers {
         for (Account member = account.master; member != null; member = member.nextOfFamily) {
             held += member.available(assetId) + member.locked(assetId);
         }
-        if (held > Ledger.SUPPLY_MAX / limits.supplyShares()) {
+        if (held > Ledger.SUPPLY_MAX / limits.of(Limit.SUPPLY_SHARES)) {
             return RejectReason.LIMIT_REACHED;
         }
         if (isTotalFull) {
@@ -123,8 +123,9 @@ final class Transfers {
             return RejectReason.ACCOUNT_BLOCKED;
         }
         final int ofFamily = account.master.pendingWithdrawalCount;
-        if (!settleAtOnce && (ofFamily >= limits.pendingWithdrawalsPerAccount() ||
-            !shares.allows(pendingById.size(), limits.pendingWithdrawals(), ofFamily, limits.pendingWithdrawalsPerAccount()))) {
+        if (!settleAtOnce && (ofFamily >= limits.of(Limit.PENDING_WITHDRAWALS_PER_ACCOUNT) ||
+            !shares.allows(pendingById.size(), limits.of(Limit.PENDING_WITHDRAWALS), ofFamily,
+                limits.of(Limit.PENDING_WITHDRAWALS_PER_ACCOUNT)))) {
             return RejectReason.LIMIT_REACHED;
         }
         if (amount > account.available(assetId)) {

@@ -3,17 +3,17 @@ package io.bourse.engine;
 /** Triggered stops and pending orders of all instruments that are waiting to enter the market. */
 final class TriggeredStops {
     private final InstrumentTable instruments;
-    private final int activationLimit;
+    private final Limits limits;
     private int waitingCount;
     private int activationsLeft;
 
-    TriggeredStops(final InstrumentTable instruments, final int activationLimit) {
+    TriggeredStops(final InstrumentTable instruments, final Limits limits) {
         this.instruments = instruments;
-        this.activationLimit = activationLimit;
+        this.limits = limits;
     }
 
     void beginCommand() {
-        activationsLeft = activationLimit;
+        activationsLeft = limits.of(Limit.TRIGGERS_PER_COMMAND);
     }
 
     /** Queues the stops that the trades of an order have triggered. Called when its matching has finished. */
@@ -48,7 +48,10 @@ final class TriggeredStops {
         }
         final int count = instruments.count();
         for (int i = 1; i <= count && waitingCount > 0 && activationsLeft > 0; i++) {
-            activate(instruments.get(i), activations);
+            final Instrument instrument = instruments.get(i);
+            if (instrument != null) {
+                activate(instrument, activations);
+            }
         }
     }
 
@@ -60,7 +63,7 @@ final class TriggeredStops {
         final int count = instruments.count();
         for (int i = 1; i <= count; i++) {
             final Instrument instrument = instruments.get(i);
-            if (instrument.state == InstrumentState.TRADING && instrument.stops.waiting.first() != null) {
+            if (instrument != null && instrument.state == InstrumentState.TRADING && instrument.stops.waiting.first() != null) {
                 return true;
             }
         }

@@ -43,11 +43,11 @@ class CrowdedTablesTest {
         assertFalse(isOk("open-session bob 2 at=" + TimeUnit.HOURS.toNanos(23)));
         assertTrue(isOk("cancel-all bob via=1#1"));
         driver.execute("timer at=" + WEEK_NS);
-        assertEquals(ClientSessions.MAX, count(RecordKind.CLIENT_SESSION));
+        assertEquals(Limits.SESSIONS, count(RecordKind.CLIENT_SESSION));
 
         assertTrue(isOk("open-session alice 2 at=" + (WEEK_NS + TimeUnit.HOURS.toNanos(1))));
 
-        assertEquals(ClientSessions.MAX - PER_ACCOUNT + 1, count(RecordKind.CLIENT_SESSION));
+        assertEquals(Limits.SESSIONS - PER_ACCOUNT + 1, count(RecordKind.CLIENT_SESSION));
         assertTrue(isOk("cancel-all alice via=1#1"), "a session that is connected stays");
         assertTrue(isOk("cancel-all bob via=1#2"), "so does one that was used");
     }

@@ -39,6 +39,7 @@ class EngineEnumsTest {
             BalanceCause.values(), BalanceCause::code, BalanceCause::of);
         assertSameList(io.bourse.schema.WithdrawalOutcome.values(), io.bourse.schema.WithdrawalOutcome::value,
             WithdrawalOutcome.values(), WithdrawalOutcome::code, WithdrawalOutcome::of);
+        assertSameList(io.bourse.schema.Limit.values(), io.bourse.schema.Limit::value, Limit.values(), Limit::code, Limit::of);
         assertSameList(io.bourse.schema.ExchangeKind.values(), io.bourse.schema.ExchangeKind::value,
             ExchangeKind.values(), ExchangeKind::code, ExchangeKind::of);
     }

@@ -161,14 +161,15 @@ class EngineLoaderTest {
     @Test
     void shouldRefuseSettingsThatNobodyCanHaveMade() {
         refuses("the first record is kind=3", snapshot -> snapshot.records.subList(0, 3).clear());
-        refuses("format version=10", RecordKind.ENGINE, "formatVersion", 10);
+        refuses("format version=11", RecordKind.ENGINE, "formatVersion", 11);
+        refuses("limit code=1 is out of its range", RecordKind.ENGINE, "limit", -1);
         refuses("the level of rules", RecordKind.ENGINE, "ruleLevel", 8);
         refuses("the level of rules", RecordKind.ENGINE, "ruleLevel", 10);
         refuses("the kind of the exchange", RecordKind.ENGINE, "exchangeKind", 3);
         refuses("the recent ids are", RecordKind.ENGINE, "idCountOfPeriod", -1);
         refuses("the recent ids of accountId=1", RecordKind.ACCOUNT, "idPeriod", 1);
         refuses("gatewayId=9 is there twice", RecordKind.GATEWAY, "gatewayId", 9);
-        refuses("assetId=2 follows 0", RecordKind.ASSET, "assetId", 2);
+        refuses("assetId=2 follows 2", RecordKind.ASSET, "assetId", 2);
         refuses("is not an int", RecordKind.ASSET, "decimals", 1L << 32);
         refuses("fees of instrumentId=1", RecordKind.INSTRUMENT, "makerFeePpm", 1_000_001);
         refuses("fees of instrumentId=1", RecordKind.INSTRUMENT, "takerFeePpm", -1);

@@ -22,6 +22,9 @@ final class Invariants {
             OrderDetails.NONE.entryStopPriceTicks == 0 && OrderDetails.NONE.nextFree == null, "an order wrote to no details");
         long orders = 0;
         for (int id = 1; id <= engine.instrumentCount(); id++) {
+            if (engine.instrument(id) == null) {
+                continue;
+            }
             final OrderBook book = engine.instrument(id).book;
             orders += check(book, open, Side.BUY) + check(book, open, Side.SELL) +
                 check(engine.instrument(id).stops, open);

@@ -83,6 +83,10 @@ final class ScenarioDriver {
             case "asset" -> engine.markets().defineAsset(
                 header(option("as")), pack(words[1], 0), pack(words[1], 1), integer("decimals", 0));
             case "instrument" -> instrument();
+            case "remove-asset" -> engine.markets().removeAsset(header(option("as")), assetId(words[1]));
+            case "remove-instrument" -> engine.markets().removeInstrument(header(option("as")), instrumentId(words[1]));
+            case "limit" -> engine.markets().setLimit(
+                header(option("as")), code(words[1], Limit.values(), Limit::code), Integer.parseInt(words[2]));
             case "account" -> account();
             case "change" -> change();
             case "nonce" -> engine.useNonce(header(words[1]), Long.parseLong(words[2]), Long.parseLong(words[3]));

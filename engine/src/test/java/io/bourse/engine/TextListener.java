@@ -126,6 +126,16 @@ final class TextListener implements EngineListener {
     }
 
     @Override
+    public void onAssetRemoved(final Asset asset) {
+        lines.add("asset-removed " + assetNames.remove(asset.assetId()));
+    }
+
+    @Override
+    public void onInstrumentRemoved(final Instrument instrument) {
+        lines.add("instrument-removed " + instrumentNames.remove(instrument.instrumentId()));
+    }
+
+    @Override
     public void onMaxPriceChanged(final Instrument instrument) {
         lines.add("max-price " + instrumentNames.get(instrument.instrumentId()) + " " + instrument.maxPriceTicks());
     }

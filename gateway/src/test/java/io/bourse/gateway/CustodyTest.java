@@ -95,7 +95,8 @@ class CustodyTest {
         ok(operator.post("/api/v1/admin/assets/BIG/withdrawal-limit", Map.of("per_day", "900")));
         ok(operator.post("/api/v1/admin/assets/BIG/withdrawal-limit", Map.of("approval_above", "100")));
         final JsonNode limits = ok(operator.get("/api/v1/admin/withdrawal-limits")).json();
-        assertEquals("{\"asset\":\"BIG\",\"per_day\":\"900\",\"approval_above\":\"100\",\"deposit_approval_above\":null}",
+        assertEquals("{\"asset\":\"BIG\",\"per_day\":\"900\",\"approval_above\":\"100\",\"deposit_approval_above\":null," +
+            "\"transfer_step\":null}",
             limits.path(0).toString());
 
         final String small = withdraw("100", "small");

@@ -5,6 +5,7 @@ import io.bourse.client.EventCheckpoint;
 import io.bourse.client.EventHandler;
 import io.bourse.client.Instrument;
 import io.bourse.schema.AssetDefinedDecoder;
+import io.bourse.schema.AssetRemovedDecoder;
 import io.bourse.schema.AuctionIndicatedDecoder;
 import io.bourse.schema.BookDeltaDecoder;
 import io.bourse.schema.CommandResultDecoder;
@@ -12,6 +13,7 @@ import io.bourse.schema.FeeRatesChangedDecoder;
 import io.bourse.schema.GatewayLoggedOnDecoder;
 import io.bourse.schema.InstrumentChangedDecoder;
 import io.bourse.schema.InstrumentDefinedDecoder;
+import io.bourse.schema.InstrumentRemovedDecoder;
 import io.bourse.schema.InstrumentStateChangedDecoder;
 import io.bourse.schema.MarketSnapshotAssetDecoder;
 import io.bourse.schema.MarketSnapshotBeginDecoder;
@@ -46,6 +48,8 @@ final class PublicView implements EventHandler {
     /** Markets without a definition yet, which collect the trades before the initial snapshot. */
     private final Map<Integer, PublicMarket> earlyMarkets = new HashMap<>();
     private final List<Asset> newAssets = new ArrayList<>();
+    private final List<Integer> removedAssetIds = new ArrayList<>();
+    private final List<String> removedSymbols = new ArrayList<>();
     private final EventCheckpoint applied = new EventCheckpoint();
     private final MessageHeaderDecoder messageHeader = new MessageHeaderDecoder();
     private final AssetDefinedDecoder assetDefined = new AssetDefinedDecoder();
@@ -101,9 +105,11 @@ final class PublicView implements EventHandler {
 
     /** Adds the trades up to {@link #lastMissedEvent}, by instrument id. */
     void prepend(final Map<Integer, PastTrades.Past> pasts) {
-        pasts.forEach((instrumentId, past) -> {
-            market(instrumentId).prepend(past);
-            market(instrumentId).onMinute(openMinuteMs);
+        markets.forEach((instrumentId, market) -> {
+            if (pasts.containsKey(instrumentId)) {
+                market.prepend(pasts.get(instrumentId));
+                market.onMinute(openMinuteMs);
+            }
         });
         lastMissedEvent = 0;
     }
@@ -174,6 +180,8 @@ final class PublicView implements EventHandler {
     /** Marks all changes as written or obsolete. */
     void clearChanges() {
         newAssets.clear();
+        removedAssetIds.clear();
+        removedSymbols.clear();
         for (final PublicMarket market : markets.values()) {
             market.clearChanges();
         }
@@ -210,6 +218,15 @@ final class PublicView implements EventHandler {
 
     List<Asset> newAssets() {
         return newAssets;
+    }
+
+    List<Integer> removedAssetIds() {
+        return removedAssetIds;
+    }
+
+    /** Symbols of the markets that were removed. A new market may have one of them. */
+    List<String> removedSymbols() {
+        return removedSymbols;
     }
 
     /** Markets, ordered by instrument id. */
@@ -272,6 +289,7 @@ final class PublicView implements EventHandler {
                         feeRatesChanged.makerFeePpm(), feeRatesChanged.takerFeePpm()));
                 }
             }
+            case AssetRemovedDecoder.TEMPLATE_ID, InstrumentRemovedDecoder.TEMPLATE_ID -> onRemoved(buffer, offset, length);
             default -> {
                 // Events of orders, balances and accounts are private.
                 if (isInSnapshot) {
@@ -342,6 +360,21 @@ final class PublicView implements EventHandler {
             event.assetId(), PackedAscii.unpack(event.symbol().word0(), event.symbol().word1()), event.decimals());
         assets.put(asset.assetId(), asset);
         newAssets.add(asset);
+    }
+
+    private void onRemoved(final DirectBuffer buffer, final int offset, final int length) {
+        if (messageHeader.templateId() == AssetRemovedDecoder.TEMPLATE_ID) {
+            checkLength(AssetRemovedDecoder.BLOCK_LENGTH, length);
+            final Asset asset = asset(new AssetRemovedDecoder().wrapAndApplyHeader(buffer, offset, messageHeader).assetId());
+            assets.remove(asset.assetId());
+            newAssets.remove(asset);
+            removedAssetIds.add(asset.assetId());
+        } else {
+            checkLength(InstrumentRemovedDecoder.BLOCK_LENGTH, length);
+            final int id = new InstrumentRemovedDecoder().wrapAndApplyHeader(buffer, offset, messageHeader).instrumentId();
+            removedSymbols.add(market(id).symbol());
+            markets.remove(id);
+        }
     }
 
     private void onInstrument(final InstrumentDefinedDecoder event) {

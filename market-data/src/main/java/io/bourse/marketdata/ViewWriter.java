@@ -41,6 +41,12 @@ final class ViewWriter {
     /** Returns commands for all changes and marks them as written. */
     RedisBatch takeChanges(final long nowNs) {
         final RedisBatch batch = new RedisBatch();
+        view.removedAssetIds().forEach(assetId -> batch.add("HDEL", RedisKeys.ASSETS, assetId.toString()));
+        for (final String symbol : view.removedSymbols()) {
+            batch.add("HDEL", RedisKeys.INSTRUMENTS, symbol).add("HDEL", RedisKeys.TICKERS, symbol)
+                .add("DEL", RedisKeys.updateId(symbol));
+            tickerTexts.remove(symbol);
+        }
         for (final Asset asset : view.newAssets()) {
             batch.add("HSET", RedisKeys.ASSETS, Integer.toString(asset.assetId()), PublicJson.asset(asset));
         }

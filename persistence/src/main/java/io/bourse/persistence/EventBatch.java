@@ -6,6 +6,7 @@ import io.bourse.client.EventHandler;
 import io.bourse.schema.AccountChangedDecoder;
 import io.bourse.schema.AccountCreatedDecoder;
 import io.bourse.schema.AssetDefinedDecoder;
+import io.bourse.schema.AssetRemovedDecoder;
 import io.bourse.schema.AuctionIndicatedDecoder;
 import io.bourse.schema.BalanceChangedDecoder;
 import io.bourse.schema.BookDeltaDecoder;
@@ -16,6 +17,7 @@ import io.bourse.schema.FeeRatesChangedDecoder;
 import io.bourse.schema.GatewayLoggedOnDecoder;
 import io.bourse.schema.InstrumentChangedDecoder;
 import io.bourse.schema.InstrumentDefinedDecoder;
+import io.bourse.schema.InstrumentRemovedDecoder;
 import io.bourse.schema.InstrumentStateChangedDecoder;
 import io.bourse.schema.MarketSnapshotAssetDecoder;
 import io.bourse.schema.MarketSnapshotBeginDecoder;
@@ -286,6 +288,10 @@ final class EventBatch implements EventHandler {
                 references.onSessionBlocked(sessionBlocked.wrap(buffer, block, blockLength, version), timestampNs);
             case DeadManTimerSetDecoder.TEMPLATE_ID ->
                 references.onDeadManTimer(deadManTimerSet.wrap(buffer, block, blockLength, version));
+            case AssetRemovedDecoder.TEMPLATE_ID ->
+                references.onAssetRemoved(new AssetRemovedDecoder().wrap(buffer, block, blockLength, version).assetId());
+            case InstrumentRemovedDecoder.TEMPLATE_ID -> references.onInstrumentRemoved(
+                new InstrumentRemovedDecoder().wrap(buffer, block, blockLength, version).instrumentId());
             case MaxPriceChangedDecoder.TEMPLATE_ID ->
                 references.onMaxPrice(maxPriceChanged.wrap(buffer, block, blockLength, version));
             case FeeRatesChangedDecoder.TEMPLATE_ID ->

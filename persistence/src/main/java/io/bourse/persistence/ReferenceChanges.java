@@ -26,6 +26,7 @@ import io.bourse.schema.WithdrawalFinishedDecoder;
 import io.bourse.schema.WithdrawalOutcome;
 import io.bourse.schema.WithdrawalRequestedDecoder;
 import io.bourse.wire.PackedAscii;
+import org.jooq.CommonTableExpression;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
@@ -41,13 +42,16 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 import static io.bourse.persistence.jooq.Tables.ACCOUNTS;
 import static io.bourse.persistence.jooq.Tables.ASSETS;
 import static io.bourse.persistence.jooq.Tables.BLOCKED_SESSIONS;
 import static io.bourse.persistence.jooq.Tables.DEFINITION_HISTORY;
 import static io.bourse.persistence.jooq.Tables.FEE_RATES;
+import static io.bourse.persistence.jooq.Tables.IMPORTED_KLINES;
 import static io.bourse.persistence.jooq.Tables.INSTRUMENTS;
+import static io.bourse.persistence.jooq.Tables.KLINES;
 import static io.bourse.persistence.jooq.Tables.ORDER_LISTS;
 import static io.bourse.persistence.jooq.Tables.TRANSFERS;
 
@@ -98,6 +102,20 @@ final class ReferenceChanges {
             .set(INSTRUMENTS.REFERENCE_WINDOW_MS, Math.max(0, event.referenceWindowMs()))
             .set(INSTRUMENTS.CREATED_NS, timestampNs));
         addVersion(event.header(), INSTRUMENTS.INSTRUMENT_ID, event.instrumentId());
+    }
+
+    void onAssetRemoved(final int assetId) {
+        statements.add(DSL_CONTEXT.deleteFrom(ASSETS).where(ASSETS.ASSET_ID.eq(assetId)));
+    }
+
+    /** Its bars can only be imported ones. */
+    void onInstrumentRemoved(final int instrumentId) {
+        statements.add(DSL_CONTEXT
+            .with(Stream.of(FEE_RATES.INSTRUMENT_ID, KLINES.INSTRUMENT_ID, IMPORTED_KLINES.INSTRUMENT_ID)
+                .<CommonTableExpression<?>>map(key -> DSL.name("of_" + key.getTable().getName())
+                    .as(DSL.deleteFrom(key.getTable()).where(key.eq(instrumentId)).returningResult(key)))
+                .toList())
+            .delete(INSTRUMENTS).where(INSTRUMENTS.INSTRUMENT_ID.eq(instrumentId)));
     }
 
     void onInstrumentState(final InstrumentStateChangedDecoder event) {

@@ -119,8 +119,17 @@ public sealed interface Command extends Message {
     }
 
     /** Sets the limits of an asset; null keeps one. */
-    record SetLimit(int assetId, @Nullable Long perDay, @Nullable Long approvalAbove, @Nullable Long depositApprovalAbove)
-        implements Command {
+    record SetLimit(
+        int assetId, @Nullable Long perDay, @Nullable Long approvalAbove, @Nullable Long depositApprovalAbove,
+        @Nullable Long transferStep) implements Command {
+    }
+
+    /** Defines an asset in the engine, with the step of its deposits and withdrawals. The subject is its id. */
+    record DefineAsset(long symbol0, long symbol1, int decimals, long transferStep) implements Command {
+    }
+
+    /** Removes an asset that was never used, with its limits. */
+    record RemoveAsset(int assetId) implements Command {
     }
 
     /**

@@ -38,5 +38,7 @@ public enum Refusal {
     /** The reference belongs to another account. */
     OTHER_USER,
     /** Only a frozen trader without money can be erased. */
-    NOT_ERASABLE
+    NOT_ERASABLE,
+    /** The amount is no multiple of {@link Row.Limit#step}. */
+    OFF_STEP
 }

@@ -211,9 +211,21 @@ public sealed interface Row extends Message {
      * @param perDay               maximum that one user may send out in 24 hours
      * @param approvalAbove        a larger withdrawal needs two operators
      * @param depositApprovalAbove a larger deposit needs two operators
+     * @param transferStep         deposits and withdrawals are multiples of it
      */
-    record Limit(String asset, @Nullable Long perDay, @Nullable Long approvalAbove, @Nullable Long depositApprovalAbove)
-        implements Row {
+    record Limit(
+        String asset, @Nullable Long perDay, @Nullable Long approvalAbove, @Nullable Long depositApprovalAbove,
+        @Nullable Long transferStep) implements Row {
+        /** Those of an asset without a row. */
+        public static Limit none(final String asset) {
+            return new Limit(asset, null, null, null, null);
+        }
+
+        /** The step of deposits and withdrawals; at least 1. */
+        public long step() {
+            return transferStep == null ? 1 : Math.max(1, transferStep);
+        }
+
         @Override
         public List<byte[]> paths() {
             return List.of(Index.LIMIT.path(asset));

@@ -47,8 +47,8 @@ class CodecTest {
 
     @Test
     void shouldReadAMessageFromBeforeItsLastComponents() {
-        assertEquals("1a0802410102000100", HexFormat.of().formatHex(Codec.encode(new Row.Limit("A", 1L, null, 0L))));
-        assertEquals(new Row.Limit("A", 1L, null, null), Codec.decode(HexFormat.of().parseHex("1a0402410102"), Row.class));
+        assertEquals("1a0a0241010200010000", HexFormat.of().formatHex(Codec.encode(new Row.Limit("A", 1L, null, 0L, null))));
+        assertEquals(new Row.Limit("A", 1L, null, null, null), Codec.decode(HexFormat.of().parseHex("1a0402410102"), Row.class));
         assertThrows(IllegalArgumentException.class, () -> Codec.decode(HexFormat.of().parseHex("1a00"), Row.class));
         assertThrows(IllegalArgumentException.class, () -> Codec.decode(HexFormat.of().parseHex("1a020241"), Command.class));
     }

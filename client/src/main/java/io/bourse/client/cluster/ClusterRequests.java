@@ -12,6 +12,7 @@ import io.bourse.schema.DepositEncoder;
 import io.bourse.schema.DepositPlayMoneyEncoder;
 import io.bourse.schema.EndSessionEncoder;
 import io.bourse.schema.ExchangeKind;
+import io.bourse.schema.Limit;
 import io.bourse.schema.MessageHeaderEncoder;
 import io.bourse.schema.NewOrderEncoder;
 import io.bourse.schema.NewOrderListEncoder;
@@ -20,6 +21,7 @@ import io.bourse.schema.QueryAccountsEncoder;
 import io.bourse.schema.QueryAssetTotalsEncoder;
 import io.bourse.schema.QueryBalancesEncoder;
 import io.bourse.schema.QueryExchangeKindEncoder;
+import io.bourse.schema.QueryLimitEncoder;
 import io.bourse.schema.QueryOpenOrdersEncoder;
 import io.bourse.schema.QueryOrderEncoder;
 import io.bourse.schema.QueryStateHashEncoder;
@@ -347,6 +349,15 @@ public final class ClusterRequests {
                 correlationId, OPERATOR));
     }
 
+    /** Queries a limit of the engine. A leader of release 0.8 does not answer. */
+    public CompletableFuture<LimitState> limit(final Limit limit) {
+        return query(LimitState.class, QueryLimitEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
+            final QueryLimitEncoder message = new QueryLimitEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
+            header(message.header(), correlationId, OPERATOR);
+            message.which(limit);
+        });
+    }
+
     /** Queries users or custody; the module {@code accounts} encodes it. A leader of release 0.8 does not answer. */
     public CompletableFuture<AccountsReply> queryAccounts(final byte[] find) {
         final int length = QueryAccountsEncoder.BLOCK_LENGTH + QueryAccountsEncoder.findHeaderLength() + find.length;
@@ -476,6 +487,10 @@ public final class ClusterRequests {
     public record OpenOrder(
         long orderId, int instrumentId, Side side, NewOrder terms, long executedLots, long executedQuote,
         long preventedLots, long remainingLots, long timestampNs, long orderListId, boolean isPending) {
+    }
+
+    /** A limit, how much of it is in use (-1 if it has no single count), and the highest value that can be set. */
+    public record LimitState(int value, int used, int max) {
     }
 
     /** Sums over all accounts, in minor units. */

@@ -11,10 +11,13 @@ import io.bourse.schema.DefineInstrumentEncoder;
 import io.bourse.schema.ExchangeKind;
 import io.bourse.schema.FinishWithdrawalEncoder;
 import io.bourse.schema.InstrumentState;
+import io.bourse.schema.Limit;
 import io.bourse.schema.MessageHeaderEncoder;
+import io.bourse.schema.RemoveInstrumentEncoder;
 import io.bourse.schema.SetAccountSettingsEncoder;
 import io.bourse.schema.SetFeeRatesEncoder;
 import io.bourse.schema.SetInstrumentStateEncoder;
+import io.bourse.schema.SetLimitEncoder;
 import io.bourse.schema.SetReferencePriceEncoder;
 import io.bourse.schema.WithdrawalOutcome;
 
@@ -189,6 +192,25 @@ public final class OperatorRequests {
                 new SetFeeRatesEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
             requests.header(message.header(), correlationId, ClusterRequests.OPERATOR);
             message.instrumentId(instrumentId).feeTier(feeTier).makerFeePpm(makerFeePpm).takerFeePpm(takerFeePpm);
+        });
+    }
+
+    /** Removes an instrument that has never accepted an order; otherwise INVALID_STATE. */
+    public CompletableFuture<Outcome> removeInstrument(final int instrumentId) {
+        return commandSince09(RemoveInstrumentEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
+            final RemoveInstrumentEncoder message =
+                new RemoveInstrumentEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
+            requests.header(message.header(), correlationId, ClusterRequests.OPERATOR);
+            message.instrumentId(instrumentId);
+        });
+    }
+
+    /** Sets a limit of the engine. INVALID_SETTING if the value is below 1 or what is in use, or above the maximum. */
+    public CompletableFuture<Outcome> setLimit(final Limit limit, final int value) {
+        return commandSince09(SetLimitEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
+            final SetLimitEncoder message = new SetLimitEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
+            requests.header(message.header(), correlationId, ClusterRequests.OPERATOR);
+            message.which(limit).value(value);
         });
     }
 

@@ -12,6 +12,7 @@ import io.bourse.schema.AssetTotalsReplyDecoder;
 import io.bourse.schema.BalancesReplyDecoder;
 import io.bourse.schema.ExchangeKindReplyDecoder;
 import io.bourse.schema.GatewayLogonReplyDecoder;
+import io.bourse.schema.LimitReplyDecoder;
 import io.bourse.schema.MessageHeaderDecoder;
 import io.bourse.schema.OrdersReplyDecoder;
 import io.bourse.schema.Packed4Decoder;
@@ -36,7 +37,7 @@ final class ReplyAdapter {
 
     /** Whether a message is a reply; other messages contain event frames. */
     static boolean isReply(final int templateId) {
-        return templateId >= GatewayLogonReplyDecoder.TEMPLATE_ID && templateId <= AccountsReplyDecoder.TEMPLATE_ID;
+        return templateId >= GatewayLogonReplyDecoder.TEMPLATE_ID && templateId <= LimitReplyDecoder.TEMPLATE_ID;
     }
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -47,6 +48,7 @@ final class ReplyAdapter {
     private final AssetTotalsReplyDecoder assetTotalsReply = new AssetTotalsReplyDecoder();
     private final StateHashReplyDecoder stateHashReply = new StateHashReplyDecoder();
     private final ExchangeKindReplyDecoder kindReply = new ExchangeKindReplyDecoder();
+    private final LimitReplyDecoder limitReply = new LimitReplyDecoder();
     private final AccountsReplyDecoder accountsReply = new AccountsReplyDecoder();
     private final Listener listener;
 
@@ -71,6 +73,9 @@ final class ReplyAdapter {
                 listener.onAnswer(kindReply.wrapAndApplyHeader(buffer, offset, header).correlationId(), kindReply.kind());
             case AccountsReplyDecoder.TEMPLATE_ID -> listener.onAnswer(
                 accountsReply.wrapAndApplyHeader(buffer, offset, header).correlationId(), AccountsReply.of(accountsReply));
+            case LimitReplyDecoder.TEMPLATE_ID -> listener.onAnswer(
+                limitReply.wrapAndApplyHeader(buffer, offset, header).correlationId(),
+                new ClusterRequests.LimitState(limitReply.value(), limitReply.used(), limitReply.max()));
             default -> throw new IllegalArgumentException("no reply has templateId=" + templateId);
         }
     }

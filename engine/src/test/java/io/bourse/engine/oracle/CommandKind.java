@@ -50,6 +50,9 @@ public enum CommandKind {
         "maker", "taker", "range", "band", "band-mode", "window", "interruption"),
     REFERENCE_PRICE("#instrument", "price"),
     INSTRUMENT_STATE("#instrument", "#state"),
+    REMOVE_ASSET("#asset"),
+    REMOVE_INSTRUMENT("#instrument"),
+    SET_LIMIT("#limit", "#value"),
     STORAGE("#member", "#members", "?low"),
     RULES("#level");
 

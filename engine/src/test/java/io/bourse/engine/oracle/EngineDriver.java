@@ -102,6 +102,9 @@ final class EngineDriver {
             case FINISH_WITHDRAWAL -> engine.accounts().finishWithdrawal(header, it[0], (int) it[1]);
             case CREATE_ACCOUNT -> engine.accounts().createAccount(header, it[0], it[1], it[2]);
             case FEE_ASSET -> engine.accounts().setFeeAsset(header, (int) it[0]);
+            case REMOVE_ASSET -> engine.markets().removeAsset(header, (int) it[0]);
+            case REMOVE_INSTRUMENT -> engine.markets().removeInstrument(header, (int) it[0]);
+            case SET_LIMIT -> engine.markets().setLimit(header, (int) it[0], (int) it[1]);
             case REFERENCE_PRICE -> engine.markets().setReferencePrice(header, (int) it[0], it[1]);
             case CHANGE_INSTRUMENT -> engine.markets().changeInstrument(header, change(it, it[1]));
             case CHANGE_MAX_PRICE -> engine.markets().changeInstrument(header, change(it, 0), it[1]);

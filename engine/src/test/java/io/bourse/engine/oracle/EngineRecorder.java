@@ -83,6 +83,16 @@ final class EngineRecorder implements EngineListener {
     }
 
     @Override
+    public void onAssetRemoved(final Asset asset) {
+        log.add(EventKind.ASSET_REMOVED, asset.assetId());
+    }
+
+    @Override
+    public void onInstrumentRemoved(final Instrument instrument) {
+        log.add(EventKind.INSTRUMENT_REMOVED, instrument.instrumentId());
+    }
+
+    @Override
     public void onMaxPriceChanged(final Instrument instrument) {
         log.add(EventKind.MAX_PRICE, instrument.instrumentId(), instrument.maxPriceTicks());
     }

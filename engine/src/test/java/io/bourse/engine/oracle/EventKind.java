@@ -16,6 +16,8 @@ enum EventKind {
     ACCOUNT_CHANGED("account", "blocked", "group", "tier", "maxOrders", "maxNotional", "feesInQuote"),
     SESSION_BLOCKED("account", "session", "blocked"),
     DEAD_MAN_TIMER("account", "deadline"),
+    ASSET_REMOVED("asset"),
+    INSTRUMENT_REMOVED("instrument"),
     MAX_PRICE("instrument", "price"),
     FEE_RATES("instrument", "tier", "maker", "taker"),
     LIST("list", "account", "instrument", "type", "id0", "id1", "id2", "id3"),

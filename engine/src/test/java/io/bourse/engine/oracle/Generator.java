@@ -260,7 +260,11 @@ final class Generator {
                 it[1] = swarm.oneIn(2) ? 1_000_000 : swarm.basePrice + swarm.random.nextInt(2 * swarm.spread);
             }
             case CHANGE_INSTRUMENT -> fillChange(it, instrument);
-            case DEFINE_ASSET -> set(it, 'A' + swarm.random.nextInt(8), 0, swarm.random.nextInt(19));
+            case DEFINE_ASSET -> set(it, oracle.assetCount() < NaiveAccount.ASSETS_MAX / 2 ? 'A' + swarm.random.nextInt(8) : 0, 0,
+                swarm.random.nextInt(19));
+            case REMOVE_ASSET -> set(it, 1 + swarm.random.nextInt(oracle.assetCount()));
+            case REMOVE_INSTRUMENT -> set(it, swarm.pick(instrument, state.instruments.size()));
+            case SET_LIMIT -> set(it, 1 + swarm.random.nextInt(NaiveLimits.COUNT), swarm.pick(1, 2, 6, 12, 100, 380, 1_000));
             case DEFINE_INSTRUMENT -> {
                 final int base = 1 + swarm.random.nextInt(ASSETS);
                 final int quote = swarm.oneIn(10) ? base : 1 + base % ASSETS;

@@ -5,6 +5,7 @@ import io.bourse.engine.RejectReason;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** Operator commands that define assets, accounts and instruments. */
 final class NaiveDefinitions {
@@ -78,7 +79,7 @@ final class NaiveDefinitions {
         if (!NaiveText.isSymbol(command.fields(), 0) || decimals < 0 || decimals > DECIMALS_MAX) {
             return RejectReason.INVALID_DEFINITION;
         }
-        result.subject = indexOf(assets, command);
+        result.subject = indexOf(assets, state.removedAssets, command);
         if (result.subject != 0) {
             return RejectReason.DUPLICATE_SYMBOL;
         }
@@ -99,7 +100,7 @@ final class NaiveDefinitions {
         if (!NaiveText.isSymbol(it, 0)) {
             return RejectReason.INVALID_DEFINITION;
         }
-        if (it[9] < 1 || it[9] > assets.size() || it[10] < 1 || it[10] > assets.size()) {
+        if (!isAsset(it[9]) || !isAsset(it[10])) {
             return RejectReason.UNKNOWN_ASSET;
         }
         if (!isConsistent(it)) {
@@ -111,7 +112,7 @@ final class NaiveDefinitions {
         if (it[17] < 1 || it[17] > 6) {
             return RejectReason.INVALID_STATE;
         }
-        result.subject = indexOf(symbols, command);
+        result.subject = indexOf(symbols, state.removedInstruments, command);
         if (result.subject != 0) {
             return RejectReason.DUPLICATE_SYMBOL;
         }
@@ -121,10 +122,50 @@ final class NaiveDefinitions {
         symbols.add(it);
         final NaiveInstrument instrument = create(it);
         state.instruments.add(instrument);
+        if (state.hasRulesOf9()) {
+            state.unusedInstruments.add((long) instrument.id);
+        }
         result.subject = instrument.id;
         state.log.add(EventKind.INSTRUMENT, instrument.id, it[0], it[1], it[2], it[3], instrument.unit, it[4], it[5], it[6],
             it[7], it[8], it[9], it[10], it[11], it[12], it[13], it[14], it[15], it[16], it[17]);
         return null;
+    }
+
+    RejectReason removeAsset(final long id, final NaiveTransfers transfers, final NaiveResult result) {
+        if (!isAsset(id)) {
+            return RejectReason.UNKNOWN_ASSET;
+        }
+        if (transfers.deposited[(int) id].signum() > 0 ||
+            state.instruments.stream().anyMatch(it -> state.instrument(it.id) != null && (it.base == id || it.quote == id))) {
+            return RejectReason.INVALID_STATE;
+        }
+        state.removedAssets.add(id);
+        state.log.add(EventKind.ASSET_REMOVED, id);
+        result.subject = id;
+        return null;
+    }
+
+    RejectReason removeInstrument(final long id, final NaiveResult result) {
+        final NaiveInstrument removed = state.instrument(id);
+        if (removed == null) {
+            return RejectReason.UNKNOWN_INSTRUMENT;
+        }
+        if (!state.unusedInstruments.contains(id)) {
+            return RejectReason.INVALID_STATE;
+        }
+        // A new one has no deadlines.
+        final NaiveInstrument rest = create(symbols.get(removed.id - 1));
+        rest.id = removed.id;
+        rest.state = NaiveInstrument.DELISTED;
+        state.instruments.set(removed.id - 1, rest);
+        state.removedInstruments.add(id);
+        state.log.add(EventKind.INSTRUMENT_REMOVED, id);
+        result.subject = id;
+        return null;
+    }
+
+    private boolean isAsset(final long id) {
+        return id >= 1 && id <= assets.size() && !state.removedAssets.contains(id);
     }
 
     private boolean isConsistent(final long[] it) {
@@ -177,9 +218,9 @@ final class NaiveDefinitions {
     }
 
     /** Returns the one-based index of the symbol, or 0 if it is unknown. */
-    private static int indexOf(final List<long[]> symbols, final Command command) {
+    private static int indexOf(final List<long[]> symbols, final Set<Long> removed, final Command command) {
         for (int i = 0; i < symbols.size(); i++) {
-            if (symbols.get(i)[0] == command.field(0) && symbols.get(i)[1] == command.field(1)) {
+            if (symbols.get(i)[0] == command.field(0) && symbols.get(i)[1] == command.field(1) && !removed.contains(i + 1L)) {
                 return i + 1;
             }
         }

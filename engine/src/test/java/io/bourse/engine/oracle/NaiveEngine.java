@@ -156,6 +156,22 @@ final class NaiveEngine {
         }
         sessions.giveUp(budget);
         markets.doDueWork();
+        if (state.hasRulesOf9()) {
+            reclaim(state.nowNs - 7 * 86_400_000_000_000L);
+        }
+    }
+
+    /** Removes from crowded tables what was not used after a time. */
+    private void reclaim(final long untilNs) {
+        if (state.sessions.size() >= state.sessionsMax / 2) {
+            state.sessions.removeIf(it -> it.gateway == 0 && it.usedNs <= untilNs);
+        }
+        if (state.quoteSets.size() >= state.quoteSetsMax / 2) {
+            state.quoteSets.stream().filter(set -> set.usedNs <= untilNs &&
+                state.open.stream().anyMatch(order -> order.accountId == set.accountId && order.quoteSet == set.id))
+                .forEach(set -> set.usedNs = state.nowNs);
+            state.quoteSets.removeIf(set -> set.usedNs <= untilNs);
+        }
     }
 
     private NaiveAccount nextTimer() {
@@ -220,10 +236,20 @@ final class NaiveEngine {
             case DEFINE_ASSET -> definitions.asset(command, result);
             case DEFINE_INSTRUMENT -> definitions.instrument(command, result);
             case INSTRUMENT_STATE, REFERENCE_PRICE, CHANGE_INSTRUMENT, CHANGE_MAX_PRICE -> markets.execute(command, result);
+            case REMOVE_ASSET, REMOVE_INSTRUMENT, SET_LIMIT -> !state.hasRulesOf9() ? RejectReason.MALFORMED
+                : command.accountId() != 0 ? RejectReason.NOT_AUTHORISED : operate(command, result);
             case USE_NONCE -> nonces.use(command);
             case FEE_ASSET -> accounts.feeAsset(command, result);
             case TIMER -> null;
             default -> RejectReason.MALFORMED;
+        };
+    }
+
+    private RejectReason operate(final Command command, final NaiveResult result) {
+        return switch (command.kind()) {
+            case REMOVE_ASSET -> definitions.removeAsset(command.field(0), transfers, result);
+            case REMOVE_INSTRUMENT -> definitions.removeInstrument(command.field(0), result);
+            default -> NaiveLimits.set(this, sessions.gateways.size(), command.intField(0), command.intField(1));
         };
     }
 }

@@ -134,6 +134,7 @@ final class NaiveOrderCommands {
     /** Assigns the order id and reports the order as accepted. */
     void announce(final NaiveOrder order) {
         order.id = ++state.lastOrderId;
+        state.unusedInstruments.remove((long) order.instrumentId);
         order.enteredNs = state.nowNs;
         final Command it = order.command;
         state.log.add(EventKind.ACCEPTED, order.id, order.accountId, order.instrumentId, order.side, order.type,

@@ -70,7 +70,7 @@ final class NaiveQuotes {
     private boolean makeRoom(final long accountId) {
         final List<QuoteSet> own = state.quoteSets.stream().filter(it -> it.accountId == accountId).toList();
         final long ofFamily = state.quoteSets.stream().filter(it -> state.isFamily(it.accountId, accountId)).count();
-        return own.size() < SETS_MAX && state.hasFreeShare(state.quoteSets.size(), 65_536, accountId, ofFamily < 4) ||
+        return own.size() < SETS_MAX && state.hasFreeShare(state.quoteSets.size(), state.quoteSetsMax, accountId, ofFamily < 4) ||
             state.hasRulesOf9() && own.stream().filter(set -> state.nowNs - set.usedNs >= 24 * HOUR_NS &&
                 state.open.stream().noneMatch(order -> order.accountId == accountId && order.quoteSet == set.id))
                 .findFirst().map(state.quoteSets::remove).isPresent();

@@ -14,7 +14,6 @@ import java.util.stream.Stream;
 final class NaiveState {
     static final int MEMBERS_MAX = 62;
 
-    final EngineLimits limits;
     final EventLog log = new EventLog();
     final List<NaiveInstrument> instruments = new ArrayList<>();
     /** By id; 0 is the fee account. */
@@ -37,6 +36,13 @@ final class NaiveState {
     final Set<Integer> lowMembers = new TreeSet<>();
     /** Orders that have expired because they met an own order outside the price range. */
     final Set<Long> heldByOwnOrders = new TreeSet<>();
+    final Set<Long> removedAssets = new TreeSet<>();
+    final Set<Long> removedInstruments = new TreeSet<>();
+    /** Instruments that were defined by the rules of 0.9 and have accepted no order. */
+    final Set<Long> unusedInstruments = new TreeSet<>();
+    EngineLimits limits;
+    int sessionsMax = 65_536;
+    int quoteSetsMax = 65_536;
     int members;
     /** Code of the level of rules. */
     int rules = 8;
@@ -72,7 +78,7 @@ final class NaiveState {
     }
 
     NaiveInstrument instrument(final long id) {
-        return id < 1 || id > instruments.size() ? null : instruments.get((int) id - 1);
+        return id < 1 || id > instruments.size() || removedInstruments.contains(id) ? null : instruments.get((int) id - 1);
     }
 
     /** Returns null for an unknown id and for the fee account (0). */

@@ -216,12 +216,12 @@ final class NaiveTransfers {
             BalanceCause.WITHDRAWAL_SETTLED, withdrawal.id, 0);
     }
 
-    private static RejectReason reject(
+    private RejectReason reject(
         final Command command, final boolean accounts, final int asset, final int assets, final long amount) {
         final int id = idOf(command);
         return (command.field(id) | command.field(id + 1)) == 0 ? RejectReason.MALFORMED
             : !accounts ? RejectReason.UNKNOWN_ACCOUNT
-            : asset < 1 || asset > assets ? RejectReason.UNKNOWN_ASSET
+            : asset < 1 || asset > assets || state.removedAssets.contains((long) asset) ? RejectReason.UNKNOWN_ASSET
             : amount <= 0 ? RejectReason.INVALID_AMOUNT : null;
     }
 

@@ -16,7 +16,7 @@ final class OrderGenerator {
     /** Fills the fields of an order; for a replacement on the instrument and side of its original. */
     void fill(final long[] it, final NaiveState state, final NaiveOrder original) {
         final int instruments = state.instruments.size();
-        final NaiveInstrument instrument = original == null ? state.instrument(1 + random(Math.min(instruments, 3)))
+        final NaiveInstrument instrument = original == null ? state.instruments.get(random(Math.min(instruments, 3)))
             : state.instrument(original.instrumentId);
         final boolean buy = original == null ? random(2) == 0 : original.isBuy();
         final int type = swarm.weighted(swarm.typeWeights);
@@ -77,7 +77,7 @@ final class OrderGenerator {
         final int count = type == NaiveOrderLists.OTOCO ? 3 : 2;
         final long[] first = new long[Command.ORDER_FIELDS];
         fill(first, state, null);
-        final NaiveInstrument instrument = state.instrument(first[Command.INSTRUMENT]);
+        final NaiveInstrument instrument = state.instruments.get((int) first[Command.INSTRUMENT] - 1);
         final boolean buy = first[Command.SIDE] == 0 == (type == NaiveOrderLists.OCO || random(4) == 0);
         final long quantity = first[Command.QUANTITY] == 0 || random(4) == 0 ? quantity(instrument) : first[Command.QUANTITY];
         for (int i = 0; i < count; i++) {
@@ -131,7 +131,7 @@ final class OrderGenerator {
         final NaiveQuotes.QuoteSet set = state.quoteSet(owner, it[Command.QUOTE_SET]);
         it[Command.QUOTE_SESSION] = swarm.oneIn(swarm.sessionOdds) ? 1 + random(3) : 0;
         for (int quote = Command.QUOTES; quote < it.length; quote += Command.QUOTE_FIELDS) {
-            final NaiveInstrument instrument = state.instrument(1 + random(Math.min(state.instruments.size(), 3)));
+            final NaiveInstrument instrument = state.instruments.get(random(Math.min(state.instruments.size(), 3)));
             it[quote + 4] = instrument.id;
             for (int side = 0; side < 2; side++) {
                 final NaiveOrder old = set == null ? null : state.quote(set, instrument.id, side);
@@ -226,7 +226,7 @@ final class OrderGenerator {
 
     /** New limit and total of an order. */
     void amend(final long[] it, final NaiveState state, final NaiveOrder order) {
-        final NaiveInstrument instrument = order == null ? state.instrument(1) : state.instrument(order.instrumentId);
+        final NaiveInstrument instrument = order == null ? state.instruments.getFirst() : state.instrument(order.instrumentId);
         final long price = order == null ? 1 : order.price;
         final long quantity = order == null ? 1 : order.quantity;
         it[5] = random(2) == 0 ? price : near(instrument, order != null && order.isBuy(), swarm.crossing);

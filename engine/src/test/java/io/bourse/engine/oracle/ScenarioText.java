@@ -88,6 +88,9 @@ final class ScenarioText {
             case DEFINE_ASSET -> symbol(it) == null ? null : "asset " + symbol(it) + " decimals=" + it[2] + operator;
             case DEFINE_INSTRUMENT -> symbol(it) == null ? null : "instrument " + symbol(it) + " " + it[9] + " " + it[10] +
                 named(it, 2, DEFINITION_NAMES) + operator;
+            case REMOVE_ASSET -> "remove-asset " + it[0] + operator;
+            case REMOVE_INSTRUMENT -> "remove-instrument " + it[0] + operator;
+            case SET_LIMIT -> "limit " + it[0] + " " + it[1] + operator;
             case INSTRUMENT_STATE -> "state " + it[0] + " " + it[1] + operator;
         };
     }

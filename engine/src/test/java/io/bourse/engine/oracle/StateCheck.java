@@ -24,6 +24,10 @@ final class StateCheck {
             }
         }
         for (final NaiveInstrument instrument : state.instruments) {
+            if (state.instrument(instrument.id) == null) {
+                require(engine.instrument(instrument.id) == null, "a removed instrument is there", instrument.id, 0);
+                continue;
+            }
             if (instrument.state == NaiveInstrument.TRADING) {
                 checkNotCrossed(state, instrument.id);
             }
@@ -31,7 +35,11 @@ final class StateCheck {
                 engine.instrument(instrument.id).lastTradePriceTicks(), instrument.lastPrice);
         }
         for (int asset = 1; asset <= oracle.assetCount(); asset++) {
-            checkMoney(engine, oracle, asset);
+            if (state.removedAssets.contains((long) asset)) {
+                require(engine.asset(asset) == null, "a removed asset is there", asset, 0);
+            } else {
+                checkMoney(engine, oracle, asset);
+            }
         }
     }
 

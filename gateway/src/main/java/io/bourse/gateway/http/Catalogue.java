@@ -6,10 +6,12 @@ import io.bourse.client.cluster.ClusterEventListener;
 import io.bourse.marketdata.MarketDataException;
 import io.bourse.marketdata.MarketDataReader;
 import io.bourse.schema.AssetDefinedDecoder;
+import io.bourse.schema.AssetRemovedDecoder;
 import io.bourse.schema.AuctionIndicatedDecoder;
 import io.bourse.schema.FeeRatesChangedDecoder;
 import io.bourse.schema.InstrumentChangedDecoder;
 import io.bourse.schema.InstrumentDefinedDecoder;
+import io.bourse.schema.InstrumentRemovedDecoder;
 import io.bourse.schema.InstrumentStateChangedDecoder;
 import io.bourse.schema.MarketSnapshotAssetDecoder;
 import io.bourse.schema.MarketSnapshotBeginDecoder;
@@ -24,13 +26,17 @@ import org.agrona.DirectBuffer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -41,8 +47,8 @@ import java.util.stream.Collectors;
 public final class Catalogue implements ClusterEventListener {
     private static final Logger LOG = LoggerFactory.getLogger(Catalogue.class);
     private static final long REFRESH_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
-    /** Maximum wait for a market snapshot. */
-    private static final long SNAPSHOT_WAIT_MS = 2_000;
+    /** Maximum wait for a market snapshot, or for the event of a new instrument. */
+    private static final long EVENT_WAIT_MS = 2_000;
 
     private final MarketDataReader reader;
     private final Workers workers;
@@ -58,6 +64,9 @@ public final class Catalogue implements ClusterEventListener {
     private final MarketSnapshotInstrumentDecoder snapshotInstrument = new MarketSnapshotInstrumentDecoder();
     /** Done when a whole market snapshot has passed; from then on the events alone keep the catalogue complete. */
     private final CompletableFuture<Void> snapshotEnd = new CompletableFuture<>();
+    /** Ids are not used again. Redis may still have these. */
+    private final Set<Integer> removedAssetIds = new HashSet<>();
+    private final Set<Integer> removedInstrumentIds = new HashSet<>();
     private final Object refreshLock = new Object();
     private long lastRefreshNs = System.nanoTime() - REFRESH_INTERVAL_NS;
     private CompletableFuture<Void> lastRefresh = CompletableFuture.completedFuture(null);
@@ -139,8 +148,32 @@ public final class Catalogue implements ClusterEventListener {
         synchronized (this) {
             final Contents next = contents.copy();
             next.assets.putIfAbsent(asset.assetId(), asset);
-            contents = new Contents(next.assets, next.instruments, contents.eventSequence);
+            publish(next, contents.eventSequence);
         }
+    }
+
+    /** Blocks until the event of an instrument that the engine has just defined has arrived, so that its symbol can be used. */
+    public void awaitInstrument(final int instrumentId) {
+        final long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(EVENT_WAIT_MS);
+        while (System.nanoTime() - deadlineNs < 0) {
+            final Contents seen = contents;
+            if (seen.instruments.containsKey(instrumentId)) {
+                return;
+            }
+            seen.replaced.copy().completeOnTimeout(null, deadlineNs - System.nanoTime(), TimeUnit.NANOSECONDS).join();
+        }
+    }
+
+    /** Removes an asset that the engine has removed. */
+    public synchronized void removeAsset(final int assetId) {
+        removedAssetIds.add(assetId);
+        publish(contents.copy(), contents.eventSequence);
+    }
+
+    /** Removes an instrument that the engine has removed. */
+    public synchronized void removeInstrument(final int instrumentId) {
+        removedInstrumentIds.add(instrumentId);
+        publish(contents.copy(), contents.eventSequence);
     }
 
     /** Whether the catalogue has been loaded; before that all names are unknown. */
@@ -191,7 +224,7 @@ public final class Catalogue implements ClusterEventListener {
         } catch (final MarketDataException unavailable) {
             hasMissedRedis = true;
             if (wantsMarketSnapshot()) {
-                snapshotEnd.copy().completeOnTimeout(null, SNAPSHOT_WAIT_MS, TimeUnit.MILLISECONDS).join();
+                snapshotEnd.copy().completeOnTimeout(null, EVENT_WAIT_MS, TimeUnit.MILLISECONDS).join();
             }
             if (!snapshotEnd.isDone()) {
                 throw unavailable;
@@ -215,7 +248,7 @@ public final class Catalogue implements ClusterEventListener {
                     next.instruments.put(instrument.instrumentId(), instrument);
                 }
             }
-            contents = new Contents(next.assets, next.instruments, contents.eventSequence);
+            publish(next, contents.eventSequence);
             isRead |= appliedEventSequence > 0;
         }
     }
@@ -226,6 +259,11 @@ public final class Catalogue implements ClusterEventListener {
         if (isInSnapshot || templateId == MarketSnapshotBeginDecoder.TEMPLATE_ID && wantsMarketSnapshot()) {
             onSnapshot(templateId, buffer, offset);
             return;
+        }
+        if (templateId == AssetRemovedDecoder.TEMPLATE_ID) {
+            removeAsset(new AssetRemovedDecoder().wrapAndApplyHeader(buffer, offset, header).assetId());
+        } else if (templateId == InstrumentRemovedDecoder.TEMPLATE_ID) {
+            removeInstrument(new InstrumentRemovedDecoder().wrapAndApplyHeader(buffer, offset, header).instrumentId());
         }
         if (templateId != AssetDefinedDecoder.TEMPLATE_ID && templateId != InstrumentDefinedDecoder.TEMPLATE_ID &&
             templateId != InstrumentStateChangedDecoder.TEMPLATE_ID && templateId != FeeRatesChangedDecoder.TEMPLATE_ID &&
@@ -266,7 +304,7 @@ public final class Catalogue implements ClusterEventListener {
                         (id, instrument) -> instrument.withState(stateChanged.state()));
                 }
             }
-            contents = new Contents(next.assets, next.instruments, EventFrame.eventSequence(buffer, offset));
+            publish(next, EventFrame.eventSequence(buffer, offset));
         }
     }
 
@@ -285,11 +323,27 @@ public final class Catalogue implements ClusterEventListener {
             next.instruments.put(snapshotInstrument.wrapAndApplyHeader(buffer, offset, header).instrumentId(),
                 Instrument.ofSnapshot(
                 snapshotInstrument, asset(snapshotInstrument.baseAssetId()), asset(snapshotInstrument.quoteAssetId())));
-            contents = new Contents(next.assets, next.instruments, EventFrame.eventSequence(buffer, offset));
+            publish(next, EventFrame.eventSequence(buffer, offset));
         } else if (templateId == MarketSnapshotEndDecoder.TEMPLATE_ID) {
             isRead = true;
             snapshotEnd.complete(null);
         }
+    }
+
+    private void publish(final Contents next, final long eventSequence) {
+        retain(next.assets, removedAssetIds, Asset::symbol);
+        retain(next.instruments, removedInstrumentIds, Instrument::symbol);
+        final Contents former = contents;
+        contents = new Contents(next.assets, next.instruments, eventSequence);
+        former.replaced.complete(null);
+    }
+
+    /** Of two with one symbol, the older one was removed by an event that this gateway has not seen. */
+    private static <T> void retain(final Map<Integer, T> byId, final Set<Integer> removedIds, final Function<T, String> symbol) {
+        final Map<String, Integer> newest = new HashMap<>();
+        byId.forEach((id, each) -> newest.merge(symbol.apply(each), id, Math::max));
+        byId.keySet().retainAll(new HashSet<>(newest.values()));
+        byId.keySet().removeAll(removedIds);
     }
 
     private static void define(final InstrumentDefinedDecoder event, final Contents next) {
@@ -308,6 +362,7 @@ public final class Catalogue implements ClusterEventListener {
         private final Map<Integer, Instrument> instruments;
         private final Map<String, Instrument> bySymbol;
         private final long eventSequence;
+        private final CompletableFuture<Void> replaced = new CompletableFuture<>();
 
         private Contents(
             final Map<Integer, Asset> assets, final Map<Integer, Instrument> instruments, final long eventSequence) {

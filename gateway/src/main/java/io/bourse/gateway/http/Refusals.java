@@ -42,6 +42,7 @@ public final class Refusals {
             case OTHER_USER -> HttpError.conflict("IDEMPOTENCY_MISMATCH", "This reference was used for another user.");
             case NOT_ERASABLE -> HttpError.conflict("NOT_ERASABLE",
                 "Block the user first, and pay out all balances, also of sub-accounts. A sub-account is erased with its master.");
+            case OFF_STEP -> HttpError.badRequest("INVALID_AMOUNT", "The quantity must be a multiple of the transfer_step.");
             case ALREADY_KNOWN, TOO_MANY, UNKNOWN, USED, NOT_DUE, OTHER_SPELLING ->
                 HttpError.conflict("INVALID_STATE", "That is not possible in the present state: " + refusal + ".");
         };

@@ -29,9 +29,8 @@ import static io.bourse.gateway.http.HttpErrors.awaitOk;
 import static io.bourse.gateway.http.Route.Access.INSPECT;
 import static io.bourse.gateway.http.Route.Access.OPERATE;
 
-/** Routes of operators for assets, markets, totals and the state of the engine. */
+/** Routes of operators for markets, totals and the state of the engine. */
 final class AdminResource {
-    private static final int DECIMALS_MAX = 18;
     private static final int PPM_MAX = 1_000_000;
     private static final int REBATE_PPM_MAX = 100_000;
     private static final int FEE_TIER_MAX = 7;
@@ -51,8 +50,6 @@ final class AdminResource {
 
     List<Route> routes() {
         return List.of(
-            Route.post("/api/v1/admin/assets", OPERATE, this::defineAsset, Field.text("symbol"), Field.integer("decimals"))
-                .answering(AnswerSchema.of("status", "symbol", "asset_id")),
             Route.post("/api/v1/admin/markets", OPERATE, this::defineMarket, Field.text("symbol"),
                 Field.text("base"), Field.text("quote"), Field.decimal("tick_size"), Field.decimal("step_size"),
                 Field.decimal("min_quantity"), Field.decimal("max_quantity"), Field.decimal("max_price"),
@@ -61,6 +58,7 @@ final class AdminResource {
                 Field.text("price_band_mode"), Field.decimal("reference_price"), Field.integer("reference_window_ms"),
                 Field.text("state"))
                 .answering(MARKET),
+            Route.delete("/api/v1/admin/markets/{symbol}", OPERATE, this::removeMarket).answering(MARKET),
             Route.post("/api/v1/admin/markets/{symbol}/state", OPERATE, this::changeState, Field.text("state"))
                 .answering(MARKET),
             Route.post("/api/v1/admin/markets/{symbol}/rules", OPERATE, this::changeRules, Field.integer("effective_time"),
@@ -81,24 +79,12 @@ final class AdminResource {
                 "state_hash", "event_sequence", "log_position", "open_order_count", "account_count")));
     }
 
-    private HttpAnswer defineAsset(final HttpCall call) {
-        final String symbol = symbol(call.parameters(), "[A-Z0-9]{1,12}");
-        call.parameters().required("decimals");
-        final long decimals = call.parameters().number("decimals", 0);
-        if (decimals > DECIMALS_MAX) {
-            throw HttpError.badRequest("OUT_OF_RANGE", "The field decimals must be 0 to " + DECIMALS_MAX + ".");
-        }
-        final Outcome outcome = services.cluster().operator().defineAsset(symbol, (int)decimals).join();
-        final HttpAnswer answer = done(outcome, "Defined Asset", "asset_id", symbol);
-        services.catalogue().add(new Asset((int)outcome.subjectId(), symbol, (int)decimals));
-        return answer;
-    }
-
     private HttpAnswer defineMarket(final HttpCall call) {
         final Parameters parameters = call.parameters();
         final String symbol = symbol(parameters, "[A-Z0-9_]{1," + PackedAscii.SYMBOL_MAX_LENGTH + "}");
         final Asset base = services.catalogue().asset(parameters.required("base"));
         final Asset quote = services.catalogue().asset(parameters.required("quote"));
+        checkSymbol(symbol, base, quote);
         final OperatorRequests.InstrumentDefinition definition = definition(parameters, symbol, base, quote);
         final Outcome outcome = services.cluster().operator().defineInstrument(definition).join();
         if (outcome.code() == ResultCode.INVALID_DEFINITION) {
@@ -106,7 +92,32 @@ final class AdminResource {
             bounds.check(parameters.text("max_price") != null);
             bounds.checkReference(definition.band().referencePriceTicks());
         }
-        return done(outcome, "Defined Market", "market_id", symbol);
+        final HttpAnswer answer = done(outcome, "Defined Market", symbol);
+        services.catalogue().awaitInstrument((int) outcome.subjectId());
+        return answer;
+    }
+
+    /** A symbol may be any name, but one that reads as two assets must be base and quote. */
+    private void checkSymbol(final String symbol, final Asset base, final Asset quote) {
+        final String joined = symbol.replace("_", "");
+        final boolean namesAssets = services.catalogue().assets().stream().map(Asset::symbol).anyMatch(
+            first -> joined.startsWith(first) && services.catalogue().findAsset(joined.substring(first.length())).isPresent());
+        if (namesAssets && !joined.equals(base.symbol() + quote.symbol())) {
+            throw HttpError.badRequest("INVALID_DEFINITION", "The symbol contradicts base and quote: with these it would be " +
+                base.symbol() + "_" + quote.symbol() + ".");
+        }
+    }
+
+    private HttpAnswer removeMarket(final HttpCall call) {
+        final Instrument instrument = services.catalogue().instrument(call.parameters().required("symbol"));
+        final Outcome outcome = services.cluster().operator().removeInstrument(instrument.instrumentId()).join();
+        if (outcome.code() == ResultCode.INVALID_STATE) {
+            throw HttpError.conflict("INVALID_STATE",
+                "Only a market that has never accepted an order can be removed; set the state DELISTED.");
+        }
+        final HttpAnswer answer = done(outcome, "Removed Market", instrument.symbol());
+        services.catalogue().removeInstrument(instrument.instrumentId());
+        return answer;
     }
 
     private static OperatorRequests.InstrumentDefinition definition(
@@ -156,7 +167,8 @@ final class AdminResource {
         }
         if (unitsPerTickLot[1].signum() != 0) {
             throw HttpError.badRequest("INVALID_DEFINITION", "One step_size at one tick_size must be worth a whole number of " +
-                "minor units of the quote asset.");
+                "minor units of the quote asset. Take larger ones, or define that asset with more decimals: with " +
+                "chain_decimals and expected_supply it gets up to 10.");
         }
         return unitsPerTickLot[0].longValueExact();
     }
@@ -174,7 +186,7 @@ final class AdminResource {
         final Instrument instrument = services.catalogue().instrument(call.parameters().required("symbol"));
         call.was("state", instrument.state().name());
         final Outcome outcome = services.cluster().operator().setInstrumentState(instrument.instrumentId(), state).join();
-        return done(outcome, "Changed State", "market_id", instrument.symbol());
+        return done(outcome, "Changed State", instrument.symbol());
     }
 
     private HttpAnswer changeRules(final HttpCall call) {
@@ -195,7 +207,7 @@ final class AdminResource {
         final Outcome outcome = parameters.text("max_price") == null
             ? change(instrument, effectiveNs, rules) : changeWithMaxPrice(call, instrument, rules);
         final String status = effectiveNs > outcome.timestampNs() ? "Announced Rules" : "Changed Rules";
-        return done(outcome, status, "market_id", instrument.symbol());
+        return done(outcome, status, instrument.symbol());
     }
 
     private Outcome change(final Instrument instrument, final long effectiveNs, final Map<InstrumentRule, Long> rules) {
@@ -242,7 +254,7 @@ final class AdminResource {
         final Instrument instrument = services.catalogue().instrument(call.parameters().required("symbol"));
         final long priceTicks = OrderForm.price("price", call.parameters(), instrument);
         final Outcome outcome = services.cluster().operator().setReferencePrice(instrument.instrumentId(), priceTicks).join();
-        return done(outcome, "Set Reference Price", "market_id", instrument.symbol());
+        return done(outcome, "Set Reference Price", instrument.symbol());
     }
 
     private HttpAnswer setFees(final HttpCall call) {
@@ -288,12 +300,12 @@ final class AdminResource {
             "account_count", state.accountCount()));
     }
 
-    private static HttpAnswer done(final Outcome outcome, final String status, final String idName, final String symbol) {
+    private static HttpAnswer done(final Outcome outcome, final String status, final String symbol) {
         HttpErrors.requireOk(outcome.code());
-        return HttpAnswer.ok(Json.object("status", status, "symbol", symbol, idName, outcome.subjectId()));
+        return HttpAnswer.ok(Json.object("status", status, "symbol", symbol, "market_id", outcome.subjectId()));
     }
 
-    private static String symbol(final Parameters parameters, final String pattern) {
+    static String symbol(final Parameters parameters, final String pattern) {
         final String symbol = parameters.required("symbol");
         if (!symbol.matches(pattern)) {
             throw HttpError.badRequest("INVALID_DEFINITION", "The symbol must match " + pattern + ".");

@@ -67,7 +67,9 @@ public final class Api {
         routes.addAll(new QuoteResource(services).routes());
         routes.addAll(new AccountResource(services).routes());
         routes.addAll(new OrdersResource(services).routes());
+        routes.addAll(new AssetResource(services).routes());
         routes.addAll(new AdminResource(services).routes());
+        routes.addAll(new LimitResource(services).routes());
         routes.addAll(new AdminUserResource(services).routes());
         routes.addAll(new AuditResource(services).routes());
         routes.addAll(new OpenApi(List.copyOf(routes)).routes());

@@ -60,8 +60,9 @@ final class CorrectionResource {
         final Asset asset = services.catalogue().asset(call.parameters().required("asset"));
         final UUID userId = UserLookup.byId(services, UserLookup.id(call.parameters().required("id"))).userId();
         final UUID id = IdempotencyIds.of("correction", "", IdempotencyIds.plain(reference));
-        services.registry().execute(new Command.Correct(id, userId, asset.assetId(), sign * FundsResource.amount(call, asset),
-            reason, reference, call.principal().user().userId()));
+        final Command command = new Command.Correct(id, userId, asset.assetId(), sign * FundsResource.amount(call, asset),
+            reason, reference, call.principal().user().userId());
+        new AssetTerms(services, asset).credit(() -> services.registry().execute(command));
         final Row.Correction correction = services.registry().get(Row.Correction.class, Index.CORRECTION.path(id)).orElseThrow();
         ApprovalResource.auditOthers(call, List.of(correction.proposedBy()));
         return HttpAnswer.ok(text(userId, correction));
@@ -71,8 +72,11 @@ final class CorrectionResource {
         final Instant before = Instant.ofEpochMilli(Math.min(OrdersResource.id(call, "before", YEAR_9999_MS), YEAR_9999_MS));
         final int limit = call.parameters().count("limit", ROWS, ROWS_MAX);
         ReadYourWrites.awaitAll(services);
-        return HttpAnswer.ok(
-            services.overview().corrections(before, limit).stream().map(each -> text(each.getKey(), each.getValue())).toList());
+        // A proposal that has expired does not keep its asset from being removed.
+        return HttpAnswer.ok(services.overview().corrections(before, limit).stream()
+            .filter(each -> each.getValue().approved() != null ||
+                services.catalogue().findAsset(each.getValue().asset()).isPresent())
+            .map(each -> text(each.getKey(), each.getValue())).toList());
     }
 
     private Map<String, Object> text(final UUID userId, final Row.Correction it) {

@@ -92,15 +92,16 @@ final class CustodyResource {
     /** The request counts as an approval of a large deposit, and fails while it is the only one. */
     private Outcome send(final HttpCall call, final Asset asset, final Command.Pay pay) {
         final Registry registry = services.registry();
+        final AssetTerms terms = new AssetTerms(services, asset);
         final byte[] spelling = Index.SPELLING.path(Command.Pay.kind(pay.isOfFees()), asset.symbol(), pay.plain());
         final Outcome outcome = Refusals.explain(Refusal.OTHER_SPELLING, () -> HttpError.conflict("IDEMPOTENCY_MISMATCH",
             "This reference was already sent as '" + registry.get(Row.Spelling.class, spelling).orElseThrow().reference() +
                 "'. Repeat that payment in the same spelling, or give another payment another reference."),
-            () -> registry.execute(pay));
+            () -> terms.credit(() -> registry.execute(pay)));
         if (outcome.count() > 0) {
             throw HttpError.conflict("APPROVAL_NEEDED", "A deposit above " +
-                asset.amountText(WithdrawalAddressResource.limitOf(services, asset).depositApprovalAbove()) + " " +
-                asset.symbol() + " is credited when a second operator sends it with the same user, quantity and reference.");
+                terms.coins(terms.limit().depositApprovalAbove()) +
+                " is credited when a second operator sends it with the same user, quantity and reference.");
         }
         final List<UUID> operators = registry
             .list(Row.DepositApproval.class, Index.DEPOSIT_APPROVAL.path(pay.idempotencyId(), pay.amount())).stream()

@@ -75,6 +75,10 @@ final class FundsResource {
         final Transfer deposit = read("deposit", call, 0);
         final Asset asset = deposit.asset();
         final Result result = transfers.once(deposit, () -> {
+            final AssetTerms terms = new AssetTerms(services, asset);
+            if (deposit.amount() % terms.limit().step() != 0) {
+                throw terms.offStep();
+            }
             final Balance held = services.cluster().balances(deposit.accountId()).join().of(asset.assetId());
             if (deposit.amount() > PlayMoney.AMOUNT_MAX - held.available() - held.locked()) {
                 throw HttpError.of(422, "LIMIT_REACHED", "A user of a demo instance can hold at most " +
@@ -94,7 +98,8 @@ final class FundsResource {
         final Transfer withdrawal = read("withdrawal", call, 0);
         final long address = addressId == null ? 0 : WithdrawalAddressResource.id(addressId);
         final Result result = transfers.once(withdrawal, address, () -> {
-            final Outcome outcome = send(new Command.Withdraw(withdrawal.id(), call.principal().user().userId(),
+            final Outcome outcome =
+                send(withdrawal.asset(), new Command.Withdraw(withdrawal.id(), call.principal().user().userId(),
                 withdrawal.asset().assetId(), withdrawal.amount(), address, isSettled.get()));
             isSettled.set(outcome.count() == 1);
             return outcome;
@@ -114,15 +119,16 @@ final class FundsResource {
             }
             final Command command = new Command.Transfer(transfer.id(), call.principal().user().userId(), toUserId,
                 transfer.asset().assetId(), transfer.amount(), services.isDemo());
+            final AssetTerms terms = new AssetTerms(services, transfer.asset());
             try {
-                return send(command);
+                return send(transfer.asset(), command);
             } catch (final RefusedException refused) {
                 throw switch (refused.refusal()) {
                     case UNKNOWN_ADDRESS -> HttpError.notFound("UNKNOWN_ADDRESS", "Save the address " + Row.Address.OF_USER +
                         toUserId + " for this asset first: POST " + WithdrawalAddressResource.PATH +
                         ". A sub-account transfers to other users through its master.");
-                    case APPROVAL_NEEDED ->
-                        HttpError.conflict("APPROVAL_NEEDED", "This quantity needs the approval of operators: withdraw it.");
+                    case APPROVAL_NEEDED -> HttpError.conflict("APPROVAL_NEEDED", "More than " +
+                        terms.coins(terms.limit().approvalAbove()) + " needs the approval of operators: withdraw it.");
                     case null, default -> refused;
                 };
             }
@@ -132,10 +138,10 @@ final class FundsResource {
         return HttpAnswer.ok(answer);
     }
 
-    private Outcome send(final Command command) {
+    private Outcome send(final Asset asset, final Command command) {
         return Refusals.explain(Refusal.TOO_MANY, () -> HttpError.of(422, "LIMIT_REACHED", "A user can have at most " +
             Row.Target.PER_USER_MAX + " withdrawals and transfers to others that are pending or less than 24 hours old."),
-            () -> services.registry().execute(command));
+            () -> new AssetTerms(services, asset).debit(() -> services.registry().execute(command)));
     }
 
     private Transfer read(final String kind, final HttpCall call, final long toAccountId) {
@@ -192,7 +198,8 @@ final class FundsResource {
             }
             return amount;
         } catch (final NumberFormatException ex) {
-            throw HttpError.badRequest("INVALID_AMOUNT", "The quantity is invalid: " + ex.getMessage() + ".");
+            throw HttpError.badRequest("INVALID_AMOUNT", "The quantity is invalid: " + ex.getMessage() + "." +
+                (ex.getMessage().contains("large") ? " " + AssetTerms.exchangeHolding(asset) : ""));
         }
     }
 

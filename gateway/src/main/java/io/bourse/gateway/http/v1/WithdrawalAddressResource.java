@@ -35,7 +35,7 @@ final class WithdrawalAddressResource {
     private static final AnswerSchema ADDRESS = AnswerSchema.of("address_id", "asset", "address", "name", "usable");
 
     private static final AnswerSchema LIMIT =
-        AnswerSchema.of("asset").optional("per_day", "approval_above", "deposit_approval_above");
+        AnswerSchema.of("asset").optional("per_day", "approval_above", "deposit_approval_above", "transfer_step");
 
     private final Services services;
 
@@ -50,7 +50,8 @@ final class WithdrawalAddressResource {
                 .answering(ADDRESS),
             Route.delete(PATH + "/{id}", LOGIN, this::remove).answering(AnswerSchema.of("status", "address_id")),
             Route.post("/api/v1/admin/assets/{symbol}/withdrawal-limit", OPERATE, this::limit, Field.decimal("per_day"),
-                Field.decimal("approval_above"), Field.decimal("deposit_approval_above")).answering(LIMIT.and("status")),
+                Field.decimal("approval_above"), Field.decimal("deposit_approval_above"), Field.decimal("transfer_step"))
+                .answering(LIMIT.and("status")),
             Route.get("/api/v1/admin/withdrawal-limits", INSPECT, this::limits)
                 .answering(LIMIT.as(AnswerSchema.Form.LIST)));
     }
@@ -86,14 +87,16 @@ final class WithdrawalAddressResource {
     private HttpAnswer limit(final HttpCall call) {
         final Asset asset = services.catalogue().asset(call.parameters().required("symbol"));
         final Command.SetLimit changes = new Command.SetLimit(asset.assetId(), amount(call, asset, "per_day"),
-            amount(call, asset, "approval_above"), amount(call, asset, "deposit_approval_above"));
-        if (changes.perDay() == null && changes.approvalAbove() == null && changes.depositApprovalAbove() == null) {
-            throw HttpError.badRequest("MISSING_FIELD", "Give per_day, approval_above or deposit_approval_above.");
+            amount(call, asset, "approval_above"), amount(call, asset, "deposit_approval_above"),
+            amount(call, asset, "transfer_step"));
+        if (changes.perDay() == null && changes.approvalAbove() == null && changes.depositApprovalAbove() == null &&
+            changes.transferStep() == null) {
+            throw HttpError.badRequest("MISSING_FIELD", "Give per_day, approval_above, deposit_approval_above or transfer_step.");
         }
-        text(asset, limitOf(services, asset)).forEach(call::was);
+        text(asset, new AssetTerms(services, asset).limit()).forEach(call::was);
         services.registry().execute(changes);
         final Map<String, Object> answer = Json.object("status", "Set Withdrawal Limit");
-        answer.putAll(text(asset, limitOf(services, asset)));
+        answer.putAll(text(asset, new AssetTerms(services, asset).limit()));
         return HttpAnswer.ok(answer);
     }
 
@@ -108,7 +111,8 @@ final class WithdrawalAddressResource {
             "per_day", limit.perDay() == null ? null : asset.amountText(limit.perDay()),
             "approval_above", limit.approvalAbove() == null ? null : asset.amountText(limit.approvalAbove()),
             "deposit_approval_above",
-            limit.depositApprovalAbove() == null ? null : asset.amountText(limit.depositApprovalAbove()));
+            limit.depositApprovalAbove() == null ? null : asset.amountText(limit.depositApprovalAbove()),
+            "transfer_step", limit.transferStep() == null ? null : asset.amountText(limit.transferStep()));
     }
 
     /** The amount in minor units; null if the field is missing. */
@@ -122,11 +126,6 @@ final class WithdrawalAddressResource {
         } catch (final NumberFormatException ex) {
             throw HttpError.badRequest("INVALID_AMOUNT", "The " + name + " is not possible: " + ex.getMessage() + ".");
         }
-    }
-
-    static Limit limitOf(final Services services, final Asset asset) {
-        return services.registry().get(Limit.class, Index.LIMIT.path(asset.symbol()))
-            .orElse(new Limit(asset.symbol(), null, null, null));
     }
 
     /** Parses the id of an address; 404 if the text is not one. */

@@ -1,0 +1,62 @@
+package io.bourse.accounts;
+
+import io.bourse.accounts.data.Command;
+import io.bourse.accounts.data.Index;
+import io.bourse.accounts.data.Refusal;
+import io.bourse.accounts.data.Row.Correction;
+import io.bourse.accounts.data.Row.Limit;
+import io.bourse.engine.Funds;
+import io.bourse.engine.RejectReason;
+
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/** The terms on which an asset enters and leaves the exchange. They begin and end with the asset. */
+final class Assets {
+    private final Rows rows;
+    private final Owners owners;
+
+    Assets(final Rows rows, final Owners owners) {
+        this.rows = rows;
+        this.owners = owners;
+    }
+
+    void define(final Command.DefineAsset it, final Funds funds) {
+        Refused.require(it.transferStep() >= 1, RejectReason.INVALID_DEFINITION);
+        Refused.requireDone(funds.defineAsset(it.symbol0(), it.symbol1(), it.decimals()));
+        if (it.transferStep() > 1) {
+            rows.put(new Limit(owners.symbol((int) funds.result().subjectId), null, null, null, it.transferStep()));
+        }
+    }
+
+    /** A payment that waits for a second operator is a use: its amount would mean another quantity with other decimals. */
+    void remove(final Command.RemoveAsset it, final Funds funds) {
+        final String asset = owners.symbol(it.assetId());
+        Refused.require(rows.from(Index.SPELLING.path(Command.Pay.kind(false), asset), null).findAny().isEmpty() &&
+            rows.list(Correction.class, Index.CORRECTION.path()).stream().noneMatch(each -> each.asset().equals(asset)),
+            RejectReason.INVALID_STATE);
+        Refused.requireDone(funds.removeAsset(it.assetId()));
+        rows.list(Limit.class, Index.LIMIT.path(asset)).forEach(rows::remove);
+    }
+
+    void setLimit(final Command.SetLimit it) {
+        final Limit was = limit(owners.symbol(it.assetId()));
+        Refused.require(Stream.of(it.perDay(), it.approvalAbove(), it.depositApprovalAbove())
+            .allMatch(amount -> amount == null || amount >= 0) && or(it.transferStep(), 1L) >= 1, RejectReason.INVALID_AMOUNT);
+        rows.put(new Limit(was.asset(), or(it.perDay(), was.perDay()), or(it.approvalAbove(), was.approvalAbove()),
+            or(it.depositApprovalAbove(), was.depositApprovalAbove()), or(it.transferStep(), was.transferStep())));
+    }
+
+    Limit limit(final String asset) {
+        return Objects.requireNonNullElse(rows.get(Limit.class, Index.LIMIT.path(asset)), Limit.none(asset));
+    }
+
+    /** Refuses an amount that the chain or the bank of the asset cannot move. */
+    void requireStep(final String asset, final long amount) {
+        Refused.require(amount % limit(asset).step() == 0, Refusal.OFF_STEP);
+    }
+
+    private static Long or(final Long given, final Long otherwise) {
+        return given == null ? otherwise : given;
+    }
+}
