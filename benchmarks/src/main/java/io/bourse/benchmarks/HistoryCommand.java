@@ -1,11 +1,11 @@
 package io.bourse.benchmarks;
 
-import io.bourse.persistence.DatabaseExport;
-import io.bourse.persistence.GeneratedHistory;
-import io.bourse.persistence.History;
-import io.bourse.persistence.HistoryQueries;
-import io.bourse.persistence.Postgres;
-import io.bourse.persistence.StoredState;
+import io.bourse.persistence.admin.DatabaseExport;
+import io.bourse.persistence.admin.GeneratedHistory;
+import io.bourse.persistence.admin.HistoryQueries;
+import io.bourse.persistence.admin.StoredState;
+import io.bourse.persistence.database.Postgres;
+import io.bourse.persistence.query.History;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import org.agrona.IoUtil;
 import picocli.CommandLine.Command;

@@ -3,7 +3,7 @@ package io.bourse.gateway;
 import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.gateway.http.v1.Freshness;
 import io.bourse.marketdata.MarketDataReader;
-import io.bourse.persistence.History;
+import io.bourse.persistence.query.History;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Metrics;
 

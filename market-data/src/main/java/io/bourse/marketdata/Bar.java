@@ -1,6 +1,6 @@
 package io.bourse.marketdata;
 
-import io.bourse.persistence.History.KlineRow;
+import io.bourse.persistence.query.History.KlineRow;
 
 /**
  * A one-minute bar in engine time. In Redis, the fields are stored as numbers in declaration order. Sums saturate at

@@ -1,8 +1,8 @@
 package io.bourse.marketdata;
 
 import io.bourse.client.ClientOptions;
-import io.bourse.persistence.History;
-import io.bourse.persistence.Postgres;
+import io.bourse.persistence.database.Postgres;
+import io.bourse.persistence.query.History;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
 

@@ -1,6 +1,6 @@
 package io.bourse.marketdata;
 
-import io.bourse.persistence.History;
+import io.bourse.persistence.query.History;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

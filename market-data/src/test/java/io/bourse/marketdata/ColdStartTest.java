@@ -1,7 +1,7 @@
 package io.bourse.marketdata;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.bourse.persistence.History;
+import io.bourse.persistence.query.History;
 import io.bourse.schema.Side;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

@@ -1,6 +1,6 @@
 package io.bourse.marketdata;
 
-import io.bourse.persistence.History;
+import io.bourse.persistence.query.History;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;

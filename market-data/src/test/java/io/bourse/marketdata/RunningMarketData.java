@@ -1,7 +1,7 @@
 package io.bourse.marketdata;
 
 import io.bourse.client.EventSource;
-import io.bourse.persistence.History;
+import io.bourse.persistence.query.History;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.BackoffIdleStrategy;

@@ -1,7 +1,7 @@
 package io.bourse.marketdata;
 
-import io.bourse.persistence.GeneratedHistory;
-import io.bourse.persistence.History;
+import io.bourse.persistence.admin.GeneratedHistory;
+import io.bourse.persistence.query.History;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 
 import java.io.IOException;

@@ -5,6 +5,10 @@ import io.bourse.client.ClusterEventSource;
 import io.bourse.config.Principal;
 import io.bourse.config.PrincipalKey;
 import io.bourse.media.BatchingIdleStrategy;
+import io.bourse.persistence.database.Layout;
+import io.bourse.persistence.database.Migrations;
+import io.bourse.persistence.database.Postgres;
+import io.bourse.persistence.write.PersistenceAgent;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.AgentTerminationException;
@@ -19,7 +23,7 @@ import java.util.concurrent.CountDownLatch;
 /** The persistence role: writes the event stream of the cluster to PostgreSQL. */
 public final class Persistence implements AutoCloseable {
     /** Application name of the connection in PostgreSQL. */
-    static final String APPLICATION_NAME = "bourse-persistence";
+    public static final String APPLICATION_NAME = "bourse-persistence";
 
     private static final Logger LOGGER = LoggerFactory.getLogger(Persistence.class);
     private static final int EXIT_FAILED = 1;
@@ -40,7 +44,7 @@ public final class Persistence implements AutoCloseable {
         final PersistenceAgent agent = new PersistenceAgent(
             () -> Migrations.openMigrated(postgres, APPLICATION_NAME),
             ClusterEventSource.opener(aeron.aeron(), options.endpoints(), key),
-            SystemNanoClock.INSTANCE, options.batchEvents(), options.commitIntervalNs(), PersistenceAgent.LOCK_KEY);
+            SystemNanoClock.INSTANCE, options.batchEvents(), options.commitIntervalNs(), Layout.LOCK_KEY);
         runner = new AgentRunner(new BatchingIdleStrategy(PersistenceAgent.POLL_EVENTS_MAX), this::onError, null, agent);
         AgentRunner.startOnThread(runner, task -> new Thread(task, "persistence"));
     }

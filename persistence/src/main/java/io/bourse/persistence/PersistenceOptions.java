@@ -1,6 +1,8 @@
 package io.bourse.persistence;
 
 import io.bourse.client.ClientOptions;
+import io.bourse.persistence.database.Postgres;
+import io.bourse.persistence.write.PersistenceAgent;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -46,15 +48,15 @@ public final class PersistenceOptions extends ClientOptions {
         return read(new PersistenceOptions(), arguments);
     }
 
-    String postgresUrl() {
+    public String postgresUrl() {
         return postgresUrl;
     }
 
-    String postgresUser() {
+    public String postgresUser() {
         return postgresUser;
     }
 
-    Path postgresPasswordFile() {
+    public Path postgresPasswordFile() {
         return postgresPasswordFile;
     }
 

@@ -1,5 +1,4 @@
 /**
- * Stores the event stream in PostgreSQL. {@link io.bourse.persistence.PersistenceAgent} writes it; gateways read it
- * through {@link io.bourse.persistence.History} and {@link io.bourse.gateway.users.Overview}.
+ * The process that projects the event stream into PostgreSQL. Begin with {@link io.bourse.persistence.Persistence}.
  */
 package io.bourse.persistence;

@@ -1,5 +1,6 @@
 package io.bourse.persistence;
 
+import io.bourse.persistence.database.TestPostgres;
 import org.jooq.PlainSQL;
 import org.junit.jupiter.api.Test;
 

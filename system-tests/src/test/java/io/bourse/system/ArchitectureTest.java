@@ -177,6 +177,7 @@ final class ArchitectureTest {
         check(slices().matching("io.bourse.gateway.(*)..").should().beFreeOfCycles());
         check(noClasses().that().resideInAPackage("io.bourse.deploy.*").should().dependOnClassesThat()
             .resideInAPackage("io.bourse.deploy"));
+        check(slices().matching("io.bourse.persistence.(*)..").should().beFreeOfCycles());
         check(slices().matching("io.bourse.deploy.(*)..").should().beFreeOfCycles());
     }
 

@@ -42,7 +42,7 @@ final class ChaosDefectsTest {
 
     @Test
     void shouldFindAConsumerThatDropsOneEvent() throws IOException, InterruptedException {
-        plant("persistence", "io/bourse/persistence/EventBatch.java", "trades.onTrade(trade, eventSequence, timestampNs);",
+        plant("persistence", "io/bourse/persistence/write/EventBatch.java", "trades.onTrade(trade, eventSequence, timestampNs);",
             "if (trade.tradeId() == 3) { break; } trades.onTrade(trade, eventSequence, timestampNs);");
         assertFound(run("defect-dropped-event", List.of("ps"), "--faults", "1", "--kinds", "redis-flush"), "are not dense");
     }

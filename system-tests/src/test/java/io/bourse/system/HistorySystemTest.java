@@ -108,7 +108,8 @@ class HistorySystemTest {
         Await.until("new trades", PATIENCE, () -> !database.trades().isEmpty());
         exchange.command("reconcile").ok();
         user.delete("/api/v1/orders").ok();
-        Await.until("the order in the history", PATIENCE, () -> user.get("/api/v1/order?order_id=" + order).body().contains("CANCELLED"));
+        Await.until("the order in the history", PATIENCE,
+            () -> user.get("/api/v1/order?order_id=" + order).body().contains("CANCELLED"));
         assertEquals(1, database.number("select count(*) from users where user_id = '" + user.userId() + "'"));
     }
 

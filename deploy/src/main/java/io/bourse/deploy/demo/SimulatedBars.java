@@ -1,7 +1,7 @@
 package io.bourse.deploy.demo;
 
-import io.bourse.persistence.PastBars;
-import io.bourse.persistence.PastBars.Bar;
+import io.bourse.persistence.admin.PastBars;
+import io.bourse.persistence.admin.PastBars.Bar;
 
 import java.io.IOException;
 import java.nio.file.Path;

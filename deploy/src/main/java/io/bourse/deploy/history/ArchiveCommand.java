@@ -4,7 +4,7 @@ import io.bourse.deploy.config.TargetOption;
 import io.bourse.deploy.process.Progress;
 import io.bourse.deploy.process.StartupException;
 import io.bourse.deploy.servers.Stores;
-import io.bourse.persistence.Retention;
+import io.bourse.persistence.admin.Retention;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

@@ -3,7 +3,7 @@ package io.bourse.deploy.history;
 import io.bourse.deploy.config.TargetOption;
 import io.bourse.deploy.process.StartupException;
 import io.bourse.deploy.servers.Stores;
-import io.bourse.persistence.PastBars;
+import io.bourse.persistence.admin.PastBars;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

@@ -12,7 +12,7 @@ import io.bourse.marketdata.MarketDataReader;
 import io.bourse.marketdata.StoredBooks;
 import io.bourse.node.exit.NodeException;
 import io.bourse.node.recording.StateAtEvent;
-import io.bourse.persistence.StoredState;
+import io.bourse.persistence.admin.StoredState;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

@@ -3,10 +3,10 @@ package io.bourse.deploy.history;
 import io.bourse.engine.Engine;
 import io.bourse.engine.RecordKind;
 import io.bourse.marketdata.StoredBooks;
-import io.bourse.persistence.Consistency;
-import io.bourse.persistence.StoredState;
-import io.bourse.persistence.StoredState.Columns;
-import io.bourse.persistence.StoredState.Trades;
+import io.bourse.persistence.admin.StoredState;
+import io.bourse.persistence.admin.StoredState.Columns;
+import io.bourse.persistence.admin.StoredState.Trades;
+import io.bourse.persistence.query.Consistency;
 
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -3,7 +3,7 @@ package io.bourse.deploy.history;
 import io.bourse.deploy.config.TargetOption;
 import io.bourse.deploy.process.StartupException;
 import io.bourse.deploy.servers.Stores;
-import io.bourse.persistence.Postgres;
+import io.bourse.persistence.database.Postgres;
 import org.jooq.exception.DataAccessException;
 import org.jooq.impl.DSL;
 import picocli.CommandLine.Command;

@@ -3,7 +3,7 @@ package io.bourse.deploy.history;
 import io.bourse.engine.Engine;
 import io.bourse.engine.RecordKind;
 import io.bourse.engine.StateVisitor;
-import io.bourse.persistence.FirstState;
+import io.bourse.persistence.write.FirstState;
 
 import java.util.Arrays;
 

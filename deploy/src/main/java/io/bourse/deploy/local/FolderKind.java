@@ -8,9 +8,9 @@ import io.bourse.deploy.servers.PostgresServer;
 import io.bourse.deploy.servers.ServerAddresses;
 import io.bourse.deploy.servers.Servers;
 import io.bourse.gateway.http.identity.Identity;
-import io.bourse.persistence.EarlierAccounts;
-import io.bourse.persistence.Postgres;
-import io.bourse.persistence.SignUps;
+import io.bourse.persistence.database.Postgres;
+import io.bourse.persistence.database.SignUps;
+import io.bourse.persistence.query.EarlierAccounts;
 
 import java.nio.file.Files;
 import java.util.Optional;

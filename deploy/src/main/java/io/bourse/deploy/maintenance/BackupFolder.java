@@ -4,7 +4,7 @@ import io.aeron.archive.client.AeronArchive;
 import io.bourse.deploy.config.DataFolder;
 import io.bourse.node.recording.ArchiveCatalog;
 import io.bourse.node.recording.Recording;
-import io.bourse.persistence.ExportHeader;
+import io.bourse.persistence.admin.ExportHeader;
 import io.bourse.wire.EventFrame;
 
 import java.nio.file.Files;

@@ -5,7 +5,7 @@ import io.bourse.deploy.config.Secrets;
 import io.bourse.deploy.process.LogTail;
 import io.bourse.deploy.process.Processes;
 import io.bourse.deploy.process.StartupException;
-import io.bourse.persistence.Postgres;
+import io.bourse.persistence.database.Postgres;
 
 import java.io.IOException;
 import java.nio.file.Files;

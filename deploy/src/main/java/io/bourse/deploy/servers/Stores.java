@@ -9,7 +9,7 @@ import io.bourse.deploy.config.HostRole;
 import io.bourse.deploy.config.Secrets;
 import io.bourse.deploy.config.TargetOption;
 import io.bourse.deploy.process.StartupException;
-import io.bourse.persistence.Postgres;
+import io.bourse.persistence.database.Postgres;
 
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.bourse.deploy.demo;
 
-import io.bourse.persistence.PastBars.Bar;
+import io.bourse.persistence.admin.PastBars.Bar;
 import io.bourse.testing.Seeds;
 import org.junit.jupiter.api.Test;
 

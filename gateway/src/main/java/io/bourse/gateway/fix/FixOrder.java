@@ -3,7 +3,7 @@ package io.bourse.gateway.fix;
 import io.bourse.client.Instrument;
 import io.bourse.client.OrderTypes;
 import io.bourse.client.cluster.ClusterRequests.OpenOrder;
-import io.bourse.persistence.History.OrderRow;
+import io.bourse.persistence.query.History.OrderRow;
 import io.bourse.schema.OrderType;
 import io.bourse.schema.Side;
 import io.bourse.schema.TimeInForce;

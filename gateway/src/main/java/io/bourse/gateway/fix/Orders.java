@@ -4,7 +4,7 @@ import io.bourse.client.cluster.ClusterRequests.OpenOrder;
 import io.bourse.gateway.http.v1.InstrumentLookup;
 import io.bourse.gateway.http.v1.ReadYourWrites;
 import io.bourse.gateway.http.v1.Services;
-import io.bourse.persistence.History.OrderRow;
+import io.bourse.persistence.query.History.OrderRow;
 
 import java.util.LinkedHashMap;
 import java.util.Map;

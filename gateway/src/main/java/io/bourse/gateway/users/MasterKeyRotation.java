@@ -6,7 +6,7 @@ import io.bourse.accounts.data.Refusal;
 import io.bourse.accounts.data.Row;
 import io.bourse.config.FileSync;
 import io.bourse.gateway.users.SecretBox.Sealed;
-import io.bourse.persistence.SecretFile;
+import io.bourse.persistence.database.SecretFile;
 
 import java.io.IOException;
 import java.nio.file.Files;

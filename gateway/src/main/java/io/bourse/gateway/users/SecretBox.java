@@ -1,6 +1,6 @@
 package io.bourse.gateway.users;
 
-import io.bourse.persistence.SecretFile;
+import io.bourse.persistence.database.SecretFile;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -5,7 +5,7 @@ import io.bourse.accounts.data.Command;
 import io.bourse.accounts.data.Message;
 import io.bourse.accounts.data.Refusal;
 import io.bourse.accounts.data.Row;
-import io.bourse.persistence.EarlierAccounts;
+import io.bourse.persistence.query.EarlierAccounts;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

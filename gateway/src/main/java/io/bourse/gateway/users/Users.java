@@ -4,7 +4,7 @@ import io.bourse.accounts.data.Command;
 import io.bourse.accounts.data.Index;
 import io.bourse.accounts.data.Message.Page;
 import io.bourse.accounts.data.Row;
-import io.bourse.persistence.SecretFile;
+import io.bourse.persistence.database.SecretFile;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

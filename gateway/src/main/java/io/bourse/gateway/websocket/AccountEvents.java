@@ -5,7 +5,7 @@ import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.gateway.http.HttpErrors;
 import io.bourse.gateway.http.v1.ReadYourWrites;
 import io.bourse.gateway.http.v1.Services;
-import io.bourse.persistence.History.OrderListRow;
+import io.bourse.persistence.query.History.OrderListRow;
 import io.bourse.schema.BalanceChangedDecoder;
 import io.bourse.schema.CommandResultDecoder;
 import io.bourse.schema.MessageHeaderDecoder;

@@ -8,7 +8,7 @@ import io.bourse.client.cluster.NewOrder;
 import io.bourse.gateway.http.Catalogue;
 import io.bourse.gateway.http.HttpError;
 import io.bourse.gateway.http.Json;
-import io.bourse.persistence.History.OrderListRow;
+import io.bourse.persistence.query.History.OrderListRow;
 import io.bourse.schema.BalanceCause;
 import io.bourse.schema.BalanceChangedDecoder;
 import io.bourse.schema.CloseReason;

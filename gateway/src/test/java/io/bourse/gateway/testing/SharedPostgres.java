@@ -1,6 +1,7 @@
 package io.bourse.gateway.testing;
 
-import io.bourse.persistence.Schemas;
+import io.bourse.persistence.database.Migrations;
+import io.bourse.persistence.database.Postgres;
 import io.bourse.testing.FreePorts;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 
@@ -31,7 +32,7 @@ final class SharedPostgres {
     private SharedPostgres() throws IOException {
         server = EmbeddedPostgres.builder().setPort(FreePorts.tcp()).setOverrideWorkingDirectory(BINARIES.toFile())
             .setDataDirectory(folder).start();
-        Schemas.create(server.getJdbcUrl(USER, "template1"), USER);
+        Migrations.run(new Postgres(server.getJdbcUrl(USER, "template1"), USER, null));
     }
 
     static synchronized SharedPostgres instance() throws IOException {

@@ -13,7 +13,7 @@ import io.bourse.marketdata.MarketDataOptions;
 import io.bourse.node.ClusterNode;
 import io.bourse.persistence.Persistence;
 import io.bourse.persistence.PersistenceOptions;
-import io.bourse.persistence.Rebuild;
+import io.bourse.persistence.admin.Rebuild;
 import io.bourse.testing.FreePorts;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;

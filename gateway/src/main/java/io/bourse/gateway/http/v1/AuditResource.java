@@ -7,7 +7,7 @@ import io.bourse.gateway.http.HttpAnswer;
 import io.bourse.gateway.http.HttpCall;
 import io.bourse.gateway.http.Json;
 import io.bourse.gateway.http.Route;
-import io.bourse.persistence.Overview;
+import io.bourse.persistence.query.Overview;
 
 import java.util.List;
 import java.util.UUID;

@@ -17,7 +17,7 @@ import io.bourse.gateway.http.Refusals;
 import io.bourse.gateway.http.Route;
 import io.bourse.gateway.users.Registry;
 import io.bourse.gateway.users.Users;
-import io.bourse.persistence.History;
+import io.bourse.persistence.query.History;
 import io.bourse.schema.ResultCode;
 import io.bourse.schema.WithdrawalOutcome;
 

@@ -4,7 +4,7 @@ import io.bourse.accounts.data.Command;
 import io.bourse.gateway.http.Json;
 import io.bourse.gateway.http.identity.RequestSignature;
 import io.bourse.gateway.users.RefusedException;
-import io.bourse.persistence.History;
+import io.bourse.persistence.query.History;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Metrics;
 import org.slf4j.Logger;

@@ -20,7 +20,7 @@ import io.bourse.gateway.http.Route;
 import io.bourse.gateway.http.v1.IdempotentTransfers.Result;
 import io.bourse.gateway.http.v1.IdempotentTransfers.Transfer;
 import io.bourse.gateway.users.RefusedException;
-import io.bourse.persistence.History;
+import io.bourse.persistence.query.History;
 
 import java.util.List;
 import java.util.Map;

@@ -5,7 +5,7 @@ import io.bourse.client.cluster.ClusterRequests.Balance;
 import io.bourse.client.cluster.ClusterRequests.Balances;
 import io.bourse.client.cluster.Outcome;
 import io.bourse.gateway.http.HttpErrors;
-import io.bourse.persistence.History;
+import io.bourse.persistence.query.History;
 import io.bourse.schema.ResultCode;
 
 import java.util.Optional;

@@ -5,7 +5,7 @@ import io.bourse.gateway.http.HttpAnswer;
 import io.bourse.gateway.http.HttpError;
 import io.bourse.gateway.http.HttpErrors;
 import io.bourse.gateway.http.Route;
-import io.bourse.persistence.EarlierAccounts;
+import io.bourse.persistence.query.EarlierAccounts;
 import io.bourse.schema.ExchangeKind;
 import io.bourse.schema.ResultCode;
 import org.slf4j.Logger;

@@ -1,7 +1,7 @@
 package io.bourse.gateway.http.v1;
 
 import io.bourse.gateway.http.HttpError;
-import io.bourse.persistence.History;
+import io.bourse.persistence.query.History;
 
 /** Names of the bar intervals. */
 public final class KlineInterval {

@@ -9,7 +9,7 @@ import io.bourse.gateway.http.HttpError;
 import io.bourse.gateway.http.Json;
 import io.bourse.gateway.http.Parameters;
 import io.bourse.gateway.http.Route;
-import io.bourse.persistence.History;
+import io.bourse.persistence.query.History;
 
 import java.util.List;
 import java.util.Map;

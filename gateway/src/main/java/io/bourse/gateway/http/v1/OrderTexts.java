@@ -7,7 +7,7 @@ import io.bourse.client.cluster.NewOrder;
 import io.bourse.gateway.http.AnswerSchema;
 import io.bourse.gateway.http.Json;
 import io.bourse.gateway.http.identity.Principal;
-import io.bourse.persistence.History;
+import io.bourse.persistence.query.History;
 
 import java.util.Map;
 import java.util.concurrent.TimeUnit;

@@ -12,7 +12,7 @@ import io.bourse.gateway.http.HttpError;
 import io.bourse.gateway.http.HttpErrors;
 import io.bourse.gateway.http.Json;
 import io.bourse.gateway.http.Route;
-import io.bourse.persistence.History;
+import io.bourse.persistence.query.History;
 import io.bourse.schema.Side;
 
 import java.util.ArrayList;

@@ -8,9 +8,9 @@ import io.bourse.gateway.http.HttpError;
 import io.bourse.gateway.http.Json;
 import io.bourse.gateway.http.Route;
 import io.bourse.gateway.users.Users;
-import io.bourse.persistence.History;
-import io.bourse.persistence.Overview;
-import io.bourse.persistence.Overview.Person;
+import io.bourse.persistence.query.History;
+import io.bourse.persistence.query.Overview;
+import io.bourse.persistence.query.Overview.Person;
 
 import java.util.List;
 import java.util.Map;

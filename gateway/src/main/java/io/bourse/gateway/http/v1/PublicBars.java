@@ -2,8 +2,8 @@ package io.bourse.gateway.http.v1;
 
 import io.bourse.client.Instrument;
 import io.bourse.gateway.http.HttpError;
-import io.bourse.persistence.History;
-import io.bourse.persistence.History.KlineRow;
+import io.bourse.persistence.query.History;
+import io.bourse.persistence.query.History.KlineRow;
 
 import java.util.List;
 

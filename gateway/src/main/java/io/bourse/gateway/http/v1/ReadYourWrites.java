@@ -3,7 +3,7 @@ package io.bourse.gateway.http.v1;
 import io.bourse.client.cluster.ClusterRequests.OrderPage;
 import io.bourse.gateway.http.HttpError;
 import io.bourse.gateway.http.HttpErrors;
-import io.bourse.persistence.History;
+import io.bourse.persistence.query.History;
 
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;

@@ -10,9 +10,9 @@ import io.bourse.gateway.http.identity.SignUpLimit;
 import io.bourse.gateway.users.Registry;
 import io.bourse.gateway.users.Users;
 import io.bourse.marketdata.MarketDataReader;
-import io.bourse.persistence.ClientIdLocks;
-import io.bourse.persistence.History;
-import io.bourse.persistence.Overview;
+import io.bourse.persistence.query.ClientIdLocks;
+import io.bourse.persistence.query.History;
+import io.bourse.persistence.query.Overview;
 
 import java.time.Duration;
 

@@ -13,8 +13,8 @@ import io.bourse.gateway.http.v1.ReadYourWrites;
 import io.bourse.gateway.http.v1.Services;
 import io.bourse.gateway.http.v3.CompatibleApi.Endpoint;
 import io.bourse.gateway.users.Users.Scope;
-import io.bourse.persistence.FeeRates;
-import io.bourse.persistence.History;
+import io.bourse.persistence.query.FeeRates;
+import io.bourse.persistence.query.History;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;

@@ -2,11 +2,11 @@ package io.bourse.gateway.http.v3;
 
 import io.bourse.client.Instrument;
 import io.bourse.gateway.http.Json;
-import io.bourse.persistence.History;
-import io.bourse.persistence.History.BarsRequest;
-import io.bourse.persistence.History.KlineRow;
-import io.bourse.persistence.History.NewBars;
-import io.bourse.persistence.History.Progress;
+import io.bourse.persistence.query.History;
+import io.bourse.persistence.query.History.BarsRequest;
+import io.bourse.persistence.query.History.KlineRow;
+import io.bourse.persistence.query.History.NewBars;
+import io.bourse.persistence.query.History.Progress;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.bourse.client.Instrument;
 import io.bourse.gateway.http.Json;
 import io.bourse.gateway.http.v1.Services;
-import io.bourse.persistence.History;
+import io.bourse.persistence.query.History;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

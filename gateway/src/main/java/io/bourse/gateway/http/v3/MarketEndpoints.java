@@ -14,7 +14,7 @@ import io.bourse.gateway.http.v1.PublicBars;
 import io.bourse.gateway.http.v1.ReadYourWrites;
 import io.bourse.gateway.http.v1.Services;
 import io.bourse.gateway.http.v3.CompatibleApi.Endpoint;
-import io.bourse.persistence.History;
+import io.bourse.persistence.query.History;
 import io.bourse.schema.InstrumentState;
 
 import java.math.BigDecimal;

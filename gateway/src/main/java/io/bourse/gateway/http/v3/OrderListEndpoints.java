@@ -17,7 +17,7 @@ import io.bourse.gateway.http.v1.ReadYourWrites;
 import io.bourse.gateway.http.v1.Services;
 import io.bourse.gateway.http.v3.CompatibleApi.Endpoint;
 import io.bourse.gateway.users.Users.Scope;
-import io.bourse.persistence.History.OrderListRow;
+import io.bourse.persistence.query.History.OrderListRow;
 import io.bourse.schema.OrderListType;
 import io.bourse.schema.OrderStatus;
 import io.bourse.schema.OrderType;

@@ -7,8 +7,8 @@ import io.bourse.client.cluster.NewOrder;
 import io.bourse.client.cluster.Outcome;
 import io.bourse.gateway.http.Json;
 import io.bourse.gateway.http.v1.OrderForm;
-import io.bourse.persistence.History;
-import io.bourse.persistence.History.OrderRow;
+import io.bourse.persistence.query.History;
+import io.bourse.persistence.query.History.OrderRow;
 import io.bourse.schema.Pricing;
 import io.bourse.schema.Side;
 

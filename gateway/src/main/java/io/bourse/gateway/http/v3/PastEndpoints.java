@@ -7,7 +7,7 @@ import io.bourse.gateway.http.v1.ReadYourWrites;
 import io.bourse.gateway.http.v1.Services;
 import io.bourse.gateway.http.v3.CompatibleApi.Endpoint;
 import io.bourse.gateway.users.Users.Scope;
-import io.bourse.persistence.History;
+import io.bourse.persistence.query.History;
 
 import java.util.ArrayList;
 import java.util.List;

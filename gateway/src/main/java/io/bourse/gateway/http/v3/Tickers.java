@@ -5,8 +5,8 @@ import io.bourse.client.Instrument;
 import io.bourse.gateway.http.Json;
 import io.bourse.gateway.http.v1.PublicBars;
 import io.bourse.gateway.http.v1.Services;
-import io.bourse.persistence.History;
-import io.bourse.persistence.History.KlineRow;
+import io.bourse.persistence.query.History;
+import io.bourse.persistence.query.History.KlineRow;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;

@@ -1,0 +1,119 @@
+package io.bourse.persistence.admin;
+
+import io.bourse.persistence.database.KlineInterval;
+import io.bourse.persistence.database.Postgres;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.Field;
+import org.jooq.SortField;
+import org.jooq.impl.DSL;
+import org.jooq.impl.SQLDataType;
+import org.postgresql.PGConnection;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Exports orders, trades, ledger entries and bars as CSV or Parquet. Values are those of the SQL views: decimal
+ * numbers, names, and times in UTC.
+ */
+public final class Export {
+    /** The data to export. */
+    public enum Kind {
+        /** Orders, sorted by order id. */
+        ORDERS("orders_view", "symbol", "time", "order_id"),
+        /** Trades, sorted by market and trade id. */
+        TRADES("trades_view", "symbol", "time", "symbol", "trade_id"),
+        /** Ledger entries, sorted by event. Account -1 holds the assets outside the exchange. */
+        LEDGER("ledger_view", "instrument", "time", "event_sequence", "account_id"),
+        /** Bars, sorted by market and start. */
+        BARS("klines_view", "symbol", "start", "symbol", "start");
+
+        private final String view;
+        private final String market;
+        private final String time;
+        private final List<String> order;
+
+        Kind(final String view, final String market, final String time, final String... order) {
+            this.view = view;
+            this.market = market;
+            this.time = time;
+            this.order = List.of(order);
+        }
+    }
+
+    /**
+     * The rows to export.
+     *
+     * @param symbol   symbol of a market; null for all
+     * @param from     inclusive; null for no bound
+     * @param to       exclusive; null for no bound
+     * @param interval interval of bars, such as 1m
+     */
+    public record Selection(Kind kind, String symbol, Instant from, Instant to, String interval) {
+        /** Throws {@link IllegalArgumentException} for an unknown interval. */
+        public Selection {
+            if (kind == Kind.BARS) {
+                KlineInterval.of(interval);
+            }
+        }
+    }
+
+    private Export() {
+    }
+
+    /** Writes the selected rows as CSV with a header line, read in one database snapshot, and returns their number. */
+    public static long writeCsv(final Postgres postgres, final Selection selection, final OutputStream out)
+        throws IOException, SQLException {
+        try (Connection connection = postgres.openForLongWork("bourse-export");
+            Statement statement = connection.createStatement()) {
+            statement.execute("set timezone = 'UTC'");
+            return connection.unwrap(PGConnection.class).getCopyAPI()
+                .copyOut("copy (" + query(Postgres.dsl(connection), selection) + ") to stdout (format csv, header)", out);
+        }
+    }
+
+    /** Writes the selected rows as a Parquet file, read in one database snapshot, and returns their number. */
+    public static long writeParquet(final Postgres postgres, final Selection selection, final Path file)
+        throws IOException, SQLException {
+        try (Connection connection = postgres.openForLongWork("bourse-export")) {
+            connection.setAutoCommit(false);
+            return ParquetFile.write(connection, query(Postgres.dsl(connection), selection), file);
+        }
+    }
+
+    private static String query(final DSLContext dsl, final Selection selection) {
+        final Kind kind = selection.kind;
+        final Field<OffsetDateTime> time = DSL.field(DSL.name(kind.time), SQLDataType.TIMESTAMPWITHTIMEZONE);
+        final List<Condition> wanted = new ArrayList<>();
+        if (selection.symbol != null) {
+            wanted.add(text(kind.market).eq(selection.symbol));
+        }
+        if (selection.from != null) {
+            wanted.add(time.ge(selection.from.atOffset(ZoneOffset.UTC)));
+        }
+        if (selection.to != null) {
+            wanted.add(time.lt(selection.to.atOffset(ZoneOffset.UTC)));
+        }
+        if (kind == Kind.BARS) {
+            wanted.add(text("bar_interval").eq(selection.interval));
+        }
+        final List<SortField<Object>> order =
+            kind.order.stream().map(name -> DSL.field(DSL.name(name)).asc()).toList();
+        return dsl.renderInlined(
+            dsl.select(DSL.asterisk()).from(DSL.table(DSL.name(kind.view))).where(wanted).orderBy(order));
+    }
+
+    private static Field<String> text(final String name) {
+        return DSL.field(DSL.name(name), SQLDataType.VARCHAR);
+    }
+}

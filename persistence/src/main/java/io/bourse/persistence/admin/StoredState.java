@@ -1,0 +1,115 @@
+package io.bourse.persistence.admin;
+
+import io.bourse.persistence.database.Postgres;
+import io.bourse.persistence.query.Consistency;
+import org.jooq.DSLContext;
+import org.jooq.Record3;
+import org.jooq.ResultQuery;
+import org.jooq.exception.DataAccessException;
+import org.jooq.impl.DSL;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+
+import static io.bourse.persistence.jooq.Tables.ARCHIVED_TRADES;
+import static io.bourse.persistence.jooq.Tables.BALANCES;
+import static io.bourse.persistence.jooq.Tables.ORDERS;
+import static io.bourse.persistence.jooq.Tables.TRADES;
+import static io.bourse.persistence.jooq.enums.OrderStatus.NEW;
+import static io.bourse.persistence.jooq.enums.OrderStatus.PARTIALLY_FILLED;
+
+/**
+ * The data in PostgreSQL that the engine also holds, at one event, for comparison.
+ *
+ * @param consistency consistency of the tables, with the event sequence
+ * @param balances    non-zero balances; columns: account, asset, available, locked; sorted by account and asset
+ * @param openOrders  open orders; columns: order, account, instrument, price, quantity and executed lots; sorted by order
+ * @param trades      by instrument id
+ */
+public record StoredState(
+    Consistency consistency, Columns balances, Columns openOrders, Map<Integer, Trades> trades) {
+    private static final int FETCH_ROWS = 10_000;
+    private static final int PARALLEL_WORKERS = 2;
+
+    /** Number of trades of an instrument, and the id of the newest. */
+    public record Trades(long count, long lastTradeId) {
+    }
+
+    /** Rows of numbers, stored by column. */
+    public static final class Columns {
+        private long[][] columns;
+        private int rowCount;
+
+        private Columns(final int columnCount) {
+            columns = new long[columnCount][FETCH_ROWS];
+        }
+
+        /** Number of rows. */
+        public int rowCount() {
+            return rowCount;
+        }
+
+        /** Returns a value; rows and columns are numbered from 0. */
+        public long get(final int row, final int column) {
+            return columns[column][row];
+        }
+
+        /** Returns the row with this value in the first column, by which the rows must be sorted; negative if there is none. */
+        public int find(final long first) {
+            return Arrays.binarySearch(columns[0], 0, rowCount, first);
+        }
+
+        private static Columns read(final ResultQuery<?> query) throws SQLException {
+            try (ResultSet rows = query.fetchSize(FETCH_ROWS).fetchResultSet()) {
+                final Columns result = new Columns(rows.getMetaData().getColumnCount());
+                while (rows.next()) {
+                    if (result.rowCount == result.columns[0].length) {
+                        result.columns = Arrays.stream(result.columns)
+                            .map(column -> Arrays.copyOf(column, 2 * column.length)).toArray(long[][]::new);
+                    }
+                    for (int i = 0; i < result.columns.length; i++) {
+                        result.columns[i][result.rowCount] = rows.getLong(i + 1);
+                    }
+                    result.rowCount++;
+                }
+                return result;
+            }
+        }
+    }
+
+    /** Reads every table once in one database snapshot. Persistence may keep writing. */
+    public static StoredState read(final Postgres postgres) throws SQLException {
+        try (Connection connection = postgres.openForLongWork("bourse-reconcile")) {
+            Postgres.beginSnapshot(connection);
+            final DSLContext dsl = Postgres.dsl(connection);
+            dsl.setLocal(DSL.name("max_parallel_workers_per_gather"), DSL.val(PARALLEL_WORKERS)).execute();
+            final Columns balances = Columns.read(dsl
+                .select(BALANCES.ACCOUNT_ID, BALANCES.ASSET_ID, BALANCES.AVAILABLE, BALANCES.LOCKED)
+                .from(BALANCES)
+                .where(BALANCES.AVAILABLE.ne(0L).or(BALANCES.LOCKED.ne(0L)))
+                .orderBy(BALANCES.ACCOUNT_ID, BALANCES.ASSET_ID));
+            final Columns openOrders = Columns.read(dsl
+                .select(ORDERS.ORDER_ID, ORDERS.ACCOUNT_ID, ORDERS.INSTRUMENT_ID, ORDERS.PRICE_TICKS, ORDERS.QUANTITY_LOTS,
+                    ORDERS.EXECUTED_LOTS)
+                .from(ORDERS)
+                .where(ORDERS.STATUS.in(NEW, PARTIALLY_FILLED))
+                .orderBy(ORDERS.ORDER_ID));
+            final Map<Integer, Trades> trades = new HashMap<>();
+            for (final Record3<Integer, Integer, Long> row : dsl
+                .select(TRADES.INSTRUMENT_ID, DSL.count(), DSL.max(TRADES.TRADE_ID))
+                .from(TRADES).groupBy(TRADES.INSTRUMENT_ID).fetch()) {
+                trades.put(row.value1(), new Trades(row.value2(), row.value3()));
+            }
+            dsl.fetch(ARCHIVED_TRADES).forEach(month -> trades.merge(
+                month.getInstrumentId(), new Trades(month.getTradeCount(), month.getLastTradeId()),
+                (one, other) -> new Trades(one.count + other.count, Math.max(one.lastTradeId, other.lastTradeId))));
+            return new StoredState(Consistency.read(dsl), balances, openOrders, trades);
+        } catch (final DataAccessException failure) {
+            throw Postgres.plain(failure);
+        }
+    }
+}

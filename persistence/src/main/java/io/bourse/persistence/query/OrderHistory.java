@@ -1,0 +1,191 @@
+package io.bourse.persistence.query;
+
+import io.bourse.persistence.jooq.Routines;
+import io.bourse.persistence.jooq.enums.CloseReason;
+import io.bourse.persistence.jooq.tables.records.OrderListsRecord;
+import io.bourse.persistence.jooq.tables.records.OrdersRecord;
+import io.bourse.persistence.query.History.OrderListRow;
+import io.bourse.persistence.query.History.OrderRow;
+import io.bourse.persistence.query.History.OrderTerms;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.Field;
+import org.jooq.Record2;
+import org.jooq.impl.DSL;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+
+import static io.bourse.persistence.jooq.Tables.ORDERS;
+import static io.bourse.persistence.jooq.Tables.ORDER_LISTS;
+import static io.bourse.persistence.jooq.Tables.PREVENTED_MATCHES;
+import static io.bourse.persistence.jooq.Tables.TRADES;
+import static io.bourse.persistence.query.History.bounded;
+
+/** Reads orders and order lists. Calls block and fail like those of {@link History}. */
+public final class OrderHistory {
+    private static final int ORDERS_OF_LIST_MAX = 3;
+
+    private final DSLContext dsl;
+
+    /** An order with its limit and quantity before any amendment, and what the command that entered it did to it. */
+    public record Entry(
+        OrderRow order, long priceTicks, long quantityLots, long executedLots, long executedQuote, long preventedLots) {
+    }
+
+    OrderHistory(final DSLContext dsl) {
+        this.dsl = dsl;
+    }
+
+    /** Finds an order of an account by id or, if {@code orderId} is 0, the newest order with the client order id. */
+    public Optional<OrderRow> find(final long accountId, final long orderId, final String clientOrderId) {
+        if (orderId == 0 && (clientOrderId == null || clientOrderId.isEmpty() || clientOrderId.indexOf(0) >= 0)) {
+            return Optional.empty();
+        }
+        final Condition wanted = orderId != 0 ? ORDERS.ORDER_ID.eq(orderId) : ORDERS.CLIENT_ORDER_ID.eq(clientOrderId);
+        return dsl.selectFrom(ORDERS)
+            .where(wanted)
+            .and(ORDERS.ACCOUNT_ID.eq(accountId))
+            .orderBy(ORDERS.ORDER_ID.desc())
+            .limit(1)
+            .fetchOptional(OrderHistory::orderRow);
+    }
+
+    /** Reads how an order was entered. All events of a command have its timestamp. */
+    public Entry entry(final OrderRow order) {
+        final Record2<Long, Long> terms = dsl.select(DSL.coalesce(ORDERS.ENTRY_PRICE_TICKS, ORDERS.PRICE_TICKS),
+            DSL.coalesce(ORDERS.ENTRY_QUANTITY_LOTS, ORDERS.QUANTITY_LOTS))
+            .from(ORDERS).where(ORDERS.ORDER_ID.eq(order.orderId())).fetchSingle();
+        final Record2<Long, Long> executed = dsl.select(sum(TRADES.QUANTITY_LOTS), sum(TRADES.QUOTE_AMOUNT)).from(TRADES)
+            .where(TRADES.TAKER_ORDER_ID.eq(order.orderId())).and(TRADES.TIMESTAMP_NS.eq(order.timestampNs())).fetchSingle();
+        final long preventedLots = order.terms().preventedLots() == 0 ? 0 :
+            dsl.select(sum(PREVENTED_MATCHES.TAKER_PREVENTED_LOTS)).from(PREVENTED_MATCHES)
+                .where(PREVENTED_MATCHES.TAKER_ACCOUNT_ID.eq(order.accountId()))
+                .and(PREVENTED_MATCHES.INSTRUMENT_ID.eq(order.instrumentId()))
+                .and(PREVENTED_MATCHES.TAKER_ORDER_ID.eq(order.orderId()))
+                .and(PREVENTED_MATCHES.TIMESTAMP_NS.eq(order.timestampNs())).fetchSingle().value1();
+        return new Entry(order, terms.value1(), terms.value2(), executed.value1(), executed.value2(), preventedLots);
+    }
+
+    /** Whether an order was entered in place of the one with this id or, if {@code orderId} is 0, this client order id. */
+    public boolean hasReplaced(final OrderRow order, final long orderId, final String clientOrderId) {
+        return dsl.fetchExists(ORDERS,
+            orderId != 0 ? ORDERS.ORDER_ID.eq(orderId) : ORDERS.CLIENT_ORDER_ID.eq(clientOrderId),
+            ORDERS.ACCOUNT_ID.eq(order.accountId()), ORDERS.CLOSE_REASON.eq(CloseReason.REPLACED),
+            ORDERS.UPDATED_NS.eq(order.timestampNs()));
+    }
+
+    private static Field<Long> sum(final Field<Long> field) {
+        return DSL.coalesce(DSL.sum(field).cast(Long.class), 0L);
+    }
+
+    /**
+     * Returns orders of an account with ids below {@code beforeOrderId}, newest first. An {@code instrumentId} of 0
+     * selects all instruments.
+     *
+     * @param beforeOrderId {@link Long#MAX_VALUE} to start with the newest
+     * @param limit         maximum number of rows, up to {@link History#LIMIT_MAX}
+     */
+    public List<OrderRow> newest(
+        final long accountId, final int instrumentId, final long beforeOrderId, final int limit) {
+        return dsl.selectFrom(ORDERS)
+            .where(ORDERS.ACCOUNT_ID.eq(accountId))
+            .and(instrumentId == 0 ? DSL.noCondition() : ORDERS.INSTRUMENT_ID.eq(instrumentId))
+            .and(ORDERS.ORDER_ID.lt(beforeOrderId))
+            .orderBy(ORDERS.ORDER_ID.desc())
+            .limit(bounded(limit))
+            .fetch(OrderHistory::orderRow);
+    }
+
+    /**
+     * Returns orders of an account in one instrument and a time range, oldest first.
+     *
+     * @param fromOrderId  inclusive
+     * @param fromNs       time of entry, inclusive
+     * @param toNs         inclusive
+     * @param isOldest     if there are more than {@code limit}, true selects the oldest and false the newest
+     */
+    public List<OrderRow> inOrder(
+        final long accountId, final int instrumentId, final long fromOrderId, final long fromNs, final long toNs,
+        final boolean isOldest, final int limit) {
+        final long fromId = fromNs <= 0 ? fromOrderId : Math.max(fromOrderId, firstOrderId(fromNs));
+        final long behindId = toNs == Long.MAX_VALUE ? Long.MAX_VALUE : firstOrderId(toNs + 1);
+        final List<OrderRow> rows = dsl.selectFrom(ORDERS)
+            .where(ORDERS.ACCOUNT_ID.eq(accountId))
+            .and(ORDERS.INSTRUMENT_ID.eq(instrumentId))
+            .and(ORDERS.ORDER_ID.ge(fromId))
+            .and(ORDERS.ORDER_ID.lt(behindId))
+            .orderBy(isOldest ? ORDERS.ORDER_ID.asc() : ORDERS.ORDER_ID.desc())
+            .limit(bounded(limit))
+            .fetch(OrderHistory::orderRow);
+        return isOldest ? rows : rows.reversed();
+    }
+
+    /** Finds an order list of an account by id or, if {@code orderListId} is 0, the newest list with the client list id. */
+    public Optional<OrderListRow> list(final long accountId, final long orderListId, final String clientListId) {
+        return lists(ORDER_LISTS.ACCOUNT_ID.eq(accountId).and(orderListId != 0 ?
+            ORDER_LISTS.ORDER_LIST_ID.eq(orderListId) : ORDER_LISTS.CLIENT_LIST_ID.eq(clientListId)), false, 1)
+            .stream().findFirst();
+    }
+
+    /** Returns the order lists of an account with the given ids, newest first. */
+    public List<OrderListRow> lists(final long accountId, final Collection<Long> orderListIds) {
+        return lists(ORDER_LISTS.ACCOUNT_ID.eq(accountId)
+            .and(ORDER_LISTS.ORDER_LIST_ID.eq(DSL.any(orderListIds.toArray(Long[]::new)))), false, orderListIds.size());
+    }
+
+    /**
+     * Returns order lists of an account, oldest first.
+     *
+     * @param fromId   inclusive
+     * @param fromNs   time of entry, inclusive
+     * @param toNs     inclusive
+     * @param isOldest if there are more than {@code limit}, true selects the oldest and false the newest
+     * @param limit    maximum number of lists, up to {@link History#LIMIT_MAX}
+     */
+    public List<OrderListRow> lists(
+        final long accountId, final long fromId, final long fromNs, final long toNs, final boolean isOldest, final int limit) {
+        final List<OrderListRow> rows = lists(ORDER_LISTS.ACCOUNT_ID.eq(accountId)
+            .and(ORDER_LISTS.ORDER_LIST_ID.ge(fromId))
+            .and(ORDER_LISTS.TIMESTAMP_NS.between(fromNs, toNs)), isOldest, bounded(limit));
+        return isOldest ? rows : rows.reversed();
+    }
+
+    private List<OrderListRow> lists(final Condition wanted, final boolean isOldest, final int limit) {
+        final List<OrderListsRecord> lists = dsl.selectFrom(ORDER_LISTS).where(wanted)
+            .orderBy(isOldest ? ORDER_LISTS.ORDER_LIST_ID.asc() : ORDER_LISTS.ORDER_LIST_ID.desc())
+            .limit(limit)
+            .fetch();
+        // Order ids follow the id of their list; the orders were entered from last to first.
+        final Long[] orderIds = lists.stream().map(OrderListsRecord::getOrderListId)
+            .flatMap(id -> LongStream.range(id, id + ORDERS_OF_LIST_MAX).boxed()).toArray(Long[]::new);
+        final Map<Long, List<OrderRow>> orders = dsl.selectFrom(ORDERS)
+            .where(ORDERS.ORDER_ID.eq(DSL.any(orderIds)))
+            .and(ORDERS.ORDER_LIST_ID.isNotNull())
+            .orderBy(ORDERS.ORDER_ID.desc())
+            .fetch(OrderHistory::orderRow).stream().collect(Collectors.groupingBy(order -> order.terms().orderListId()));
+        return lists.stream().map(list -> new OrderListRow(list.getOrderListId(), list.getInstrumentId(),
+            list.getListType().getLiteral(), RunTrades.text(list.getClientListId()), list.getTimestampNs(),
+            orders.getOrDefault(list.getOrderListId(), List.of()))).toList();
+    }
+
+    private long firstOrderId(final long fromNs) {
+        return Routines.firstOrderId(dsl.configuration(), fromNs);
+    }
+
+    private static OrderRow orderRow(final OrdersRecord row) {
+        return new OrderRow(
+            row.getOrderId(), RunTrades.text(row.getClientOrderId()), row.getAccountId(), row.getInstrumentId(),
+            row.getSide().getLiteral(), row.getOrderType().getLiteral(), row.getTimeInForce().getLiteral(),
+            row.getPriceTicks(), row.getQuantityLots(), row.getQuoteAmount(), row.getExecutedLots(), row.getExecutedQuote(),
+            row.getStatus().getLiteral(), row.getCloseReason() == null ? null : row.getCloseReason().getLiteral(),
+            row.getTimestampNs(), row.getUpdatedNs(),
+            new OrderTerms(row.getStopPriceTicks(), row.getTrailingDeltaBasisPoints(), row.getTriggeredNs(),
+                row.getDisplayLots(), row.getExpireTimeNs(), row.getSelfTradePrevention().getLiteral(),
+                row.getPreventedLots(), row.getOrderListId() == null ? 0 : row.getOrderListId()));
+    }
+}

@@ -1,0 +1,80 @@
+package io.bourse.persistence.query;
+
+import io.bourse.persistence.jooq.Routines;
+import io.bourse.persistence.jooq.enums.OrderSide;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.Field;
+import org.jooq.Record2;
+import org.jooq.impl.DSL;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+import static io.bourse.persistence.jooq.Tables.ORDERS;
+import static io.bourse.persistence.jooq.Tables.TRADES;
+
+/** Trades of one account in one instrument, with its fees. A trade of an account with itself has two rows. */
+final class OwnTrades {
+    private final DSLContext dsl;
+
+    OwnTrades(final DSLContext dsl) {
+        this.dsl = dsl;
+    }
+
+    List<History.OwnTradeRow> rows(final History.OwnTradesQuery query, final int limit) {
+        final Ids ids = ids(query);
+        final List<History.OwnTradeRow> rows = new ArrayList<>(side(query, ids, true, limit));
+        rows.addAll(side(query, ids, false, limit));
+        final Comparator<History.OwnTradeRow> byId = Comparator.comparingLong(History.OwnTradeRow::tradeId);
+        rows.sort(query.isOldestFirst() ? byId : byId.reversed());
+        return List.copyOf(rows.subList(0, Math.min(limit, rows.size())));
+    }
+
+    /** A range of trade ids: {@code from} inclusive, {@code behind} exclusive. */
+    private record Ids(long from, long behind) {
+    }
+
+    /** Converts times to trade ids, which are indexed. The trades of an order lie between its entry and its last change. */
+    private Ids ids(final History.OwnTradesQuery query) {
+        long fromNs = query.fromNs();
+        long toNs = query.toNs();
+        if (query.orderId() != 0) {
+            final Record2<Long, Long> life = dsl.select(ORDERS.TIMESTAMP_NS, ORDERS.UPDATED_NS).from(ORDERS)
+                .where(ORDERS.ORDER_ID.eq(query.orderId())).fetchOne();
+            if (life == null) {
+                return new Ids(0, 0);
+            }
+            fromNs = Math.max(fromNs, life.value1());
+            toNs = Math.min(toNs, life.value2());
+        }
+        final long from = fromNs <= 0 ? 0 : Routines.firstTradeId(dsl.configuration(), query.instrumentId(), fromNs);
+        final long behind = toNs == Long.MAX_VALUE ? Long.MAX_VALUE :
+            Routines.firstTradeId(dsl.configuration(), query.instrumentId(), toNs + 1);
+        return new Ids(Math.max(from, query.fromTradeId()), Math.min(behind, query.beforeTradeId()));
+    }
+
+    private List<History.OwnTradeRow> side(
+        final History.OwnTradesQuery query, final Ids ids, final boolean isMaker, final int limit) {
+        final Condition account = (isMaker ? TRADES.MAKER_ACCOUNT_ID : TRADES.TAKER_ACCOUNT_ID).eq(query.accountId());
+        final Field<Long> orderId = isMaker ? TRADES.MAKER_ORDER_ID : TRADES.TAKER_ORDER_ID;
+        // Of trades only columns of the index, to allow an index-only scan.
+        return dsl
+            .select(TRADES.TRADE_ID, orderId, ORDERS.ORDER_LIST_ID, TRADES.TAKER_SIDE, TRADES.PRICE_TICKS, TRADES.QUANTITY_LOTS,
+                TRADES.QUOTE_AMOUNT, isMaker ? TRADES.MAKER_FEE : TRADES.TAKER_FEE,
+                isMaker ? TRADES.MAKER_FEE_ASSET_ID : TRADES.TAKER_FEE_ASSET_ID, TRADES.TIMESTAMP_NS)
+            .from(TRADES)
+            .leftJoin(ORDERS).on(ORDERS.ORDER_ID.eq(orderId)).and(ORDERS.ORDER_LIST_ID.isNotNull())
+            .where(account)
+            .and(query.orderId() == 0 ? DSL.noCondition() : orderId.eq(query.orderId()))
+            .and(TRADES.INSTRUMENT_ID.eq(query.instrumentId()))
+            .and(TRADES.TRADE_ID.ge(ids.from))
+            .and(TRADES.TRADE_ID.lt(ids.behind))
+            .orderBy(query.isOldestFirst() ? TRADES.TRADE_ID.asc() : TRADES.TRADE_ID.desc())
+            .limit(limit)
+            .fetch(row -> new History.OwnTradeRow(row.value1(), row.value2(), row.value3() == null ? 0 : row.value3(),
+                (row.value4() == OrderSide.BUY) != isMaker, isMaker, row.value5(), row.value6(), row.value7(), row.value8(),
+                row.value9(), row.value10()));
+    }
+}

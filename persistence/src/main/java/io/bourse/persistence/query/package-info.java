@@ -1,0 +1,4 @@
+/**
+ * What gateways read. Begin with {@link io.bourse.persistence.query.History} and {@link io.bourse.persistence.query.Overview}.
+ */
+package io.bourse.persistence.query;

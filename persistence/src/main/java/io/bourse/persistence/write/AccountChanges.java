@@ -1,0 +1,127 @@
+package io.bourse.persistence.write;
+
+import io.bourse.accounts.data.Codec;
+import io.bourse.accounts.data.Row;
+import io.bourse.persistence.database.AccountTable;
+import io.bourse.wire.RowEvents;
+import org.agrona.DirectBuffer;
+import org.jooq.BatchBindStep;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.Field;
+import org.jooq.impl.DSL;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+import static io.bourse.persistence.jooq.Tables.API_KEYS;
+import static io.bourse.persistence.jooq.Tables.AUDIT_LOG;
+import static io.bourse.persistence.jooq.Tables.USERS;
+import static io.bourse.persistence.jooq.Tables.WITHDRAWAL_ADDRESSES;
+import static io.bourse.persistence.jooq.Tables.WITHDRAWAL_TARGETS;
+
+/** The changes of users and custody in a batch. */
+final class AccountChanges {
+    private final RowEvents events = new RowEvents();
+    private final List<Change> changes = new ArrayList<>();
+
+    private record Change(Row row, boolean isRemoved) {
+    }
+
+    void onEvent(final DirectBuffer buffer, final int offset) {
+        final byte[] row = events.onEvent(buffer, offset);
+        if (row != null) {
+            onRow(Codec.decode(row, Row.class), events.isRemoved());
+        }
+    }
+
+    void onRow(final Row row, final boolean isRemoved) {
+        changes.add(new Change(row, isRemoved));
+    }
+
+    /** Whether the batch must not end here: the next one could not read the rest of the row. */
+    boolean isWithinRow() {
+        return events.isWithinRow();
+    }
+
+    void clear() {
+        events.reset();
+        changes.clear();
+    }
+
+    /** The result does not depend on where batches end, so that a rebuild finds the same rows. */
+    void write(final DSLContext dsl) {
+        if (changes.isEmpty()) {
+            return;
+        }
+        dsl.select(DSL.function(DSL.name("set_config"), String.class, DSL.val(AccountTable.WRITER), DSL.val("on"), DSL.val(true)))
+            .execute();
+        final Map<ByteBuffer, Change> newest = new HashMap<>();
+        for (final Change change : changes) {
+            newest.put(ByteBuffer.wrap(change.row.paths().getFirst()), change);
+            if (change.row instanceof final Row.Erasure erasure) {
+                write(dsl, newest.values());
+                newest.clear();
+                erase(dsl, erasure.userId());
+            }
+        }
+        write(dsl, newest.values());
+    }
+
+    private static void write(final DSLContext dsl, final Collection<Change> all) {
+        for (final AccountTable<?> table : AccountTable.ALL) {
+            final List<Change> own = all.stream().filter(change -> table.type().isInstance(change.row)).toList();
+            if (!own.isEmpty()) {
+                replace(dsl, table, own);
+            }
+        }
+    }
+
+    /** Deletes first, so that a name can pass from one user to another in any order. */
+    private static void replace(final DSLContext dsl, final AccountTable<?> table, final List<Change> own) {
+        final List<? extends Field<?>> key = table.table().getPrimaryKey().getFields();
+        final BatchBindStep delete =
+            dsl.batch(dsl.deleteFrom(table.table()).where(key.stream().map(AccountChanges::isBound).toList()));
+        final BatchBindStep insert = dsl.batch(
+            dsl.insertInto(table.table(), table.columns()).values(Collections.nCopies(table.columns().size(), null)));
+        for (final Change change : own) {
+            final Object[] values = table.values(change.row);
+            delete.bind(key.stream().map(column -> values[table.columns().indexOf(column)]).toArray());
+            if (!change.isRemoved) {
+                insert.bind(values);
+            }
+        }
+        delete.execute();
+        if (insert.size() > 0) {
+            insert.execute();
+        }
+    }
+
+    private static <T> Condition isBound(final Field<T> column) {
+        return column.eq(DSL.val(null, column));
+    }
+
+    /** What operators did stays, and so do the addresses that were paid: they are part of the books. */
+    private static void erase(final DSLContext dsl, final UUID userId) {
+        final String name =
+            dsl.select(USERS.USERNAME_KEY).from(USERS).where(USERS.USER_ID.eq(userId)).fetchOne(USERS.USERNAME_KEY);
+        dsl.update(AUDIT_LOG)
+            .set(AUDIT_LOG.ADDRESS, "").set(AUDIT_LOG.SUBJECT, userId.toString()).set(AUDIT_LOG.REQUEST, DSL.jsonbObject())
+            .where(AUDIT_LOG.USER_ID.eq(userId)
+                .or(AUDIT_LOG.USER_ID.isNull().and(AUDIT_LOG.SUBJECT.in(userId.toString(), name))))
+            .execute();
+        dsl.update(API_KEYS).set(API_KEYS.NAME, "").set(API_KEYS.ADDRESSES, new String[0])
+            .where(API_KEYS.USER_ID.eq(userId)).execute();
+        final Condition wasPaid = WITHDRAWAL_ADDRESSES.ADDRESS_ID.in(
+            DSL.select(WITHDRAWAL_TARGETS.ADDRESS_ID).from(WITHDRAWAL_TARGETS).where(WITHDRAWAL_TARGETS.USER_ID.eq(userId)));
+        dsl.update(WITHDRAWAL_ADDRESSES).set(WITHDRAWAL_ADDRESSES.NAME, "")
+            .set(WITHDRAWAL_ADDRESSES.ADDRESS, DSL.when(wasPaid, WITHDRAWAL_ADDRESSES.ADDRESS).otherwise(""))
+            .where(WITHDRAWAL_ADDRESSES.USER_ID.eq(userId)).execute();
+    }
+}

@@ -1,0 +1,4 @@
+/**
+ * Turns events into rows, exactly once. Begin with {@link io.bourse.persistence.write.PersistenceAgent}.
+ */
+package io.bourse.persistence.write;
