@@ -17,7 +17,7 @@ import java.util.function.Function;
 
 /**
  * Users who sign up, make and revoke keys, deposit and withdraw, in an asset that nobody trades. One thread acts for them and for
- * the custodian, and repeats each request until it knows the outcome, so it knows exactly what must be true (I17, I18).
+ * the custodian, and repeats each request until it knows the outcome, so it knows exactly what must be true (I18, I19).
  */
 final class ChaosCustomers implements Runnable, AutoCloseable {
     private static final String ASSET = "COIN";
@@ -67,7 +67,7 @@ final class ChaosCustomers implements Runnable, AutoCloseable {
                 Await.pause(PAUSE_NS);
             }
         } catch (final RuntimeException | AssertionError failure) {
-            violations.add("I18 the customers cannot go on: " + failure);
+            violations.add("I19 the customers cannot go on: " + failure);
         }
     }
 
@@ -80,7 +80,7 @@ final class ChaosCustomers implements Runnable, AutoCloseable {
         for (final RestClient key : revoked.stream().limit(revokedAtLastCheck)
             .skip(Math.max(0, revokedAtLastCheck - KEYS_PER_CHECK)).toList()) {
             urls.stream().filter(each -> key.at(each).get(BALANCES).isOk())
-                .forEach(each -> violations.add("I18 the revoked key " + key.apiKey() + " works at " + each));
+                .forEach(each -> violations.add("I19 the revoked key " + key.apiKey() + " works at " + each));
         }
         revokedAtLastCheck = revoked.size();
         return all();
@@ -94,21 +94,21 @@ final class ChaosCustomers implements Runnable, AutoCloseable {
                 return answer(at -> operator.at(at).get("/api/v1/admin/withdrawals")).json().isEmpty();
             });
         } catch (final AssertionError late) {
-            violations.add("I17 never paid: " + answer(at -> operator.at(at).get("/api/v1/admin/withdrawals")).body());
+            violations.add("I18 never paid: " + answer(at -> operator.at(at).get("/api/v1/admin/withdrawals")).body());
         }
         for (final Customer it : customers) {
             final JsonNode balance = answer(at -> it.key.at(at).get(BALANCES)).json().path(0);
             final String name = it.logIn.get("username");
             if (balance.path("available").asLong() != it.deposited - it.paid || balance.path("locked").asLong() != 0 ||
                 wallet.paidTo(name) != it.paid) {
-                violations.add("I17 " + name + " has deposited " + it.deposited + " and withdrawn " + it.paid + ", was paid " +
+                violations.add("I18 " + name + " has deposited " + it.deposited + " and withdrawn " + it.paid + ", was paid " +
                     wallet.paidTo(name) + ", and has " + balance);
             }
         }
         revoked.forEach(key -> answer(at -> key.at(at).get(BALANCES), 401));
         final Answer totals = answer(at -> operator.at(at).get("/api/v1/admin/totals?asset=" + ASSET));
         if (totals.json().path("accounts_total").asLong() != wallet.holding()) {
-            violations.add("I17 the wallet holds " + wallet.holding() + ", the exchange " + totals.body());
+            violations.add("I18 the wallet holds " + wallet.holding() + ", the exchange " + totals.body());
         }
         return all();
     }

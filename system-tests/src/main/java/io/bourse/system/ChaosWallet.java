@@ -84,7 +84,7 @@ final class ChaosWallet implements AutoCloseable {
                 paidByAddress.merge(event.path("address").asText(), quantity, Long::sum);
             }
         } else if (!before.equals(event)) {
-            violations.add("I17 one event id was sent for " + before + " and for " + event);
+            violations.add("I18 one event id was sent for " + before + " and for " + event);
         }
     }
 }
