@@ -170,10 +170,11 @@ final class SnapshotPublisher implements StateVisitor {
     }
 
     private void offer(final int length) {
-        idleStrategy.reset();
         while (true) {
             final long result = publication.offer(buffer, 0, length);
             if (result > 0) {
+                // Wakes the archive, which would otherwise sleep while the window is full.
+                idleStrategy.idle(1);
                 return;
             }
             if (result != Publication.BACK_PRESSURED && result != Publication.ADMIN_ACTION) {
