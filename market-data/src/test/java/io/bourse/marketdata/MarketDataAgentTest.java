@@ -185,7 +185,7 @@ class MarketDataAgentTest {
         awaitApplied();
         marketData.close();
         redis.command("FLUSHALL");
-        marketData = RunningMarketData.late(stream, redis.url());
+        marketData = RunningMarketData.late(stream, redis.url(), new Object());
         final long[] shown = new long[1];
         await("written again", () -> (shown[0] = reader.appliedEventSequence()) > 0);
         assertEquals(stream.eventSequence(), shown[0]);
@@ -396,12 +396,17 @@ class MarketDataAgentTest {
         awaitApplied();
         commands(100);
         joinAndAwaitBook();
-        try (RunningMarketData second = RunningMarketData.late(stream, redis.url())) {
+        final Object gate = new Object();
+        awaitApplied();
+        try (RunningMarketData second = RunningMarketData.late(stream, redis.url(), gate)) {
             // Continue until the second agent has started and detected the first agent's writes.
             final long busyUntilNs = System.nanoTime() + STANDBY_NS;
             while (System.nanoTime() - busyUntilNs < 0) {
-                commands(10);
-                awaitApplied();
+                // An agent that had an event before Redis would become the writer.
+                synchronized (gate) {
+                    commands(10);
+                    awaitApplied();
+                }
             }
             joinAndAwaitBook();
             final int before = replica.reconnects();

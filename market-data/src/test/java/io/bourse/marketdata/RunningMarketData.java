@@ -29,9 +29,9 @@ final class RunningMarketData implements AutoCloseable {
         this(stream, stream, redisUrl, database);
     }
 
-    /** Starts an agent that receives events late, so that another agent writes first and this one enters standby. */
-    static RunningMarketData late(final TestStream stream, final String redisUrl) {
-        return new RunningMarketData(stream, (from, handler) -> new LateFeed(stream.open(from, handler)), redisUrl, null);
+    /** Starts an agent that receives events late, and none while the monitor of {@code gate} is held. */
+    static RunningMarketData late(final TestStream stream, final String redisUrl, final Object gate) {
+        return new RunningMarketData(stream, (from, handler) -> new LateFeed(stream.open(from, handler), gate), redisUrl, null);
     }
 
     private RunningMarketData(
@@ -59,9 +59,11 @@ final class RunningMarketData implements AutoCloseable {
 
     private static final class LateFeed implements EventSource {
         private final EventSource feed;
+        private final Object gate;
         private long polledNs = System.nanoTime();
 
-        private LateFeed(final EventSource feed) {
+        private LateFeed(final EventSource feed, final Object gate) {
+            this.gate = gate;
             this.feed = feed;
         }
 
@@ -72,7 +74,9 @@ final class RunningMarketData implements AutoCloseable {
                 return 0;
             }
             polledNs = nowNs;
-            return feed.poll(limit);
+            synchronized (gate) {
+                return feed.poll(limit);
+            }
         }
 
         @Override
