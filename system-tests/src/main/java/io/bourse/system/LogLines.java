@@ -65,8 +65,11 @@ final class LogLines {
         new Expected("log recording stopped: eos=true"),
         // Clients of servers that have ended.
         new Expected("Failed to validate connection|marked as broken because of|unexpected postmaster exit|" +
-            "An I/O error occurred while sending to the backend",
-            FaultKind.POSTGRES_KILL, FaultKind.POSTGRES_PAUSE, FaultKind.KILL_EVERYTHING, FaultKind.POWER_LOSS),
+            "An I/O error occurred while sending to the backend|Connection error: Connection to \\S+ refused",
+            FaultKind.POSTGRES_KILL, FaultKind.POSTGRES_PAUSE, FaultKind.KILL_EVERYTHING, FaultKind.POWER_LOSS,
+            FaultKind.POSTGRES_FAILOVER, FaultKind.POSTGRES_RESTORE, FaultKind.POSTGRES_DROP),
+        // Clients between the drop of the database and its migration.
+        new Expected("database \"bourse\" does not exist|relation \"\\w+\" does not exist", FaultKind.POSTGRES_DROP),
         new Expected("Unable to send PING command|Command execution timeout for command: .PING", FaultKind.REDIS_KILL,
             FaultKind.REDIS_PAUSE, FaultKind.KILL_EVERYTHING, FaultKind.POWER_LOSS),
         // Processes that were paused for half a minute: messages of these processes and of their peers.

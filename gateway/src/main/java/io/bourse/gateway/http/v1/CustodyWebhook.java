@@ -1,6 +1,8 @@
 package io.bourse.gateway.http.v1;
 
 import io.bourse.accounts.data.Command;
+import io.bourse.gateway.http.HttpError;
+import io.bourse.gateway.http.HttpErrors;
 import io.bourse.gateway.http.Json;
 import io.bourse.gateway.http.identity.RequestSignature;
 import io.bourse.gateway.users.RefusedException;
@@ -100,7 +102,7 @@ public final class CustodyWebhook implements AutoCloseable {
                 begin(withdrawal);
             }
         } catch (final RuntimeException failure) {
-            onFailure("withdrawals", failure.toString());
+            onFailure("withdrawals", failure);
         } catch (final InterruptedException closed) {
             Thread.currentThread().interrupt();
         }
@@ -119,7 +121,7 @@ public final class CustodyWebhook implements AutoCloseable {
             try {
                 report(withdrawal, attempt);
             } catch (final RuntimeException failure) {
-                onFailure("withdrawal " + withdrawal.withdrawalId(), failure.toString());
+                onFailure("withdrawal " + withdrawal.withdrawalId(), failure);
             } finally {
                 calls.release();
             }
@@ -177,12 +179,26 @@ public final class CustodyWebhook implements AutoCloseable {
         LOG.info("the wallet service at {} has received all withdrawals", address);
     }
 
-    private synchronized void onFailure(final String subject, final String reason) {
+    /** An outage of the cluster or of PostgreSQL has warnings of its own, and is no fault of the wallet service. */
+    private void onFailure(final String subject, final RuntimeException failure) {
+        final HttpError error = HttpErrors.of(failure);
+        if (error.status() != 503) {
+            onFailure(subject, failure.toString());
+        } else if (isNew(error.code())) {
+            LOG.info("reports to the wallet service wait: {}", error.code());
+        }
+    }
+
+    private void onFailure(final String subject, final String reason) {
+        if (isNew(reason)) {
+            LOG.warn("{} cannot be reported to the wallet service at {}, and will be sent again: {}", subject, address, reason);
+        }
+    }
+
+    private synchronized boolean isNew(final String reason) {
         if (reasons.size() >= REASONS_MAX) {
             reasons.clear();
         }
-        if (reasons.add(reason) && !executor.isShutdown()) {
-            LOG.warn("{} cannot be reported to the wallet service at {}, and will be sent again: {}", subject, address, reason);
-        }
+        return reasons.add(reason) && !executor.isShutdown();
     }
 }
