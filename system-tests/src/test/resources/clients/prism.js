@@ -148,6 +148,9 @@ const tests = {
     await api['POST /api/v1/admin/markets/{symbol}/reference-price']({ symbol: 'ETH_USDT', price: '3300' }, operator);
     assert.equal((await api['GET /api/v1/admin/totals']({ asset: 'USDC' }, operator)).is_balanced, true);
     await api['GET /api/v1/admin/state']({}, operator);
+    await api['GET /api/v1/assets/{symbol}']({ symbol: 'SOL' });
+    const [{ name, value }] = await api['GET /api/v1/admin/limits']({}, operator);
+    await api['POST /api/v1/admin/limits/{name}']({ name, value }, operator);
     await api['GET /api/v1/admin/withdrawals']({}, operator);
     await api['GET /api/v1/admin/withdrawal-pause']({}, operator);
     await api['DELETE /api/v1/admin/withdrawal-pause']({}, operator);
@@ -162,6 +165,7 @@ await run(tests, Object.keys(plain), [
   [/POST .*second-factor/, 'needs an authenticator app'],
   [/(POST|DELETE) .*passkeys/, 'needs an authenticator'],
   [/withdraw$|withdrawals.{id}|approvals.{id}/, 'an address may be used after a day'],
-  [/admin.(assets|markets)$/, 'the tests of other clients know all markets'],
+  [/admin.(assets|markets)(.{symbol})?$/, 'the tests of other clients know all markets'],
+  [/users.{id}.erase/, 'needs a user without money'],
   [/users.{id}.fees/, 'needs fees that the exchange has earned'],
 ]);

@@ -10,7 +10,6 @@ import io.aeron.cluster.codecs.SessionCloseEventDecoder;
 import io.aeron.cluster.codecs.SessionMessageHeaderDecoder;
 import io.aeron.cluster.codecs.SessionOpenEventDecoder;
 import io.aeron.cluster.codecs.TimerEventDecoder;
-import io.bourse.accounts.Accounts;
 import io.bourse.engine.Engine;
 import io.bourse.engine.EngineLimits;
 import io.bourse.engine.RuleLevel;
@@ -21,6 +20,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Replays a log through the engine without a cluster, as {@link ExchangeService} does within one. It is used to check whether
@@ -144,9 +144,9 @@ public final class LogReplay implements StateAuditListener {
         return engine;
     }
 
-    /** Users and custody in their state after the log so far; read-only. */
-    public Accounts accounts() {
-        return ingress.accounts();
+    /** Visits the encoded rows of users and custody in their state after the log so far; read-only. */
+    public void forEachRow(final Consumer<byte[]> visitor) {
+        ingress.accounts().accept(visitor);
     }
 
     /** The newest event as a consumer stores it. {@code startPosition} is -1 if it is from before the loaded snapshot. */

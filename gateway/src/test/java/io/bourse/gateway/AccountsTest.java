@@ -374,7 +374,7 @@ class AccountsTest {
                 List.of(Route.Access.INSPECT, Route.Access.CUSTODY, Route.Access.OPERATE).contains(route.access());
             final String target = route.path().replace("{api_key}", owner.key.apiKey())
                 .replace("{id}", route.path().contains("sessions") ? sessionId : route.path().contains("admin/users") ?
-                    owner.userId : addressId).replace("{symbol}", MARKET);
+                    owner.userId : addressId).replace("{symbol}", MARKET).replace("{name}", "nonces");
             final boolean isAnothers = route.path().contains("{") || route.fields().containsKey("order_id") ||
                 "/api/v1/user/withdraw".equals(route.path());
             // Some routes end the session.
@@ -391,7 +391,7 @@ class AccountsTest {
             expected.put("key", isOfOperators || route.access() == Route.Access.LOGIN ? "403" : isAnothers ? "404" : "own");
             expected.put("session", isOfOperators ? "403" : isAnothers ? "404" : "own");
             if (!isOfOperators && !("DELETE".equals(route.method()) && "/api/v1/order".equals(route.path()))) {
-                expected.put("operator", route.access() == Route.Access.LOGIN ? "403" : isAnothers ? "404" : "own");
+                expected.put("operator", needsAccount(route) ? "403" : isAnothers ? "404" : "own");
             }
             for (final Map.Entry<String, String> each : expected.entrySet()) {
                 final RestClient caller = switch (each.getKey()) {
@@ -423,6 +423,10 @@ class AccountsTest {
     }
 
     /** Calls a route with only the values that it accepts. */
+    private static boolean needsAccount(final Route route) {
+        return route.access() == Route.Access.LOGIN || route.path().endsWith("/withdraw");
+    }
+
     private static Answer ask(
         final RestClient caller, final Route route, final String target, final Map<String, Object> values) throws Exception {
         final Map<String, Object> known = new LinkedHashMap<>(values);

@@ -7,7 +7,6 @@ import io.bourse.gateway.testing.SoftwarePasskey;
 import io.bourse.gateway.testing.TestExchange;
 import io.bourse.gateway.testing.WebSocketClient;
 import io.bourse.gateway.users.SecondFactors;
-import io.bourse.testing.FreePorts;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -142,17 +141,22 @@ class AttackTest {
     @Tag("slow")
     void shouldExecuteNothingAndClosePrivateStreamsAtAGatewayWithoutTheCluster() throws Exception {
         final RestClient key = person().key;
-        final String[] options = exchange.gatewayOptions("--cluster-port-base", "" + FreePorts.clusterBlock(1));
-        try (Gateway cutOff = Gateway.launch(GatewayOptions.parse(options));
-            WebSocketClient own = new WebSocketClient(cutOff.port());
-            WebSocketClient market = new WebSocketClient(cutOff.port())) {
+        try (WebSocketClient own = new WebSocketClient(exchange.port());
+            WebSocketClient market = new WebSocketClient(exchange.port())) {
             assertEquals("", authenticate(own, key));
             ask(own, "SUBSCRIBE", List.of("user"));
             ask(market, "SUBSCRIBE", List.of("trade.AAA_QQQ"));
 
-            refused(503, "NO_LEADER", key.at("http://localhost:" + cutOff.port()).send("POST", ORDER, TERMS));
-            assertEquals(1012, own.awaitClose());
-            assertEquals(1, ask(market, "LIST", List.of()).path("result").size());
+            exchange.stopMember();
+            try {
+                TestExchange.await(() -> key.get("/api/v1/user/balances").text("code").equals("NO_LEADER"));
+                refused(503, "NO_LEADER", key.send("POST", ORDER, TERMS));
+                assertEquals(1012, own.awaitClose());
+                assertEquals(1, ask(market, "LIST", List.of()).path("result").size());
+            } finally {
+                exchange.startMember();
+                TestExchange.await(() -> Stream.of(here, there).allMatch(gateway -> gateway.get("/api/v1/health").isOk()));
+            }
         }
     }
 

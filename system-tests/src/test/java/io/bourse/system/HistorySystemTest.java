@@ -100,7 +100,8 @@ class HistorySystemTest {
             });
             Await.until("persistence to stand by", PATIENCE,
                 () -> database.number("select count(*) " + writer + " and query like '%advisory%'") == 1);
-            holder.createStatement().execute("drop schema public cascade; create schema public");
+            holder.createStatement()
+                .execute("drop schema public cascade; create schema public; grant usage on schema public to public");
 
             exchange.command("rebuild", "postgres", "--from-state").ok();
         }

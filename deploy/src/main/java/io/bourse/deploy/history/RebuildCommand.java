@@ -97,7 +97,7 @@ public final class RebuildCommand implements Callable<Integer> {
             progress.step("read the state at event " + eventSequence);
             final long rowCount = FirstState.write(stores.postgres(), new EventCheckpoint(
                 event.epoch(), event.eventSequence(), event.startPosition(), event.nextPosition(), event.chainHash()), first -> {
-                    state.accounts().accept(first::onRow);
+                    state.forEachRow(first::onRow);
                     StateRecords.forEach(state.engine(), (kind, fields) -> first.onRecord(kind.name(), fields));
                 }, progress::step);
             progress.say(String.format(Locale.ROOT, "wrote %,d rows; start persistence if it has stopped", rowCount));

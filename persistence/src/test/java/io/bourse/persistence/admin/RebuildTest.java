@@ -1,6 +1,7 @@
 package io.bourse.persistence.admin;
 
 import io.bourse.client.EventsRemovedException;
+import io.bourse.persistence.database.AccountTable;
 import io.bourse.persistence.database.Layout;
 import io.bourse.persistence.database.Postgres;
 import io.bourse.persistence.database.TestPostgres;
@@ -25,10 +26,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class RebuildTest {
     /** Tables that are not derived from events. */
-    private static final List<String> NOT_OF_EVENTS = List.of("api_keys", "audit_log", "audit_outcomes", "consumer_checkpoint",
-        "deposit_approvals", "flyway_schema_history", "imported_klines", "passkey_challenges", "passkeys", "payment_references",
-        "payment_spellings", "recovery_codes", "second_factors", "sessions", "users", "withdrawal_addresses",
-        "withdrawal_approvals", "withdrawal_limits", "withdrawal_targets");
+    private static final List<String> NOT_OF_EVENTS =
+        List.of("consumer_checkpoint", "flyway_schema_history", "imported_klines");
     private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(2);
 
     private final EventLog log = new EventLog();
@@ -97,6 +96,7 @@ class RebuildTest {
     @Test
     void shouldKnowEveryTable() throws Exception {
         final TreeSet<String> known = new TreeSet<>(Layout.TABLES);
+        known.addAll(AccountTable.NAMES);
         known.addAll(NOT_OF_EVENTS);
         assertEquals(String.join(",", known), TestPostgres.text(database, "select string_agg(relname::text, ',' order by" +
             " relname::text collate \"C\") from pg_class where relnamespace = 'public'::regnamespace and relkind in ('r', 'p')" +
