@@ -138,7 +138,7 @@ public final class GatewayOptions extends ClientOptions {
     private CompatibilityOptions compatibility = new CompatibilityOptions();
 
     @Option(names = "--master-key-file", required = true, paramLabel = "FILE",
-        description = "File with the key that encrypts API secrets in PostgreSQL, readable by its owner only.")
+        description = "File with the key that encrypts API secrets, readable by its owner only.")
     private Path masterKeyFile;
 
     @Option(names = "--redis-url", defaultValue = "redis://127.0.0.1:6379", paramLabel = "URL",

@@ -44,7 +44,7 @@ import java.util.function.Supplier;
 /**
  * Verifies passkeys as specified by <a href="https://www.w3.org/TR/webauthn-3/">Web Authentication</a>. A challenge carries its
  * expiry time and a message authentication code, so that every gateway can check it and nothing is stored before it is used.
- * All methods except those for options may block on PostgreSQL.
+ * All methods except those for options may wait for the cluster.
  */
 public final class PasskeyVerifier {
     private static final int CHALLENGE_RANDOM_BYTES = 16;

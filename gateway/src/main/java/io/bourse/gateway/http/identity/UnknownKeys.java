@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 
 /**
- * Counts how many unknown API keys each client has recently tried. Each one costs a query in PostgreSQL, so a client that
+ * Counts how many unknown API keys each client has recently tried. Each one costs a query of the cluster, so a client that
  * invents keys would slow down others.
  */
 final class UnknownKeys {
