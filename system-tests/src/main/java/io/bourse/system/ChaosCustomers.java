@@ -215,7 +215,9 @@ final class ChaosCustomers implements Runnable, AutoCloseable {
         Await.until("an answer to a customer", PATIENCE, () -> {
             url = urls.get(random.nextInt(urls.size()));
             last[0] = attempt(request, url);
-            if (last[0] == null || last[0].status() == 503 || last[0].status() == 429) {
+            // A request can grow too old at a gateway that is paused.
+            if (last[0] == null || last[0].status() == 503 || last[0].status() == 429 ||
+                last[0].text("code").equals("BAD_TIMESTAMP")) {
                 Await.pause(PAUSE_NS);
                 return false;
             }
