@@ -176,6 +176,9 @@ class FixTest {
             }
             desk.await("150=0 11=s-9");
             third.close();
+            // This one is only in the store, however fast the others were.
+            desk.send("D", limit("stored", 1, "1", "5"));
+            expected.add("stored 0 ");
         } finally {
             third.close();
         }

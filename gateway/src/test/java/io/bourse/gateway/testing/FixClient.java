@@ -22,18 +22,22 @@ import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 
 /** An unmodified QuickFIX/J initiator with a file message store. It tracks execution reports by ExecID. */
 public final class FixClient extends ApplicationAdapter implements AutoCloseable {
     private static final int PATIENCE_SECONDS = 30;
-    /** QuickFIX/J session names must be unique within the JVM. */
-    private static final AtomicInteger NAMES = new AtomicInteger();
+    /**
+     * QuickFIX/J's session names must be unique within the JVM, and they name the files of a store. So a client that continues
+     * with a store needs the name of the one that wrote it.
+     */
+    private static final Map<Path, UUID> NAMES = new ConcurrentHashMap<>();
 
     private final BlockingQueue<Message> messages = new LinkedBlockingQueue<>();
     private final Map<Long, String> reports;
@@ -51,6 +55,7 @@ public final class FixClient extends ApplicationAdapter implements AutoCloseable
         final int port, final RestClient user, final int sessionId, final Path store, final Map<Long, String> reports)
         throws Exception {
         this.reports = reports;
+        final UUID name = NAMES.computeIfAbsent(store, unnamed -> UUID.randomUUID());
         final SessionSettings settings = new SessionSettings(new ByteArrayInputStream("""
             [default]
             ConnectionType=initiator
@@ -63,12 +68,12 @@ public final class FixClient extends ApplicationAdapter implements AutoCloseable
             EnableNextExpectedMsgSeqNum=Y
             [session]
             SenderCompID=%d
-            SessionQualifier=%d
+            SessionQualifier=%s
             SocketConnectPort=%d
             FileStorePath=%s
             LogonTag=553=%s
             LogonTag1=554=%s
-            """.formatted(sessionId, NAMES.incrementAndGet(), port, store, user.apiKey(), user.apiSecret())
+            """.formatted(sessionId, name, port, store, user.apiKey(), user.apiSecret())
             .getBytes(StandardCharsets.US_ASCII)));
         initiator = new SocketInitiator(
             this, new FileStoreFactory(settings), settings, id -> null, new DefaultMessageFactory());
