@@ -44,7 +44,7 @@ container() { # name, volumes, words of a command: runs it in a container that i
     done
     shift 2
     exec chroot "$IMAGE" setpriv --reuid "${USER%:*}" --regid "${USER#*:}" --clear-groups --no-new-privs --bounding-set=-all \
-      env -i PATH=/usr/bin:/bin BOURSE_JAVA_OPTS=-XX:TieredStopAtLevel=1 "$@"
+      env -i PATH=/usr/bin:/bin BOURSE_JAVA_OPTS="$QUICK_STARTS" "$@"
   ' container "$@"
 }
 

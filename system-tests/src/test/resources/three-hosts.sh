@@ -1,6 +1,7 @@
 # The hosts of the guide, and another one with PostgreSQL and Redis. Each host has a network namespace and its own root folder, an in-memory
 # overlay of this machine's. InstallationSystemTest runs this script, runbooks.sh and the guide inside namespaces that end with it.
-# Environment: WORK, an empty folder; PACKAGE, a Debian package; POSTGRES, a folder with bin/postgres; REDIS, a program.
+# Environment: WORK, an empty folder; PACKAGE, a Debian package; POSTGRES, a folder with bin/postgres; REDIS, a program;
+# QUICK_STARTS, JVM options.
 set -euo pipefail
 
 # Substitutes for scp and systemd. The latter follows the units of the package.
@@ -41,8 +42,7 @@ command=$(sed -n "s/^ExecStart=//p" $unit)
 forbidden=" 0 $(sed -n 's/^\(RestartPreventExitStatus\|SuccessExitStatus\)=//p' $unit | tr '\n' ' ')"
 trap 'rm "/run/$1.pid"' EXIT
 while true; do
-  # Only the first JIT compiler, because ten processes start on few cores.
-  env -i PATH=/usr/bin:/bin HOME=/var/lib/bourse BOURSE_JAVA_OPTS=-XX:TieredStopAtLevel=1 setpriv --reuid=bourse --regid=bourse --clear-groups \
+  env -i PATH=/usr/bin:/bin HOME=/var/lib/bourse BOURSE_JAVA_OPTS="$BOURSE_JAVA_OPTS" setpriv --reuid=bourse --regid=bourse --clear-groups \
     ${command//%i/${1#bourse@}} &
   echo $! > "/run/$1.pid"
   wait $! && code=0 || code=$?
@@ -96,7 +96,7 @@ power_off() { # address
 on() { # address: runs the script on standard input on that host, as root
   echo "== on $1, after $SECONDS s"
   cat > "$WORK/$1/root/home/admin/step.sh"
-  nsenter --net="/run/netns/$1" env -i PATH=/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin HOME=/home/admin \
+  nsenter --net="/run/netns/$1" env -i PATH=/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin HOME=/home/admin BOURSE_JAVA_OPTS="$QUICK_STARTS" \
     chroot "$WORK/$1/root" bash -c 'cd && exec bash -euo pipefail -x step.sh' < /dev/null 2>&1
 }
 

@@ -273,6 +273,7 @@ final class InstallationSystemTest {
         final ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true)
             .redirectInput(Path.of("/dev/null").toFile()).redirectOutput(output.toFile());
         builder.environment().putAll(environment);
+        builder.environment().put("QUICK_STARTS", QuickStarts.OPTIONS);
         final Process process = builder.start();
         if (!process.waitFor(name.equals("three-hosts") ? GUIDE_MINUTES_MAX : COMMAND_MINUTES_MAX, TimeUnit.MINUTES)) {
             process.destroyForcibly();

@@ -27,6 +27,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 @Tag("slow")
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 final class PackageSystemTest {
+    /** Any command of the script builds it. */
+    static final Build CLONE =
+        new Build("target/clone", "rm -rf \"$1\"; git clone -q \"file://$PWD\" \"$1\"; cd \"$1\"; ./bourse help up");
+
     private static final Path ROOT = Path.of(System.getProperty("bourse.root", "..")).toAbsolutePath().normalize();
     private static final String NAME = "bourse-" + Version.TEXT;
     /** The files in the jars of a library, by classifier. */
@@ -39,16 +43,13 @@ final class PackageSystemTest {
     void shouldTradeFromACloneOfAGitUrl() {
         assumeTrue(Files.exists(ROOT.resolve(".git")), "needs a git clone");
         try (ExchangeProcess exchange = ExchangeProcess.allInOne("clone")) {
-            exchange.run(List.of("git", "clone", "-q", "file://" + ROOT, folder.toString())).ok();
-            // Any command of the script builds it.
-            exchange.run(List.of("env", "-u", "BOURSE_SKIP_BUILD", "-C", folder.toString(), "./bourse", "help", "up")).ok();
-            assertTrades(exchange, folder);
+            assertTrades(exchange, CLONE.folder());
         }
     }
 
     @Test
     void shouldPublishEverythingAndTradeFromThePackage() throws IOException {
-        final Path made = Packages.folder();
+        final Path made = Packages.BUILD.folder();
         final String checked = Shell.run("env", "-C", made.toString(), "sha256sum", "-c", "SHA256SUMS");
         assertEquals(names(made).size() - 1, checked.lines().count(), checked);
         assertLibraries(made);
