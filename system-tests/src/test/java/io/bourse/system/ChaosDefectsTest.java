@@ -40,18 +40,17 @@ final class ChaosDefectsTest {
     @TempDir
     private Path classes;
 
+    /** Neither defect causes the violation of the other, so they share a campaign. */
     @Test
-    void shouldFindAConsumerThatDropsOneEvent() throws IOException, InterruptedException {
+    void shouldFindAConsumerThatDropsOneEventAndAnEngineThatDoesNotLookForDuplicates()
+        throws IOException, InterruptedException {
         plant("persistence", "io/bourse/persistence/write/EventBatch.java", "trades.onTrade(trade, eventSequence, timestampNs);",
             "if (trade.tradeId() == 3) { break; } trades.onTrade(trade, eventSequence, timestampNs);");
-        assertFound(run("defect-dropped-event", List.of("ps"), "--faults", "1", "--kinds", "redis-flush"), "are not dense");
-    }
-
-    @Test
-    void shouldFindAnEngineThatDoesNotLookForDuplicates() throws IOException, InterruptedException {
         plant("engine", "io/bourse/engine/OrderCommands.java",
             "final Order open = orders.get(account, request.clientOrderId);", "final Order open = null;");
-        assertFound(run("defect-no-dedupe", MEMBERS, "--faults", "1", "--kinds", "redis-flush"), "stored 2 times");
+        final ChaosRun run = run("defects-of-orders", List.of("ps", "m0", "m1", "m2"), "--faults", "1", "--kinds", "redis-flush");
+        assertFound(run, "are not dense");
+        assertFound(run, "stored 2 times");
     }
 
     /** The first fault usually shows it. The others are for a member that is killed before its snapshot is complete. */

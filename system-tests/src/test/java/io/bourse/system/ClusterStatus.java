@@ -21,15 +21,6 @@ final class ClusterStatus {
         return "member-" + leader[0];
     }
 
-    /** Number of active members. */
-    static int liveMembers(final ExchangeProcess exchange) {
-        int live = 0;
-        for (int i = 0; i < 3; i++) {
-            live += exchange.process("member-" + i).isPresent() ? 1 : 0;
-        }
-        return live;
-    }
-
     private static JsonNode status(final ExchangeProcess exchange) throws JsonProcessingException {
         return RestClient.JSON.readTree(exchange.command("status", "--json").output());
     }

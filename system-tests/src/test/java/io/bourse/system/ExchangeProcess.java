@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -210,13 +211,20 @@ final class ExchangeProcess implements AutoCloseable {
      * Pauses all processes, as when a laptop sleeps, and checks that an order is accepted, stored and shown soon after they
      * continue.
      */
-    void assertServesAfterPause() {
+    static void assertServeAfterPause(final ExchangeProcess... exchanges) {
+        final Map<ExchangeProcess, long[]> paused = new LinkedHashMap<>();
+        for (final ExchangeProcess exchange : exchanges) {
+            paused.put(exchange, exchange.processes.alive().stream().mapToLong(ProcessHandle::pid).toArray());
+            exchange.signal("STOP", paused.get(exchange));
+        }
+        Await.pause(PAUSE.toNanos());
+        paused.forEach(ExchangeProcess::assertContinues);
+    }
+
+    private void assertContinues(final long[] pids) {
         final RestClient user = client(credentials().path("alice"));
         final Map<String, String> order = Map.of("market", "SOL_USDC", "side", "BUY", "price", "42.01", "quantity", "0.1",
             "client_order_id", "after-pause");
-        final long[] pids = processes.alive().stream().mapToLong(ProcessHandle::pid).toArray();
-        signal("STOP", pids);
-        Await.pause(PAUSE.toNanos());
         signal("CONT", pids);
         final long startNs = System.nanoTime();
         Await.until("an order after a pause", SERVES_AGAIN_LIMIT, () -> user.post("/api/v1/order", order).status() == 200);

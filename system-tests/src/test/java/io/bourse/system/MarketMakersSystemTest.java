@@ -22,12 +22,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
- * Ten market makers quote through the binary protocol, and a FIX client sends orders, while each gateway, the leader and the
- * whole cluster are killed in turn. The gate runs one round; {@code -Dmakers.seconds=120} repeats rounds for that time.
+ * Ten market makers quote through the binary protocol, and a FIX client sends orders, while market-data, the leader, each
+ * gateway and the whole cluster are killed in turn. The gate runs one round; {@code -Dmakers.seconds=120} repeats rounds for that
+ * time.
  */
 @Timeout(900)
 @Tag("slow")
 final class MarketMakersSystemTest {
+    private static final String MARKET = "SOL_USDC";
     private static final int MAKERS = 10;
     private static final int REQUESTS_PER_SECOND = 20;
     private static final Duration PATIENCE = Duration.ofSeconds(120);
@@ -49,9 +51,9 @@ final class MarketMakersSystemTest {
                 try {
                     awaitQuotes("the start");
                     do {
+                        killBehindTheGateways(exchange);
                         kill(exchange, "gateway");
                         kill(exchange, "gateway-2");
-                        kill(exchange, ClusterStatus.leader(exchange));
                         kill(exchange, "member-0", "member-1", "member-2");
                         rounds++;
                     } while (System.nanoTime() - startNs < TimeUnit.SECONDS.toNanos(Long.getLong("makers.seconds", 0)));
@@ -98,14 +100,36 @@ final class MarketMakersSystemTest {
             RestClient.JSON.readTree(exchange.data().resolve("run.json").toFile()).path(address).asText().split(":")[1]);
     }
 
-    /** Kills the roles together. The supervisor of the exchange starts them again. */
+    /** Public data stays readable and right. A command ends with its outcome, or with 503 and Retry-After. */
+    private void killBehindTheGateways(final ExchangeProcess exchange) {
+        exchange.awaitReady();
+        try (ClosedBars bars = new ClosedBars(exchange.url(), MARKET)) {
+            end(exchange, ClusterStatus.leader(exchange));
+            for (final String path : List.of("depth", "trades", "tickers", "klines")) {
+                RestClient.anonymous(exchange.url()).get("/api/v1/" + path + "?symbol=" + MARKET).ok();
+            }
+            final RestClient.Answer answer = makers.getFirst().client().delete("/api/v1/order?client_order_id=never-entered");
+            assertTrue(
+                answer.status() == 404 || answer.status() == 503 && !answer.header("Retry-After").isEmpty(), answer::toString);
+            awaitQuotes("the kill of the leader");
+            kill(exchange, "market-data");
+            exchange.awaitReady();
+            bars.assertAsStored();
+        }
+    }
+
     private void kill(final ExchangeProcess exchange, final String... roles) {
+        end(exchange, roles);
+        awaitQuotes("the kill of " + List.of(roles));
+    }
+
+    /** Kills the roles together. The supervisor of the exchange starts them again. */
+    private static void end(final ExchangeProcess exchange, final String... roles) {
         Await.until("the processes of " + List.of(roles), PATIENCE,
             () -> Stream.of(roles).allMatch(role -> exchange.process(role).isPresent()));
         final List<ProcessHandle> victims = Stream.of(roles).map(role -> exchange.process(role).orElseThrow()).toList();
         victims.forEach(ProcessHandle::destroyForcibly);
         Await.until("the end of " + List.of(roles), PATIENCE, () -> victims.stream().noneMatch(ProcessHandle::isAlive));
-        awaitQuotes("the kill of " + List.of(roles));
     }
 
     private void awaitQuotes(final String after) {

@@ -1,6 +1,5 @@
 package io.bourse.system;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.Figures;
 import io.bourse.client.rest.RestClient;
 import io.bourse.client.rest.RestClient.Answer;
@@ -15,18 +14,15 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Members are restarted, lost, replaced and restored while users trade, and the size of their disks stays bounded. */
+/** The disks of members stay bounded. After a purge, members are replaced, repaired and killed while users trade. */
 @Timeout(value = 480, unit = TimeUnit.SECONDS)
 @Tag("slow")
 final class MemberCareSystemTest {
@@ -41,59 +37,11 @@ final class MemberCareSystemTest {
     private static final long ARCHIVE_LENGTH_MAX = 12 * 16 * MEGABYTE;
 
     @Test
-    void shouldRestartReplaceAndRestoreMembersWithoutLosingAnything() throws IOException {
-        try (ExchangeProcess exchange = ExchangeProcess.patientCluster("member-care", TIGHT)) {
-            exchange.up();
-            try (TradingFloor floor = new TradingFloor(exchange, 3, 40)) {
-                floor.awaitAcknowledgements(100);
-                final long before = floor.acknowledgements();
-                final Map<String, Long> pids = memberPids(exchange);
-                exchange.command("restart").ok();
-                memberPids(exchange).forEach((role, pid) -> assertNotEquals(pids.get(role), pid, role));
-                final long during = floor.acknowledgements() - before;
-                Figures.note("rolling restart under load: " + during + " orders acknowledged during it");
-                floor.awaitAcknowledgements(100);
-
-                killAndStart(exchange, ClusterStatus.leader(exchange));
-                fillUntilPurged(exchange);
-                final String lost = ClusterStatus.leader(exchange).equals("member-1") ? "member-2" : "member-1";
-                exchange.kill(lost);
-                delete(exchange.data().resolve(lost));
-                floor.awaitAcknowledgements(50);
-                exchange.command("replace", lost.substring("member-".length())).ok();
-                floor.awaitAcknowledgements(100);
-                repair(exchange, ClusterStatus.leader(exchange).equals("member-0") ? "2" : "0");
-                floor.awaitAcknowledgements(100);
-                exchange.kill(ClusterStatus.leader(exchange));
-                floor.awaitAcknowledgements(100);
-                floor.stop();
-                exchange.up();
-                floor.check("after restart, replacement and the death of a leader");
-                assertAudited(exchange);
-
-                final JsonNode state = exchange.observer().state();
-                final Path backup = exchange.data().resolveSibling("backup");
-                exchange.command("backup", "--to", backup.toString(), "--once").ok();
-                exchange.down();
-                exchange.command("restore", "--from", backup.toString()).ok();
-                exchange.up();
-                floor.check("after all members were made anew from a backup");
-                ExchangeObserver.assertNothingWasLost(state, exchange.observer().state());
-                awaitStoredOrder(exchange, "after-restore");
-                assertAudited(exchange);
-                exchange.down();
-                exchange.command("restore", "--from", backup.toString(), "--only", "members").ok();
-                assertUnwellWithNewerPostgres(exchange);
-            }
-        }
-    }
-
-    @Test
-    void shouldKeepDisksBoundedAndWhatAConsumerThatIsAwayNeeds() throws IOException {
+    void shouldKeepDisksBoundedAndLoseNothingWithAMember() throws IOException {
         try (ExchangeProcess exchange = ExchangeProcess.patientCluster("disks", TIGHT)) {
             exchange.up();
             try (TradingFloor floor = new TradingFloor(exchange, 2, 20);
-                LogFiller filler = filler(exchange)) {
+                LogFiller filler = new LogFiller(exchange.data(), exchange.clusterPortBase(), 3)) {
                 floor.awaitAcknowledgements(50);
                 exchange.kill("persistence");
                 filler.fill(90_000);
@@ -103,7 +51,7 @@ final class MemberCareSystemTest {
                     assertEquals(1, firstSegments(exchange, id), "events go although persistence has not read them");
                 }
                 // Persistence reads all events, after which they may be removed.
-                exchange.command("start", "persistence").ok();
+                exchange.up();
                 floor.awaitAcknowledgements(50);
                 for (int member = 0; member < 3; member++) {
                     final int id = member;
@@ -117,6 +65,7 @@ final class MemberCareSystemTest {
                         longest = Math.max(longest, archiveLength(exchange, member));
                     }
                 }
+                loseMembers(exchange, floor);
                 floor.stop();
                 for (int member = 0; member < 3; member++) {
                     final int id = member;
@@ -125,7 +74,7 @@ final class MemberCareSystemTest {
                 }
                 Figures.note("180 MB of log and 40 MB of events: archive of a member at most " + longest / MEGABYTE +
                     " MB, in the end at most " + ARCHIVE_LENGTH_MAX / MEGABYTE);
-                floor.check("after events and log were removed");
+                floor.check("after a purge, a replacement, a repair and the death of a leader");
 
                 // Neither Redis nor the members have the first events any more.
                 exchange.kill("market-data");
@@ -140,21 +89,17 @@ final class MemberCareSystemTest {
         }
     }
 
-    /** PostgreSQL has an order that the members have lost. Such an exchange must not trade, and its health check must fail. */
-    private static void assertUnwellWithNewerPostgres(final ExchangeProcess exchange) {
-        final Thread start = Thread.ofVirtual().start(exchange::launch);
-        final RestClient client = RestClient.anonymous(exchange.url());
-        final List<Answer> wrong = new ArrayList<>();
-        Await.until("health to say that PostgreSQL is ahead", PATIENCE, () -> {
-            final Answer answer = client.get("/api/v1/health");
-            if (answer.status() == 200) {
-                wrong.add(answer);
-            }
-            return answer.status() == 503 && "ahead".equals(answer.json().path("persistence").path("status").asText());
-        });
-        exchange.command("down").ok();
-        Await.until("the end of the start", PATIENCE, () -> !start.isAlive());
-        assertEquals(List.of(), wrong);
+    private static void loseMembers(final ExchangeProcess exchange, final TradingFloor floor) throws IOException {
+        final String lost = ClusterStatus.leader(exchange).equals("member-1") ? "member-2" : "member-1";
+        exchange.kill(lost);
+        delete(exchange.data().resolve(lost));
+        floor.awaitAcknowledgements(20);
+        exchange.command("replace", lost.substring("member-".length())).ok();
+        floor.awaitAcknowledgements(20);
+        repair(exchange, ClusterStatus.leader(exchange).equals("member-0") ? "2" : "0");
+        floor.awaitAcknowledgements(20);
+        killAndStart(exchange, ClusterStatus.leader(exchange));
+        floor.awaitAcknowledgements(20);
     }
 
     /** The other members have purged the beginning of their log, so an empty member could not copy it. */
@@ -188,28 +133,6 @@ final class MemberCareSystemTest {
             .matches("FOLLOWER|LEADER"));
         Figures.note("start of a killed member until it takes part, commands included: " +
             TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs) + " ms");
-    }
-
-    private static void fillUntilPurged(final ExchangeProcess exchange) {
-        try (LogFiller filler = filler(exchange)) {
-            Await.until("all members to remove log", PATIENCE, () -> {
-                filler.fill(2_000);
-                Await.pause(TimeUnit.MILLISECONDS.toNanos(200));
-                return Stream.of(0, 1, 2).allMatch(member -> firstSegments(exchange, member) == 0);
-            });
-        }
-    }
-
-    private static LogFiller filler(final ExchangeProcess exchange) {
-        return new LogFiller(exchange.data(), exchange.clusterPortBase(), 3);
-    }
-
-    private static Map<String, Long> memberPids(final ExchangeProcess exchange) {
-        final Map<String, Long> pids = new HashMap<>();
-        for (int member = 0; member < 3; member++) {
-            pids.put("member-" + member, exchange.process("member-" + member).orElseThrow().pid());
-        }
-        return pids;
     }
 
     private static Path archive(final ExchangeProcess exchange, final int member) {

@@ -72,7 +72,10 @@ final class StandbySystemTest {
             exchange.up();
             assertStoredOnce(exchange);
             assertComeBack(exchange, "persistence", "gateway", "member-0");
-            exchange.assertServesAfterPause();
+            try (ExchangeProcess allInOne = ExchangeProcess.allInOne("standby-beside", "--no-demo")) {
+                allInOne.up();
+                ExchangeProcess.assertServeAfterPause(exchange, allInOne);
+            }
             exchange.down();
         }
     }

@@ -51,10 +51,6 @@ final class TradingFloor implements AutoCloseable {
         Await.until(goal + " acknowledged orders", PATIENCE, () -> progress.acknowledgements() >= goal);
     }
 
-    long acknowledgements() {
-        return progress.acknowledgements();
-    }
-
     void stop() {
         traders.forEach(Trader::stop);
         for (final Thread thread : threads) {

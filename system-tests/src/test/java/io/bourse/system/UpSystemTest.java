@@ -171,7 +171,6 @@ final class UpSystemTest {
             assertEquals(balances, user.get("/api/v1/user/balances").ok().json().toString());
 
             assertIdlesCheaply(exchange);
-            exchange.assertServesAfterPause();
         }
     }
 
