@@ -10,6 +10,7 @@ import io.aeron.archive.checksum.Checksums;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.archive.codecs.SourceLocation;
 import io.aeron.archive.status.RecordingPos;
+import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
 import io.bourse.accounts.Accounts;
 import io.bourse.engine.Engine;
@@ -26,8 +27,8 @@ import java.nio.file.Path;
  */
 public final class SnapshotRoundTrip implements AutoCloseable {
     private static final String CHANNEL = "aeron:ipc?term-length=1m";
-    private static final int STREAM_ID = 10;
-    private static final int REPLAY_STREAM_ID = 11;
+    private static final int STREAM_ID = ClusteredServiceContainer.Configuration.SNAPSHOT_STREAM_ID_DEFAULT;
+    private static final int REPLAY_STREAM_ID = ClusteredServiceContainer.Configuration.REPLAY_STREAM_ID_DEFAULT;
     private static final int SEGMENT_LENGTH = 16 * 1024 * 1024;
 
     private final EmbeddedDriver driver;
@@ -89,6 +90,9 @@ public final class SnapshotRoundTrip implements AutoCloseable {
             length = publication.position();
             while (counters.getCounterValue(counterId) < length) {
                 idleStrategy.idle();
+            }
+            if (archiveServer.context().errorCounter().get() != 0) {
+                throw new IllegalStateException("the archive had errors, whose time would be measured");
             }
             return System.nanoTime() - begun;
         }
