@@ -63,6 +63,12 @@ begin
 end
 $$;
 
+create table restores (
+    skipped_id bigint primary key
+);
+comment on table restores is 'Restores of the cluster from a backup';
+comment on column restores.skipped_id is 'The time in microseconds; later ids are higher';
+
 -- The members decide what is valid. A second opinion here could only stop persistence.
 do $$
 declare
@@ -72,7 +78,7 @@ begin
     foreach name in array array['users', 'api_keys', 'second_factors', 'passkeys', 'passkey_challenges', 'recovery_codes',
         'sessions', 'withdrawal_addresses', 'withdrawal_limits', 'withdrawal_targets', 'withdrawal_approvals',
         'payment_references', 'payment_spellings', 'deposit_approvals', 'corrections', 'audit_log', 'audit_outcomes',
-        'erasures', 'accounts_status']
+        'erasures', 'accounts_status', 'restores']
     loop
         for rule in select conname from pg_constraint where conrelid = name::regclass and contype in ('c', 'f') loop
             execute format('alter table %I drop constraint %I', name, rule);

@@ -57,6 +57,7 @@ final class Register {
     long onRestored() {
         final long lastId = ChronoUnit.MILLIS.between(Instant.EPOCH, rows.now()) * 1_000;
         raise(lastId, lastId);
+        rows.put(new Row.Restore(lastId));
         rows.put(new Status(ONLY, status().opened(), rows.now()));
         return lastId;
     }

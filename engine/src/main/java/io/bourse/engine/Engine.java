@@ -112,7 +112,7 @@ public final class Engine {
         limitCommands = new LimitCommands(
             limits, ledger, instruments, orders, gateways, transfers, blockedSessions, clientSessions, quoteSets);
         accounts = new AccountOperations(cycle, ledger, accountCommands, transfers, rules,
-            new Funds(cycle, ledger, accountCommands, transfers, definitions, matcher));
+            new Funds(cycle, ledger, accountCommands, transfers, definitions, matcher, instruments));
         markets = new MarketOperations(cycle, definitions, instrumentCommands, limitCommands, rules);
         state = new EngineState(ledger, instruments, orders, matcher, transfers, gateways,
             blockedSessions, clientSessions, storage, nonces, rules, limits);

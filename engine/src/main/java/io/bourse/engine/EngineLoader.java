@@ -180,6 +180,7 @@ final class EngineLoader extends RecordReader {
     private void lastIdsAndLimits() {
         lastAssetId = nextInt();
         lastInstrumentId = nextInt();
+        instruments.skipTradeIds(next());
         for (final Limit limit : Limit.ALL) {
             final int value = nextInt();
             require(value == 0 || limits.set(limit, value), "limit code=", limit.code(), " is out of its range");
@@ -254,6 +255,7 @@ final class EngineLoader extends RecordReader {
             instrument.reference.lastTicks = instrument.lastTradePriceTicks;
         }
         instrument.isUnused = formatVersion >= EngineState.LIMITS_SINCE && next() != 0;
+        instrument.tradeCount = formatVersion >= EngineState.LIMITS_SINCE ? next() : instrument.lastTradeId;
     }
 
     private void stepsAndProtection(final Instrument instrument) {

@@ -17,7 +17,7 @@ final class EngineState {
     static final long NONCES_SINCE = 8;
     /** First format with the level of rules, the kind of the exchange, ids by period and the last use of quote sets. */
     static final long RULES_SINCE = 9;
-    /** First format with limits, and with assets and instruments that were removed. */
+    /** First format with limits, with assets and instruments that were removed, and with skipped trade ids. */
     static final long LIMITS_SINCE = 10;
     /** Last format with answers to orders and with ended orders. */
     static final long ANSWERS_UNTIL = 3;
@@ -95,6 +95,7 @@ final class EngineState {
             recentIds(transfers.window().recentIds, visitor);
             visitor.field("lastAssetId", ledger.assetCount());
             visitor.field("lastInstrumentId", instruments.count());
+            visitor.field("skippedTradeId", instruments.skippedTradeId());
             for (final Limit limit : Limit.ALL) {
                 visitor.field("limit", limits.isSet(limit) ? limits.of(limit) : 0);
             }
@@ -210,6 +211,7 @@ final class EngineState {
         visitor.field("referenceSumRemainder", instrument.reference.sumRemainder);
         if (rules.since(RuleLevel.V0_9)) {
             visitor.field("isUnused", instrument.isUnused ? 1 : 0);
+            visitor.field("tradeCount", instrument.tradeCount);
         }
     }
 

@@ -12,10 +12,12 @@ public final class Funds {
     private final Transfers transfers;
     private final Definitions definitions;
     private final Matcher matcher;
+    private final InstrumentTable instruments;
 
     Funds(
         final CommandCycle cycle, final Ledger ledger, final AccountCommands accountCommands, final Transfers transfers,
-        final Definitions definitions, final Matcher matcher) {
+        final Definitions definitions, final Matcher matcher, final InstrumentTable instruments) {
+        this.instruments = instruments;
         this.definitions = definitions;
         this.matcher = matcher;
         this.cycle = cycle;
@@ -91,8 +93,9 @@ public final class Funds {
         return transfers.accountOfPending(withdrawalId);
     }
 
-    /** Makes the ids of all later withdrawals and orders higher than this one. */
+    /** Makes the ids of all later withdrawals, orders, trades and prevented matches higher than this one. */
     public void skipIds(final long throughId) {
+        instruments.skipTradeIds(throughId);
         matcher.lastOrderId = Math.max(matcher.lastOrderId, throughId);
         transfers.lastWithdrawalId = Math.max(transfers.lastWithdrawalId, throughId);
     }

@@ -16,6 +16,9 @@ public final class Instrument {
     long maxNotional;
     long lastTradePriceTicks;
     long lastTradeId;
+    long tradeCount;
+    /** A copy of {@link InstrumentTable#skippedTradeId}. */
+    long skippedTradeId;
     long lastUpdateId;
     int instrumentId;
     int baseAssetId;
@@ -196,5 +199,16 @@ public final class Instrument {
     /** Id of the newest book delta; 0 before the first. */
     public long lastUpdateId() {
         return lastUpdateId;
+    }
+
+    long nextTradeId() {
+        tradeCount++;
+        lastTradeId = Math.max(lastTradeId, skippedTradeId) + 1;
+        return lastTradeId;
+    }
+
+    long nextPreventedMatchId() {
+        lastPreventedMatchId = Math.max(lastPreventedMatchId, skippedTradeId) + 1;
+        return lastPreventedMatchId;
     }
 }

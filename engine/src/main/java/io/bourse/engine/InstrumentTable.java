@@ -14,6 +14,7 @@ final class InstrumentTable {
     /** By id; null for one that was removed. */
     private Instrument[] instruments = new Instrument[1];
     private int count;
+    private long skippedTradeId;
     private long nextDeadlineNs = Long.MAX_VALUE;
 
     InstrumentTable(final Limits limits, final OpenOrders orders, final EngineListener listener, final Expiries clock) {
@@ -63,6 +64,7 @@ final class InstrumentTable {
         skipIds(count + 1);
         instrument.instrumentId = count;
         instrument.announced.instrumentId = count;
+        instrument.skippedTradeId = skippedTradeId;
         instrument.book = orders.books.newBook();
         instrument.stops = new StopBook(orders);
         instrument.reference = new ReferencePrice(clock);
@@ -73,6 +75,18 @@ final class InstrumentTable {
     void skipIds(final int throughId) {
         count = Math.max(count, throughId);
         instruments = Arrays.copyOf(instruments, count + 1);
+    }
+
+    /** New trades and prevented matches of all instruments have higher ids than this. */
+    long skippedTradeId() {
+        return skippedTradeId;
+    }
+
+    void skipTradeIds(final long throughId) {
+        skippedTradeId = Math.max(skippedTradeId, throughId);
+        for (final Instrument instrument : listed()) {
+            instrument.skippedTradeId = skippedTradeId;
+        }
     }
 
     void remove(final Instrument instrument) {

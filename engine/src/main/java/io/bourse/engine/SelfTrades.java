@@ -87,6 +87,6 @@ final class SelfTrades {
         maker.report();
         taker.report();
         listener.onPreventedMatch(
-            instrument, ++instrument.lastPreventedMatchId, maker, taker, maker.priceTicks, makerLots, takerLots);
+            instrument, instrument.nextPreventedMatchId(), maker, taker, maker.priceTicks, makerLots, takerLots);
     }
 }

@@ -40,7 +40,7 @@ final class Trades {
         final Asset takerAsset = ledger.asset(taker.feeAssetId());
         final long rebateMax = rules.since(RuleLevel.V0_9) ? takerFee : takerFee + takerAsset.feesCollected;
         final long makerFee = Fees.maker(maker, base, quote, takerAsset, rebateMax);
-        final long tradeId = ++instrument.lastTradeId;
+        final long tradeId = instrument.nextTradeId();
         final boolean setsPrice = mayMoveMarket(maker, taker);
         if (setsPrice) {
             instrument.lastTradePriceTicks = priceTicks;

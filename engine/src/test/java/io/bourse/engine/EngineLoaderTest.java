@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -39,6 +40,25 @@ class EngineLoaderTest {
         assertEquals(dump(engine), dump(loaded));
         assertEquals(engine.stateHash(), loaded.stateHash());
         assertEquals(engine.timestampNs(), loaded.timestampNs());
+    }
+
+    /** Also in a market that is defined after the skip, because an earlier history may have had it. */
+    @Test
+    void shouldKeepSkippedTradeIdsAndCountTheTrades() {
+        final ScenarioDriver driver = new ScenarioDriver();
+        List.of("given markets", "sell alice SOL_USD 5@100", "buy bob SOL_USD 1@100").forEach(driver::execute);
+        driver.engine.accounts().compose(new CommandHeader(), funds -> {
+            funds.skipIds(7_000);
+            return null;
+        });
+
+        assertEquals(List.of("trade 7001 SOL_USD", "trade 7002 SOL_USD", "prevented 7001 SOL_USD", "trade 7001 SOL_BTC"),
+            Stream.of("buy bob SOL_USD 1@100", "snapshot", "buy bob SOL_USD 1@100", "buy alice SOL_USD 1@100 stp=EXPIRE_TAKER",
+                    "instrument SOL_BTC SOL BTC", "sell alice SOL_BTC 1@1", "buy bob SOL_BTC 1@1")
+                .flatMap(command -> driver.execute(command).stream()).filter(line -> line.matches("(trade|prevented) .*"))
+                .map(line -> String.join(" ", List.of(line.split(" ")).subList(0, 3))).toList());
+        final Snapshot snapshot = Snapshot.of(driver.engine);
+        assertEquals(3, snapshot.of(RecordKind.INSTRUMENT).getFirst()[snapshot.index(RecordKind.INSTRUMENT, "tradeCount")]);
     }
 
     @Test

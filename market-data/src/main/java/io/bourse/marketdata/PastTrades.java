@@ -73,7 +73,7 @@ final class PastTrades {
 
     /** What precedes a trade; no bars before {@code fromMs}. */
     static Past past(final History history, final int instrumentId, final long beforeTradeId, final long fromMs) {
-        final List<PublicTrade> trades = trades(history, instrumentId, beforeTradeId, PublicMarket.TRADES_KEPT).reversed();
+        final List<PublicTrade> trades = trades(history.trades(instrumentId, beforeTradeId, PublicMarket.TRADES_KEPT)).reversed();
         final List<Bar> bars = new ArrayList<>();
         if (trades.isEmpty() || trades.getLast().timestampMs() < fromMs) {
             return new Past(trades, bars);
@@ -85,18 +85,17 @@ final class PastTrades {
         // The stored bar of the last minute may include trades that the view has seen.
         final Bar last = new Bar(minuteMs);
         long tradeId = history.firstTradeId(instrumentId, TimeUnit.MILLISECONDS.toNanos(minuteMs));
-        while (tradeId < beforeTradeId) {
-            final int count = (int) Math.min(History.LIMIT_MAX, beforeTradeId - tradeId);
-            tradeId += count;
-            trades(history, instrumentId, tradeId, count).reversed().forEach(last::add);
+        while (tradeId <= trades.getLast().tradeId()) {
+            final List<PublicTrade> page = trades(history.tradesFrom(instrumentId, tradeId, History.LIMIT_MAX));
+            page.stream().filter(trade -> trade.tradeId() < beforeTradeId).forEach(last::add);
+            tradeId = page.getLast().tradeId() + 1;
         }
         bars.add(last);
         return new Past(trades, bars);
     }
 
-    private static List<PublicTrade> trades(
-        final History history, final int instrumentId, final long beforeTradeId, final int limit) {
-        return history.trades(instrumentId, beforeTradeId, limit).stream().map(row -> new PublicTrade(
+    private static List<PublicTrade> trades(final List<History.TradeRow> rows) {
+        return rows.stream().map(row -> new PublicTrade(
             row.tradeId(), TimeUnit.NANOSECONDS.toMillis(row.timestampNs()), row.buyerIsMaker(), row.priceTicks(),
             row.quantityLots(), row.quoteAmount())).toList();
     }

@@ -38,6 +38,14 @@ final class StoredTrades implements AutoCloseable {
         }
     }
 
+    /** Raises the ids of the trades after one, as a restore does. Their bars stay as they are. */
+    void skipIds(final long afterId, final long count) throws SQLException {
+        try (Connection connection = postgres.getPostgresDatabase().getConnection()) {
+            connection.createStatement()
+                .execute("update trades set trade_id = trade_id + %d where trade_id > %d".formatted(count, afterId));
+        }
+    }
+
     History connect() {
         return History.connect(url(), "postgres", null);
     }

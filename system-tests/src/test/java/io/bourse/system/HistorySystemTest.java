@@ -29,6 +29,9 @@ class HistorySystemTest {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
     private static final String PAUSE = "/api/v1/admin/withdrawal-pause";
     private static final String BALANCES = "/api/v1/user/balances";
+    private static final String TRANSFERS = "/api/v1/user/transfers";
+    /** Fewer microseconds than have passed since 1970. */
+    private static final long RESTORE_SKIPS_MIN = 1L << 50;
 
     @Test
     void shouldComeBackToAPointInTimeAfterItsFolderIsLost() throws Exception {
@@ -42,15 +45,18 @@ class HistorySystemTest {
             final RestClient user = RestClient.anonymous(exchange.url()).newUser();
             assertTrue(exchange.command(backUp).ok().output().contains("incremental"));
             user.post("/api/v1/user/deposit", Map.of("asset", "ETH", "quantity", "3", "idempotency_key", "eth")).ok();
+            Await.until("a trade", PATIENCE, () -> !trades(user, "/api/v1/trades?limit=1").isEmpty());
             final String until = Instant.now().toString();
             final JsonNode balances = user.get(BALANCES).ok().json();
             final long eventSequence = exchange.database().appliedEventSequence();
             user.post("/api/v1/user/deposit", Map.of("asset", "ETH", "quantity", "900", "idempotency_key", "mistake")).ok();
             final String lostWithdrawal = withdraw(user);
+            final long lostTransfer = awaitWithdrawal(user);
             exchange.command("load", "fill", "--accounts", "10").ok();
             exchange.command("snapshot").ok();
             exchange.command(backUp).ok();
             assertEquals(1, exchange.command("cluster", "restore", "--from", backup).exitCode(), "it runs");
+            final long lostTrade = trades(user, "/api/v1/trades?limit=1").getFirst();
             exchange.down();
             Files.move(exchange.data(), Path.of(data + "-lost"));
 
@@ -62,7 +68,8 @@ class HistorySystemTest {
             assertTrue(exchange.database().appliedEventSequence() >= eventSequence, "ready before history has caught up");
             assertTrue(exchange.command(backUp).output().contains("from before a restore: choose a new folder"));
             assertEquals(balances, user.get(BALANCES).ok().json());
-            assertTrue(Long.parseLong(withdraw(RestClient.anonymous(exchange.url()).newUser())) > Long.parseLong(lostWithdrawal));
+            assertTrue(Long.parseLong(withdraw(user)) > Long.parseLong(lostWithdrawal));
+            assertIdsGoOn(user, lostTransfer, lostTrade);
             assertEquals("Withdrawals Are Paused", exchange.operator().get(PAUSE).ok().text("status"));
             assertEquals("Withdrawals Run", exchange.operator().delete(PAUSE).ok().text("status"));
             assertEquals(List.of("bourse_gateway"), exchange.database().texts(
@@ -81,6 +88,34 @@ class HistorySystemTest {
             assertOrdersLeadToTheBook(exchange);
             assertHistoryBeginsAgainFromTheState(exchange, user);
         }
+    }
+
+    /** New ids are above those that the restore has undone, and pages lead across the gap. */
+    private static void assertIdsGoOn(final RestClient user, final long lostTransfer, final long lostTrade) {
+        final long transfer = awaitWithdrawal(user);
+        assertTrue(transfer > lostTransfer + RESTORE_SKIPS_MIN, () -> "transfer " + transfer);
+        final List<String> transfers = user.get(TRANSFERS).ok().json().findValuesAsText("transfer_id");
+        assertEquals(transfers.subList(1, transfers.size()),
+            user.get(TRANSFERS + "?before=" + transfer).ok().json().findValuesAsText("transfer_id"));
+
+        final String from = "/api/v3/historicalTrades?limit=2&fromId=";
+        Await.until("a new trade", PATIENCE, () -> !trades(user, from + (lostTrade + 1)).isEmpty());
+        final long first = trades(user, from + (lostTrade + 1)).getFirst();
+        assertTrue(first > RESTORE_SKIPS_MIN, () -> "trade " + first);
+        final long last = trades(user, "/api/v1/trades?limit=1&before=" + first).getFirst();
+        assertTrue(last <= lostTrade, () -> "trade " + last);
+        assertEquals(List.of(last, first), trades(user, from + last));
+    }
+
+    private static long awaitWithdrawal(final RestClient user) {
+        Await.until("the withdrawal", PATIENCE,
+            () -> "WITHDRAWAL".equals(user.get(TRANSFERS).json().at("/0/transfer_type").asText()));
+        return user.get(TRANSFERS).ok().json().at("/0/transfer_id").asLong();
+    }
+
+    private static List<Long> trades(final RestClient user, final String path) {
+        return user.get(path + "&symbol=" + (path.contains("v3") ? "SOLUSDC" : "SOL_USDC")).ok().json()
+            .findValues("id").stream().map(JsonNode::asLong).toList();
     }
 
     /** The lock keeps persistence from the first events, as their removal would. */

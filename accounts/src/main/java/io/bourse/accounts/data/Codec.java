@@ -40,7 +40,7 @@ public final class Codec {
         Command.RemoveAddress.class, Command.SetLimit.class, Command.Withdraw.class, Command.Transfer.class,
         Command.Approve.class, Command.Finish.class, Command.BeginReport.class, Command.EndReport.class,
         Command.ResumeWithdrawals.class, Command.Pay.class, Command.Correct.class, Command.BeginAudit.class,
-        Command.EndAudit.class, Command.DefineAsset.class, Command.RemoveAsset.class);
+        Command.EndAudit.class, Command.DefineAsset.class, Command.RemoveAsset.class, Row.Restore.class);
 
     /** The end of the year 9999, so that sums of times do not overflow. */
     private static final long MICROS_MAX = 253_402_300_800_000_000L;

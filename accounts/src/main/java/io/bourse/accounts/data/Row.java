@@ -49,6 +49,14 @@ public sealed interface Row extends Message {
         }
     }
 
+    /** A restore of the cluster from a backup. Later ids are higher than {@code skippedId}. */
+    record Restore(long skippedId) implements Row {
+        @Override
+        public List<byte[]> paths() {
+            return List.of(Index.RESTORE.path(skippedId));
+        }
+    }
+
     /** There is one, and it is never published. */
     record Counters(long lastAddressId, long lastEntryId) implements Row {
         @Override

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
 
 /** Compares the engine with PostgreSQL and Redis, and the tables of PostgreSQL with each other. */
@@ -117,10 +118,12 @@ final class Reconciliation {
                     final int instrumentId = (int) fields.get("instrumentId");
                     final long newest = fields.get("lastTradeId");
                     final Trades there = stored.trades().getOrDefault(instrumentId, new Trades(0, 0));
-                    trades.comparedCount += newest;
-                    if (there.lastTradeId() != newest || there.count() != newest) {
-                        trades.differentCount += Math.max(1, Math.abs(newest - there.count()));
-                        example("instrument " + instrumentId + ": the engine has made " + newest + " trades, PostgreSQL has " +
+                    // The rules of 0.8 skip no ids.
+                    final long count = Objects.requireNonNullElse(fields.find("tradeCount", 0), newest);
+                    trades.comparedCount += count;
+                    if (there.lastTradeId() != newest || there.count() != count) {
+                        trades.differentCount += Math.max(1, Math.abs(count - there.count()));
+                        example("instrument " + instrumentId + ": the engine has made " + count + " trades, PostgreSQL has " +
                             there.count() + ", the newest is " + there.lastTradeId());
                     }
                 }

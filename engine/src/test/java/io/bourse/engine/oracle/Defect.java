@@ -137,7 +137,7 @@ record Defect(String name, String file, String original, String replacement) {
         new Defect("an account forgets its oldest order when it makes room", "OrderIdList", "for (int i = 0; i < size; i++) {",
             "for (int i = 1; i < size; i++) {"),
         new Defect("the second trade has the id of the first", "Trades",
-            "final long tradeId = ++instrument.lastTradeId;", "final long tradeId = instrument.lastTradeId |= 1;"),
+            "final long tradeId = instrument.nextTradeId();", "final long tradeId = instrument.lastTradeId |= 1;"),
         new Defect("an auction ignores hidden quantity", "Auctions",
             "supply += book.totalLots(ask);", "supply += book.displayedLots(book.firstOrder(ask));"),
         new Defect("an auction ignores which side is left over", "Auctions", "comparison > 0 || surplus > 0", "comparison > 0"),

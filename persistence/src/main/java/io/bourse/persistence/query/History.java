@@ -11,6 +11,8 @@ import io.bourse.persistence.jooq.tables.records.LedgerEntriesRecord;
 import io.bourse.persistence.jooq.tables.records.TransfersRecord;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
+import org.jooq.Field;
+import org.jooq.SortField;
 import org.jooq.Table;
 import org.jooq.impl.DSL;
 
@@ -35,6 +37,7 @@ import static io.bourse.persistence.jooq.Tables.BALANCES;
 import static io.bourse.persistence.jooq.Tables.CORRECTIONS;
 import static io.bourse.persistence.jooq.Tables.LEDGER_ENTRIES;
 import static io.bourse.persistence.jooq.Tables.PREVENTED_MATCHES;
+import static io.bourse.persistence.jooq.Tables.RESTORES;
 import static io.bourse.persistence.jooq.Tables.TRADES;
 import static io.bourse.persistence.jooq.Tables.TRANSFERS;
 import static io.bourse.persistence.jooq.Tables.WITHDRAWAL_ADDRESSES;
@@ -55,6 +58,10 @@ public final class History implements AutoCloseable {
     /** Withdrawals that must not be paid now. */
     private static final Condition HELD = WITHDRAWAL_TARGETS.NEEDS_APPROVAL.isNotDistinctFrom(true).or(ACCOUNTS.BLOCKED)
         .orExists(DSL.selectOne().from(ACCOUNTS_STATUS).where(ACCOUNTS_STATUS.WITHDRAWALS_PAUSED.isNotNull()));
+    private static final Field<Long> TRANSFER_ID = TRANSFERS.EVENT_SEQUENCE.plus(DSL.coalesce(
+        DSL.field(DSL.select(DSL.max(RESTORES.SKIPPED_ID)).from(RESTORES)
+            .where(RESTORES.SKIPPED_ID.le(TRANSFERS.REQUESTED_NS.div(DSL.inline(1_000L))))), DSL.inline(0L)));
+    private static final String TRANSFER_ID_NAME = "transfer_id";
 
     /**
      * An order. Enum values are the names in the schema. {@code clientOrderId} is empty if there is none.
@@ -135,7 +142,7 @@ public final class History implements AutoCloseable {
             this(startMs, endMs, openTicks, highTicks, lowTicks, closeTicks, volumeLots, quoteVolume, tradeCount, 0, 0, 0);
         }
 
-        /** Id of the first trade, or 0. The ids of a market are consecutive, and imported trades are older than trade 1. */
+        /** Id of the first trade, or 0. Ids are consecutive but for a restore, and imported trades are older than trade 1. */
         public long firstTradeId() {
             return lastTradeId == 0 ? 0 : Math.max(1, lastTradeId - tradeCount + 1);
         }
@@ -194,7 +201,7 @@ public final class History implements AutoCloseable {
     /**
      * An entry in the list of an account's deposits, withdrawals and transfers.
      *
-     * @param transferId sequence number of the event that began it
+     * @param transferId sequence number of the event that began it, plus the ids that the last restore before it skipped
      */
     public record TransferEntry(long transferId, String kind, String status, TransferRow transfer) {
     }
@@ -268,7 +275,7 @@ public final class History implements AutoCloseable {
         return new ClientIdLocks(postgres);
     }
 
-    /** Id of the first trade of an instrument at or after a time; if there is none, the id after the last trade. */
+    /** The id from which on the trades of an instrument are at or after a time. No trade needs to have it. */
     public long firstTradeId(final int instrumentId, final long fromNs) {
         return Routines.firstTradeId(dsl.configuration(), instrumentId, fromNs);
     }
@@ -287,10 +294,19 @@ public final class History implements AutoCloseable {
      * @param limit         maximum number of rows, up to {@link #LIMIT_MAX}
      */
     public List<TradeRow> trades(final int instrumentId, final long beforeTradeId, final int limit) {
+        return trades(instrumentId, TRADES.TRADE_ID.lt(beforeTradeId), TRADES.TRADE_ID.desc(), limit);
+    }
+
+    /** The same from an id on, oldest first. */
+    public List<TradeRow> tradesFrom(final int instrumentId, final long fromTradeId, final int limit) {
+        return trades(instrumentId, TRADES.TRADE_ID.ge(fromTradeId), TRADES.TRADE_ID.asc(), limit);
+    }
+
+    private List<TradeRow> trades(final int instrumentId, final Condition ids, final SortField<Long> order, final int limit) {
         return dsl.selectFrom(TRADES)
             .where(TRADES.INSTRUMENT_ID.eq(instrumentId))
-            .and(TRADES.TRADE_ID.lt(beforeTradeId))
-            .orderBy(TRADES.TRADE_ID.desc())
+            .and(ids)
+            .orderBy(order)
             .limit(bounded(limit))
             .fetch(row -> new TradeRow(
                 row.getTradeId(), row.getInstrumentId(), row.getPriceTicks(), row.getQuantityLots(), row.getQuoteAmount(),
@@ -363,20 +379,21 @@ public final class History implements AutoCloseable {
 
     /** Deposits, withdrawals and transfers from and to an account, with ids below {@code beforeId}, newest first. */
     public List<TransferEntry> transfers(final long accountId, final long beforeId, final int limit) {
-        final var pages = List.of(TRANSFERS.ACCOUNT_ID, TRANSFERS.TO_ACCOUNT_ID).stream().map(side -> dsl.selectFrom(TRANSFERS)
-            .where(side.eq(accountId)).and(TRANSFERS.EVENT_SEQUENCE.lt(beforeId))
+        final var pages = List.of(TRANSFERS.ACCOUNT_ID, TRANSFERS.TO_ACCOUNT_ID).stream().map(side -> dsl
+            .select(TRANSFERS.fields()).select(TRANSFER_ID.as(TRANSFER_ID_NAME)).from(TRANSFERS)
+            .where(side.eq(accountId)).and(TRANSFERS.EVENT_SEQUENCE.lt(beforeId)).and(TRANSFER_ID.lt(beforeId))
             .orderBy(TRANSFERS.EVENT_SEQUENCE.desc()).limit(bounded(limit))).toList();
         final var rows =
             pages.getFirst().union(pages.getLast()).orderBy(TRANSFERS.EVENT_SEQUENCE.desc()).limit(bounded(limit)).fetch();
         final Map<UUID, Long> corrections = dsl.selectFrom(CORRECTIONS)
             .where(CORRECTIONS.IDEMPOTENCY_ID.in(rows.getValues(TRANSFERS.IDEMPOTENCY_ID)))
             .fetchMap(CORRECTIONS.IDEMPOTENCY_ID, CORRECTIONS.AMOUNT);
-        return rows.map(row -> new TransferEntry(row.getEventSequence(),
-            switch (Long.signum(corrections.getOrDefault(row.getIdempotencyId(), 0L))) {
-                case 0 -> row.getKind().getLiteral();
+        return rows.map(row -> new TransferEntry(row.get(TRANSFER_ID_NAME, Long.class),
+            switch (Long.signum(corrections.getOrDefault(row.get(TRANSFERS.IDEMPOTENCY_ID), 0L))) {
+                case 0 -> row.get(TRANSFERS.KIND).getLiteral();
                 case 1 -> "CORRECTION_CREDIT";
                 default -> "CORRECTION_DEBIT";
-            }, row.getStatus().getLiteral(), transferRow(row, null, null)));
+            }, row.get(TRANSFERS.STATUS).getLiteral(), transferRow(row.into(TRANSFERS), null, null)));
     }
 
     /** The fee rates of an account's tier, by instrument id; empty if the account is not stored yet. */

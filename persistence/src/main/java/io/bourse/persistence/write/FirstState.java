@@ -173,7 +173,7 @@ public final class FirstState {
             }
         }
         if (it.get("lastTradeId") > 0) {
-            add(ARCHIVED_TRADES, it, "month_ns", MONTH_NS, "trade_count", it.get("lastTradeId"), "quantity_lots", 0);
+            add(ARCHIVED_TRADES, it, "month_ns", MONTH_NS, "trade_count", it.get("tradeCount"), "quantity_lots", 0);
         }
     }
 

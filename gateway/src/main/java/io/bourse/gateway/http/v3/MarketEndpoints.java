@@ -14,7 +14,6 @@ import io.bourse.gateway.http.v1.PublicBars;
 import io.bourse.gateway.http.v1.ReadYourWrites;
 import io.bourse.gateway.http.v1.Services;
 import io.bourse.gateway.http.v3.CompatibleApi.Endpoint;
-import io.bourse.persistence.query.History;
 import io.bourse.schema.InstrumentState;
 
 import java.math.BigDecimal;
@@ -151,17 +150,12 @@ final class MarketEndpoints {
         }
         final Instrument instrument = instrument(call);
         ReadYourWrites.await(services.history(), services.reader().appliedEventSequence());
-        return HttpAnswer.ok(from(instrument, fromId, limit).stream().map(row -> Json.object(
+        return HttpAnswer.ok(services.history().tradesFrom(instrument.instrumentId(), fromId, limit).stream()
+            .map(row -> Json.object(
             "id", row.tradeId(), "price", instrument.priceText(row.priceTicks()),
             "qty", instrument.quantityText(row.quantityLots()), "quoteQty", instrument.quoteText(row.quoteAmount()),
             "time", TimeUnit.NANOSECONDS.toMillis(row.timestampNs()), "isBuyerMaker", row.buyerIsMaker(),
             "isBestMatch", true)).toList());
-    }
-
-    /** Trades from an id on, oldest first. The trade ids of a market are consecutive. */
-    private List<History.TradeRow> from(final Instrument instrument, final long firstId, final int limit) {
-        return services.history().trades(instrument.instrumentId(), firstId + limit, limit).reversed().stream()
-            .filter(row -> row.tradeId() >= firstId).toList();
     }
 
     /** Trades are not aggregated: each one is returned separately. */
@@ -179,7 +173,7 @@ final class MarketEndpoints {
         ReadYourWrites.await(services.history(), services.reader().appliedEventSequence());
         final long firstId = isFromId ? fromId :
             services.history().firstTradeId(instrument.instrumentId(), TimeUnit.MILLISECONDS.toNanos(fromMs));
-        return HttpAnswer.ok(from(instrument, firstId, limit).stream()
+        return HttpAnswer.ok(services.history().tradesFrom(instrument.instrumentId(), firstId, limit).stream()
             .filter(row -> TimeUnit.NANOSECONDS.toMillis(row.timestampNs()) <= toMs)
             .map(row -> aggregate(row.tradeId(), instrument.priceText(row.priceTicks()),
                 instrument.quantityText(row.quantityLots()), TimeUnit.NANOSECONDS.toMillis(row.timestampNs()),
