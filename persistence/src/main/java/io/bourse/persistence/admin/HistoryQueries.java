@@ -62,7 +62,7 @@ public final class HistoryQueries {
         queries.put("trades: newest", () -> history.trades(instrument(), Long.MAX_VALUE, PAGE_ROWS));
         queries.put("trades: a page", () -> history.trades(instrument(), id(), LARGE_PAGE_ROWS));
         queries.put("preventedMatches", () -> history.preventedMatches(account(), instrument(), 0, 0, PAGE_ROWS));
-        queries.put("trades: from an id", () -> history.tradesFrom(instrument(), id(), LARGE_PAGE_ROWS));
+        queries.put("tradesFrom", () -> history.tradesFrom(instrument(), id(), LARGE_PAGE_ROWS));
         queries.put("firstTradeId", () -> history.firstTradeId(instrument(), past.timeNs(id())));
     }
 
