@@ -218,6 +218,8 @@
       <validValue name="NONCES_PER_ACCOUNT">22</validValue>
       <validValue name="CLIENT_SESSIONS">23</validValue>
       <validValue name="QUOTE_SETS">24</validValue>
+      <validValue name="CLIENT_SESSIONS_PER_ACCOUNT">25</validValue>
+      <validValue name="QUOTE_SETS_PER_ACCOUNT">26</validValue>
     </enum>
     <enum name="ExchangeKind" encodingType="uint8" description="Whether the money of the exchange is real">
       <validValue name="UNDECIDED">0</validValue>

@@ -7,8 +7,6 @@ import io.bourse.engine.collection.IntrusiveList;
  * gateway. See docs/ENGINE.md section 11.
  */
 final class ClientSessions {
-    /** Maximum number of sessions of one account. */
-    static final int PER_ACCOUNT_MAX = 16;
     /** After this time without use, a session can be replaced by a new one of its account. */
     static final long KEPT_NS = 86_400_000_000_000L;
     /** How long clients of a gateway that is gone have to connect to another one. */
@@ -166,7 +164,7 @@ final class ClientSessions {
 
     /** Adds a session from a snapshot behind all others; null if it exists already or there are too many. */
     ClientSession restore(final Account account, final int sessionId) {
-        return count() == limits.of(Limit.CLIENT_SESSIONS) || countOf(account) == PER_ACCOUNT_MAX ||
+        return count() == limits.of(Limit.CLIENT_SESSIONS) || countOf(account) == Limit.CLIENT_SESSIONS_PER_ACCOUNT.max() ||
             find(account, sessionId) != null
             ? null : add(account, sessionId);
     }
@@ -212,7 +210,7 @@ final class ClientSessions {
         for (Account member = account.master; member != null; member = member.nextOfFamily) {
             ofFamily += countOf(member);
         }
-        if (countOf(account) < PER_ACCOUNT_MAX &&
+        if (countOf(account) < limits.of(Limit.CLIENT_SESSIONS_PER_ACCOUNT) &&
             shares.allowsFree(count(), limits.of(Limit.CLIENT_SESSIONS), account, ofFamily < Shares.FEW)) {
             return true;
         }

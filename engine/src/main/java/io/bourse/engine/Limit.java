@@ -49,7 +49,11 @@ public enum Limit {
     /** Client sessions. */
     CLIENT_SESSIONS,
     /** Quote sets. */
-    QUOTE_SETS;
+    QUOTE_SETS,
+    /** Client sessions of an account. Each request searches them. */
+    CLIENT_SESSIONS_PER_ACCOUNT(256),
+    /** Quote sets of an account. */
+    QUOTE_SETS_PER_ACCOUNT(256);
 
     static final Limit[] ALL = values();
 

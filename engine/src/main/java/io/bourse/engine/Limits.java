@@ -4,6 +4,8 @@ package io.bourse.engine;
 final class Limits {
     /** First value of the limits of client sessions and of quote sets. */
     static final int SESSIONS = 65_536;
+    /** The same for one account. */
+    private static final int SESSIONS_PER_ACCOUNT = 16;
 
     private final int[] values;
     /** Only these are state, so that a snapshot still loads into an engine that is created with higher limits. */
@@ -15,7 +17,7 @@ final class Limits {
             first.rememberedTransfersPerAccount(), first.transferIds(), first.transferIdsPerAccount(), first.pendingWithdrawals(),
             first.blockedSessions(), first.trailingOrders(), first.expiriesPerCommand(), first.triggersPerCommand(),
             first.subAccounts(), first.pendingWithdrawalsPerAccount(), first.trailingOrdersPerAccount(), first.supplyShares(),
-            first.nonces(), first.noncesPerAccount(), SESSIONS, SESSIONS};
+            first.nonces(), first.noncesPerAccount(), SESSIONS, SESSIONS, SESSIONS_PER_ACCOUNT, SESSIONS_PER_ACCOUNT};
     }
 
     int of(final Limit limit) {

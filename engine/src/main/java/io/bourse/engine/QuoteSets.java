@@ -8,8 +8,6 @@ import io.bourse.engine.collection.IntrusiveList;
  * the set accepts no quotes until it is reset. See docs/ENGINE.md section 17.
  */
 final class QuoteSets {
-    /** Maximum number of quote sets of one account. */
-    static final int PER_ACCOUNT_MAX = 16;
     /** Longest window, ns. */
     static final long WINDOW_MAX_NS = 3_600_000_000_000L;
     /** After this time without use, a set without quotes can be replaced by a new one of its account. */
@@ -85,7 +83,7 @@ final class QuoteSets {
             ofAccount++;
             last = set;
         }
-        if (ofAccount == PER_ACCOUNT_MAX || count() == limits.of(Limit.QUOTE_SETS)) {
+        if (ofAccount == Limit.QUOTE_SETS_PER_ACCOUNT.max() || count() == limits.of(Limit.QUOTE_SETS)) {
             return null;
         }
         final QuoteSet set = new QuoteSet(account, quoteSetId);
@@ -135,7 +133,7 @@ final class QuoteSets {
                 ofFamily++;
             }
         }
-        if (ofAccount < PER_ACCOUNT_MAX &&
+        if (ofAccount < limits.of(Limit.QUOTE_SETS_PER_ACCOUNT) &&
             shares.allowsFree(count(), limits.of(Limit.QUOTE_SETS), account, ofFamily < Shares.FEW)) {
             return true;
         }

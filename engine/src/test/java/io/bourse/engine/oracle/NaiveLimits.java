@@ -6,11 +6,11 @@ import io.bourse.engine.RejectReason;
 import java.lang.reflect.RecordComponent;
 import java.util.Map;
 
-/** Changes limits. Their codes count the components of {@link EngineLimits}, then client sessions and quote sets. */
+/** Changes limits. Their codes count the components of {@link EngineLimits}, then client sessions and quote sets, twice. */
 final class NaiveLimits {
-    static final int COUNT = 24;
+    static final int COUNT = 26;
 
-    private static final Map<Integer, Integer> MAXIMA = Map.of(2, 380, 3, 16_384, 7, 1_024);
+    private static final Map<Integer, Integer> MAXIMA = Map.of(2, 380, 3, 16_384, 7, 1_024, 25, 256, 26, 256);
 
     private NaiveLimits() {
     }
@@ -27,6 +27,8 @@ final class NaiveLimits {
         switch (code) {
             case 23 -> state.sessionsMax = value;
             case 24 -> state.quoteSetsMax = value;
+            case 25 -> state.sessionsOfAccountMax = value;
+            case 26 -> state.quoteSetsOfAccountMax = value;
             default -> state.limits = with(state.limits, code, value);
         }
         return null;

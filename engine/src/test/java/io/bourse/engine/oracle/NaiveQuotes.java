@@ -9,7 +9,6 @@ import java.util.List;
 
 /** Quotes of market makers, and the protection of their quote sets. */
 final class NaiveQuotes {
-    private static final int SETS_MAX = 16;
     private static final long HOUR_NS = 3_600_000_000_000L;
 
     /** A quote set with its limits and the fills of the present window. */
@@ -70,7 +69,8 @@ final class NaiveQuotes {
     private boolean makeRoom(final long accountId) {
         final List<QuoteSet> own = state.quoteSets.stream().filter(it -> it.accountId == accountId).toList();
         final long ofFamily = state.quoteSets.stream().filter(it -> state.isFamily(it.accountId, accountId)).count();
-        return own.size() < SETS_MAX && state.hasFreeShare(state.quoteSets.size(), state.quoteSetsMax, accountId, ofFamily < 4) ||
+        return own.size() < state.quoteSetsOfAccountMax &&
+            state.hasFreeShare(state.quoteSets.size(), state.quoteSetsMax, accountId, ofFamily < 4) ||
             state.hasRulesOf9() && own.stream().filter(set -> state.nowNs - set.usedNs >= 24 * HOUR_NS &&
                 state.open.stream().noneMatch(order -> order.accountId == accountId && order.quoteSet == set.id))
                 .findFirst().map(state.quoteSets::remove).isPresent();

@@ -8,7 +8,6 @@ import java.util.List;
 
 /** Client sessions: deduplication of numbered requests and cancel on disconnect. */
 final class NaiveSessions {
-    private static final int OF_ACCOUNT_MAX = 16;
     private static final long SECOND_NS = 1_000_000_000L;
 
     /** The state of a gateway as of its last logon. */
@@ -72,7 +71,7 @@ final class NaiveSessions {
     private boolean hasRoom(final long accountId) {
         final List<NaiveSession> own = state.sessions.stream().filter(it -> it.accountId == accountId).toList();
         final long ofFamily = state.sessions.stream().filter(it -> state.isFamily(it.accountId, accountId)).count();
-        if (own.size() < OF_ACCOUNT_MAX &&
+        if (own.size() < state.sessionsOfAccountMax &&
             state.hasFreeShare(state.sessions.size(), state.sessionsMax, accountId, ofFamily < 4)) {
             return true;
         }

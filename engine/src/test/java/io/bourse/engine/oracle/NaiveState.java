@@ -43,6 +43,8 @@ final class NaiveState {
     EngineLimits limits;
     int sessionsMax = 65_536;
     int quoteSetsMax = 65_536;
+    int sessionsOfAccountMax = 16;
+    int quoteSetsOfAccountMax = 16;
     int members;
     /** Code of the level of rules. */
     int rules = 8;
