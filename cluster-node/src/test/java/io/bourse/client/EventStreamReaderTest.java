@@ -1,7 +1,6 @@
 package io.bourse.client;
 
 import io.bourse.node.ClusterOfOne;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -95,7 +94,6 @@ class EventStreamReaderTest {
 
     /** A consumer stops polling while its database hangs. It must recover after the archive closes its session. */
     @Test
-    @Tag("slow")
     void shouldGoOnAfterNobodyPolledItForLongerThanAnArchiveIsPatient() {
         try (ClusterOfOne cluster = new ClusterOfOne(folder)) {
             final List<Long> sequences = new ArrayList<>();

@@ -5,7 +5,6 @@ import io.bourse.node.recording.KeptSnapshots;
 import io.bourse.node.recording.RecordingCut;
 import org.agrona.IoUtil;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,7 +34,6 @@ class BackupTest {
 
     /** The log is purged, so the member cannot replicate it from the others. */
     @Test
-    @Tag("slow")
     void shouldReplaceAMemberThatIsLostAfterThePurge() throws IOException {
         try (TestCluster cluster = new TestCluster(folder, 3).with(SMALL).startAll();
             TestGateway gateway = cluster.gateway(1)) {
@@ -104,7 +102,6 @@ class BackupTest {
     }
 
     @Test
-    @Tag("slow")
     void shouldGoBackToATimeBetweenElectionsAndSnapshots() throws IOException {
         try (TestCluster cluster = new TestCluster(folder, 3).with(SMALL).startAll();
             TestGateway gateway = cluster.gateway(1)) {

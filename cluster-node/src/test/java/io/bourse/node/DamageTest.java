@@ -6,7 +6,6 @@ import io.bourse.node.exit.NodeException;
 import io.bourse.node.recording.RecordedFiles;
 import io.bourse.wire.EventFrame;
 import org.agrona.IoUtil;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,7 +31,6 @@ class DamageTest {
     Path folder;
 
     @Test
-    @Tag("slow")
     void shouldRefuseAFlippedBitAndRepairATornTailAndComeBackEmpty() throws Exception {
         try (TestCluster cluster = new TestCluster(folder, 3); TestGateway gateway = cluster.gateway(1)) {
             cluster.start(0);

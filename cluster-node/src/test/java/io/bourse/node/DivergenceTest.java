@@ -2,7 +2,6 @@ package io.bourse.node;
 
 import io.bourse.node.exit.MemberExit;
 import io.bourse.node.recording.ClusterAudit;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,7 +28,6 @@ class DivergenceTest {
     Path folder;
 
     @Test
-    @Tag("slow")
     void shouldStopAMemberWhoseEventsAreNotThoseOfTheMajority() throws Exception {
         final Path bent = PatchedClasses.compile(folder, TRANSFERS,
             "ledger.change(account, assetId, amount, 0, BalanceCause.DEPOSIT, 0, 0);",

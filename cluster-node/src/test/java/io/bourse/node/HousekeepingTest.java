@@ -10,7 +10,6 @@ import io.bourse.node.exit.NodeException;
 import io.bourse.node.recording.RecordedFiles;
 import io.bourse.wire.EventFrame;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,7 +38,6 @@ class HousekeepingTest {
     Path folder;
 
     @Test
-    @Tag("slow")
     void shouldTakeSnapshotsAsTheLogGrowsAndKeepTwoAndTheLogBehindThem() throws IOException {
         try (TestCluster cluster = new TestCluster(folder, 3).with(SMALL).startAll();
             TestGateway gateway = cluster.gateway(1)) {
@@ -107,7 +105,6 @@ class HousekeepingTest {
     }
 
     @Test
-    @Tag("slow")
     void shouldEndAMemberThatLacksLogThatNobodyHasAnyMore() {
         try (TestCluster cluster = new TestCluster(folder, 3).with(SMALL).with("--log-history-max", "4").startAll();
             TestGateway gateway = cluster.gateway(1)) {
@@ -203,7 +200,6 @@ class HousekeepingTest {
     }
 
     @Test
-    @Tag("slow")
     void shouldRemoveUnconfirmedEventsOnlyAboveTheLimit() throws IOException {
         try (TestCluster cluster = new TestCluster(folder, 1).with(SMALL).with("--event-history-max", "5").startAll();
             TestGateway gateway = cluster.gateway(1)) {

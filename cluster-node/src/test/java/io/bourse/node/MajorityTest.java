@@ -5,7 +5,6 @@ import io.bourse.node.recording.RecordedFiles;
 import io.bourse.schema.CommandResultDecoder;
 import io.bourse.schema.MessageHeaderDecoder;
 import io.bourse.wire.EventFrame;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -79,7 +78,6 @@ class MajorityTest {
 
     /** The uncommitted tail belongs to a term unknown to the other members, which are two terms ahead. */
     @Test
-    @Tag("slow")
     void shouldRollBackWhatADeposedLeaderAloneHadInItsLog() throws IOException {
         LossyLog.install(0);
         try (TestCluster cluster = new TestCluster(folder, 3).startAll(); TestGateway gateway = cluster.gateway(1)) {
@@ -157,7 +155,6 @@ class MajorityTest {
 
     /** A slow member does not delay the others and eventually catches up. */
     @Test
-    @Tag("slow")
     void shouldNotWaitForASlowMember() throws Exception {
         final Path slow = PatchedClasses.compile(folder, "io/bourse/service/ExchangeService.java",
             "if (!audit.onMessage(", "java.util.concurrent.locks.LockSupport.parkNanos(50_000_000);if (!audit.onMessage(");

@@ -21,7 +21,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
@@ -215,7 +214,6 @@ class PressureTest {
 
     @Test
     @Order(5)
-    @Tag("slow")
     void shouldCloseASilentSessionAndLetItsGatewayLogOnAgain() {
         assertFalse(silent.isClosed() && System.nanoTime() - silentSinceNs < MemberContexts.SESSION_TIMEOUT_NS, "closed early");
         TestCluster.await("the silent session to be closed", silent::isClosed);

@@ -8,7 +8,6 @@ import io.bourse.node.exit.NodeException;
 import io.bourse.node.recording.RecordedFiles;
 import io.bourse.wire.EventFrame;
 import org.agrona.IoUtil;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -150,7 +149,6 @@ class RecoveryTest {
 
     /** The log of earlier terms is replicated between archives, so the member's archive must authenticate to the others. */
     @Test
-    @Tag("slow")
     void shouldCopyTheLogOfSeveralTermsToAnEmptyMember() throws IOException {
         try (TestCluster cluster = new TestCluster(folder, 3);
             TestGateway gateway = cluster.gateway(1)) {
