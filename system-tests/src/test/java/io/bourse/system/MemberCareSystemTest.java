@@ -1,5 +1,6 @@
 package io.bourse.system;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.Figures;
 import io.bourse.client.rest.RestClient;
 import io.bourse.client.rest.RestClient.Answer;
@@ -14,15 +15,18 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The disks of members stay bounded. After a purge, members are replaced, repaired and killed while users trade. */
+/** The disks of members stay bounded. After a purge, members are restarted, replaced, repaired, killed and restored. */
 @Timeout(value = 480, unit = TimeUnit.SECONDS)
 @Tag("slow")
 final class MemberCareSystemTest {
@@ -76,6 +80,8 @@ final class MemberCareSystemTest {
                     " MB, in the end at most " + ARCHIVE_LENGTH_MAX / MEGABYTE);
                 floor.check("after a purge, a replacement, a repair and the death of a leader");
 
+                restoreAll(exchange, floor);
+
                 // Neither Redis nor the members have the first events any more.
                 exchange.kill("market-data");
                 redis(exchange, "FLUSHALL");
@@ -86,10 +92,16 @@ final class MemberCareSystemTest {
             }
             assertAudited(exchange);
             exchange.down();
+            exchange.command("restore", "--from", backup(exchange).toString(), "--only", "members").ok();
+            assertUnwellWithNewerPostgres(exchange);
         }
     }
 
     private static void loseMembers(final ExchangeProcess exchange, final TradingFloor floor) throws IOException {
+        final Map<String, Long> pids = memberPids(exchange);
+        exchange.command("restart").ok();
+        memberPids(exchange).forEach((role, pid) -> assertNotEquals(pids.get(role), pid, role));
+        floor.awaitAcknowledgements(20);
         final String lost = ClusterStatus.leader(exchange).equals("member-1") ? "member-2" : "member-1";
         exchange.kill(lost);
         delete(exchange.data().resolve(lost));
@@ -100,6 +112,38 @@ final class MemberCareSystemTest {
         floor.awaitAcknowledgements(20);
         killAndStart(exchange, ClusterStatus.leader(exchange));
         floor.awaitAcknowledgements(20);
+    }
+
+    private static void restoreAll(final ExchangeProcess exchange, final TradingFloor floor) {
+        assertAudited(exchange);
+        final JsonNode state = exchange.observer().state();
+        exchange.command("backup", "--to", backup(exchange).toString(), "--once").ok();
+        exchange.down();
+        exchange.command("restore", "--from", backup(exchange).toString()).ok();
+        exchange.up();
+        floor.check("after all members were made anew from a backup");
+        ExchangeObserver.assertNothingWasLost(state, exchange.observer().state());
+    }
+
+    private static Path backup(final ExchangeProcess exchange) {
+        return exchange.data().resolveSibling("backup");
+    }
+
+    /** PostgreSQL has an order that the members have lost. Such an exchange must not trade, and its health check must fail. */
+    private static void assertUnwellWithNewerPostgres(final ExchangeProcess exchange) {
+        final Thread start = Thread.ofVirtual().start(exchange::launch);
+        final RestClient client = RestClient.anonymous(exchange.url());
+        final List<Answer> wrong = new ArrayList<>();
+        Await.until("health to say that PostgreSQL is ahead", PATIENCE, () -> {
+            final Answer answer = client.get("/api/v1/health");
+            if (answer.status() == 200) {
+                wrong.add(answer);
+            }
+            return answer.status() == 503 && "ahead".equals(answer.json().path("persistence").path("status").asText());
+        });
+        exchange.command("down").ok();
+        Await.until("the end of the start", PATIENCE, () -> !start.isAlive());
+        assertEquals(List.of(), wrong);
     }
 
     /** The other members have purged the beginning of their log, so an empty member could not copy it. */
@@ -133,6 +177,14 @@ final class MemberCareSystemTest {
             .matches("FOLLOWER|LEADER"));
         Figures.note("start of a killed member until it takes part, commands included: " +
             TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs) + " ms");
+    }
+
+    private static Map<String, Long> memberPids(final ExchangeProcess exchange) {
+        final Map<String, Long> pids = new HashMap<>();
+        for (int member = 0; member < 3; member++) {
+            pids.put("member-" + member, exchange.process("member-" + member).orElseThrow().pid());
+        }
+        return pids;
     }
 
     private static Path archive(final ExchangeProcess exchange, final int member) {
