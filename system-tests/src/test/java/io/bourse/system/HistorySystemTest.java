@@ -30,6 +30,7 @@ class HistorySystemTest {
     private static final String PAUSE = "/api/v1/admin/withdrawal-pause";
     private static final String BALANCES = "/api/v1/user/balances";
     private static final String TRANSFERS = "/api/v1/user/transfers";
+    private static final String NEWEST_TRADE = "/api/v1/trades?symbol=SOL_USDC&limit=1";
     /** Fewer microseconds than have passed since 1970. */
     private static final long RESTORE_SKIPS_MIN = 1L << 50;
 
@@ -45,7 +46,7 @@ class HistorySystemTest {
             final RestClient user = RestClient.anonymous(exchange.url()).newUser();
             assertTrue(exchange.command(backUp).ok().output().contains("incremental"));
             user.post("/api/v1/user/deposit", Map.of("asset", "ETH", "quantity", "3", "idempotency_key", "eth")).ok();
-            Await.until("a trade", PATIENCE, () -> !trades(user, "/api/v1/trades?limit=1").isEmpty());
+            Await.until("a trade", PATIENCE, () -> !trades(user, NEWEST_TRADE).isEmpty());
             final String until = Instant.now().toString();
             final JsonNode balances = user.get(BALANCES).ok().json();
             final long eventSequence = exchange.database().appliedEventSequence();
@@ -56,7 +57,7 @@ class HistorySystemTest {
             exchange.command("snapshot").ok();
             exchange.command(backUp).ok();
             assertEquals(1, exchange.command("cluster", "restore", "--from", backup).exitCode(), "it runs");
-            final long lostTrade = trades(user, "/api/v1/trades?limit=1").getFirst();
+            final long lostTrade = trades(user, NEWEST_TRADE).getFirst();
             exchange.down();
             Files.move(exchange.data(), Path.of(data + "-lost"));
 
@@ -98,11 +99,11 @@ class HistorySystemTest {
         assertEquals(transfers.subList(1, transfers.size()),
             user.get(TRANSFERS + "?before=" + transfer).ok().json().findValuesAsText("transfer_id"));
 
-        final String from = "/api/v3/historicalTrades?limit=2&fromId=";
+        final String from = "/api/v3/historicalTrades?symbol=SOLUSDC&limit=2&fromId=";
         Await.until("a new trade", PATIENCE, () -> !trades(user, from + (lostTrade + 1)).isEmpty());
         final long first = trades(user, from + (lostTrade + 1)).getFirst();
         assertTrue(first > RESTORE_SKIPS_MIN, () -> "trade " + first);
-        final long last = trades(user, "/api/v1/trades?limit=1&before=" + first).getFirst();
+        final long last = trades(user, NEWEST_TRADE + "&before=" + first).getFirst();
         assertTrue(last <= lostTrade, () -> "trade " + last);
         assertEquals(List.of(last, first), trades(user, from + last));
     }
@@ -114,8 +115,7 @@ class HistorySystemTest {
     }
 
     private static List<Long> trades(final RestClient user, final String path) {
-        return user.get(path + "&symbol=" + (path.contains("v3") ? "SOLUSDC" : "SOL_USDC")).ok().json()
-            .findValues("id").stream().map(JsonNode::asLong).toList();
+        return user.get(path).ok().json().findValues("id").stream().map(JsonNode::asLong).toList();
     }
 
     /** The lock keeps persistence from the first events, as their removal would. */

@@ -150,8 +150,8 @@ final class MarketEndpoints {
         }
         final Instrument instrument = instrument(call);
         ReadYourWrites.await(services.history(), services.reader().appliedEventSequence());
-        return HttpAnswer.ok(services.history().tradesFrom(instrument.instrumentId(), fromId, limit).stream()
-            .map(row -> Json.object(
+        final var trades = services.history().tradesFrom(instrument.instrumentId(), fromId, limit);
+        return HttpAnswer.ok(trades.stream().map(row -> Json.object(
             "id", row.tradeId(), "price", instrument.priceText(row.priceTicks()),
             "qty", instrument.quantityText(row.quantityLots()), "quoteQty", instrument.quoteText(row.quoteAmount()),
             "time", TimeUnit.NANOSECONDS.toMillis(row.timestampNs()), "isBuyerMaker", row.buyerIsMaker(),
