@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import java.lang.management.ManagementFactory;
 import java.util.Random;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Checks that no kind of command allocates between decoding it and encoding its events. */
@@ -32,6 +33,9 @@ class ServiceAllocationTest {
     private static final int ACCOUNTS = 64;
     private static final int INSTRUMENTS = 4;
     private static final int USED_IDS = 2_100;
+    /** Several times the pages that the random orders occupy, and a distance that puts each price on its own. */
+    private static final int PRICE_PAGES = 512;
+    private static final int PAGE_DISTANCE = 16;
     /** The counter itself and a late compilation may leave a few objects; a single byte per command would be 500 KB. */
     private static final long BYTES_MAX = 64 * 1024;
 
@@ -69,6 +73,7 @@ class ServiceAllocationTest {
         for (int i = 0; i < ACCOUNTS * USED_IDS; i++) {
             transfer(1 + i % ACCOUNTS);
         }
+        growPricePages();
         for (int i = 0; i < WARM_UP; i++) {
             step(i);
         }
@@ -86,6 +91,24 @@ class ServiceAllocationTest {
             bench.engine.openOrderCount() + " allocated=" + allocated + " B over commands=" + MEASURED);
         assertTrue(events > 2L * MEASURED, "too few events to mean anything: " + events);
         assertTrue(allocated < BYTES_MAX, "allocated " + allocated + " B over " + MEASURED + " commands");
+    }
+
+    /** The pool of pages doubles at a new peak, which random orders can reach at any time. */
+    private void growPricePages() {
+        for (int page = 1; page <= PRICE_PAGES; page++) {
+            newOrder.wrapAndApplyHeader(bench.message, 0, bench.messageHeader);
+            bench.header(newOrder.header(), 1);
+            newOrder.clientOrderId().word0(0).word1(0).word2(0).word3(0);
+            newOrder.priceTicks(99_000L - page * PAGE_DISTANCE).quantityLots(2).quoteAmount(0).instrumentId(1).side(Side.BUY)
+                .orderType(OrderType.LIMIT).timeInForce(TimeInForce.GTC).stopPriceTicks(0).displayLots(1).expireTimeNs(0)
+                .sessionId(0).trailingDeltaBasisPoints(0).selfTradePrevention(SelfTradePrevention.NONE)
+                .cancelOnDisconnect((short) 0).minimumLots(0).pegOffsetLevels(0).pricing(Pricing.FIXED);
+            bench.deliver(ServiceBench.HEADER_LENGTH + NewOrderEncoder.BLOCK_LENGTH);
+        }
+        assertEquals(PRICE_PAGES, bench.engine.openOrderCount());
+        for (int page = 1; page <= PRICE_PAGES; page++) {
+            cancel(1);
+        }
     }
 
     private void step(final int i) {
