@@ -122,7 +122,7 @@ public record GeneratedHistory(long trades, long accounts, int instruments, long
         statement.execute("insert into trades select " + instrument + ", g, 3 * g, " + price + ", 10, 150000, " + maker +
             ", g, " + makerAccount + ", " + taker + ", 1, 1, 'BUY', " + time + series);
         for (int entry = 0; entry < 3; entry++) {
-            statement.execute("insert into ledger_entries select 3 * g + " + entry + ", " + (entry == 2 ? makerAccount : taker) +
+            statement.execute("insert into ledger_singles select 3 * g + " + entry + ", " + (entry == 2 ? makerAccount : taker) +
                 ", " + (entry == 1 ? "1 + " + instrument : "1") + ", 1, 0, 1000, 0, 'TRADE', g, " + instrument + ", " + time +
                 series);
         }

@@ -9,7 +9,9 @@ import static io.bourse.persistence.database.Postgres.texts;
 
 /** Indexes of the large tables. For a bulk load it is much faster to drop them and to create them afterwards. */
 final class LargeIndexes {
-    private static final List<String> TABLES = List.of("orders", "trades", "ledger_entries");
+    /** An export of an earlier release is loaded into the tables of that release. */
+    private static final String TABLES = "select tablename from pg_tables where schemaname = current_schema()" +
+        " and tablename in ('orders', 'trades', 'ledger_entries', 'ledger_singles', 'ledger_runs') order by 1";
 
     private LargeIndexes() {
     }
@@ -18,7 +20,7 @@ final class LargeIndexes {
     static List<String> drop(final Statement statement) throws SQLException {
         statement.execute("set maintenance_work_mem = '256MB'");
         final List<String> made = new ArrayList<>();
-        for (final String table : TABLES) {
+        for (final String table : texts(statement, TABLES)) {
             final String key = texts(statement, "select conname from pg_constraint where contype = 'p' and conrelid = '" + table +
                 "'::regclass").getFirst();
             made.add("alter table " + table + " ADD primary key " + texts(statement, "select substring(indexdef from '\\(.*')" +

@@ -164,11 +164,13 @@ public final class Rebuild {
         statement.execute("create schema " + SCHEMA);
         final List<String> byMonth =
             texts(statement, "select partrelid::regclass from pg_partitioned_table where partstrat = 'r'");
+        final String ledger = texts(statement, "select pg_get_viewdef('" + Layout.LEDGER + "')").getFirst();
         statement.execute("set search_path = " + SCHEMA + ", public");
         for (final String table : WITH_ACCOUNTS) {
             statement.execute("create table " + SCHEMA + "." + table + " (like public." + table + " including all)" +
                 (byMonth.contains(table) ? " partition by range (timestamp_ns)" : ""));
         }
+        statement.execute("create view " + SCHEMA + "." + Layout.LEDGER + " as " + ledger);
         statement.execute("create table " + SCHEMA + "." + CHECKPOINT + " (like public." + CHECKPOINT + " including all)");
         statement.execute("insert into " + CHECKPOINT + " values ('persistence', 0, 0, 0, 0, 0)");
         statement.execute("insert into accounts select * from public.accounts where account_id <= 0");
@@ -243,7 +245,7 @@ public final class Rebuild {
 
     private List<Result> compare(final Statement statement, final List<String> tables) throws SQLException {
         final List<Result> results = new ArrayList<>();
-        for (final String table : tables) {
+        for (final String table : tables.stream().map(Layout::contentsOf).distinct().toList()) {
             final String digest = "select sum(hashtextextended(t::text, 0)::numeric) from %s." + table + " t";
             final long rowCount = number(statement, "select count(*) from " + SCHEMA + "." + table);
             final boolean isSame = 1 == number(statement, "select ((" + digest.formatted("public") + ") is not distinct from (" +

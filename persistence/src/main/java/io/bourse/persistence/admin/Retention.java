@@ -1,6 +1,7 @@
 package io.bourse.persistence.admin;
 
 import io.bourse.config.FileSync;
+import io.bourse.persistence.database.Layout;
 import io.bourse.persistence.database.Postgres;
 
 import java.io.IOException;
@@ -79,7 +80,7 @@ public final class Retention {
         final Map<String, String> conditions = new TreeMap<>(Map.of("assets", "true", "instruments", "true",
             "orders", "order_id in (select * from archivable_orders(" + startNs + "))"));
         for (final String table : texts(statement, "select distinct parent from month_partitions()")) {
-            conditions.put(table, "timestamp_ns < month_start_ns(" + startNs + ", 1)");
+            conditions.put(Layout.contentsOf(table), "timestamp_ns < month_start_ns(" + startNs + ", 1)");
         }
         for (final Map.Entry<String, String> table : conditions.entrySet()) {
             final Path file = folder.resolve(table.getKey() + ".parquet");

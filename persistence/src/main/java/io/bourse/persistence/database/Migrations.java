@@ -86,7 +86,7 @@ public final class Migrations {
         final List<String> all = new ArrayList<>(gateway);
         all.addAll(Postgres.texts(statement, role.formatted("reader")));
         final List<String> history = new ArrayList<>(Layout.TABLES);
-        history.addAll(List.of(Layout.CHECKPOINT, "imported_klines", "flyway_schema_history"));
+        history.addAll(List.of(Layout.LEDGER, Layout.CHECKPOINT, "imported_klines", "flyway_schema_history"));
         history.addAll(Postgres.texts(statement,
             "select quote_ident(viewname) from pg_views where schemaname = 'public' and viewname like '%_view'"));
         for (final String grantee : all) {

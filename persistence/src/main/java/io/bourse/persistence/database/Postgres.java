@@ -110,7 +110,8 @@ public record Postgres(String url, String user, String password) {
         connection.setReadOnly(true);
         connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
         try (Statement statement = connection.createStatement()) {
-            statement.execute("lock " + String.join(", ", Layout.TABLES) + " in access share mode");
+            // The tables of an earlier release have the ledger under the name of the view.
+            statement.execute("lock " + String.join(", ", Layout.contents()) + " in access share mode");
         }
     }
 

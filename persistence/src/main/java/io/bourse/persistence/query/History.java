@@ -36,6 +36,7 @@ import static io.bourse.persistence.jooq.Tables.ACCOUNTS_STATUS;
 import static io.bourse.persistence.jooq.Tables.BALANCES;
 import static io.bourse.persistence.jooq.Tables.CORRECTIONS;
 import static io.bourse.persistence.jooq.Tables.LEDGER_ENTRIES;
+import static io.bourse.persistence.jooq.Tables.LEDGER_PAGE;
 import static io.bourse.persistence.jooq.Tables.PREVENTED_MATCHES;
 import static io.bourse.persistence.jooq.Tables.RESTORES;
 import static io.bourse.persistence.jooq.Tables.TRADES;
@@ -353,20 +354,15 @@ public final class History implements AutoCloseable {
      */
     public List<LedgerRow> ledger(
         final long accountId, final int assetId, final long beforeEventSequence, final int limit) {
-        // Selects the newest entries of each asset of the account, then the newest of these: one index scan per asset.
-        final Table<LedgerEntriesRecord> entries = DSL.selectFrom(LEDGER_ENTRIES)
-            .where(LEDGER_ENTRIES.ACCOUNT_ID.eq(accountId))
-            .and(LEDGER_ENTRIES.ASSET_ID.eq(BALANCES.ASSET_ID))
-            .and(LEDGER_ENTRIES.EVENT_SEQUENCE.lt(beforeEventSequence))
-            .orderBy(LEDGER_ENTRIES.EVENT_SEQUENCE.desc())
-            .limit(bounded(limit))
-            .asTable("entries");
+        // Selects the newest entries of each asset of the account, then the newest of these.
+        final Table<?> entries = LEDGER_PAGE.call(
+            DSL.val(accountId), BALANCES.ASSET_ID, DSL.val(beforeEventSequence), DSL.val(bounded(limit))).as("entries");
         return dsl.select(entries.fields())
             .from(BALANCES)
             .crossJoin(DSL.lateral(entries))
             .where(BALANCES.ACCOUNT_ID.eq(accountId))
             .and(assetId == 0 ? DSL.noCondition() : BALANCES.ASSET_ID.eq(assetId))
-            .orderBy(entries.field(LEDGER_ENTRIES.EVENT_SEQUENCE).desc())
+            .orderBy(entries.field(LEDGER_PAGE.EVENT_SEQUENCE).desc())
             .limit(bounded(limit))
             .fetch(row -> ledgerRow(row.into(LEDGER_ENTRIES)));
     }

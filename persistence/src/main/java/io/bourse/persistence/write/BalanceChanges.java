@@ -2,23 +2,25 @@ package io.bourse.persistence.write;
 
 import io.bourse.persistence.database.Layout;
 import io.bourse.persistence.jooq.Routines;
+import io.bourse.persistence.write.LedgerRows.Entry;
 import io.bourse.schema.BalanceChangedDecoder;
 import org.jooq.DSLContext;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-
-import static io.bourse.persistence.jooq.Tables.LEDGER_ENTRIES;
 
 /** Balance changes of a batch of events: ledger entries, which add up to zero, and the last value of each balance. */
 final class BalanceChanges {
-    private final Map<BalanceKey, Balance> balances = new HashMap<>();
-    private final CopyRows ledger = new CopyRows(
-        LEDGER_ENTRIES.EVENT_SEQUENCE, LEDGER_ENTRIES.ACCOUNT_ID, LEDGER_ENTRIES.ASSET_ID, LEDGER_ENTRIES.AVAILABLE_DELTA,
-        LEDGER_ENTRIES.LOCKED_DELTA, LEDGER_ENTRIES.AVAILABLE, LEDGER_ENTRIES.LOCKED, LEDGER_ENTRIES.CAUSE,
-        LEDGER_ENTRIES.REFERENCE_ID, LEDGER_ENTRIES.INSTRUMENT_ID, LEDGER_ENTRIES.TIMESTAMP_NS);
+    private static final Comparator<BalanceKey> KEY_ORDER =
+        Comparator.comparingLong(BalanceKey::accountId).thenComparingInt(BalanceKey::assetId);
+
+    private final Map<BalanceKey, List<Entry>> entries = new HashMap<>();
+    private final LedgerRows ledger = new LedgerRows();
     private final Custody custody;
 
     BalanceChanges(final Custody custody) {
@@ -26,75 +28,47 @@ final class BalanceChanges {
     }
 
     void clear() {
-        balances.clear();
-        ledger.clear();
+        entries.clear();
     }
 
     void onChanged(final BalanceChangedDecoder event, final long eventSequence, final long timestampNs) {
-        final long available = event.available();
-        final long locked = event.locked();
-        final BalanceKey key = new BalanceKey(event.accountId(), event.assetId());
-        final Balance earlier = balances.put(key, new Balance(available, locked, eventSequence));
-        if (earlier != null &&
-            (earlier.available + event.availableDelta() != available || earlier.locked + event.lockedDelta() != locked)) {
-            throw new InconsistentEventsException(
-                "the ledger does not add up: " + key + " " + earlier + " does not become " + balances.get(key) +
-                    " by availableDelta=" + event.availableDelta() + " lockedDelta=" + event.lockedDelta());
-        }
-        entry(event, key, event.availableDelta(), event.lockedDelta(), balances.get(key), timestampNs);
+        final Entry entry = new Entry(eventSequence, event.availableDelta(), event.lockedDelta(), event.available(),
+            event.locked(), event.cause().name(), event.referenceId(), event.instrumentId(), timestampNs);
+        add(new BalanceKey(event.accountId(), event.assetId()), entry);
         if (Custody.isConcerned(event.cause())) {
-            final long delta = -(event.availableDelta() + event.lockedDelta());
-            final Balance outside = new Balance(custody.add(key.assetId, delta), 0, eventSequence);
-            final BalanceKey outsideKey = new BalanceKey(Layout.CUSTODY_ACCOUNT_ID, key.assetId);
-            balances.put(outsideKey, outside);
-            entry(event, outsideKey, delta, 0, outside, timestampNs);
+            final long delta = -(entry.availableDelta() + entry.lockedDelta());
+            add(new BalanceKey(Layout.CUSTODY_ACCOUNT_ID, event.assetId()), new Entry(eventSequence, delta, 0,
+                custody.add(event.assetId(), delta), 0, entry.cause(), entry.referenceId(), entry.instrumentId(), timestampNs));
         }
-    }
-
-    private void entry(
-        final BalanceChangedDecoder event, final BalanceKey key, final long availableDelta, final long lockedDelta,
-        final Balance balance, final long timestampNs) {
-        // Roughly the order of the primary key. An overflow only mixes two groups.
-        ledger.row((int) (key.accountId << Byte.SIZE) + key.assetId)
-            .putLong(balance.eventSequence)
-            .putLong(key.accountId)
-            .putInt(key.assetId)
-            .putLong(availableDelta)
-            .putLong(lockedDelta)
-            .putLong(balance.available)
-            .putLong(balance.locked)
-            .putAscii(event.cause().name())
-            .putLong(event.referenceId())
-            .putInt(event.instrumentId())
-            .putLong(timestampNs);
     }
 
     void write(final Connection connection, final DSLContext dsl) throws SQLException {
-        ledger.write(connection);
-        if (balances.isEmpty()) {
+        if (entries.isEmpty()) {
             return;
         }
-        final int count = balances.size();
-        final Long[] accountIds = new Long[count];
-        final Integer[] assetIds = new Integer[count];
-        final Long[] availables = new Long[count];
-        final Long[] lockeds = new Long[count];
-        final Long[] eventSequences = new Long[count];
-        int i = 0;
-        for (final Map.Entry<BalanceKey, Balance> entry : balances.entrySet()) {
-            accountIds[i] = entry.getKey().accountId;
-            assetIds[i] = entry.getKey().assetId;
-            availables[i] = entry.getValue().available;
-            lockeds[i] = entry.getValue().locked;
-            eventSequences[i] = entry.getValue().eventSequence;
-            i++;
+        // In the order of the indexes, so that PostgreSQL finds their pages in its caches.
+        final List<BalanceKey> keys = entries.keySet().stream().sorted(KEY_ORDER).toList();
+        ledger.clear();
+        keys.forEach(key -> ledger.add(key.accountId, key.assetId, entries.get(key)));
+        ledger.write(connection);
+        final List<Entry> newest = keys.stream().map(key -> entries.get(key).getLast()).toList();
+        Routines.setBalances(dsl.configuration(), keys.stream().map(BalanceKey::accountId).toArray(Long[]::new),
+            keys.stream().map(BalanceKey::assetId).toArray(Integer[]::new),
+            newest.stream().map(Entry::available).toArray(Long[]::new), newest.stream().map(Entry::locked).toArray(Long[]::new),
+            newest.stream().map(Entry::eventSequence).toArray(Long[]::new));
+    }
+
+    private void add(final BalanceKey key, final Entry entry) {
+        final List<Entry> ofBalance = entries.computeIfAbsent(key, absent -> new ArrayList<>());
+        final Entry earlier = ofBalance.isEmpty() ? null : ofBalance.getLast();
+        if (earlier != null && (earlier.available() + entry.availableDelta() != entry.available() ||
+            earlier.locked() + entry.lockedDelta() != entry.locked())) {
+            throw new InconsistentEventsException(
+                "the ledger does not add up: " + key + " " + earlier + " is followed by " + entry);
         }
-        Routines.setBalances(dsl.configuration(), accountIds, assetIds, availables, lockeds, eventSequences);
+        ofBalance.add(entry);
     }
 
     private record BalanceKey(long accountId, int assetId) {
-    }
-
-    private record Balance(long available, long locked, long eventSequence) {
     }
 }

@@ -9,27 +9,29 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.Arrays;
+import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Rows to append to a table, encoded in PostgreSQL's binary COPY format, which is the cheapest way to insert them. The
- * buffer is reused from batch to batch, so adding rows does not allocate.
+ * buffer is reused from batch to batch, so adding rows hardly allocates.
  */
 public final class CopyRows {
+    /** Object id of the type of an array's elements, like the next two. */
+    static final int BIGINT = 20;
+    static final int INTEGER = 23;
+    static final int TEXT = 25;
+
     private static final byte[] SIGNATURE = "PGCOPY\n\377\r\n\0".getBytes(StandardCharsets.ISO_8859_1);
     private static final int HEADER_LENGTH = SIGNATURE.length + 8;
     private static final int NULL_LENGTH = -1;
     private static final int INITIAL_CAPACITY = 64 * 1024;
 
     private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer(INITIAL_CAPACITY);
-    private final ExpandableArrayBuffer sorted = new ExpandableArrayBuffer();
     private final String statement;
     private final short columnCount;
     private int length = HEADER_LENGTH;
     private int rowCount;
-    /** For each row its group in the high half and its index in the low half; empty if rows have no groups. */
-    private long[] groups = new long[0];
-    private int[] offsets = new int[0];
 
     /**
      * @param columns columns of one table, in the order in which the values of each row are added
@@ -60,20 +62,6 @@ public final class CopyRows {
         length += Short.BYTES;
         rowCount++;
         return this;
-    }
-
-    /**
-     * Starts a row that is written together with the others of its group, so that PostgreSQL finds their index page in its
-     * caches. Either all rows have a group or none.
-     */
-    public CopyRows row(final int group) {
-        if (rowCount + 1 >= groups.length) {
-            groups = Arrays.copyOf(groups, 2 * rowCount + 2);
-            offsets = Arrays.copyOf(offsets, groups.length);
-        }
-        groups[rowCount] = (long) group << Integer.SIZE | rowCount;
-        offsets[rowCount] = length;
-        return row();
     }
 
     public CopyRows putLong(final long value) {
@@ -115,6 +103,19 @@ public final class CopyRows {
         return this;
     }
 
+    /** Adds an array. {@code element} adds the value for each item, which must not be null. */
+    <T> CopyRows putArray(final int elementType, final List<T> items, final Consumer<T> element) {
+        final int begin = length;
+        // The length, which is set below; one dimension; no nulls; the type; the size; the first index.
+        for (final int word : new int[] {0, 1, 0, elementType, items.size(), 1}) {
+            buffer.putInt(length, word, ByteOrder.BIG_ENDIAN);
+            length += Integer.BYTES;
+        }
+        items.forEach(element);
+        buffer.putInt(begin, length - begin - Integer.BYTES, ByteOrder.BIG_ENDIAN);
+        return this;
+    }
+
     /** Writes the rows in the current transaction of the connection. */
     public void write(final Connection connection) throws SQLException {
         if (rowCount == 0) {
@@ -123,7 +124,7 @@ public final class CopyRows {
         buffer.putShort(length, (short) -1, ByteOrder.BIG_ENDIAN);
         final CopyIn copy = connection.unwrap(PGConnection.class).getCopyAPI().copyIn(statement);
         try {
-            copy.writeToCopy(groups.length == 0 ? buffer.byteArray() : sortedByGroup(), 0, length + Short.BYTES);
+            copy.writeToCopy(buffer.byteArray(), 0, length + Short.BYTES);
             final long written = copy.endCopy();
             if (written != rowCount) {
                 throw new InconsistentEventsException(statement + " took " + written + " of " + rowCount + " rows");
@@ -133,21 +134,6 @@ public final class CopyRows {
                 copy.cancelCopy();
             }
         }
-    }
-
-    private byte[] sortedByGroup() {
-        Arrays.sort(groups, 0, rowCount);
-        offsets[rowCount] = length;
-        sorted.putBytes(0, buffer, 0, HEADER_LENGTH);
-        sorted.putBytes(length, buffer, length, Short.BYTES);
-        int offset = HEADER_LENGTH;
-        for (int i = 0; i < rowCount; i++) {
-            final int row = (int) groups[i];
-            final int rowLength = offsets[row + 1] - offsets[row];
-            sorted.putBytes(offset, buffer, offsets[row], rowLength);
-            offset += rowLength;
-        }
-        return sorted.byteArray();
     }
 
     private static String quoted(final String name) {

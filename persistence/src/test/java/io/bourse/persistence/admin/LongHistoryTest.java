@@ -1,6 +1,7 @@
 package io.bourse.persistence.admin;
 
 import blue.strategic.parquet.ParquetReader;
+import io.bourse.persistence.database.Layout;
 import io.bourse.persistence.database.Migrations;
 import io.bourse.persistence.database.Postgres;
 import io.bourse.persistence.database.TestPostgres;
@@ -286,7 +287,7 @@ class LongHistoryTest {
     private static String digest(final Postgres postgres) throws SQLException {
         final StringBuilder digest = new StringBuilder();
         try (Connection connection = TestPostgres.open(postgres); Statement statement = connection.createStatement()) {
-            for (final String table : DatabaseExport.tables(statement)) {
+            for (final String table : DatabaseExport.tables(statement).stream().map(Layout::contentsOf).distinct().toList()) {
                 digest.append(table).append(
                     Postgres.texts(statement, "select md5(string_agg(t::text, '|' order by t::text)) from " + table + " t"));
             }

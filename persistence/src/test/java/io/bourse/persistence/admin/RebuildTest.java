@@ -51,7 +51,7 @@ class RebuildTest {
     void shouldFindThatEveryTableIsWhatTheEventsLeadTo() throws Exception {
         final List<Rebuild.Result> results = rebuild(false);
 
-        assertEquals(Layout.TABLES, results.stream().map(Rebuild.Result::table).toList());
+        assertEquals(Layout.contents(), results.stream().map(Rebuild.Result::table).toList());
         assertEquals(List.of(), results.stream().filter(result -> result.differentCount() > 0).toList());
         assertTrue(results.stream().filter(result -> result.rowCount() > 100).count() >= 3, results::toString);
         assertEquals("0", TestPostgres.text(database, "select count(*) from pg_namespace where nspname = 'rebuild'"));
@@ -63,7 +63,8 @@ class RebuildTest {
         TestPostgres.execute(database, "delete from trades where trade_id % 7 = 0; update orders set executed_lots = 0" +
             " where order_id = (select min(taker_order_id) from trades);" +
             " update balances set available = available + 1 where account_id = -1;" +
-            " delete from klines where bar_interval = '1h'; delete from ledger_entries where account_id = 2");
+            " delete from klines where bar_interval = '1h'; delete from ledger_singles where account_id = 2;" +
+            " delete from ledger_runs where account_id = 2");
         final List<Rebuild.Result> found = rebuild(false);
         assertEquals(List.of("orders", "trades", "ledger_entries", "balances", "klines"),
             found.stream().filter(result -> result.differentCount() > 0).map(Rebuild.Result::table).toList());
@@ -109,7 +110,7 @@ class RebuildTest {
 
     private String digest() throws SQLException {
         final List<String> digests = new ArrayList<>();
-        for (final String table : Layout.TABLES) {
+        for (final String table : Layout.contents()) {
             digests.add(table + "=" + TestPostgres.text(
                 database, "select md5(string_agg(t::text, '|' order by t::text)) from " + table + " t"));
         }

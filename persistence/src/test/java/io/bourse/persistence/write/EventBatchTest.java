@@ -140,6 +140,21 @@ class EventBatchTest {
     }
 
     @Test
+    void shouldPutManyEntriesOfABalanceIntoFewRows() throws Exception {
+        log.balance(1, 2, 100, 0, 100, 0, BalanceCause.DEPOSIT).result();
+        for (int locked = 1; locked <= 41; locked++) {
+            log.balance(1, 2, 100 - locked, locked, -1, 1, BalanceCause.ORDER_LOCKED).result();
+        }
+
+        AgentSteps.apply(database, log);
+
+        assertRow("2,2", "select count(*) || ',' || (select count(*) from ledger_singles where account_id = 1) from ledger_runs");
+        assertRow("42,42,DEPOSIT,59,41", "select concat_ws(',', count(*), count(distinct event_sequence), min(cause::text)," +
+            " sum(available_delta), max(locked)) from ledger_entries where account_id = 1");
+        assertRow("42", "select count(*) from ledger_view where account_id = 1");
+    }
+
+    @Test
     void shouldEnterWhatComesInAndLeavesTwiceSoThatAllAddsUpToZero() throws Exception {
         log.balance(1, 2, 100, 0, 100, 0, BalanceCause.DEPOSIT).balance(1, 1, 5, 0, 5, 0, BalanceCause.DEPOSIT).result();
         AgentSteps.apply(database, log);
