@@ -6,14 +6,13 @@ import org.junit.platform.launcher.TestPlan;
 
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /** Runs the builds of later tests while earlier tests leave processors idle. JUnit finds this class as a service. */
 public final class BuildsAhead implements TestExecutionListener {
     private static final Map<Class<?>, List<Build>> NEEDS = Map.of(
-        EarlierDataSystemTest.class, Stream.of(Release.values()).map(Release::build).toList(),
+        EarlierDataSystemTest.class, List.of(Release.BUILD),
         InstallationSystemTest.class, List.of(Packages.BUILD),
-        PackageSystemTest.class, List.of(PackageSystemTest.CLONE));
+        PackageSystemTest.class, List.of(Release.BUILD));
 
     @Override
     public void testPlanExecutionStarted(final TestPlan plan) {

@@ -27,10 +27,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 @Tag("slow")
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 final class PackageSystemTest {
-    /** Any command of the script builds it. */
-    static final Build CLONE =
-        new Build("target/clone", "rm -rf \"$1\"; git clone -q \"file://$PWD\" \"$1\"; cd \"$1\"; ./bourse help up");
-
     private static final Path ROOT = Path.of(System.getProperty("bourse.root", "..")).toAbsolutePath().normalize();
     private static final String NAME = "bourse-" + Version.TEXT;
     /** The files in the jars of a library, by classifier. */
@@ -43,7 +39,7 @@ final class PackageSystemTest {
     void shouldTradeFromACloneOfAGitUrl() {
         assumeTrue(Files.exists(ROOT.resolve(".git")), "needs a git clone");
         try (ExchangeProcess exchange = ExchangeProcess.allInOne("clone")) {
-            assertTrades(exchange, CLONE.folder());
+            assertTrades(exchange, Release.BUILD.folder().resolve("clone"));
         }
     }
 

@@ -9,21 +9,15 @@ enum Release {
     V0_4_0("0.4.0", "449f5015"),
     V0_8_0("0.8.0", "ba5921f4");
 
+    /** Also has a clone of HEAD, in the folder {@code clone}. */
+    static final Build BUILD = new Build("target/releases", "bash scripts/build-releases.sh");
+
     private final String version;
     private final String commit;
-    private final Build build;
 
     Release(final String version, final String commit) {
         this.version = version;
         this.commit = commit;
-        // Any command of the script builds it.
-        build = new Build("target/releases/" + version, """
-            [ ! -e "$1/deploy/target/bourse.stamp" ] || exit 0
-            rm -rf "$1"
-            mkdir "$1"
-            git archive %s | tar -xC "$1"
-            "$1/bourse" help up
-            """.formatted(commit));
     }
 
     String version() {
@@ -37,11 +31,7 @@ enum Release {
     Path tree() {
         assumeTrue(Shell.attempt("git", "cat-file", "-e", commit).exitCode() == 0,
             () -> "needs a full clone, with commit " + commit);
-        return build.folder();
-    }
-
-    Build build() {
-        return build;
+        return BUILD.folder().resolve(version);
     }
 
     @Override

@@ -1,0 +1,26 @@
+#!/usr/bin/env bash
+# Builds what the slow tests need from the history, in target/releases: the earlier releases, and a clone of HEAD. What is built
+# already is kept.
+set -euo pipefail
+cd "$(dirname "${BASH_SOURCE[0]}")/.."
+unset BOURSE_SKIP_BUILD
+mkdir -p target/releases
+exec 9> target/releases/lock
+! command -v flock > /dev/null || flock 9
+
+for release in 0.4.0=449f5015 0.8.0=ba5921f4 "clone=$(git rev-parse HEAD)"; do
+  folder="target/releases/${release%=*}"
+  commit="${release#*=}"
+  git cat-file -e "$commit" 2> /dev/null || continue
+  [ "$(cat "$folder.commit" 2> /dev/null)" != "$commit" ] || continue
+  rm -rf "$folder" "$folder.commit"
+  if [ "${release%=*}" = clone ]; then
+    git clone -q "file://$PWD" "$folder"
+  else
+    mkdir "$folder"
+    git archive "$commit" | tar -xC "$folder"
+  fi
+  # Any command of the script builds it.
+  "$folder/bourse" help up 9>&-
+  echo "$commit" > "$folder.commit"
+done
