@@ -33,7 +33,8 @@ final class CapacityCommand implements Callable<Integer> {
     private int accounts;
 
     @Option(names = "--users", defaultValue = "0",
-        description = "Users with a name, a password and a key, in addition to the accounts. Default: ${DEFAULT-VALUE}.")
+        description =
+            "Users with a name, a password, a key and an empty account, in addition to --accounts. Default: ${DEFAULT-VALUE}.")
     private int users;
 
     @Option(
@@ -71,11 +72,12 @@ final class CapacityCommand implements Callable<Integer> {
 
     private double[] takes(final SnapshotRoundTrip trip, final PrintWriter out) {
         final long before = usedBytes();
-        final Engine engine = new LargeExchange(instruments, accounts, orders, endedBetween, !nameless).engine();
+        final LargeExchange exchange = new LargeExchange(instruments, accounts, orders, endedBetween, !nameless);
+        final Engine engine = exchange.engine();
         out.printf("%,d resting orders over %,d instruments, %,d accounts: %,d MiB of heap%n", engine.openOrderCount(),
             engine.instrumentCount(), engine.accountCount(), (usedBytes() - before) / MEBIBYTE);
         final long withoutUsers = usedBytes();
-        final Accounts withUsers = ManyUsers.of(engine, users);
+        final Accounts withUsers = ManyUsers.of(exchange, users);
         out.printf("%,d users with a key each: %,d MiB of heap%n", users, (usedBytes() - withoutUsers) / MEBIBYTE);
         final double[] seconds = new double[runs];
         for (int i = 0; i < runs; i++) {
@@ -91,7 +93,7 @@ final class CapacityCommand implements Callable<Integer> {
         for (int i = 0; i < runs; i++) {
             System.gc();
             final Engine engine = new Engine(EngineLimits.defaults(), LargeExchange.DEAF);
-            seconds[i] = trip.restore(engine, ManyUsers.of(engine, 0)) / NANOS_PER_SECOND;
+            seconds[i] = trip.restore(engine, ManyUsers.none(engine)) / NANOS_PER_SECOND;
             out.printf("restore %.2f s%n", seconds[i]);
             out.flush();
         }

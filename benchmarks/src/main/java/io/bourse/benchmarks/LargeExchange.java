@@ -13,6 +13,7 @@ import io.bourse.wire.PackedAscii;
 
 import java.lang.reflect.Proxy;
 import java.util.SplittableRandom;
+import java.util.UUID;
 
 /** An engine with many accounts and resting orders that do not trade. */
 final class LargeExchange {
@@ -63,6 +64,16 @@ final class LargeExchange {
 
     Engine engine() {
         return engine;
+    }
+
+    /** Opens an account without money, and returns its id. */
+    long openAccount(final UUID userId) {
+        final long accountId = engine.accountCount() + 1;
+        engine.accounts().createAccount(next(0), userId.getMostSignificantBits(), userId.getLeastSignificantBits(), 0);
+        if (engine.account(accountId) == null) {
+            throw new BenchException("the engine refuses account " + accountId);
+        }
+        return accountId;
     }
 
     private void enter(

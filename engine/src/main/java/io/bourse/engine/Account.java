@@ -5,16 +5,17 @@ import io.bourse.engine.collection.Keyed;
 
 import java.util.Arrays;
 
-/** An account with balances and orders. Ids are 1, 2, 3 ...; 0 is the operator and, in events, the fee account. */
+/** An account with balances and orders. Ids rise from 1; 0 is the operator and, in events, the fee account. */
 public final class Account extends Keyed {
     private static final int INITIAL_ASSETS = 8;
+    private static final long[] NO_BALANCES = {};
 
     final long accountId;
     final long externalIdHigh;
     final long externalIdLow;
     final OrderIdList orderIds = new OrderIdList();
-    /** Of the whole family; only that of the master is used. */
-    final Nonces.Window nonces;
+    /** Of the whole family; only that of the master is used. Null before the first nonce. */
+    Nonces.Window nonces;
     /** Its master, or itself. A master and its sub-accounts are a family, which has one block and one set of limits. */
     Account master = this;
     /** Next sub-account of the family, by id. */
@@ -46,19 +47,18 @@ public final class Account extends Keyed {
     /** First quote set of the account; null before the first. */
     QuoteSet firstQuoteSet;
     long deadManDeadlineNs;
-    /** Index of its timer in {@link DeadManTimers}. */
-    final IndexedHeap.Entry<Account> deadManEntry = new IndexedHeap.Entry<>();
-    private long[] available = new long[INITIAL_ASSETS];
-    private long[] locked = new long[INITIAL_ASSETS];
+    /** Index of its timer in {@link DeadManTimers}; null before the first. */
+    IndexedHeap.Entry<Account> deadManEntry;
+    private long[] available = NO_BALANCES;
+    private long[] locked = NO_BALANCES;
 
     Account(final long accountId, final long externalIdHigh, final long externalIdLow) {
         this.accountId = accountId;
         this.externalIdHigh = externalIdHigh;
         this.externalIdLow = externalIdLow;
-        this.nonces = new Nonces.Window(accountId);
     }
 
-    /** Id of the account: 1, 2, 3 ... */
+    /** Id of the account: 1, 2, 3 ..., with a gap after {@link Funds#skipIds}. */
     public long accountId() {
         return accountId;
     }
@@ -163,7 +163,7 @@ public final class Account extends Keyed {
 
     void balance(final int assetId, final long newAvailable, final long newLocked) {
         if (assetId >= available.length) {
-            final int length = Math.max(assetId + 1, 2 * available.length);
+            final int length = Math.max(assetId + 1, Math.max(INITIAL_ASSETS, 2 * available.length));
             available = Arrays.copyOf(available, length);
             locked = Arrays.copyOf(locked, length);
         }

@@ -25,6 +25,9 @@ final class DeadManTimers {
         }
         account.deadManDeadlineNs = deadlineNs;
         if (deadlineNs != NONE) {
+            if (account.deadManEntry == null) {
+                account.deadManEntry = new IndexedHeap.Entry<>();
+            }
             heap.add(account, account.deadManEntry, deadlineNs, account.accountId);
         }
     }

@@ -227,6 +227,19 @@ public final class Engine {
         return false;
     }
 
+    /**
+     * Uses a nonce like {@link #useNonce}, on behalf of the command that follows. Returns false if it is rejected: that result
+     * has then been reported, and the command must not be executed.
+     */
+    public boolean admitOnce(final CommandHeader header, final long accountId, final long nonce, final long timestampMs) {
+        final RejectReason reason = nonces.use(accountId, nonce, timestampMs);
+        if (reason != null) {
+            cycle.begin(header);
+            cycle.end(header, reason);
+        }
+        return reason == null;
+    }
+
     /** For tests: the open orders. */
     OpenOrders orders() {
         return orders;
@@ -472,7 +485,7 @@ public final class Engine {
         return orders.count();
     }
 
-    /** Number of accounts; their ids are 1 to this. */
+    /** Number of accounts. Their ids are 1 to this, unless {@link Funds#skipIds} was called. */
     public long accountCount() {
         return ledger.accountCount();
     }

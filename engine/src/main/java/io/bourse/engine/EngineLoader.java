@@ -84,6 +84,7 @@ final class EngineLoader extends RecordReader {
         }
         require(formatVersion <= EngineState.ANSWERS_UNTIL || transfers.window().usedIdCount() == usedTransferIdCount,
             "used ids of transfers expected=" + usedTransferIdCount + " read=" + transfers.window().usedIdCount());
+        ledger.skipAccountIds(instruments.skippedTradeId());
         ledger.skipAssetIds(lastAssetId);
         instruments.skipIds(lastInstrumentId);
         instruments.updateDeadline();
@@ -291,7 +292,11 @@ final class EngineLoader extends RecordReader {
     private void account() {
         require(!ledger.isFullOfAccounts(), "more accounts than the limit");
         final long accountId = next();
-        final Account account = ledger.addAccount(next(), next());
+        // Only a restore leaves a gap.
+        require(accountId > ledger.lastAccountId() &&
+            accountId <= Math.max(ledger.lastAccountId(), instruments.skippedTradeId()) + 1,
+            "accountId=", accountId, " is out of order, or its settings are not possible");
+        final Account account = ledger.addAccount(accountId, next(), next());
         account.block = AccountBlock.of(nextInt());
         account.tradeGroup = next();
         account.feeTier = nextInt();
@@ -299,7 +304,7 @@ final class EngineLoader extends RecordReader {
         account.maxOpenNotional = next();
         final long deadlineNs = next();
         account.reportCount = formatVersion > EngineState.ANSWERS_UNTIL ? next() : 0;
-        require(account.accountId == accountId && Fees.isTier(account.feeTier) && account.tradeGroup >= 0 &&
+        require(Fees.isTier(account.feeTier) && account.tradeGroup >= 0 &&
             account.maxOpenOrders >= 0 && account.maxOpenNotional >= 0 && deadlineNs >= 0 &&
             account.reportCount >= 0 && account.block != null,
             "accountId=", accountId, " is out of order, or its settings are not possible");
@@ -314,7 +319,10 @@ final class EngineLoader extends RecordReader {
             }
             account.paysFeesInQuote = next() != 0;
         }
-        account.nonces.floorMs = formatVersion >= EngineState.NONCES_SINCE ? next() : 0;
+        final long nonceFloorMs = formatVersion >= EngineState.NONCES_SINCE ? next() : 0;
+        if (nonceFloorMs != 0) {
+            Nonces.windowOf(account).floorMs = nonceFloorMs;
+        }
         require(formatVersion < EngineState.RULES_SINCE || account.recentIds.restore(nextInt(), nextInt(), timestampNs),
             "the recent ids of accountId=", accountId, " are not possible");
     }

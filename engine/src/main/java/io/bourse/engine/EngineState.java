@@ -239,9 +239,9 @@ final class EngineState {
 
     private void accounts(final StateVisitor visitor) {
         for (int i = 1; i <= ledger.accountCount(); i++) {
-            final Account account = ledger.account(i);
+            final Account account = ledger.accountAt(i);
             visitor.record(RecordKind.ACCOUNT);
-            visitor.field("accountId", i);
+            visitor.field("accountId", account.accountId);
             visitor.field("externalIdHigh", account.externalIdHigh);
             visitor.field("externalIdLow", account.externalIdLow);
             visitor.field("blocked", account.block.code());
@@ -253,17 +253,17 @@ final class EngineState {
             visitor.field("reportCount", account.reportCount);
             visitor.field("masterAccountId", account.masterAccountId());
             visitor.field("paysFeesInQuote", account.paysFeesInQuote ? 1 : 0);
-            visitor.field("nonceFloorMs", account.nonces.floorMs);
+            visitor.field("nonceFloorMs", account.nonces == null ? 0 : account.nonces.floorMs);
             if (rules.since(RuleLevel.V0_9)) {
                 recentIds(account.recentIds, visitor);
             }
         }
         for (int i = 1; i <= ledger.accountCount(); i++) {
-            final Account account = ledger.account(i);
+            final Account account = ledger.accountAt(i);
             for (int assetId = 1; assetId <= ledger.assetCount(); assetId++) {
                 if ((account.available(assetId) | account.locked(assetId)) != 0) {
                     visitor.record(RecordKind.BALANCE);
-                    visitor.field("accountId", i);
+                    visitor.field("accountId", account.accountId);
                     visitor.field("assetId", assetId);
                     visitor.field("available", account.available(assetId));
                     visitor.field("locked", account.locked(assetId));
@@ -320,9 +320,9 @@ final class EngineState {
 
     private void quoteSets(final StateVisitor visitor) {
         for (int i = 1; i <= ledger.accountCount(); i++) {
-            for (QuoteSet set = ledger.account(i).firstQuoteSet; set != null; set = set.nextOfAccount) {
+            for (QuoteSet set = ledger.accountAt(i).firstQuoteSet; set != null; set = set.nextOfAccount) {
                 visitor.record(RecordKind.QUOTE_SET);
-                visitor.field("accountId", i);
+                visitor.field("accountId", ledger.accountAt(i).accountId);
                 visitor.field("quoteSetId", set.quoteSetId);
                 visitor.field("windowNs", set.windowNs);
                 visitor.field("maxLots", set.maxLots);
@@ -340,12 +340,12 @@ final class EngineState {
 
     private void usedTransferIds(final StateVisitor visitor) {
         for (int i = 1; i <= ledger.accountCount(); i++) {
-            final UsedIds used = ledger.account(i).usedTransferIds;
+            final UsedIds used = ledger.accountAt(i).usedTransferIds;
             final long[] ids = used == null ? NO_IDS : used.sorted();
             for (int k = 0; k < ids.length; k++) {
                 if (k % IDS_OF_RECORD == 0) {
                     visitor.record(RecordKind.USED_TRANSFER_IDS);
-                    visitor.field("accountId", i);
+                    visitor.field("accountId", ledger.accountAt(i).accountId);
                 }
                 visitor.field("id", ids[k]);
             }

@@ -93,8 +93,12 @@ public final class Funds {
         return transfers.accountOfPending(withdrawalId);
     }
 
-    /** Makes the ids of all later withdrawals, orders, trades and prevented matches higher than this one. */
+    /** Makes the ids of all later accounts, withdrawals, orders, trades, prevented matches and reports higher than this one. */
     public void skipIds(final long throughId) {
+        ledger.skipAccountIds(throughId);
+        for (int i = 1; i <= ledger.accountCount(); i++) {
+            ledger.accountAt(i).reportCount = Math.max(ledger.accountAt(i).reportCount, throughId);
+        }
         instruments.skipTradeIds(throughId);
         matcher.lastOrderId = Math.max(matcher.lastOrderId, throughId);
         transfers.lastWithdrawalId = Math.max(transfers.lastWithdrawalId, throughId);

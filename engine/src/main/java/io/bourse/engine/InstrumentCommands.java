@@ -219,8 +219,8 @@ final class InstrumentCommands {
 
     /** Cancels the orders that the instrument allows no longer, by account and id. Visits all open orders of the exchange. */
     private void cancelMisfits(final Instrument instrument, final Misfit misfit, final CloseReason reason) {
-        for (int accountId = 1; accountId <= ledger.accountCount(); accountId++) {
-            final OrderIdList ids = ledger.account(accountId).orderIds;
+        for (int index = 1; index <= ledger.accountCount(); index++) {
+            final OrderIdList ids = ledger.accountAt(index).orderIds;
             for (int i = 0; i < ids.size(); i++) {
                 final Order order = orders.get(ids.get(i));
                 if (order != null && order.instrument == instrument && isMisfit(order, misfit)) {

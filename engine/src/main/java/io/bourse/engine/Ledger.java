@@ -21,8 +21,12 @@ final class Ledger {
     private final Shares shares;
     /** By id; null for one that was removed. */
     private Asset[] assets = new Asset[1];
+    /** In the order of their ids, from index 1. */
     private Account[] accounts = new Account[INITIAL_ACCOUNTS];
     private int accountCount;
+    /** The indexes at which the ids jump, because a restore has skipped some. */
+    private int[] jumps = {};
+    private long skippedId;
     private int assetCount;
 
     Ledger(final Limits limits, final EngineListener listener, final Hashing hashing, final Shares shares) {
@@ -51,7 +55,30 @@ final class Ledger {
 
     /** The account of an id, or null. */
     Account account(final long accountId) {
-        return accountId > 0 && accountId <= accountCount ? accounts[(int) accountId] : null;
+        long index = accountId;
+        int last = accountCount;
+        for (int i = jumps.length - 1; i >= 0; i--) {
+            if (accountId >= accounts[jumps[i]].accountId) {
+                index = accountId - accounts[jumps[i]].accountId + jumps[i];
+                break;
+            }
+            last = jumps[i] - 1;
+        }
+        return index > 0 && index <= last ? accounts[(int) index] : null;
+    }
+
+    /** The account at a place in the order of ids, from 1 to {@link #accountCount}. */
+    Account accountAt(final int index) {
+        return accounts[index];
+    }
+
+    long lastAccountId() {
+        return accountCount == 0 ? 0 : accounts[accountCount].accountId;
+    }
+
+    /** Makes the ids of later accounts higher than this one. */
+    void skipAccountIds(final long throughId) {
+        skippedId = Math.max(skippedId, throughId);
     }
 
     Account accountByExternalId(final long high, final long low) {
@@ -63,12 +90,20 @@ final class Ledger {
     }
 
     Account addAccount(final long externalIdHigh, final long externalIdLow) {
-        final int accountId = ++accountCount;
-        if (accountId >= accounts.length) {
+        return addAccount(Math.max(lastAccountId(), skippedId) + 1, externalIdHigh, externalIdLow);
+    }
+
+    /** Adds an account with an id above all others. */
+    Account addAccount(final long accountId, final long externalIdHigh, final long externalIdLow) {
+        if (accountId != lastAccountId() + 1) {
+            jumps = Arrays.copyOf(jumps, jumps.length + 1);
+            jumps[jumps.length - 1] = accountCount + 1;
+        }
+        if (++accountCount >= accounts.length) {
             accounts = Arrays.copyOf(accounts, 2 * accounts.length);
         }
         final Account account = new Account(accountId, externalIdHigh, externalIdLow);
-        accounts[accountId] = account;
+        accounts[accountCount] = account;
         byExternalId.add(account, hashing.hash(externalIdHigh, externalIdLow, 0));
         return account;
     }

@@ -101,7 +101,14 @@ final class Nonces {
             return operators;
         }
         final Account account = ledger.account(accountId);
-        return account == null ? null : account.master.nonces;
+        return account == null ? null : windowOf(account.master);
+    }
+
+    static Window windowOf(final Account account) {
+        if (account.nonces == null) {
+            account.nonces = new Window(account.accountId);
+        }
+        return account.nonces;
     }
 
     private boolean contains(final Window window, final long value) {

@@ -104,7 +104,7 @@ final class OrderLoader extends RecordReader {
     /** Calculates what is derived from the orders, after all of them have been loaded. */
     void countExposures() {
         for (int i = 1; i <= ledger.accountCount(); i++) {
-            if (ledger.account(i).maxOpenNotional != 0 && ledger.account(i).masterAccountId() == 0) {
+            if (ledger.accountAt(i).maxOpenNotional != 0 && ledger.account(i).masterAccountId() == 0) {
                 Exposures.restart(ledger.account(i), orders);
             }
         }

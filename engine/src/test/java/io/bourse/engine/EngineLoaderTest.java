@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Test;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -59,6 +60,25 @@ class EngineLoaderTest {
                 .map(line -> String.join(" ", List.of(line.split(" ")).subList(0, 3))).toList());
         final Snapshot snapshot = Snapshot.of(driver.engine);
         assertEquals(3, snapshot.of(RecordKind.INSTRUMENT).getFirst()[snapshot.index(RecordKind.INSTRUMENT, "tradeCount")]);
+    }
+
+    @Test
+    void shouldSkipTheIdsOfAccountsAndReportsAtEachRestore() {
+        final ScenarioDriver driver = new ScenarioDriver();
+        driver.execute("given markets");
+        for (final long skipped : new long[] {7_000, 1L << 50}) {
+            driver.engine.accounts().compose(new CommandHeader(), funds -> {
+                funds.skipIds(skipped);
+                return null;
+            });
+            List.of("snapshot", "account a" + skipped, "snapshot", "account b" + skipped, "sell alice SOL_USD 5@100", "snapshot")
+                .forEach(driver::execute);
+            assertEquals(skipped + 1, driver.engine.account(1).reportCount());
+        }
+
+        assertEquals(List.of(1L, 3L, 7_001L, 7_002L, (1L << 50) + 1, (1L << 50) + 2),
+            Stream.of(0L, 1L, 3L, 4L, 7_000L, 7_001L, 7_002L, 7_003L, 1L << 50, (1L << 50) + 1, (1L << 50) + 2, (1L << 50) + 3)
+                .map(driver.engine::account).filter(Objects::nonNull).map(Account::accountId).toList());
     }
 
     @Test

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -38,6 +39,7 @@ final class FixTrader extends ApplicationAdapter implements AutoCloseable {
     /** By ClOrdID: the ExecIDs of its acceptance, or {@link #NOT_EXECUTED}. */
     private final Map<String, Set<String>> answers = new ConcurrentHashMap<>();
     private final Map<String, String> idsByMsgSeqNum = new ConcurrentHashMap<>();
+    private final Set<Long> execIds = ConcurrentHashMap.newKeySet();
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     private final SocketInitiator initiator;
 
@@ -84,11 +86,22 @@ final class FixTrader extends ApplicationAdapter implements AutoCloseable {
 
     @Override
     public void fromApp(final Message message, final SessionID session) throws FieldNotFound {
+        if (message.isSetField(17) && !message.getHeader().isSetField(97)) {
+            execIds.add(Long.valueOf(message.getString(17)));
+        }
         if ("j".equals(message.getHeader().getString(35))) {
             answers.get(idsByMsgSeqNum.get(message.getString(45))).add(NOT_EXECUTED);
         } else if (List.of("0", "8").contains(message.getString(150))) {
-            answers.get(message.getString(11)).add("0".equals(message.getString(150)) ? message.getString(17) : NOT_EXECUTED);
+            answers.computeIfAbsent(message.getString(11), earlier -> ConcurrentHashMap.newKeySet())
+                .add("0".equals(message.getString(150)) ? message.getString(17) : NOT_EXECUTED);
         }
+    }
+
+    /** Waits for some reports that are not resent, and returns the range of their ExecIDs. */
+    LongSummaryStatistics awaitExecIds(final Duration patience) {
+        execIds.clear();
+        Await.until("FIX reports", patience, () -> execIds.size() > 3);
+        return execIds.stream().mapToLong(Long::longValue).summaryStatistics();
     }
 
     /** Stops sending, and checks that each order has one answer and is stored once if accepted. Returns how many were. */

@@ -15,6 +15,7 @@ import java.sql.ResultSet;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -47,12 +48,15 @@ class HistorySystemTest {
             assertTrue(exchange.command(backUp).ok().output().contains("incremental"));
             user.post("/api/v1/user/deposit", Map.of("asset", "ETH", "quantity", "3", "idempotency_key", "eth")).ok();
             Await.until("a trade", PATIENCE, () -> !trades(user, NEWEST_TRADE).isEmpty());
+            final RestClient desk = RestClient.anonymous(exchange.url()).newUser();
+            execIds(exchange, desk);
             final String until = Instant.now().toString();
             final JsonNode balances = user.get(BALANCES).ok().json();
             final long eventSequence = exchange.database().appliedEventSequence();
             user.post("/api/v1/user/deposit", Map.of("asset", "ETH", "quantity", "900", "idempotency_key", "mistake")).ok();
             final String lostWithdrawal = withdraw(user);
             final long lostTransfer = awaitWithdrawal(user);
+            final long lostExecId = execIds(exchange, desk).getMax();
             exchange.command("load", "fill", "--accounts", "10").ok();
             exchange.command("snapshot").ok();
             exchange.command(backUp).ok();
@@ -71,6 +75,8 @@ class HistorySystemTest {
             assertEquals(balances, user.get(BALANCES).ok().json());
             assertTrue(Long.parseLong(withdraw(user)) > Long.parseLong(lostWithdrawal));
             assertIdsGoOn(user, lostTransfer, lostTrade);
+            assertTrue(execIds(exchange, desk).getMin() > lostExecId + RESTORE_SKIPS_MIN / 2);
+            assertNewAccountTrades(exchange);
             assertEquals("Withdrawals Are Paused", exchange.operator().get(PAUSE).ok().text("status"));
             assertEquals("Withdrawals Run", exchange.operator().delete(PAUSE).ok().text("status"));
             assertEquals(List.of("bourse_gateway"), exchange.database().texts(
@@ -89,6 +95,20 @@ class HistorySystemTest {
             assertOrdersLeadToTheBook(exchange);
             assertHistoryBeginsAgainFromTheState(exchange, user);
         }
+    }
+
+    private static LongSummaryStatistics execIds(final ExchangeProcess exchange, final RestClient user) throws Exception {
+        final String address = RestClient.JSON.readTree(exchange.data().resolve("run.json").toFile()).path("fixAddress").asText();
+        try (FixTrader trader = new FixTrader(user, Integer.parseInt(address.split(":")[1]))) {
+            return trader.awaitExecIds(PATIENCE);
+        }
+    }
+
+    private static void assertNewAccountTrades(final ExchangeProcess exchange) throws Exception {
+        final RestClient user = RestClient.anonymous(exchange.url()).newUser();
+        assertTrue(execIds(exchange, user).getMax() < RESTORE_SKIPS_MIN);
+        Await.until("the account in PostgreSQL", PATIENCE, () -> exchange.database().accountsByUser().containsKey(user.userId()));
+        assertTrue(exchange.database().accountsByUser().get(user.userId()) > RESTORE_SKIPS_MIN);
     }
 
     /** New ids are above those that the restore has undone, and pages lead across the gap. */

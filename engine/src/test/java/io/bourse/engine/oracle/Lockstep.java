@@ -20,6 +20,15 @@ public final class Lockstep {
             : command + "\nevents of the engine:\n" + driver.recorder.log + "events of the oracle:\n" + oracle.state.log;
     }
 
+    /** Uses a nonce without a command, if the oracle accepts it. The engine must accept it too. */
+    public boolean admitOnce(final Command nonce) {
+        final boolean isNew = oracle.admitOnce(nonce);
+        if (isNew && !driver.engine.admitOnce(null, nonce.accountId(), nonce.field(0), nonce.field(1))) {
+            throw new AssertionError("only the oracle accepts " + nonce);
+        }
+        return isNew;
+    }
+
     /** See {@link io.bourse.engine.Engine#lastInSequence}. */
     public long lastInSequence(final int gatewayId) {
         return driver.engine.lastInSequence(gatewayId);

@@ -46,6 +46,10 @@ final class NaiveEngine {
         return definitions.assetCount();
     }
 
+    boolean admitOnce(final Command nonce) {
+        return nonces.use(nonce) == null;
+    }
+
     /** Executes a command and leaves its events in {@code state.log}. */
     void execute(final Command command) {
         final int gatewayId = command.gatewayId();

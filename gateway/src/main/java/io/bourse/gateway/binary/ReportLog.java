@@ -6,7 +6,6 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
-import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
  * Ring buffer with the newest reports of all accounts, as frames that are ready to be sent. One thread appends; any number of
@@ -25,7 +24,6 @@ final class ReportLog {
     private static final int LENGTH = 24;
     private static final int TEXT_LENGTH = 28;
     private static final int FRAME = 32;
-    private static final int INITIAL_ACCOUNTS = 1_024;
 
     private final UnsafeBuffer ring;
     private final int capacity;
@@ -33,8 +31,7 @@ final class ReportLog {
     private long end;
     /** Everything before this position may be overwritten at any time. */
     private volatile long begin;
-    /** For each account the position of its newest report (0: not kept) and its number (0: not known). */
-    private volatile AtomicLongArray newest = new AtomicLongArray(2 * INITIAL_ACCOUNTS);
+    private volatile NewestReports newest = new NewestReports();
 
     /** Position of a reader of one account. Used by one thread. */
     static final class Cursor {
@@ -71,15 +68,13 @@ final class ReportLog {
 
     /** Number of the newest report of an account; 0 if it is not known. */
     long newestNumber(final long accountId) {
-        final AtomicLongArray all = newest;
-        final int slot = slot(accountId);
-        return slot < all.length() ? all.get(slot + 1) : 0;
+        return newest.number(accountId);
     }
 
-    /** Writer: sets the number of the newest report of an account that has no reports here yet. */
+    /** Writer: the newest report of an account has this number. If it is not here, the older ones do not lead to it. */
     void onKnown(final long accountId, final long number) {
-        if (newestNumber(accountId) == 0) {
-            room(accountId).set(slot(accountId) + 1, number);
+        if (newestNumber(accountId) < number) {
+            newest.set(accountId, 0, number);
         }
     }
 
@@ -100,9 +95,8 @@ final class ReportLog {
             // Readers must see this before they see overwritten data.
             VarHandle.fullFence();
         }
-        final AtomicLongArray all = room(accountId);
-        final int slot = slot(accountId);
-        final long previous = all.get(slot);
+        // After a restore the numbers jump. A reader must not follow a link across that.
+        final long previous = newest.number(accountId) == number - 1 ? newest.position(accountId) : 0;
         final int index = (int) (position & mask);
         ring.putLong(index + NUMBER, number);
         ring.putLong(index + PREVIOUS, previous);
@@ -110,8 +104,7 @@ final class ReportLog {
         ring.putInt(index + LENGTH, length);
         ring.putInt(index + TEXT_LENGTH, textLength);
         ring.putBytes(index + FRAME, frame, 0, length + textLength);
-        all.set(slot, position);
-        all.set(slot + 1, number);
+        newest.set(accountId, position, number);
         if (previous >= begin) {
             ring.putLongVolatile((int) (previous & mask) + NEXT, position);
         }
@@ -119,7 +112,7 @@ final class ReportLog {
 
     /** Writer: removes all reports, because later ones were lost and readers could not continue from these. */
     void clear() {
-        newest = new AtomicLongArray(2 * INITIAL_ACCOUNTS);
+        newest = new NewestReports();
         begin = end;
     }
 
@@ -152,13 +145,9 @@ final class ReportLog {
 
     /** Number of the oldest report that is kept of an account; one above the newest if none is kept. */
     long oldestNumber(final long accountId) {
-        final AtomicLongArray all = newest;
-        final int slot = slot(accountId);
-        if (slot >= all.length()) {
-            return 1;
-        }
-        long oldest = all.get(slot + 1) + 1;
-        long position = all.get(slot);
+        final NewestReports all = newest;
+        long oldest = all.number(accountId) + 1;
+        long position = all.position(accountId);
         while (position != 0 && !isGone(position)) {
             final long number = ring.getLong((int) (position & mask) + NUMBER);
             final long previous = ring.getLong((int) (position & mask) + PREVIOUS);
@@ -180,12 +169,11 @@ final class ReportLog {
             // The reports of other accounts have filled the ring since this account's last one, or the reader is too slow.
             cursor.position = 0;
         }
-        final AtomicLongArray all = newest;
-        final int slot = slot(cursor.accountId);
-        if (slot >= all.length() || all.get(slot + 1) < cursor.nextNumber) {
+        final NewestReports all = newest;
+        if (all.number(cursor.accountId) < cursor.nextNumber) {
             return NONE;
         }
-        long position = all.get(slot);
+        long position = all.position(cursor.accountId);
         while (position != 0 && !isGone(position)) {
             final long number = ring.getLong((int) (position & mask) + NUMBER);
             final long previous = ring.getLong((int) (position & mask) + PREVIOUS);
@@ -204,24 +192,5 @@ final class ReportLog {
     private boolean isGone(final long position) {
         VarHandle.loadLoadFence();
         return position < begin;
-    }
-
-    private AtomicLongArray room(final long accountId) {
-        final AtomicLongArray all = newest;
-        final int slot = slot(accountId);
-        if (slot < all.length()) {
-            return all;
-        }
-        final AtomicLongArray larger = new AtomicLongArray(2 * BitUtil.findNextPositivePowerOfTwo((int) accountId + 1));
-        for (int i = 0; i < all.length(); i++) {
-            larger.setPlain(i, all.getPlain(i));
-        }
-        newest = larger;
-        return larger;
-    }
-
-    /** Accounts are numbered 1, 2, 3 ... */
-    private static int slot(final long accountId) {
-        return 2 * Math.toIntExact(accountId);
     }
 }

@@ -30,8 +30,9 @@ final class ReportReplay implements ReportAdapter.Listener {
     private final Runnable wake;
     private long nextNumber;
     private long endNumber;
-    /** First report of the account that the current search has seen; 0 for none. */
+    /** First report of the account that the current search has seen, or the first after a gap; 0 for none. */
     private long firstSeen;
+    private boolean isFarEnough;
     private long eventSequence;
     private int waitedMs;
     private SessionCode failure;
@@ -63,7 +64,7 @@ final class ReportReplay implements ReportAdapter.Listener {
 
     /** After REPORTS_GONE: the oldest report that is available. */
     long oldestNumber() {
-        return firstSeen == 0 ? endNumber : Math.min(firstSeen, endNumber);
+        return firstSeen <= nextNumber ? endNumber : Math.min(firstSeen, endNumber);
     }
 
     void cancel() {
@@ -72,16 +73,17 @@ final class ReportReplay implements ReportAdapter.Listener {
 
     /** Runs the replay to its end. */
     void run() {
-        endNumber = log.oldestNumber(accountId);
+        final long firstInMemory = log.oldestNumber(accountId);
+        endNumber = firstInMemory;
         final long lastEvent = recordings.newestEvent();
         final ReportAdapter adapter = new ReportAdapter(this);
-        for (int i = 0; i < DISTANCES.length && !isEnded; i++) {
+        for (int i = 0; i < DISTANCES.length && !isEnded && !isFarEnough; i++) {
             firstSeen = 0;
             eventSequence = 0;
             final boolean isRead = recordings.read(DISTANCES[i], (buffer, offset, length, checkpoint) -> {
                 eventSequence = checkpoint.eventSequence();
                 adapter.onEvent(buffer, offset);
-            }, count -> isEnded || firstSeen > nextNumber || firstSeen == 0 && eventSequence >= lastEvent);
+            }, count -> isEnded || firstSeen > nextNumber || nextNumber < firstInMemory && eventSequence >= lastEvent);
             if (!isRead) {
                 end(SessionCode.BUSY);
             }
@@ -94,7 +96,9 @@ final class ReportReplay implements ReportAdapter.Listener {
         if (reportAccountId != accountId) {
             return false;
         }
-        firstSeen = firstSeen == 0 ? number : firstSeen;
+        // A restore leaves a gap, which counts like reports that were removed.
+        firstSeen = firstSeen == 0 || firstSeen <= nextNumber && number > nextNumber ? number : firstSeen;
+        isFarEnough |= number <= nextNumber;
         return number == nextNumber && !isEnded;
     }
 

@@ -14,8 +14,8 @@ final class Passwords {
     private static final int ITERATIONS = 2;
     private static final int PARALLELISM = 1;
     private static final int HASH_LENGTH = 32;
-    /** Without it the library logs a warning for every hash. */
-    private static final int SALT_LENGTH = 64;
+    /** As RFC 9106 recommends. Without it the library logs a warning for every hash. */
+    private static final int SALT_LENGTH = 16;
 
     /**
      * Hash that is checked for unknown users, so that response times do not reveal which users exist. It has the same
