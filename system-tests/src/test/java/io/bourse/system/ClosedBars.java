@@ -31,7 +31,7 @@ final class ClosedBars implements AutoCloseable {
     }
 
     /** Each second was closed once, and no trade was added to it afterwards. */
-    void assertAsStored() {
+    void assertAsStored(final Database database) {
         awaitTrades();
         final List<JsonNode> closed = List.copyOf(bars);
         final JsonNode stored = RestClient.anonymous(url).get("/api/v1/klines?interval=1s&symbol=" + market + "&limit=" +
@@ -39,6 +39,11 @@ final class ClosedBars implements AutoCloseable {
         assertEquals(stored.findValues("start"), closed.stream().map(bar -> bar.path("t")).toList());
         assertEquals(stored.findValues("volume"), closed.stream().map(bar -> bar.path("v")).toList());
         assertEquals(stored.findValues("close"), closed.stream().map(bar -> bar.path("c")).toList());
+        assertEquals(
+            database.number("select count(*) from trades join instruments using (instrument_id) where symbol = '" + market +
+            "' and timestamp_ns / 1000000000 * 1000 between " + closed.getFirst().path("t") + " and " + closed.getLast()
+                .path("t")),
+            closed.stream().mapToLong(bar -> bar.path("n").asLong()).sum());
         assertTrue(stream.faults().isEmpty(), () -> stream.faults().toString());
     }
 

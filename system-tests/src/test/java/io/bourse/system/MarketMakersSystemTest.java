@@ -114,7 +114,7 @@ final class MarketMakersSystemTest {
             awaitQuotes("the kill of the leader");
             kill(exchange, "market-data");
             exchange.awaitReady();
-            bars.assertAsStored();
+            bars.assertAsStored(exchange.database());
         }
     }
 

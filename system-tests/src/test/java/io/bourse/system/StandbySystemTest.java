@@ -67,9 +67,11 @@ final class StandbySystemTest {
             assertRepair(exchange);
             assertNothingIsOpenBeyondThisHost(exchange);
             assertKeysAreNowhere(exchange);
+            final JsonNode state = exchange.observer().state();
             final String shutdown = exchange.command("shutdown").ok().output();
             assertTrue(shutdown.lastIndexOf("gateway") < shutdown.indexOf("have taken a snapshot"), shutdown);
             exchange.up();
+            ExchangeObserver.assertNothingWasLost(state, exchange.observer().state());
             assertStoredOnce(exchange);
             assertComeBack(exchange, "persistence", "gateway", "member-0");
             try (ExchangeProcess allInOne = ExchangeProcess.allInOne("standby-beside", "--no-demo")) {
