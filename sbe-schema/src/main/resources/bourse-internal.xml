@@ -544,6 +544,16 @@
     <field name="which" id="3" type="Limit"/>
   </sbe:message>
 
+  <sbe:message name="Batch" id="66" description="Followed by messages of the gateway, each after its length (uint16)">
+    <field name="messageCount" id="1" type="uint16"/>
+  </sbe:message>
+  <sbe:message name="WithNonce" id="67" description="Followed by a command with the same header, which is executed only if the nonce is new">
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="nonceAccountId" id="2" type="int64"/>
+    <field name="nonce" id="3" type="int64" description="As in UseNonce"/>
+    <field name="timestampMs" id="4" type="int64"/>
+  </sbe:message>
+
   <!-- ======== queries: through the log, so that they see everything acknowledged before; change nothing ======== -->
 
   <sbe:message name="QueryBalances" id="30">

@@ -8,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -21,7 +22,6 @@ import java.util.stream.Stream;
 final class ClusterProcesses implements AutoCloseable {
     static final int HTTP_PORT = 18_080;
 
-    private static final int MEMBERS = 3;
     private static final int PORT_BASE = 19_000;
     private static final String HOST = "127.0.0.1";
     private static final int READY_TIMEOUT_SECONDS = 200;
@@ -64,7 +64,7 @@ final class ClusterProcesses implements AutoCloseable {
     }
 
     ClusterEndpoints endpoints() {
-        return new ClusterEndpoints(Collections.nCopies(MEMBERS, HOST), PORT_BASE);
+        return new ClusterEndpoints(Collections.nCopies(subject.memberCount(), HOST), PORT_BASE);
     }
 
     /** File with the key of the cluster. */
@@ -115,21 +115,41 @@ final class ClusterProcesses implements AutoCloseable {
     private void start() {
         if (subject.hasGateway()) {
             run("io.bourse.deploy.Bourse", "cluster", "up", "--no-demo", "--data", data().toString(), "--http-port",
-                Integer.toString(HTTP_PORT), "--cluster-port-base", Integer.toString(PORT_BASE), "--durability", durability);
+                Integer.toString(HTTP_PORT), "--cluster-port-base", Integer.toString(PORT_BASE), "--durability", durability,
+                "--members", Integer.toString(subject.memberCount()));
+            if (subject.isSpinning()) {
+                restartSpinning("member-0", 0);
+                restartSpinning("gateway", 1);
+                run("io.bourse.deploy.Bourse", "cluster", "up", "--data", data().toString());
+            }
             readPidFiles();
             if (!subject.hasPersistence()) {
                 run("io.bourse.deploy.Bourse", "cluster", "kill", "persistence", "--data", data().toString());
             }
             return;
         }
-        for (int member = 0; member < MEMBERS; member++) {
+        for (int member = 0; member < subject.memberCount(); member++) {
             final String name = "member-" + member;
-            processes.put(name, launch(name,
-                subject == ClusterSubject.ECHO ? "io.bourse.node.EchoMember" : "io.bourse.node.ClusterNode",
+            final List<String> arguments = new ArrayList<>(List.of(
                 "--member-id", Integer.toString(member), "--cluster-hosts", String.join(",", endpoints().hosts()),
                 "--cluster-port-base", Integer.toString(PORT_BASE), "--data-dir", folder.resolve(name).toString(),
-                "--cluster-key-file", keyFile().toString(), "--durability", durability).toHandle());
+                "--cluster-key-file", keyFile().toString(), "--durability", durability));
+            if (subject.isSpinning()) {
+                arguments.add("--cores=0");
+            }
+            processes.put(name, launch(name, subject.isEcho() ? "io.bourse.node.EchoMember" : "io.bourse.node.ClusterNode",
+                arguments.toArray(String[]::new)).toHandle());
         }
+    }
+
+    private void restartSpinning(final String role, final int core) {
+        run("io.bourse.deploy.Bourse", "cluster", "kill", role, "--data", data().toString());
+        try {
+            Files.writeString(data().resolve("conf/" + role + ".conf"), "--cores=" + core + "\n", StandardOpenOption.APPEND);
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        run("io.bourse.deploy.Bourse", "cluster", "start", role, "--data", data().toString());
     }
 
     private void readPidFiles() {

@@ -1,12 +1,16 @@
 package io.bourse.benchmarks;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.ToDoubleFunction;
+import java.util.Objects;
+import java.util.function.Function;
 
-/** The table that {@code ./bourse bench cluster} prints: medians and their ratios to the bare cluster. */
+/** What {@code ./bourse bench cluster} prints: medians, and their ratios to the reference of each subject. */
 final class ClusterReport {
     private final Map<ClusterSubject, List<ClusterMeasurement>> runs;
 
@@ -15,39 +19,54 @@ final class ClusterReport {
     }
 
     void print(final PrintWriter out) {
-        out.printf("%n%-28s", "median of " + runs.values().iterator().next().size());
-        runs.keySet().forEach(subject -> out.printf("%22s", subject.text()));
+        out.printf("%n%-32s", "median of " + runs.values().iterator().next().size());
+        runs.keySet().forEach(subject -> out.printf("%13s%9s", subject.text(), ""));
         out.println();
-        row(out, "messages/s", run -> run.highest().rate());
-        row(out, "  until all are stored", ClusterMeasurement::storedRate);
-        row(out, "at that rate: p50 us", run -> run.highest().percentileUs(50));
-        row(out, "at that rate: p99 us", run -> run.highest().percentileUs(99));
-        row(out, "at 1,000/s: p50 us", run -> run.slow().percentileUs(50));
-        row(out, "at 1,000/s: p99 us", run -> run.slow().percentileUs(99));
-        row(out, "at 1,000/s: longest us", run -> run.slow().percentileUs(100));
-        row(out, "at 10,000/s: p50 us", run -> run.fast().percentileUs(50));
-        row(out, "at 10,000/s: p99 us", run -> run.fast().percentileUs(99));
-        row(out, "CPU us per message", ClusterMeasurement::totalCpuUs);
-        runs.values().stream().flatMap(list -> list.getFirst().cpuUsPerMessage().keySet().stream()).distinct().forEach(role ->
-            row(out, "  " + role, run -> run.cpuUsPerMessage().getOrDefault(role, 0.0)));
-        row(out, "persistence behind, s", ClusterMeasurement::catchUpSeconds);
-        runs.forEach((subject, list) -> {
-            if (!list.stream().allMatch(run -> run.fast().isRateReached())) {
-                out.println(subject.text() + " did not reach 10,000 messages/s: its latency there is that of a growing queue");
-            }
-        });
+        for (final Figure figure : Figure.values()) {
+            // The reference has no consumers that could hold it back.
+            final Figure compared = figure == Figure.SUSTAINED_RATE ? Figure.STORED_RATE : figure;
+            row(out, figure.title, run -> run.figures.get(figure), run -> figure.isCompared ? run.figures.get(compared) : null);
+        }
+        runs.values().stream().flatMap(list -> list.getFirst().cpuUsByRole.keySet().stream()).distinct().forEach(role ->
+            row(out, "  " + role, run -> run.cpuUsByRole.get(role), run -> run.cpuUsByRole.get(role)));
     }
 
-    private void row(final PrintWriter out, final String name, final ToDoubleFunction<ClusterMeasurement> figure) {
-        out.printf("%-28s", name);
-        final List<ClusterMeasurement> echo = runs.get(ClusterSubject.ECHO);
-        final double reference = echo == null ? 0 : ClusterCommand.median(echo, figure);
-        runs.forEach((subject, list) -> {
-            final double value = ClusterCommand.median(list, figure);
-            final String ratio = subject == ClusterSubject.ECHO || reference == 0 ? "" :
-                String.format(Locale.ROOT, " (%.2f x)", value / reference);
-            out.printf(Locale.ROOT, value < 100 ? "%,13.1f%-9s" : "%,13.0f%-9s", value, ratio);
-        });
+    ObjectNode json() {
+        final ObjectNode report = JsonNodeFactory.instance.objectNode();
+        for (final ClusterSubject subject : runs.keySet()) {
+            final ObjectNode figures = report.putObject(subject.text());
+            for (final Figure figure : Figure.values()) {
+                final double value = median(subject, run -> run.figures.get(figure));
+                if (value >= 100) {
+                    figures.put(figure.key, Math.round(value));
+                } else if (!Double.isNaN(value)) {
+                    figures.put(figure.key, Math.round(10 * value) / 10.0);
+                }
+            }
+        }
+        return report;
+    }
+
+    private void row(
+        final PrintWriter out, final String title, final Function<ClusterMeasurement, Double> figure,
+        final Function<ClusterMeasurement, Double> ofReference) {
+        if (runs.keySet().stream().allMatch(subject -> Double.isNaN(median(subject, figure)))) {
+            return;
+        }
+        out.printf("%-32s", title);
+        for (final ClusterSubject subject : runs.keySet()) {
+            final double value = median(subject, figure);
+            final double ratio = subject.reference() == subject ? Double.NaN : value / median(subject.reference(), ofReference);
+            out.printf("%13s%-9s", Double.isNaN(value) ? "" : String.format(Locale.ROOT, value < 100 ? "%.1f" : "%,.0f", value),
+                Double.isNaN(ratio) ? "" : String.format(Locale.ROOT, " (%.2f x)", ratio));
+        }
         out.println();
+    }
+
+    /** Of two middle values the higher one; NaN if no run has the figure. */
+    private double median(final ClusterSubject subject, final Function<ClusterMeasurement, Double> figure) {
+        final List<Double> sorted =
+            runs.getOrDefault(subject, List.of()).stream().map(figure).filter(Objects::nonNull).sorted().toList();
+        return sorted.isEmpty() ? Double.NaN : sorted.get(sorted.size() / 2);
     }
 }

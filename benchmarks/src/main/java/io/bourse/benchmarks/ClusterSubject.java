@@ -2,7 +2,7 @@ package io.bourse.benchmarks;
 
 import java.util.Locale;
 
-/** The subjects of {@code ./bourse bench cluster}. Each has three members in separate processes. */
+/** The subjects of {@code ./bourse bench cluster}. Members are separate processes, three unless they spin. */
 enum ClusterSubject {
     /** A bare Aeron Cluster whose service echoes every message. */
     ECHO,
@@ -13,11 +13,47 @@ enum ClusterSubject {
     /** Members, gateway, market-data, persistence, Redis and PostgreSQL. */
     EVERYTHING,
     /** Everything, with the load sent through the gateway's binary protocol. */
-    BINARY;
+    BINARY,
+    /** Everything, with 200 markets and 10,000 accounts instead of one and 100. */
+    WIDE,
+    /** An echo of one member, whose consensus thread spins. */
+    SPINNING_ECHO,
+    /** Like binary, with one member; its consensus thread and the media driver of the gateway spin. */
+    SPINNING;
+
+    /** The subject with which this one is compared. */
+    ClusterSubject reference() {
+        return this == WIDE ? EVERYTHING : isSpinning() ? SPINNING_ECHO : ECHO;
+    }
+
+    boolean isEcho() {
+        return this == ECHO || this == SPINNING_ECHO;
+    }
+
+    boolean isSpinning() {
+        return this == SPINNING || this == SPINNING_ECHO;
+    }
+
+    /** Whether the load goes through the gateway. */
+    boolean isBinary() {
+        return this == BINARY || this == SPINNING;
+    }
+
+    int memberCount() {
+        return isSpinning() ? 1 : 3;
+    }
+
+    int marketCount() {
+        return this == WIDE ? 200 : 1;
+    }
+
+    int accountCount() {
+        return this == WIDE ? 10_000 : 100;
+    }
 
     /** Whether the subject is started by {@code cluster up}. */
     boolean hasGateway() {
-        return this != ECHO && this != MEMBERS;
+        return !isEcho() && this != MEMBERS;
     }
 
     boolean hasPersistence() {

@@ -37,17 +37,17 @@ public final class EchoMember {
         final ShutdownSignalBarrier barrier = new ShutdownSignalBarrier();
         final MemberContexts contexts = new MemberContexts(
             options, folder, EchoMember::onError, barrier::signalAll, new SecurityCounters());
-        final EmbeddedDriver driver = EmbeddedDriver.launch(contexts.driver());
+        final EmbeddedDriver driver = contexts.launchDriver();
         final Archive archive = contexts.launchArchive(driver);
         final Aeron consensusClient = Aeron.connect(contexts.client(driver));
         final ConsensusModule consensusModule =
             ConsensusModule.launch(contexts.consensusModule(driver, archive, consensusClient));
         final Aeron serviceClient = Aeron.connect(contexts.client(driver));
         final ClusteredServiceContainer container = ClusteredServiceContainer.launch(
-            contexts.container(driver, serviceClient).clusteredService(new EchoService()));
+            contexts.container(driver, serviceClient, consensusModule).clusteredService(new EchoService()));
         barrier.await();
         CloseHelper.quietCloseAll(
-            container, serviceClient, consensusModule, consensusClient, archive, driver, folder, barrier);
+            container, serviceClient, consensusModule, consensusClient, archive, driver, contexts, folder, barrier);
     }
 
     private static void onError(final Throwable error) {

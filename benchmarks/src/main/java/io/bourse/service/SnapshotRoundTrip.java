@@ -15,6 +15,7 @@ import io.aeron.driver.MediaDriver;
 import io.bourse.accounts.Accounts;
 import io.bourse.engine.Engine;
 import io.bourse.media.EmbeddedDriver;
+import io.bourse.media.Inputs;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.status.CountersReader;
@@ -46,7 +47,7 @@ public final class SnapshotRoundTrip implements AutoCloseable {
             .termBufferSparseFile(true)
             .dirDeleteOnShutdown(true);
         driver = EmbeddedDriver.launch(driverContext);
-        idleStrategy = driver.agents().idleStrategy();
+        idleStrategy = driver.agents().waiter(Inputs.ofAllClients());
         archiveServer = Archive.launch(
             new Archive.Context()
                 .aeronDirectoryName(aeronDirectory)
@@ -56,7 +57,7 @@ public final class SnapshotRoundTrip implements AutoCloseable {
                     new AeronArchive.Context().controlResponseChannel("aeron:udp?endpoint=localhost:0"))
                 .replicationChannel("aeron:udp?endpoint=localhost:0")
                 .threadingMode(ArchiveThreadingMode.SHARED)
-                .idleStrategySupplier(driver.agents()::idleStrategy)
+                .idleStrategySupplier(() -> driver.agents().waiter(Inputs.ofAllClients()))
                 .segmentFileLength(SEGMENT_LENGTH)
                 .recordChecksum(Checksums.crc32c())
                 .replayChecksum(Checksums.crc32c()));

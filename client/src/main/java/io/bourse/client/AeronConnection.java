@@ -6,8 +6,12 @@ import io.aeron.CommonContext;
 import io.aeron.driver.MediaDriver;
 import io.bourse.config.ClusterEndpoints;
 import io.bourse.media.AgentGroup;
+import io.bourse.media.Core;
 import io.bourse.media.EmbeddedDriver;
+import io.bourse.media.EmbeddedDriver.Waiting;
+import io.bourse.media.Inputs;
 import io.bourse.media.MediaDriverSettings;
+import io.bourse.media.Waiter;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 import org.agrona.concurrent.IdleStrategy;
@@ -73,10 +77,16 @@ public final class AeronConnection implements AutoCloseable {
      * @throws io.aeron.exceptions.AeronException if no media driver answers in the directory
      */
     public static AeronConnection connect(final String aeronDirectory, final ClusterEndpoints endpoints) {
-        return connect(aeronDirectory, () -> endpoints.isOnLoopback());
+        return connect(aeronDirectory, endpoints, Waiting.PROMPT);
     }
 
-    private static AeronConnection connect(final String aeronDirectory, final BooleanSupplier isOnLoopback) {
+    /** Like {@link #connect(String, ClusterEndpoints)}, with the way in which an embedded driver waits. */
+    public static AeronConnection connect(final String aeronDirectory, final ClusterEndpoints endpoints, final Waiting waiting) {
+        return connect(aeronDirectory, () -> endpoints.isOnLoopback(), waiting);
+    }
+
+    private static AeronConnection connect(
+        final String aeronDirectory, final BooleanSupplier isOnLoopback, final Waiting waiting) {
         if (aeronDirectory != null && !aeronDirectory.isBlank()) {
             final Aeron.Context context = new Aeron.Context()
                 .aeronDirectoryName(aeronDirectory)
@@ -85,7 +95,7 @@ public final class AeronConnection implements AutoCloseable {
                 .errorHandler(AeronConnection::onError);
             return new AeronConnection(null, Aeron.connect(context), aeronDirectory);
         }
-        final EmbeddedDriver driver = EmbeddedDriver.launch(driverContext(isOnLoopback.getAsBoolean()));
+        final EmbeddedDriver driver = EmbeddedDriver.launch(driverContext(isOnLoopback.getAsBoolean()), waiting);
         try {
             final Aeron aeron = Aeron.connect(new Aeron.Context()
                 .aeronDirectoryName(driver.aeronDirectoryName())
@@ -108,17 +118,22 @@ public final class AeronConnection implements AutoCloseable {
      */
     @Deprecated(since = "0.8.0")
     public static AeronConnection connect(final String aeronDirectory, final io.bourse.wire.Profile profile) {
-        return connect(aeronDirectory, () -> false);
+        return connect(aeronDirectory, () -> false, Waiting.PROMPT);
     }
 
     /** Creates an idle strategy for an agent that sends or receives through this connection. */
     public IdleStrategy idleStrategy() {
-        return agents.idleStrategy();
+        return waiter(Core.SHARED);
     }
 
-    /** Creates an idle strategy for an agent with scheduled work, see {@link AgentGroup#idleStrategy(LongSupplier)}. */
+    /** Like {@link #idleStrategy()}, for an agent that other threads wake alone, or that spins on a core. */
+    public Waiter waiter(final Core core) {
+        return agents.waiter(Inputs.ofClient(aeron.clientId()), core);
+    }
+
+    /** Creates an idle strategy for an agent with scheduled work, which sleeps for at most the supplied ns. */
     public IdleStrategy idleStrategy(final LongSupplier sleepLimitNs) {
-        return agents.idleStrategy(sleepLimitNs);
+        return agents.waiter(Inputs.ofClient(aeron.clientId()), sleepLimitNs);
     }
 
     /** Wakes the agents that use {@link #idleStrategy()} because there is new work. May be called from any thread. */

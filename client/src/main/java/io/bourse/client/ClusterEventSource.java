@@ -7,7 +7,7 @@ import org.agrona.concurrent.AgentTerminationException;
 
 import java.util.concurrent.TimeUnit;
 
-/** Reads the event stream from any member. It opens a cluster session only to confirm events or to request a snapshot. */
+/** Reads the event stream from a follower if it can. Its cluster session confirms events and requests snapshots. */
 public final class ClusterEventSource implements EventSource {
     /** Longer than an election takes: an event that waits for a new leader has a time from before the election. */
     private static final long QUIET_NS_MIN = TimeUnit.SECONDS.toNanos(5);
@@ -46,6 +46,7 @@ public final class ClusterEventSource implements EventSource {
             throw new AgentTerminationException("the Aeron client is closed, its media driver is gone");
         }
         session.poll();
+        reader.onLeader(session.leaderId(), false);
         final int count = limit == 0 ? 0 : reader.poll(limit);
         if (limit == 0 || count > 0 || !reader.isCurrent()) {
             quietSinceNs = System.nanoTime();

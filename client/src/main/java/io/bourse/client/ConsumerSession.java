@@ -87,11 +87,13 @@ public final class ConsumerSession implements AutoCloseable {
         isRequested &= isWanted;
     }
 
+    /** Id of the leader; -1 without a session. */
+    int leaderId() {
+        return cluster == null ? Aeron.NULL_VALUE : cluster.leaderMemberId();
+    }
+
     /** Performs all work that does not block. Returns the amount of work done. */
     public int poll() {
-        if (position == UNKNOWN && !isSnapshotWanted) {
-            return 0;
-        }
         final long nowNs = System.nanoTime();
         try {
             return cluster == null ? connect(nowNs) : serve(nowNs);

@@ -61,6 +61,7 @@ public final class EventStreamReader implements AutoCloseable {
     private MemberEvents probe;
     private int memberId;
     private int probeMemberId;
+    private int leaderId = Aeron.NULL_VALUE;
     private boolean isVerified;
     private long nextAttemptNs;
     private long retryDelayNs = RETRY_DELAY_NS_MIN;
@@ -231,6 +232,25 @@ public final class EventStreamReader implements AutoCloseable {
     EventStreamReader probingOften() {
         silenceNsMax = SILENCE_NS_MIN;
         return this;
+    }
+
+    /**
+     * Moves the reader to a new leader or away from it. It does so once: if that fails, it stays with any member that answers.
+     *
+     * @param newLeaderId    -1 if it is unknown
+     * @param isLeaderWanted the leader has the events first; a follower has more time to serve them
+     */
+    public void onLeader(final int newLeaderId, final boolean isLeaderWanted) {
+        if (newLeaderId == leaderId || newLeaderId == Aeron.NULL_VALUE || !isFollowing()) {
+            return;
+        }
+        leaderId = newLeaderId;
+        if (isLeaderWanted != (memberId == leaderId) && endpoints.memberCount() > 1) {
+            member.fail("member " + leaderId + " leads");
+            changeMember(System.nanoTime());
+            memberId = isLeaderWanted ? leaderId : memberId;
+            nextAttemptNs = System.nanoTime();
+        }
     }
 
     /** Whether the past events with which {@link #fromRecent} begins have all been taken. */

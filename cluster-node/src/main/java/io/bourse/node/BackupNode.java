@@ -17,6 +17,7 @@ import io.bourse.config.FileSync;
 import io.bourse.config.Principal;
 import io.bourse.config.PrincipalKey;
 import io.bourse.media.EmbeddedDriver;
+import io.bourse.media.Inputs;
 import io.bourse.media.MediaDriverSettings;
 import io.bourse.node.exit.NodeException;
 import io.bourse.node.recording.ArchivePurge;
@@ -311,7 +312,7 @@ public final class BackupNode implements AutoCloseable {
             .replicationChannel("aeron:udp?endpoint=" + options.host() + ":0")
             .recordingEventsEnabled(false)
             .threadingMode(ArchiveThreadingMode.SHARED)
-            .idleStrategySupplier(driver.agents()::idleStrategy)
+            .idleStrategySupplier(() -> driver.agents().waiter(Inputs.ofAllClients()))
             .segmentFileLength(SEGMENT_LENGTH)
             .fileSyncLevel(Durability.POWER.fileSyncLevel())
             .catalogFileSyncLevel(Durability.POWER.fileSyncLevel())
@@ -348,7 +349,7 @@ public final class BackupNode implements AutoCloseable {
             .clusterBackupResponseTimeoutNs(RESPONSE_TIMEOUT_NS)
             .initialReplayStart(ClusterBackup.Configuration.ReplayStart.LATEST_SNAPSHOT)
             .sourceType(ClusterBackup.SourceType.ANY)
-            .idleStrategySupplier(driver.agents()::idleStrategy)
+            .idleStrategySupplier(() -> driver.agents().waiter(Inputs.ofAllClients()))
             .credentialsSupplier(credentials);
     }
 

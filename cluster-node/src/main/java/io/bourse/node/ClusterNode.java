@@ -20,6 +20,7 @@ import io.bourse.node.exit.NodeException;
 import io.bourse.node.recording.ArchiveRepair;
 import io.bourse.service.DamagedSnapshotException;
 import io.bourse.service.DivergedException;
+import io.bourse.service.EventSync;
 import io.bourse.service.ExchangeService;
 import io.bourse.service.HousekeepingView;
 import org.agrona.CloseHelper;
@@ -55,8 +56,10 @@ public final class ClusterNode implements AutoCloseable {
     private final int memberId;
     private final DataFolder folder;
     private final SecurityCounters securityCounters = new SecurityCounters();
+    private MemberContexts contexts;
     private EmbeddedDriver driver;
     private Archive archive;
+    private EventSync eventSync;
     private Aeron consensusClient;
     private Aeron serviceClient;
     private ConsensusModule consensusModule;
@@ -263,12 +266,14 @@ public final class ClusterNode implements AutoCloseable {
     }
 
     private void startParts(final NodeOptions options) {
-        final MemberContexts contexts = new MemberContexts(
+        contexts = new MemberContexts(
             options, folder, this::onError, () -> fail(new AgentTerminationException("a component of the member has stopped")),
             securityCounters);
         final HousekeepingView view = new HousekeepingView();
-        driver = EmbeddedDriver.launch(contexts.driver());
+        driver = contexts.launchDriver();
         archive = contexts.launchArchive(driver);
+        eventSync = new EventSync(archive.context());
+        eventSync.start(contexts.name(), view, this::onServiceFailure);
         consensusClient = Aeron.connect(contexts.client(driver));
         consensusModule = ConsensusModule.launch(contexts.consensusModule(driver, archive, consensusClient));
         serviceClient = Aeron.connect(contexts.client(driver));
@@ -276,10 +281,10 @@ public final class ClusterNode implements AutoCloseable {
         if (options.endpoints().memberCount() > 1) {
             reporter.start();
         }
-        container = ClusteredServiceContainer.launch(contexts.container(driver, serviceClient)
+        container = ClusteredServiceContainer.launch(contexts.container(driver, serviceClient, consensusModule)
             .clusteredService(new ExchangeService(
                 EngineLimits.defaults(), memberId, options.endpoints().memberCount(), options.members().auditInterval(), reporter,
-                options.members().snapshotSchedule(), this::snapshot, view, this::onServiceFailure)));
+                options.members().snapshotSchedule(), this::snapshot, view, eventSync, this::onServiceFailure)));
         synchronized (lock) {
             isRunning = !isClosing;
         }
@@ -398,7 +403,7 @@ public final class ClusterNode implements AutoCloseable {
         try {
             CloseHelper.closeAll(
                 reporter, housekeeping, container, serviceClient, consensusModule, securityCounters, consensusClient, archive,
-                driver);
+                eventSync, driver, contexts);
             final boolean isClean;
             synchronized (lock) {
                 isClean = failure == null;

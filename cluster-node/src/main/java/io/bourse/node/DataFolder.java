@@ -54,11 +54,12 @@ final class DataFolder implements AutoCloseable {
             refusal(path).ifPresent(reason -> {
                 throw new NodeException(MemberExit.DIVERGED, reason);
             });
-            if (Files.exists(path.resolve(RUNNING))) {
+            final boolean wasClean = !Files.exists(path.resolve(RUNNING));
+            if (!wasClean) {
                 folder.deleteMarkFiles();
             }
-            ArchiveRepair.repair(folder.archive().toPath());
-            if (!Files.exists(path.resolve(RUNNING))) {
+            ArchiveRepair.repair(folder.archive().toPath(), wasClean);
+            if (wasClean) {
                 Files.createFile(path.resolve(RUNNING));
             }
             // Aeron syncs what it creates in these two folders, but not the entries of the folders themselves.
@@ -88,7 +89,7 @@ final class DataFolder implements AutoCloseable {
         return path;
     }
 
-    /** Marks the folder as cleanly closed: the next start need not delete mark files. */
+    /** Marks the folder as cleanly closed: its events are on disk, and the next start need not delete mark files. */
     void markClean() {
         try {
             Files.deleteIfExists(path.resolve(RUNNING));

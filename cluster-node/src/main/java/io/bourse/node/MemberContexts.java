@@ -11,26 +11,31 @@ import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.NanosecondClusterClock;
 import io.aeron.cluster.PriorityHeapTimerServiceSupplier;
 import io.aeron.cluster.client.AeronCluster;
+import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusteredServiceContainer;
-import io.aeron.driver.MediaDriver;
 import io.bourse.config.ClusterEndpoints;
 import io.bourse.config.ClusterKey;
 import io.bourse.config.Principal;
 import io.bourse.config.PrincipalKey;
+import io.bourse.media.DedicatedCores;
 import io.bourse.media.EmbeddedDriver;
+import io.bourse.media.Inputs;
 import io.bourse.media.MediaDriverSettings;
+import io.bourse.media.Waiter;
 import io.bourse.node.SecurityCounters.Refusal;
 import io.bourse.service.ApplicationVersion;
 import io.bourse.service.ExchangeService;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.NoOpLock;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
+import org.agrona.concurrent.status.AtomicCounter;
 
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /** Settings of the Aeron components of a member, derived from its options. */
-final class MemberContexts {
+final class MemberContexts implements AutoCloseable {
+    static final int CORES_MAX = 3;
     static final int CLUSTER_ID = PrincipalKey.CLUSTER_ID;
 
     private static final int SESSIONS_MAX = 1_000;
@@ -38,8 +43,11 @@ final class MemberContexts {
     private static final int RECORDINGS_MAX = 100;
     /** Messages that the consensus module takes in a duty cycle. Each duty cycle costs several system calls. */
     private static final int FRAGMENT_LIMIT = 512;
-    /** At most half a term can be in flight. A member has three terms of the log in shared memory. */
-    private static final String LOG_CHANNEL = "aeron:udp?term-length=4m";
+    /**
+     * A follower that is less than half a term behind catches up from the leader's memory; one that is further behind drops out
+     * for some seconds. A member has three terms in shared memory. A log keeps the length with which it began.
+     */
+    private static final int LOG_TERM_LENGTH = 8 * 1024 * 1024;
     /** Silence of a gateway after which the cluster closes its session, in ns. */
     static final long SESSION_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(20);
     /** How long the first members to start wait for missing ones before they go on as a majority, in ns. */
@@ -63,6 +71,7 @@ final class MemberContexts {
     private final ClusterKey clusterKey;
     private final MemberCredentials credentials;
     private final SecurityCounters securityCounters;
+    private final DedicatedCores cores;
 
     MemberContexts(
         final NodeOptions options, final DataFolder folder, final ErrorHandler errorHandler,
@@ -77,24 +86,30 @@ final class MemberContexts {
         this.clusterKey = ClusterKey.read(options.clusterKeyFile());
         this.credentials = new MemberCredentials(clusterKey.principal(name));
         this.securityCounters = securityCounters;
+        this.cores = DedicatedCores.of(options.cores());
     }
 
-    MediaDriver.Context driver() {
-        return MediaDriverSettings.context(options.aeronDirectoryName(name), endpoints)
-            .terminationHook(terminationHook)
-            .errorHandler(errorHandler);
+    EmbeddedDriver launchDriver() {
+        return EmbeddedDriver.launch(MediaDriverSettings.context(options.aeronDirectoryName(name), endpoints)
+            .terminationHook(terminationHook).errorHandler(errorHandler), new EmbeddedDriver.Waiting(cores.at(0), 0));
+    }
+
+    @Override
+    public void close() {
+        cores.close();
     }
 
     /**
-     * Launches the archive, to be closed after the consensus module. It runs on the thread of that module unless it syncs its
-     * files: packets and heartbeats must not wait for the disk.
+     * Launches the archive, to be closed after the consensus module. It runs on the thread of that module unless it has a
+     * core, or syncs its files: packets and heartbeats must not wait for the disk.
      */
     Archive launchArchive(final EmbeddedDriver driver) {
-        if (members.durability().fileSyncLevel() > 0) {
-            return Archive.launch(archive(driver)
-                .threadingMode(ArchiveThreadingMode.SHARED).idleStrategySupplier(driver.agents()::idleStrategy));
+        final Archive.Context context = archive(driver);
+        if (members.durability().fileSyncLevel() > 0 || cores.count() == CORES_MAX) {
+            return Archive.launch(context.threadingMode(ArchiveThreadingMode.SHARED)
+                .idleStrategySupplier(() -> driver.agents().waiter(Inputs.ofClient(context.aeron().clientId()), cores.at(2))));
         }
-        return Archive.launch(archive(driver).threadingMode(ArchiveThreadingMode.INVOKER));
+        return Archive.launch(context.threadingMode(ArchiveThreadingMode.INVOKER));
     }
 
     private Archive.Context archive(final EmbeddedDriver driver) {
@@ -166,7 +181,7 @@ final class MemberContexts {
             .clusterMembers(endpoints.clusterMembers())
             .clusterDir(folder.cluster())
             .ingressChannel("aeron:udp?term-length=64k")
-            .logChannel(LOG_CHANNEL)
+            .logChannel("aeron:udp?term-length=" + Math.min(LOG_TERM_LENGTH, members.housekeeping().segmentLength()))
             .replicationChannel(replicationChannel())
             .threadFactory(driver.threadFactory(archive.invoker()))
             .idleStrategySupplier(driver::idleStrategy)
@@ -186,7 +201,13 @@ final class MemberContexts {
             .fileSyncLevel(members.durability().fileSyncLevel());
     }
 
-    ClusteredServiceContainer.Context container(final EmbeddedDriver driver, final Aeron aeron) {
+    /** No answer waits for the service of a follower, so it executes the log in batches. */
+    ClusteredServiceContainer.Context container(final EmbeddedDriver driver, final Aeron aeron, final ConsensusModule module) {
+        final AtomicCounter role = module.context().clusterNodeRoleCounter();
+        final Inputs inputs = Inputs.ofClient(aeron.clientId())
+            .boundedBy(module.context().logStreamId(), AeronCounters.CLUSTER_COMMIT_POSITION_TYPE_ID);
+        final Waiter waiter =
+            driver.agents().waiter(inputs, cores.at(1)).batchingWhile(() -> role.get() != Cluster.Role.LEADER.code());
         return new ClusteredServiceContainer.Context()
             .aeron(aeron)
             .aeronDirectoryName(driver.aeronDirectoryName())
@@ -196,7 +217,7 @@ final class MemberContexts {
             .clusterId(CLUSTER_ID)
             .appVersion(ApplicationVersion.CURRENT)
             .clusterDir(folder.cluster())
-            .idleStrategySupplier(driver.agents()::idleStrategy)
+            .idleStrategySupplier(() -> waiter)
             .serviceName(name + "-service");
     }
 

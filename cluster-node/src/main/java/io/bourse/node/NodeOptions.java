@@ -1,10 +1,12 @@
 package io.bourse.node;
 
+import io.bourse.media.DedicatedCores;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import java.nio.file.Path;
+import java.util.List;
 
 /** Options of one member. Arguments may also be read from a file, which is given as {@code @file}. */
 @Command(
@@ -20,6 +22,12 @@ public final class NodeOptions extends DataOptions {
         names = "--cluster-key-file", required = true, paramLabel = "FILE",
         description = "File with the members' shared secret, from which all other keys are derived; readable by its owner only.")
     private Path clusterKeyFile;
+
+    @Option(
+        names = "--cores", split = ",", paramLabel = "CORE",
+        description = "Up to three cores, on which consensus, service and archive spin, in this order. Without one a thread " +
+            "sleeps until it has work.")
+    private List<Integer> cores = List.of();
 
     @Mixin
     private MemberOptions members = new MemberOptions();
@@ -39,6 +47,11 @@ public final class NodeOptions extends DataOptions {
         return members;
     }
 
+    /** Numbers of the cores of consensus, service and archive; may be fewer. */
+    public List<Integer> cores() {
+        return cores;
+    }
+
     @Override
     protected void validate() {
         final int memberCount = endpoints().memberCount();
@@ -47,6 +60,7 @@ public final class NodeOptions extends DataOptions {
                 "--cluster-hosts names " + memberCount + " members, must be an odd number");
         }
         requireRange("--member-id", memberId, 0, memberCount - 1, " for --cluster-hosts");
+        DedicatedCores.validate(cores, MemberContexts.CORES_MAX);
         members.validate();
     }
 }

@@ -6,8 +6,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
 /**
- * The fast but unreliable path to a gateway: the private events of one command in one message. A message that is too long, or
- * that is not accepted after a few attempts, is dropped; the gateway then reads the events from the event stream. Never
+ * The fast but unreliable path to a gateway: the private events of one log entry in as few messages as hold them. The
+ * events of a command that no message can hold, and a message that is not accepted after a few attempts, are dropped;
+ * the gateway then reads the events from the event stream. Never
  * blocks and never changes state.
  */
 final class Egress {
@@ -15,8 +16,10 @@ final class Egress {
     static final int MAX_LENGTH = 8 * 1024 - 64;
     private static final int ATTEMPTS_MAX = 3;
 
-    private final UnsafeBuffer frames = new UnsafeBuffer(new byte[MAX_LENGTH]);
+    private final UnsafeBuffer frames = new UnsafeBuffer(new byte[2 * MAX_LENGTH]);
     private final AtomicCounter droppedReplies;
+    /** Length of the frames of complete commands. */
+    private int keptLength;
     private int length;
     private boolean isOverflowing;
 
@@ -26,13 +29,13 @@ final class Egress {
 
     /** Begins a command. */
     void begin() {
-        length = 0;
+        length = keptLength;
         isOverflowing = false;
     }
 
     /** Adds a frame of the command. */
     void append(final DirectBuffer buffer, final int offset, final int frameLength) {
-        if (isOverflowing || frameLength > MAX_LENGTH - length) {
+        if (isOverflowing || frameLength > MAX_LENGTH - (length - keptLength)) {
             isOverflowing = true;
             return;
         }
@@ -40,17 +43,35 @@ final class Egress {
         length += frameLength;
     }
 
-    /** Sends the frames of the command. */
-    void send(final ClientSession session) {
+    /** Keeps the frames of the command for {@link #flush}. Earlier ones are sent if they leave no room. */
+    void keep(final ClientSession session) {
         if (isOverflowing) {
             droppedReplies.increment();
-        } else if (length > 0) {
-            send(session, frames, length);
+            return;
+        }
+        if (length > MAX_LENGTH) {
+            offer(session, frames, keptLength);
+            length -= keptLength;
+            frames.putBytes(0, frames.byteArray(), keptLength, length);
+        }
+        keptLength = length;
+    }
+
+    /** Sends the frames that were kept. */
+    void flush(final ClientSession session) {
+        if (keptLength > 0) {
+            offer(session, frames, keptLength);
+            keptLength = 0;
         }
     }
 
-    /** Sends one message. */
+    /** Sends a reply, after the frames of earlier commands. */
     void send(final ClientSession session, final DirectBuffer buffer, final int messageLength) {
+        flush(session);
+        offer(session, buffer, messageLength);
+    }
+
+    private void offer(final ClientSession session, final DirectBuffer buffer, final int messageLength) {
         for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
             if (session.offer(buffer, 0, messageLength) > 0) {
                 return;

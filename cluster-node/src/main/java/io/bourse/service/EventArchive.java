@@ -134,6 +134,8 @@ final class EventArchive implements AutoCloseable {
             idle(deadlineNs, "the recording of events to begin");
             counterId = RecordingPos.findCounterIdBySession(counters, sessionId, archiveId);
         }
+        // The counter exists before the recording has read its settings. The answer to a later request does not.
+        archive.getRecordingPosition(RecordingPos.getRecordingId(counters, counterId));
         return counterId;
     }
 

@@ -5,6 +5,7 @@ import io.aeron.ChannelUriStringBuilder;
 import io.aeron.CommonContext;
 import io.aeron.ExclusivePublication;
 import io.aeron.Publication;
+import io.aeron.archive.Archive;
 import io.aeron.archive.status.RecordingPos;
 import io.aeron.cluster.service.Cluster;
 import io.bourse.schema.MessageHeaderDecoder;
@@ -25,6 +26,7 @@ class EventStream implements AutoCloseable {
     private static final int INITIAL_TERM_ID = 0;
 
     private final ServiceCounters counters;
+    private final EventSync sync;
     private Cluster cluster;
     private ExclusivePublication publication;
     private CountersReader aeronCounters;
@@ -35,8 +37,14 @@ class EventStream implements AutoCloseable {
     private long position;
     private boolean isTailVerified;
 
+    /** Creates a stream whose recording is never synced. */
     EventStream(final ServiceCounters counters) {
+        this(counters, new EventSync(new Archive.Context().fileSyncLevel(0)));
+    }
+
+    EventStream(final ServiceCounters counters, final EventSync sync) {
         this.counters = counters;
+        this.sync = sync;
     }
 
     /** Position after the newest packet of events of the log processed so far. */
@@ -71,9 +79,10 @@ class EventStream implements AutoCloseable {
                 .mtu(isContinuing ? recording.mtuLength() : null)
                 .initialPosition(recordedPosition, INITIAL_TERM_ID, EventFrame.TERM_LENGTH);
             publication = aeron.addExclusivePublication(channel.build(), EventFrame.STREAM_ID);
-            recordingCounterId = archive.record(
-                isContinuing ? recording.recordingId() : Aeron.NULL_VALUE, publication.sessionId());
+            recordingCounterId = sync.withoutSyncs(() -> archive.record(
+                isContinuing ? recording.recordingId() : Aeron.NULL_VALUE, publication.sessionId()));
             recordingId = RecordingPos.getRecordingId(aeronCounters, recordingCounterId);
+            sync.recordingId(recordingId);
         }
     }
 
@@ -131,7 +140,7 @@ class EventStream implements AutoCloseable {
         position = end;
     }
 
-    /** Waits until everything published is recorded, so that a snapshot is never ahead of the recording. */
+    /** Waits until everything published is recorded and synced, so that a snapshot is never ahead of the recording. */
     void awaitRecorded() {
         final IdleStrategy idleStrategy = cluster.idleStrategy();
         idleStrategy.reset();
@@ -139,6 +148,7 @@ class EventStream implements AutoCloseable {
             verifyRecording();
             idleStrategy.idle();
         }
+        sync.sync();
     }
 
     /** Terminates the member if its recording has stopped, because events would be lost. */

@@ -39,6 +39,7 @@ public final class ExchangeService implements ClusteredService, StateAuditListen
     private final SnapshotSchedule snapshotSchedule;
     private final Runnable snapshotRequest;
     private final HousekeepingView view;
+    private final EventSync eventSync;
     private final ErrorHandler errorHandler;
     private final DeadlineTimer timer = new DeadlineTimer();
     private Cluster cluster;
@@ -60,12 +61,13 @@ public final class ExchangeService implements ClusteredService, StateAuditListen
      * @param snapshotSchedule when snapshots are due, the same on every member
      * @param snapshotRequest  requests a snapshot from the consensus module; called on the leader only
      * @param view             receives the positions up to which events exist and are confirmed
+     * @param eventSync        syncs the recorded events
      * @param errorHandler     receives the reason why the member terminates
      */
     public ExchangeService(
         final EngineLimits limits, final int memberId, final int memberCount, final long auditInterval,
         final StateAuditListener auditListener, final SnapshotSchedule snapshotSchedule, final Runnable snapshotRequest,
-        final HousekeepingView view, final ErrorHandler errorHandler) {
+        final HousekeepingView view, final EventSync eventSync, final ErrorHandler errorHandler) {
         this.limits = limits;
         this.memberId = memberId;
         this.memberCount = memberCount;
@@ -74,6 +76,7 @@ public final class ExchangeService implements ClusteredService, StateAuditListen
         this.snapshotSchedule = snapshotSchedule;
         this.snapshotRequest = snapshotRequest;
         this.view = view;
+        this.eventSync = eventSync;
         this.errorHandler = errorHandler;
     }
 
@@ -82,7 +85,7 @@ public final class ExchangeService implements ClusteredService, StateAuditListen
         try {
             cluster = startingCluster;
             counters = new ServiceCounters(cluster.aeron());
-            stream = new EventStream(counters);
+            stream = new EventStream(counters, eventSync);
             final Egress egress = new Egress(counters.droppedReplies);
             events = new EventPublisher(stream, egress);
             engine = new Engine(limits, events, RuleLevel.oldest());

@@ -8,6 +8,7 @@ import io.bourse.engine.CommandHeader;
 import io.bourse.engine.Engine;
 import io.bourse.engine.MassQuoteRequest;
 import io.bourse.schema.AccountsCommandDecoder;
+import io.bourse.schema.BatchDecoder;
 import io.bourse.schema.CommandHeaderDecoder;
 import io.bourse.schema.GatewayLogonDecoder;
 import io.bourse.schema.MassQuoteDecoder;
@@ -21,9 +22,13 @@ import io.bourse.schema.QueryOpenOrdersDecoder;
 import io.bourse.schema.QueryOrderDecoder;
 import io.bourse.schema.QueryStateHashDecoder;
 import io.bourse.schema.ResultCode;
+import io.bourse.schema.WithNonceDecoder;
+import io.bourse.wire.MessageBatch;
 import io.bourse.wire.RepeatingGroup;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+
+import java.util.function.BooleanSupplier;
 
 /**
  * Decodes messages of gateways and calls the engine. The buffer is the log itself. Fields are read only after the length of
@@ -35,6 +40,8 @@ final class IngressAdapter {
     private static final int COMMAND_HEADER_LENGTH = CommandHeaderDecoder.ENCODED_LENGTH;
 
     private final UnsafeBuffer message = new UnsafeBuffer(0, 0);
+    private final UnsafeBuffer envelope = new UnsafeBuffer(0, 0);
+    private final WithNonceDecoder withNonce = new WithNonceDecoder();
     private final MessageHeaderDecoder messageHeader = new MessageHeaderDecoder();
     private final ClientOrderId clientOrderId = new ClientOrderId();
     private final CommandHeaderDecoder commandHeader = new CommandHeaderDecoder();
@@ -78,11 +85,36 @@ final class IngressAdapter {
         return accounts;
     }
 
-    /**
-     * Handles one message. Any message leads to a command result, a reply, an update of a member's or consumer's status, or
-     * is counted as dropped.
-     */
+    /** Handles a log entry of a session: one message, or a batch of them. */
     void onMessage(
+        final ClientSession session, final long timestampNs, final long logPosition,
+        final DirectBuffer buffer, final int offset, final int length) {
+        onMessage(session, timestampNs, logPosition, buffer, offset, length, () -> true);
+    }
+
+    /** The same, for a replay that may end within a batch: {@code goesOn} is asked before each message of it. */
+    void onMessage(
+        final ClientSession session, final long timestampNs, final long logPosition,
+        final DirectBuffer buffer, final int offset, final int length, final BooleanSupplier goesOn) {
+        if (SchemaVersions.exists(BatchDecoder.TEMPLATE_ID, engine.ruleLevel()) && MessageBatch.isAt(buffer, offset, length)) {
+            // Each command has a time of its own, by which the history tells what it has done.
+            long nowNs = timestampNs;
+            int next = offset + MessageBatch.FIRST;
+            while (next < offset + length && goesOn.getAsBoolean()) {
+                final int messageLength = MessageBatch.messageLength(buffer, next);
+                onSingle(session, nowNs++, logPosition, buffer, next + MessageBatch.PREFIX_LENGTH, messageLength);
+                next += MessageBatch.PREFIX_LENGTH + messageLength;
+            }
+        } else {
+            onSingle(session, timestampNs, logPosition, buffer, offset, length);
+        }
+        egress.flush(session);
+    }
+
+    /**
+     * Any message leads to a command result, a reply, an update of a member's or consumer's status, or is counted as dropped.
+     */
+    private void onSingle(
         final ClientSession session, final long timestampNs, final long logPosition,
         final DirectBuffer buffer, final int offset, final int length) {
         if (session == null || !readHeaders(session, buffer, offset, length)) {
@@ -94,10 +126,7 @@ final class IngressAdapter {
         header.timestampNs = timestampNs;
         header.logPosition = logPosition;
         final int templateId = header.commandTemplateId;
-        final boolean isWhole =
-            blockLength >= SchemaVersions.blockLength(templateId, version) && length >= HEADER_LENGTH + blockLength &&
-            (templateId != MassQuoteDecoder.TEMPLATE_ID || RepeatingGroup.isComplete(message, HEADER_LENGTH + blockLength, length,
-                MassQuoteDecoder.QuotesDecoder.sbeBlockLength(), MassQuoteRequest.QUOTES_MAX));
+        final boolean isWhole = isWhole(templateId);
         if (templateId == GatewayLogonDecoder.TEMPLATE_ID) {
             if (isWhole) {
                 onGatewayLogon(session);
@@ -163,13 +192,8 @@ final class IngressAdapter {
             return false;
         }
         message.wrap(buffer, offset, length);
-        messageHeader.wrap(message, 0);
-        blockLength = messageHeader.blockLength();
-        version = messageHeader.version();
-        final int templateId = messageHeader.templateId();
-        if (messageHeader.schemaId() != MessageHeaderDecoder.SCHEMA_ID || blockLength < COMMAND_HEADER_LENGTH ||
-            SchemaVersions.blockLength(templateId, version) == SchemaVersions.UNKNOWN ||
-            !SchemaVersions.exists(templateId, engine.ruleLevel())) {
+        final int templateId = readMessageHeader();
+        if (templateId == SchemaVersions.UNKNOWN) {
             return false;
         }
         commandHeader.wrap(message, HEADER_LENGTH);
@@ -207,8 +231,10 @@ final class IngressAdapter {
             return;
         }
         events.begin(header.logPosition);
-        if (isWhole) {
-            if (engine.admit(header)) {
+        final boolean hasNonce = templateId == WithNonceDecoder.TEMPLATE_ID;
+        if (isWhole && (!hasNonce || unwrap())) {
+            if (engine.admit(header) && (!hasNonce ||
+                engine.admitOnce(header, withNonce.nonceAccountId(), withNonce.nonce(), withNonce.timestampMs()))) {
                 execute();
             }
         } else {
@@ -221,7 +247,43 @@ final class IngressAdapter {
                 " lastInSequence=" + engine.lastInSequence(header.gatewayId));
         }
         events.end();
-        egress.send(session);
+        egress.keep(session);
+    }
+
+    private boolean isWhole(final int templateId) {
+        final int length = message.capacity();
+        return blockLength >= SchemaVersions.blockLength(templateId, version) && length >= HEADER_LENGTH + blockLength &&
+            (templateId != MassQuoteDecoder.TEMPLATE_ID || RepeatingGroup.isComplete(message, HEADER_LENGTH + blockLength, length,
+                MassQuoteDecoder.QuotesDecoder.sbeBlockLength(), MassQuoteRequest.QUOTES_MAX));
+    }
+
+    /** Moves on from a WithNonce message to its command. Returns false if no whole command follows. */
+    private boolean unwrap() {
+        final int offset = HEADER_LENGTH + blockLength;
+        envelope.wrap(message);
+        withNonce.wrap(envelope, HEADER_LENGTH, blockLength, version);
+        if (envelope.capacity() - offset < HEADER_LENGTH) {
+            return false;
+        }
+        message.wrap(envelope, offset, envelope.capacity() - offset);
+        final int templateId = readMessageHeader();
+        if (templateId == SchemaVersions.UNKNOWN || SchemaVersions.isQuery(templateId) ||
+            templateId == GatewayLogonDecoder.TEMPLATE_ID || templateId == WithNonceDecoder.TEMPLATE_ID) {
+            return false;
+        }
+        header.commandTemplateId = templateId;
+        return isWhole(templateId);
+    }
+
+    /** Returns the template id; {@link SchemaVersions#UNKNOWN} if the message is not one of a gateway. */
+    private int readMessageHeader() {
+        messageHeader.wrap(message, 0);
+        blockLength = messageHeader.blockLength();
+        version = messageHeader.version();
+        final int templateId = messageHeader.templateId();
+        return messageHeader.schemaId() != MessageHeaderDecoder.SCHEMA_ID || blockLength < COMMAND_HEADER_LENGTH ||
+            SchemaVersions.blockLength(templateId, version) == SchemaVersions.UNKNOWN ||
+            !SchemaVersions.exists(templateId, engine.ruleLevel()) ? SchemaVersions.UNKNOWN : templateId;
     }
 
     private void execute() {

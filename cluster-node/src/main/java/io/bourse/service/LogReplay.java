@@ -39,6 +39,11 @@ public final class LogReplay implements StateAuditListener {
          */
         void onEvents(DirectBuffer buffer, int length, long begin, long end);
 
+        /** Called before each message of a batch. False leaves the rest of the batch out; the replay must end then. */
+        default boolean goesOn() {
+            return true;
+        }
+
         /** Called where the members have taken a snapshot. */
         void onSnapshot(long logPosition, long stateHash);
 
@@ -258,7 +263,7 @@ public final class LogReplay implements StateAuditListener {
             listener.onDifference(majority.getMessage());
             return;
         }
-        ingress.onMessage(session, sessionMessage.timestamp(), position, buffer, offset, length);
+        ingress.onMessage(session, sessionMessage.timestamp(), position, buffer, offset, length, listener::goesOn);
         audit.onApplied(position);
     }
 

@@ -45,6 +45,7 @@ import io.bourse.schema.SetLimitDecoder;
 import io.bourse.schema.SetReferencePriceDecoder;
 import io.bourse.schema.TransferDecoder;
 import io.bourse.schema.UseNonceDecoder;
+import io.bourse.schema.WithNonceDecoder;
 
 /**
  * Provides the fields that messages of older schema versions lack. A log must remain readable forever, so a missing field
@@ -78,6 +79,7 @@ final class SchemaVersions {
             case EndSessionDecoder.TEMPLATE_ID -> EndSessionDecoder.BLOCK_LENGTH;
             case SetDeadManTimerDecoder.TEMPLATE_ID -> SetDeadManTimerDecoder.BLOCK_LENGTH;
             case UseNonceDecoder.TEMPLATE_ID -> UseNonceDecoder.BLOCK_LENGTH;
+            case WithNonceDecoder.TEMPLATE_ID -> WithNonceDecoder.BLOCK_LENGTH;
             default -> rareBlockLength(templateId);
         };
     }

@@ -33,12 +33,18 @@ public final class TestCluster implements AutoCloseable {
     final AeronConnection connection;
     final ClusterKey clusterKey;
     private final Path folder;
+    private final String durability;
     private final ClusterNode[] nodes;
     private final List<String> options = new ArrayList<>();
     /** Aeron directories in shared memory, unique to this cluster. */
     private final String aeronDirs = CommonContext.generateRandomDirName();
 
     TestCluster(final Path folder, final int memberCount) {
+        this(folder, memberCount, "process");
+    }
+
+    TestCluster(final Path folder, final int memberCount, final String durability) {
+        this.durability = durability;
         this.folder = folder;
         this.nodes = new ClusterNode[memberCount];
         this.endpoints = new ClusterEndpoints(Collections.nCopies(memberCount, "localhost"), FreePorts.clusterBlock(memberCount));
@@ -74,7 +80,7 @@ public final class TestCluster implements AutoCloseable {
             "--member-id", "" + memberId, "--cluster-hosts", String.join(",", endpoints.hosts()),
             "--cluster-port-base", "" + endpoints.portBase(), "--data-dir", dataDir(memberId).toString(),
             "--aeron-dir", aeronDir(memberId), "--cluster-key-file", keyFile().toString(),
-            "--durability", "process", "--leader-timeout", "2000",
+            "--durability", durability, "--leader-timeout", "2000",
             "--audit-interval", "" + AUDIT_INTERVAL));
         arguments.addAll(options);
         return arguments.toArray(String[]::new);

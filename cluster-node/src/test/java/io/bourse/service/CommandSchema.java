@@ -66,9 +66,10 @@ public final class CommandSchema {
             final List<Message> messages = new ArrayList<>();
             for (final Element message : children(root, "sbe:message")) {
                 final List<Element> fields = children(message, "field");
-                // These carry the bytes of the module accounts, which has tests of its own.
-                final boolean isOfAccounts = message.getAttribute("name").matches("AccountsCommand|QueryAccounts|RowChanged");
-                if (!isOfAccounts && !fields.isEmpty() && List.of(firstTypes).contains(fields.getFirst().getAttribute("type"))) {
+                // These carry the bytes of the module accounts or of another command, and have tests of their own.
+                final boolean isCarrier =
+                    message.getAttribute("name").matches("AccountsCommand|QueryAccounts|RowChanged|WithNonce");
+                if (!isCarrier && !fields.isEmpty() && List.of(firstTypes).contains(fields.getFirst().getAttribute("type"))) {
                     messages.add(message(message, fields, types));
                 }
             }

@@ -25,6 +25,7 @@ import io.bourse.schema.CancelOrderListDecoder;
 import io.bourse.schema.ChangeInstrumentDecoder;
 import io.bourse.schema.ChangeMaxPriceDecoder;
 import io.bourse.schema.CommandHeaderDecoder;
+import io.bourse.schema.CommandResultDecoder;
 import io.bourse.schema.CreateAccountDecoder;
 import io.bourse.schema.DeclareExchangeKindDecoder;
 import io.bourse.schema.DefineAssetDecoder;
@@ -57,17 +58,22 @@ import io.bourse.schema.StorageReportDecoder;
 import io.bourse.schema.TransferAppliedDecoder;
 import io.bourse.schema.TransferDecoder;
 import io.bourse.schema.UseNonceDecoder;
+import io.bourse.schema.WithNonceDecoder;
 import io.bourse.schema.WithdrawalFinishedDecoder;
 import io.bourse.schema.WithdrawalRequestedDecoder;
 import io.bourse.wire.EventFrame;
 import io.bourse.wire.EventPacketReader;
+import io.bourse.wire.MessageBatch;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.LongStream;
 
 /**
@@ -85,6 +91,8 @@ public final class OracleReplay {
     private final UnsafeBuffer message = new UnsafeBuffer(0, 0);
     private final Lockstep lockstep = new Lockstep(EngineLimits.defaults());
     private final EventPacketReader packet = new EventPacketReader();
+    /** Of each command of the next entry. */
+    private final Deque<Optional<Command>> effects = new ArrayDeque<>();
     private Command effect;
     private String difference = "";
     private long commandCount;
@@ -125,6 +133,10 @@ public final class OracleReplay {
                 }
                 case AssetRemovedDecoder.TEMPLATE_ID -> effect(
                     CommandKind.REMOVE_ASSET, 0, new AssetRemovedDecoder().wrapAndApplyHeader(frame, 0, messageHeader).assetId());
+                case CommandResultDecoder.TEMPLATE_ID -> {
+                    effects.add(Optional.ofNullable(effect));
+                    effect = null;
+                }
                 case WithdrawalFinishedDecoder.TEMPLATE_ID ->
                     onFinished(new WithdrawalFinishedDecoder().wrapAndApplyHeader(frame, 0, messageHeader));
                 default -> {
@@ -176,14 +188,15 @@ public final class OracleReplay {
             case SessionMessageHeaderDecoder.TEMPLATE_ID -> {
                 final SessionMessageHeaderDecoder session = new SessionMessageHeaderDecoder();
                 session.wrap(buffer, offset + CLUSTER_BODY, clusterHeader.blockLength(), clusterHeader.version());
-                message.wrap(buffer, offset + AeronCluster.SESSION_HEADER_LENGTH, length - AeronCluster.SESSION_HEADER_LENGTH);
-                onMessage(principals.get(session.clusterSessionId()), session.timestamp());
+                onMessages(principals.get(session.clusterSessionId()), session.timestamp(), new UnsafeBuffer(
+                    buffer, offset + AeronCluster.SESSION_HEADER_LENGTH, length - AeronCluster.SESSION_HEADER_LENGTH));
             }
             default -> {
                 // Snapshot entries contain no command.
             }
         }
         effect = null;
+        effects.clear();
     }
 
     /** Describes the first difference and its command. Empty if there is none. */
@@ -206,6 +219,21 @@ public final class OracleReplay {
         if (principal != null && Principal.kindOf(principal) == Principal.GATEWAY &&
             principals.values().stream().noneMatch(other -> Arrays.equals(other, principal))) {
             execute(0, new Command(CommandKind.GATEWAY_CLOSED, timestampNs, 0, new long[] {Principal.numberOf(principal)}));
+        }
+    }
+
+    private void onMessages(final byte[] principal, final long timestampNs, final DirectBuffer entry) {
+        if (!MessageBatch.isAt(entry, 0, entry.capacity())) {
+            message.wrap(entry);
+            onMessage(principal, timestampNs);
+            return;
+        }
+        int next = MessageBatch.FIRST;
+        for (int index = 0; next < entry.capacity(); index++) {
+            final int length = MessageBatch.messageLength(entry, next);
+            message.wrap(entry, next + MessageBatch.PREFIX_LENGTH, length);
+            onMessage(principal, timestampNs + index);
+            next += MessageBatch.PREFIX_LENGTH + length;
         }
     }
 
@@ -246,9 +274,30 @@ public final class OracleReplay {
                 CommandKind.LOGON, timestampNs, 0, new long[] {gatewayId, logon.gatewayEpoch()}));
         } else if (lockstep.lastInSequence(gatewayId) >= 0 &&
             header.inSequence() == lockstep.lastInSequence(gatewayId) + 1) {
+            effect = effects.isEmpty() ? null : effects.remove().orElse(null);
+            if (templateId == WithNonceDecoder.TEMPLATE_ID) {
+                onNonce(gatewayId, timestampNs);
+                return;
+            }
             final Command command = command(templateId, timestampNs, header.accountId());
             execute(gatewayId, new Command(command.kind(), timestampNs, command.accountId(), command.fields(),
                 header.clientSessionId(), header.correlationId()));
+        }
+    }
+
+    /** A refused nonce has the effect of a UseNonce command. An accepted one has none beside that of its command. */
+    private void onNonce(final int gatewayId, final long timestampNs) {
+        final WithNonceDecoder it = new WithNonceDecoder().wrapAndApplyHeader(message, 0, messageHeader);
+        final Command nonce =
+            new Command(CommandKind.USE_NONCE, timestampNs, it.nonceAccountId(), new long[] {it.nonce(), it.timestampMs()});
+        if (lockstep.admitOnce(nonce)) {
+            final int offset = BODY + WithNonceDecoder.BLOCK_LENGTH;
+            final long accountId = it.header().accountId();
+            message.wrap(new UnsafeBuffer(message), offset, message.capacity() - offset);
+            final Command command = command(messageHeader.wrap(message, 0).templateId(), timestampNs, accountId);
+            execute(gatewayId, new Command(command.kind(), timestampNs, command.accountId(), command.fields()));
+        } else {
+            execute(gatewayId, nonce);
         }
     }
 

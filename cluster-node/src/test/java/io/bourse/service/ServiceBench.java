@@ -17,6 +17,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 import org.agrona.concurrent.status.CountersReader;
 
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
 /** Runs the service without Aeron. Messages come from a buffer and events are discarded. Also acts as the client session. */
 final class ServiceBench implements ClientSession {
     static final int HEADER_LENGTH = MessageHeaderEncoder.ENCODED_LENGTH;
@@ -27,6 +30,8 @@ final class ServiceBench implements ClientSession {
     final UnsafeBuffer lastAnswer = new UnsafeBuffer(new byte[1024]);
     final CommandResultDecoder lastResult = new CommandResultDecoder();
     final Engine engine;
+    /** Null for none, so that nothing is allocated. */
+    Consumer<DirectBuffer> onAnswer;
     long eventCount;
     long timestampNs = 1_000;
     byte[] principal = {'g', 'w', '-', '1'};
@@ -73,9 +78,13 @@ final class ServiceBench implements ClientSession {
 
     /** Delivers the buffer's content as one log entry. */
     void deliver(final int length) {
+        deliver(message, length, () -> true);
+    }
+
+    void deliver(final DirectBuffer entry, final int length, final BooleanSupplier goesOn) {
         timestampNs++;
         logPosition += 256;
-        ingress.onMessage(this, timestampNs, logPosition, message, 0, length);
+        ingress.onMessage(this, timestampNs, logPosition, entry, 0, length, goesOn);
     }
 
     /** Fires the engine's timer. */
@@ -122,6 +131,11 @@ final class ServiceBench implements ClientSession {
     @Override
     public long offer(final DirectBuffer buffer, final int offset, final int length) {
         lastAnswer.putBytes(0, buffer, offset, Math.min(length, lastAnswer.capacity()));
+        if (onAnswer != null) {
+            final byte[] copy = new byte[length];
+            buffer.getBytes(offset, copy);
+            onAnswer.accept(new UnsafeBuffer(copy));
+        }
         return 1;
     }
 

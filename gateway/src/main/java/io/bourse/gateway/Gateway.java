@@ -40,6 +40,9 @@ import io.bourse.gateway.websocket.SocketServices;
 import io.bourse.gateway.websocket.StreamHub;
 import io.bourse.gateway.websocket.WebSocketServer;
 import io.bourse.marketdata.MarketDataReader;
+import io.bourse.media.Core;
+import io.bourse.media.DedicatedCores;
+import io.bourse.media.EmbeddedDriver.Waiting;
 import io.bourse.persistence.database.Postgres;
 import io.bourse.persistence.database.SecretFile;
 import io.bourse.persistence.query.EarlierAccounts;
@@ -66,6 +69,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
 
 /** A gateway: serves REST, WebSocket, FIX, the binary protocol and the web page from the cluster, Redis and PostgreSQL. */
 public final class Gateway implements AutoCloseable {
@@ -77,6 +81,7 @@ public final class Gateway implements AutoCloseable {
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
     /** Null without FIX and the binary protocol. */
     private ClientSessions clients;
+    private DedicatedCores cores;
     private int port;
     private int binaryPort = -1;
     private int fixPort = -1;
@@ -181,11 +186,13 @@ public final class Gateway implements AutoCloseable {
         final History history = open(new History(postgres, InstantSource.system()));
         final Freshness freshness = new Freshness();
         final MarketDataReader reader = open(MarketDataReader.connect(options.redisUrl(), freshness::isFresh));
-        final AeronConnection aeron = open(AeronConnection.connect(options.aeronDir(), options.endpoints()));
+        cores = open(DedicatedCores.of(options.cores()));
+        final AeronConnection aeron =
+            open(AeronConnection.connect(options.aeronDir(), options.endpoints(), new Waiting(cores.at(0), 0)));
         aeron.onLost(onLost);
         final ClusterAgentConfiguration configuration = new ClusterAgentConfiguration(options.gatewayId(), key,
             options.endpoints(), aeron, ClusterAgentConfiguration.DEFAULT_REQUEST_DEADLINE_NS);
-        final ClusterAgent cluster = open(new ClusterAgent(configuration));
+        final ClusterAgent cluster = open(new ClusterAgent(configuration, cores.at(1)));
 
         final Registry registry = Registry.of(cluster.requests());
         final Users users = new Users(registry, options.masterKeyFile(), options.addressDelay());
@@ -212,8 +219,7 @@ public final class Gateway implements AutoCloseable {
         final Router router = new Router(kind.guarded(Api.routes(services)), WebPages.load(options.identity()), authenticator,
             origins, compatibleApi::answer, workers, options.rateLimits());
 
-        final EventLoopGroup loops = ListeningPort.newEventLoops(EVENT_LOOPS, "gateway-http");
-        opened.push(() -> loops.shutdownGracefully(0, STOP_MS, TimeUnit.MILLISECONDS).awaitUninterruptibly());
+        final EventLoopGroup loops = openLoops(ListeningPort.newEventLoops(EVENT_LOOPS, "gateway-http"));
         final StreamHub hub = new StreamHub(loops);
         final CompatibleStreams streams = open(new CompatibleStreams(services, hub::hasReaders, hub::onUpdate));
         final WebSocketServer webSockets = open(new WebSocketServer(new SocketServices(
@@ -225,7 +231,7 @@ public final class Gateway implements AutoCloseable {
         port = server.port();
         if (options.binaryPort() >= 0 || options.fixPort() >= 0) {
             clients = open(new ClientSessions(cluster, configuration, loops, options.reportMemory()));
-            openClientPorts(options, address, services);
+            openClientPorts(options, address, services, loops);
         }
         if (options.operatorAddress() != null) {
             openOperatorPort(options, cluster, services, kind, loops);
@@ -264,15 +270,20 @@ public final class Gateway implements AutoCloseable {
         }
     }
 
-    private void openClientPorts(final GatewayOptions options, final InetSocketAddress address, final Services services) {
+    private void openClientPorts(
+        final GatewayOptions options, final InetSocketAddress address, final Services services, final EventLoopGroup loops) {
         final SslContext tls = tls("--binary-tls", options.binaryTls(), "TLSv1.3");
         if (options.binaryPort() >= 0) {
-            binaryPort = open(new BinaryServer(clients, services.cluster(), services.authenticator(), services.catalogue(),
+            final List<Core> own = IntStream.range(2, cores.count()).mapToObj(cores::at).toList();
+            final EventLoopGroup binaryLoops =
+                own.isEmpty() ? loops : openLoops(ListeningPort.newSpinningEventLoops(own, "gateway-binary"));
+            binaryPort =
+                open(new BinaryServer(clients, binaryLoops, services.cluster(), services.authenticator(), services.catalogue(),
                 options.binaryRequestsPerSecond(), new InetSocketAddress(address.getAddress(), options.binaryPort()),
                 options.connectionsPerAddress(), tls)).port();
         }
         if (options.fixPort() >= 0) {
-            fixPort = open(new FixServer(clients, services, options.binaryRequestsPerSecond(),
+            fixPort = open(new FixServer(clients, loops, services, options.binaryRequestsPerSecond(),
                 new InetSocketAddress(address.getAddress(), options.fixPort()), options.connectionsPerAddress(), tls)).port();
         }
     }
@@ -286,6 +297,11 @@ public final class Gateway implements AutoCloseable {
         } catch (final IOException | GeneralSecurityException | IllegalArgumentException wrong) {
             throw new IllegalArgumentException(option + " " + files[0] + " " + files[1] + ": " + wrong.getMessage(), wrong);
         }
+    }
+
+    private EventLoopGroup openLoops(final EventLoopGroup loops) {
+        opened.push(() -> loops.shutdownGracefully(0, STOP_MS, TimeUnit.MILLISECONDS).awaitUninterruptibly());
+        return loops;
     }
 
     private <T extends AutoCloseable> T open(final T closeable) {

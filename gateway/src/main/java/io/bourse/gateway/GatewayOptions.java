@@ -4,6 +4,7 @@ import io.bourse.client.ClientOptions;
 import io.bourse.gateway.http.Proxies;
 import io.bourse.gateway.http.RateLimits;
 import io.bourse.gateway.http.identity.Identity;
+import io.bourse.media.DedicatedCores;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -24,6 +25,7 @@ public final class GatewayOptions extends ClientOptions {
     private static final int WEIGHT_PER_MINUTE = 30_000;
     private static final int ORDERS_PER_10_SECONDS = 1_000;
     private static final int DEMO_SIGN_UPS = 10_000;
+    private static final int CORES_MAX = 10;
     private static final int ADDRESS_DELAY_HOURS_MAX = 1_000;
 
     @Option(names = "--gateway-id", defaultValue = "1", paramLabel = "N",
@@ -65,6 +67,11 @@ public final class GatewayOptions extends ClientOptions {
         description = "Requests that one connection of the binary protocol may send; the limit for cancels is twice that. Also " +
             "limits the messages read from a FIX connection. Default: ${DEFAULT-VALUE}")
     private int binaryRequestsPerSecond;
+
+    @Option(names = "--cores", split = ",", paramLabel = "CORE",
+        description = "Up to ten cores, on which the media driver, the cluster agent and event loops of the binary protocol " +
+            "spin, in this order. Without one a thread sleeps until it has work.")
+    private List<Integer> cores = List.of();
 
     @Option(names = "--binary-tls", arity = "2", paramLabel = "FILE",
         description = "Certificate chain and private key, two PEM files, for TLS 1.3 at --binary-port and --fix-port. " +
@@ -176,6 +183,7 @@ public final class GatewayOptions extends ClientOptions {
         }
         requireRange("--binary-port", binaryPort, -1, 65_535, "");
         requireRange("--fix-port", fixPort, -1, 65_535, "");
+        DedicatedCores.validate(cores, CORES_MAX);
         requireRange("--binary-requests-per-second", binaryRequestsPerSecond, 1, 1_000_000, "");
         if (Integer.bitCount(reportMegabytes) != 1 || reportMegabytes < 1 || reportMegabytes > 1_024) {
             throw new IllegalArgumentException(
@@ -228,6 +236,10 @@ public final class GatewayOptions extends ClientOptions {
     /** TCP port of FIX; -1 when it is not served. */
     int fixPort() {
         return fixPort;
+    }
+
+    List<Integer> cores() {
+        return cores;
     }
 
     int binaryRequestsPerSecond() {

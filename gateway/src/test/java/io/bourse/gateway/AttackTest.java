@@ -73,6 +73,20 @@ class AttackTest {
         assertEquals(1, ok(key.get("/api/v1/orders?status=all")).json().size());
     }
 
+    /** The other gateway has not seen the nonce, so it sends it with the first command. */
+    @Test
+    void shouldRefuseAReplayOfSeveralOrdersOrOfAnInvalidRequestAtAnotherGateway() {
+        final RestClient key = person().key;
+        final String order = TERMS.replaceFirst("\"market\":\"\\w+\",", "");
+        final String two = "{\"market\":\"AAA_QQQ\",\"orders\":[" + order + "," + order + "]}";
+        Map.of(two, 200, two.replace("AAA_QQQ", "NO_SUCH"), 400).forEach((body, status) -> {
+            final Map<String, String> headers = key.signatureHeaders("POST", "/api/v1/orders", body);
+            assertEquals(status, here.sendWith("POST", "/api/v1/orders", body, headers).status());
+            refused(409, "ALREADY_RECEIVED", there.sendWith("POST", "/api/v1/orders", body, headers));
+        });
+        assertEquals(2, ok(key.get("/api/v1/orders?status=all")).json().size());
+    }
+
     @Test
     void shouldRefuseAReplayAfterARestartOfTheGateway() throws Exception {
         final RestClient key = person().key;

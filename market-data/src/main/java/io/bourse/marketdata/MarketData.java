@@ -6,6 +6,7 @@ import io.bourse.client.EventSource;
 import io.bourse.config.Principal;
 import io.bourse.config.PrincipalKey;
 import io.bourse.media.BatchingIdleStrategy;
+import io.bourse.media.EmbeddedDriver.Waiting;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.AgentTerminationException;
@@ -51,7 +52,7 @@ public final class MarketData implements AutoCloseable {
         final RedisStore store = new RedisStore(RedisClient.connect(options.redisUrl(), "bourse-market-data", watch));
         AeronConnection connection = null;
         try {
-            connection = AeronConnection.connect(options.aeronDir(), options.endpoints());
+            connection = AeronConnection.connect(options.aeronDir(), options.endpoints(), Waiting.BATCHING);
             connection.onLost(() -> onEnd.accept(AeronConnection.EXIT_LOST));
             final EventSource.Opener source = ClusterEventSource.impatientOpener(connection.aeron(), options.endpoints(), key);
             final MarketDataAgent agent =

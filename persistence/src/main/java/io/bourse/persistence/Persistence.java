@@ -5,6 +5,7 @@ import io.bourse.client.ClusterEventSource;
 import io.bourse.config.Principal;
 import io.bourse.config.PrincipalKey;
 import io.bourse.media.BatchingIdleStrategy;
+import io.bourse.media.EmbeddedDriver.Waiting;
 import io.bourse.persistence.database.Layout;
 import io.bourse.persistence.database.Migrations;
 import io.bourse.persistence.database.Postgres;
@@ -36,7 +37,7 @@ public final class Persistence implements AutoCloseable {
     private volatile boolean isLost;
 
     private Persistence(final PersistenceOptions options, final Postgres postgres, final PrincipalKey key) {
-        aeron = AeronConnection.connect(options.aeronDir(), options.endpoints());
+        aeron = AeronConnection.connect(options.aeronDir(), options.endpoints(), Waiting.BATCHING);
         aeron.onLost(() -> {
             isLost = true;
             ended.countDown();

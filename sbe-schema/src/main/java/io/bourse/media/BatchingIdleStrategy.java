@@ -12,9 +12,9 @@ import java.util.concurrent.locks.LockSupport;
  */
 public final class BatchingIdleStrategy implements IdleStrategy {
     /** Pause after a duty cycle with work, in ns. */
-    private static final long PAUSE_NS_MIN = TimeUnit.MILLISECONDS.toNanos(2);
+    static final long PAUSE_NS_MIN = TimeUnit.MILLISECONDS.toNanos(5);
     /** Longest pause, in ns, after several duty cycles without work. */
-    private static final long PAUSE_NS_MAX = TimeUnit.MILLISECONDS.toNanos(16);
+    private static final long PAUSE_NS_MAX = TimeUnit.MILLISECONDS.toNanos(20);
 
     private final int fullBatch;
     private long pauseNs = PAUSE_NS_MIN;

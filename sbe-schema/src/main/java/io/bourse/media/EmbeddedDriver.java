@@ -8,6 +8,7 @@ import org.agrona.concurrent.IdleStrategy;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.invoke.VarHandle;
 import java.nio.file.Files;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
@@ -15,13 +16,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * A media driver in this process, and the thread that runs it. The thread sleeps until a packet arrives or an agent of its
- * {@link AgentGroup} has done work.
+ * {@link AgentGroup} has done work, and wakes the agents that have input.
  *
  * <p>Passing a message to another thread costs more than handling it. So other agents can share the driver's thread. A
  * client's conductor is {@link #attach attached} to it. In a member, the thread of the consensus module
@@ -29,11 +29,14 @@ import java.util.concurrent.locks.ReentrantLock;
  * they wait, or the driver stops with them.
  */
 public final class EmbeddedDriver implements AutoCloseable {
-    /**
-     * Bytes that a driver moves in a duty cycle for a heartbeat or a status message. Client messages are longer. Other threads
-     * are not woken for less.
-     */
+    /** Longest sleep, in ms. Timers and heartbeats of the agents on this thread are delayed by up to this time. */
+    static final long SLEEP_MS_MAX = 16;
+    /** First sleep after work, in ms: for clients that cannot wake the driver, and for what Aeron polls only now and then. */
+    private static final long SLEEP_MS_MIN = 2;
+    /** Bytes that a driver moves in a duty cycle for a heartbeat or a status message. Client messages are longer. */
     private static final int HOUSEKEEPING_BYTES_MAX = 48;
+    /** A driver that has moved this many bytes since it last slept is behind, and does not pause. */
+    private static final int BACKLOG_BYTES = 128 * 1024;
     /** Packets that are read from one socket before the other agents of the thread run. */
     private static final int PACKETS_MAX = 64;
     private static final Map<String, EmbeddedDriver> RUNNING = new ConcurrentHashMap<>();
@@ -43,25 +46,34 @@ public final class EmbeddedDriver implements AutoCloseable {
     private final MediaDriver driver;
     private final DriverSockets sockets;
     private final AgentGroup agents;
-    private final IdleStrategy waiter;
+    private final Waiting waiting;
+    private DriverCommands commands;
     private AgentInvoker attached;
+    private long sleepMs = SLEEP_MS_MIN;
+    private long bytesSinceSleep;
+    private volatile boolean isAsleep;
+    private volatile boolean isWoken;
     private volatile boolean isClosed;
 
-    private EmbeddedDriver(final MediaDriver driver, final DriverSockets sockets, final AgentGroup agents) {
-        this.driver = driver;
-        this.sockets = sockets;
-        this.agents = agents;
-        waiter = agents.add(agents.new Waiter() {
-            @Override
-            void sleep(final long ns) {
-                sockets.select(TimeUnit.NANOSECONDS.toMillis(ns));
-            }
+    /**
+     * How the thread of a driver waits.
+     *
+     * @param core    on which it spins, or {@link Core#SHARED}
+     * @param pauseNs time after a message during which further ones are left to accumulate
+     */
+    public record Waiting(Core core, long pauseNs) {
+        /** Sleeps, and reads each packet when it arrives. */
+        public static final Waiting PROMPT = new Waiting(Core.SHARED, 0);
+        /** For consumers that write in batches. */
+        public static final Waiting BATCHING = new Waiting(Core.SHARED, BatchingIdleStrategy.PAUSE_NS_MIN);
+    }
 
-            @Override
-            void wake() {
-                sockets.wake();
-            }
-        });
+    private EmbeddedDriver(final MediaDriver.Context context, final DriverSockets sockets, final Waiting waiting) {
+        this.sockets = sockets;
+        this.waiting = waiting;
+        agents = new AgentGroup(this::wake, AgentGroup.SLEEP_NS_MAX);
+        driver = MediaDriver.launch(
+            context.threadingMode(ThreadingMode.INVOKER).asyncExecutorIdleStrategy(agents.waiter(Inputs.none())));
     }
 
     /**
@@ -72,14 +84,15 @@ public final class EmbeddedDriver implements AutoCloseable {
      * @throws io.aeron.exceptions.AeronException if a setting is invalid or the directory is in use
      */
     public static EmbeddedDriver launch(final MediaDriver.Context context) {
-        return launch(context, new AgentGroup(AgentGroup.SLEEP_NS_MIN, AgentGroup.SLEEP_NS_MAX));
+        return launch(context, Waiting.PROMPT);
     }
 
-    static EmbeddedDriver launch(final MediaDriver.Context context, final AgentGroup agents) {
+    /** Like {@link #launch(MediaDriver.Context)}, with another way to wait. */
+    public static EmbeddedDriver launch(final MediaDriver.Context context, final Waiting waiting) {
         final DriverSockets sockets = new DriverSockets(context);
         final EmbeddedDriver launched;
         try {
-            launched = new EmbeddedDriver(MediaDriver.launch(context.threadingMode(ThreadingMode.INVOKER)), sockets, agents);
+            launched = new EmbeddedDriver(context, sockets, waiting);
         } catch (final RuntimeException failure) {
             sockets.close();
             throw failure;
@@ -87,6 +100,7 @@ public final class EmbeddedDriver implements AutoCloseable {
         try {
             // The buffers hold all orders and balances, usually in /dev/shm, which every user can read.
             Files.setPosixFilePermissions(context.aeronDirectory().toPath(), PosixFilePermissions.fromString("rwx------"));
+            launched.commands = new DriverCommands(context.cncFile());
         } catch (final IOException failure) {
             launched.close();
             throw new UncheckedIOException("cannot restrict access to " + context.aeronDirectory(), failure);
@@ -165,8 +179,8 @@ public final class EmbeddedDriver implements AutoCloseable {
                 if (runLock.isHeldByCurrentThread() && !Thread.currentThread().isInterrupted()) {
                     dutyCycle(workCount);
                 } else if (workCount <= 0) {
-                    agents.signal();
-                    LockSupport.parkNanos(AgentGroup.SLEEP_NS_MIN);
+                    wake();
+                    LockSupport.parkNanos(Waiter.SLEEP_NS_MIN);
                 }
             }
 
@@ -178,7 +192,7 @@ public final class EmbeddedDriver implements AutoCloseable {
             @Override
             public void reset() {
                 if (runLock.isHeldByCurrentThread()) {
-                    waiter.reset();
+                    sleepMs = SLEEP_MS_MIN;
                 }
             }
         };
@@ -189,7 +203,7 @@ public final class EmbeddedDriver implements AutoCloseable {
         RUNNING.remove(aeronDirectoryName(), this);
         isClosed = true;
         agents.signal();
-        runLocked(() -> CloseHelper.closeAll(driver, sockets));
+        runLocked(() -> CloseHelper.closeAll(driver, sockets, commands));
     }
 
     private void run() {
@@ -214,12 +228,40 @@ public final class EmbeddedDriver implements AutoCloseable {
         }
         final int driverBytes = invokeDriver();
         final int workCount = callerWorkCount + invokeAttached();
+        agents.dispatch(driver.context().countersManager(), commands.haveMoved());
+        bytesSinceSleep += driverBytes;
         if (workCount > 0 || driverBytes > HOUSEKEEPING_BYTES_MAX) {
-            waiter.idle(1);
-        } else if (driverBytes == 0) {
-            waiter.idle();
+            sleepMs = SLEEP_MS_MIN;
         }
-        sockets.select(0);
+        if (workCount > 0 || driverBytes > 0 || waiting.core().spin()) {
+            sockets.select(0);
+        } else {
+            sleep();
+        }
+    }
+
+    private void sleep() {
+        if (waiting.pauseNs() > 0 && sleepMs == SLEEP_MS_MIN && bytesSinceSleep < BACKLOG_BYTES) {
+            LockSupport.parkNanos(waiting.pauseNs());
+            sleepMs = SLEEP_MS_MAX;
+        }
+        bytesSinceSleep = 0;
+        isAsleep = true;
+        if (sockets.select(isWoken ? 0 : sleepMs) == 0 && !isWoken) {
+            sleepMs = SLEEP_MS_MAX;
+        }
+        isAsleep = false;
+        isWoken = false;
+    }
+
+    private void wake() {
+        VarHandle.fullFence();
+        if (!isWoken) {
+            isWoken = true;
+            if (isAsleep) {
+                sockets.wake();
+            }
+        }
     }
 
     /**

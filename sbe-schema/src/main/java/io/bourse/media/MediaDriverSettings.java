@@ -2,7 +2,6 @@ package io.bourse.media;
 
 import io.aeron.driver.MediaDriver;
 import io.bourse.config.ClusterEndpoints;
-import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -41,9 +40,6 @@ public final class MediaDriverSettings {
     private static final int NETWORK_MTU_LENGTH = 1408;
     /** Loopback accepts packets of 64 KB. Each packet costs two system calls, so larger packets are nearly free. */
     private static final int LOOPBACK_MTU_LENGTH = 8 * 1024;
-
-    /** Sleep of the thread that resolves host names asynchronously, in ms. */
-    private static final long EXECUTOR_SLEEP_MS = 10;
 
     private static final Path SHARED_MEMORY = Path.of("/dev/shm");
     /**
@@ -101,7 +97,6 @@ public final class MediaDriverSettings {
             .initialWindowLength(Math.max(bufferLength / BUFFER_BYTES_PER_BYTE, mtuLength))
             .mtuLength(mtuLength)
             .ipcMtuLength(mtuLength)
-            .asyncExecutorIdleStrategy(new SleepingMillisIdleStrategy(EXECUTOR_SLEEP_MS))
             .clientLivenessTimeoutNs(CLIENT_LIVENESS_TIMEOUT_NS)
             .publicationUnblockTimeoutNs(PUBLICATION_UNBLOCK_TIMEOUT_NS)
             .imageLivenessTimeoutNs(IMAGE_LIVENESS_TIMEOUT_NS);

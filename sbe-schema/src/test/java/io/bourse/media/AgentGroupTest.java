@@ -1,6 +1,7 @@
 package io.bourse.media;
 
 import io.aeron.Aeron;
+import io.aeron.AeronCounters;
 import io.aeron.Publication;
 import io.aeron.Subscription;
 import io.aeron.driver.MediaDriver;
@@ -8,6 +9,7 @@ import io.bourse.config.ClusterEndpoints;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.concurrent.status.CountersReader;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -21,20 +23,22 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
-/** Agents here sleep for hours unless they are woken: a missed notification shows as a test that does not end. */
+/** Missed notifications show as a test that does not end in time. */
 @Timeout(60)
 final class AgentGroupTest {
     private static final long HOURS = TimeUnit.HOURS.toNanos(3);
     private static final ClusterEndpoints LOOPBACK = new ClusterEndpoints(List.of("127.0.0.1"), 9000);
     private static final int ROUNDS = 20_000;
+    private static final UnsafeBuffer MESSAGE = new UnsafeBuffer(new byte[1_000]);
 
     private final Deque<AutoCloseable> resources = new ArrayDeque<>();
     @TempDir
@@ -46,8 +50,8 @@ final class AgentGroupTest {
     }
 
     @Test
-    void shouldWakeAnAgentForTheWorkOfAnother() throws InterruptedException {
-        final AgentGroup group = new AgentGroup(HOURS, HOURS);
+    void shouldWakeAnAgentThatIsSignalled() throws InterruptedException {
+        final AgentGroup group = new AgentGroup(() -> { }, HOURS);
         final AtomicInteger ball = new AtomicInteger();
         final Thread even = player(group, ball, 0);
         final Thread odd = player(group, ball, 1);
@@ -56,53 +60,55 @@ final class AgentGroupTest {
         assertEquals(ROUNDS, ball.get());
     }
 
+    /** With sleeps alone, these messages would take five minutes. */
     @Test
-    void shouldWakeAnAgentThatIsSignalled() throws InterruptedException {
-        final AgentGroup group = new AgentGroup(HOURS, HOURS);
-        final AtomicBoolean isAsked = new AtomicBoolean();
-        final CountDownLatch ended = new CountDownLatch(1);
-        final IdleStrategy idle = group.idleStrategy();
-        Thread.ofPlatform().daemon().start(() -> {
-            while (!isAsked.get()) {
-                idle.idle(0);
-            }
-            ended.countDown();
-        });
-        isAsked.set(true);
-        group.signal();
-        ended.await();
-    }
-
-    /** Sleeps of a second at least: the messages pass only because packets and publishers wake the driver. */
-    @Test
-    void shouldWakeTheMediaDriverForPacketsAndForItsPublishers() {
-        final MediaDriver.Context context = driverContext();
-        final AgentGroup group = new AgentGroup(TimeUnit.SECONDS.toNanos(1), TimeUnit.SECONDS.toNanos(1));
-        resources.push(EmbeddedDriver.launch(context, group));
-        final Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(context.aeronDirectoryName()));
-        resources.push(aeron);
-        final IdleStrategy idle = group.idleStrategy();
+    void shouldWakeTheMediaDriverForItsPublishersAndAnAgentForItsPackets() {
+        final EmbeddedDriver driver = EmbeddedDriver.launch(driverContext());
+        resources.push(driver);
+        final Aeron aeron = connect(driver);
+        final IdleStrategy idle = driver.agents().waiter(Inputs.ofClient(aeron.clientId()));
         final Subscription subscription = aeron.addSubscription("aeron:udp?endpoint=127.0.0.1:0", 1);
         while (subscription.tryResolveChannelEndpointPort() == null) {
             idle.idle(0);
         }
         final Publication publication = aeron.addPublication(subscription.tryResolveChannelEndpointPort(), 1);
-        while (!publication.isConnected() || !subscription.isConnected()) {
-            idle.idle(0);
-        }
-        final UnsafeBuffer message = new UnsafeBuffer(new byte[100]);
         final AtomicInteger received = new AtomicInteger();
-        final int messages = 500;
-        for (int sent = 1; sent <= messages; sent++) {
-            while (publication.offer(message) < 0) {
+        for (int sent = 1; sent <= ROUNDS; sent++) {
+            while (publication.offer(MESSAGE) < 0) {
                 idle.idle(0);
             }
-            group.signal();
+            idle.idle(1);
             while (received.get() < sent) {
                 idle.idle(subscription.poll((buffer, offset, length, header) -> received.incrementAndGet(), 1));
             }
         }
-        assertEquals(messages, received.get());
+        assertEquals(ROUNDS, received.get());
+    }
+
+    @Test
+    void shouldCountAsInputOnlyTheMessagesOfAClientAndRoomInItsFullPublications() {
+        final EmbeddedDriver driver = EmbeddedDriver.launch(driverContext());
+        resources.push(driver);
+        final Aeron sending = connect(driver);
+        final Aeron receiving = connect(driver);
+        final CountersReader counters = sending.countersReader();
+        final Subscription subscription = receiving.addSubscription("aeron:ipc", 1);
+        final Publication publication = sending.addPublication("aeron:ipc?term-length=64k", 1);
+        await(() -> subscription.isConnected() && publication.availableWindow() > 0);
+        final Inputs ofSender = Inputs.ofClient(sending.clientId());
+        final Inputs ofReceiver = Inputs.ofClient(receiving.clientId());
+        ofSender.find(counters);
+        ofReceiver.find(counters);
+        assertFalse(ofReceiver.haveArrived(counters));
+
+        await(() -> publication.offer(MESSAGE) == Publication.BACK_PRESSURED);
+        await(() -> ofReceiver.haveArrived(counters));
+        assertFalse(ofSender.haveArrived(counters));
+
+        await(() -> counters.getCounterValue(counters.findByTypeIdAndRegistrationId(
+            AeronCounters.DRIVER_PUBLISHER_POS_TYPE_ID, publication.registrationId())) == publication.position());
+        subscription.poll((buffer, offset, length, header) -> { }, Integer.MAX_VALUE);
+        await(() -> ofSender.haveArrived(counters));
     }
 
     @Test
@@ -136,18 +142,30 @@ final class AgentGroupTest {
     }
 
     private Thread player(final AgentGroup group, final AtomicInteger ball, final int parity) {
-        final IdleStrategy idle = group.idleStrategy();
+        final IdleStrategy idle = group.waiter(Inputs.none());
         return Thread.ofPlatform().daemon().start(() -> {
             for (int seen = ball.get(); seen < ROUNDS; seen = ball.get()) {
                 final boolean isMine = (seen & 1) == parity;
                 if (isMine) {
                     ball.incrementAndGet();
+                    group.signal();
                 }
                 idle.idle(isMine ? 1 : 0);
             }
-            // An agent signals when it runs out of work, and this one ends before that.
-            group.signal();
         });
+    }
+
+    private Aeron connect(final EmbeddedDriver driver) {
+        final Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName()));
+        resources.push(aeron);
+        return aeron;
+    }
+
+    private static void await(final BooleanSupplier condition) {
+        while (!condition.getAsBoolean()) {
+            assertFalse(Thread.currentThread().isInterrupted());
+            LockSupport.parkNanos(Waiter.SLEEP_NS_MIN);
+        }
     }
 
     private MediaDriver.Context driverContext() {

@@ -68,7 +68,7 @@ class EmbeddedDriverTest {
     private static void await(final BooleanSupplier condition) {
         while (!condition.getAsBoolean()) {
             assertFalse(Thread.currentThread().isInterrupted());
-            LockSupport.parkNanos(AgentGroup.SLEEP_NS_MIN);
+            LockSupport.parkNanos(Waiter.SLEEP_NS_MIN);
         }
     }
 }

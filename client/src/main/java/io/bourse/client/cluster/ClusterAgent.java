@@ -2,6 +2,8 @@ package io.bourse.client.cluster;
 
 import io.bourse.client.AeronConnection;
 import io.bourse.client.ClusterOperator;
+import io.bourse.media.Core;
+import io.bourse.media.Waiter;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.NanoClock;
@@ -29,16 +31,22 @@ public final class ClusterAgent implements AutoCloseable {
 
     /** Creates the agent without connecting. */
     public ClusterAgent(final ClusterAgentConfiguration configuration) {
+        this(configuration, Core.SHARED);
+    }
+
+    /** Creates an agent that spins on a core, if that is dedicated. */
+    public ClusterAgent(final ClusterAgentConfiguration configuration, final Core core) {
         this.configuration = configuration;
         final NanoClock clock = SystemNanoClock.INSTANCE;
         final long gatewayEpoch = System.currentTimeMillis();
         final RequestQueue queue = new RequestQueue(gatewayEpoch, configuration.requestDeadlineNs(), clock);
         final AeronConnection connection = configuration.aeron();
-        queue.wakeWith(connection::signal);
+        final Waiter waiter = connection.waiter(core);
+        queue.wakeWith(waiter::wake);
         follower = new EventFollower(connection.aeron(), configuration.endpoints(), configuration.key());
         agent = new SessionAgent(configuration, gatewayEpoch, clock, queue, follower);
         requests = new ClusterRequests(queue, configuration.gatewayId(), agent::isActive);
-        runner = new AgentRunner(connection.idleStrategy(), ClusterAgent::onError, null, agent);
+        runner = new AgentRunner(waiter, ClusterAgent::onError, null, agent);
     }
 
     /** Interface for requests from any thread. */

@@ -3,10 +3,10 @@ package io.bourse.client.cluster;
 import io.aeron.Aeron;
 import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.client.EgressListener;
-import io.aeron.logbuffer.BufferClaim;
 import io.aeron.security.CredentialsSupplier;
 import io.bourse.client.ClusterOperator.Leader;
 import io.bourse.config.ClusterEndpoints;
+import io.bourse.wire.MessageBatch;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 
@@ -41,7 +41,7 @@ final class ClusterConnection implements AutoCloseable {
     private final ClusterEndpoints endpoints;
     private final CredentialsSupplier credentials;
     private final EgressListener listener;
-    private final BufferClaim claim = new BufferClaim();
+    private final MessageBatch batch = new MessageBatch();
     private AeronCluster session;
     private AeronCluster.AsyncConnect attempt;
     private int unansweredCount;
@@ -79,7 +79,7 @@ final class ClusterConnection implements AutoCloseable {
             .ownsAeronClient(false)
             .ingressChannel(INGRESS_CHANNEL)
             .ingressEndpoints(endpoints.ingressEndpoints())
-            .egressChannel("aeron:udp?endpoint=" + localAddress() + ":0")
+            .egressChannel("aeron:udp?endpoint=" + localAddress() + ":0|term-length=1m")
             .egressListener(listener)
             .credentialsSupplier(credentials)
             .messageTimeoutNs(isPatient ? PATIENT_ATTEMPT_TIMEOUT_NS : ATTEMPT_TIMEOUT_NS)
@@ -123,18 +123,29 @@ final class ClusterConnection implements AutoCloseable {
         return workCount;
     }
 
-    /** Returns false if the message cannot be sent now. True does not guarantee that the message arrives. */
+    /**
+     * Adds a message to those that {@link #flush} sends. Returns false if there is no room for it now. True does not guarantee
+     * that the message arrives.
+     */
     boolean send(final DirectBuffer message, final int offset, final int length) {
-        if (isOpen() && length > InFlightWindow.MESSAGE_LENGTH_MAX) {
-            // It may need several frames.
-            return session.offer(message, offset, length) > 0;
-        }
-        if (!isOpen() || session.tryClaim(length, claim) <= 0) {
+        if (!isOpen()) {
             return false;
         }
-        claim.buffer().putBytes(claim.offset() + AeronCluster.SESSION_HEADER_LENGTH, message, offset, length);
-        claim.commit();
-        return true;
+        return batch.add(message, offset, length) ||
+            flush() && (batch.add(message, offset, length) || session.offer(message, offset, length) > 0);
+    }
+
+    /** Sends the waiting messages as one entry of the log. Returns false if they have to wait longer. */
+    boolean flush() {
+        if (!batch.isEmpty() && isOpen() && session.offer(batch.buffer(), batch.offset(), batch.length()) > 0) {
+            batch.clear();
+        }
+        return batch.isEmpty();
+    }
+
+    /** Forgets the waiting messages. Commands and queries are sent again after a logon. */
+    void discard() {
+        batch.clear();
     }
 
     void keepAlive() {

@@ -443,7 +443,9 @@ public final class ClusterRequests {
     }
 
     CompletableFuture<Outcome> command(final int blockLength, final RequestQueue.Encoder encoder) {
-        return queue.submit(Outcome.class, false, HEADER + blockLength, encoder);
+        final CarriedNonce nonce = CarriedNonce.current();
+        return nonce != null && nonce.isSet() ?
+            nonce.send(queue, HEADER + blockLength, encoder) : queue.submit(Outcome.class, false, HEADER + blockLength, encoder);
     }
 
     private <T> CompletableFuture<T> query(

@@ -55,6 +55,13 @@ final class EventFollower implements AutoCloseable {
         return hasFollowed;
     }
 
+    /** Follows the events at the leader, which has them first. */
+    void onLeader(final int leaderId) {
+        if (reader != null) {
+            reader.onLeader(leaderId, true);
+        }
+    }
+
     /** Performs work without blocking. Returns the number of events. */
     int poll(final long nowNs) {
         if (reader == null && failed && nowNs - retryNs < 0) {

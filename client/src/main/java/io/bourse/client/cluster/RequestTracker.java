@@ -18,7 +18,7 @@ final class RequestTracker implements ResultAdapter.Listener {
     /** A query without an answer is repeated after this time, in ns. */
     static final long QUERY_PATIENCE_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    private static final int DRAIN_LIMIT = 64;
+    private static final int DRAIN_LIMIT = 256;
     private static final int CORRELATION_OFFSET =
         MessageHeaderDecoder.ENCODED_LENGTH + CommandHeaderDecoder.correlationIdEncodingOffset();
 

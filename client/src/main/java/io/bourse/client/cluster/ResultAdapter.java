@@ -107,15 +107,19 @@ final class ResultAdapter {
         }
     }
 
-    /** Discards what was collected for an earlier command, whose result may have been lost. */
+    /** Discards what was collected for an earlier log entry, whose result may have been lost. */
     private void begin(final long logPosition) {
         if (logPosition != commandLogPosition) {
             commandLogPosition = logPosition;
-            fillCount = 0;
-            acceptedOrderId = 0;
-            acceptedPriceTicks = 0;
-            rejectedQuotes.clear();
+            clear();
         }
+    }
+
+    private void clear() {
+        fillCount = 0;
+        acceptedOrderId = 0;
+        acceptedPriceTicks = 0;
+        rejectedQuotes.clear();
     }
 
     private void onTrade(final TradeDecoder event) {
@@ -148,7 +152,7 @@ final class ResultAdapter {
         } else if (event.gatewayId() == gatewayId && listener.isAwaited(inSequence, correlationId)) {
             listener.onOutcome(inSequence, correlationId, outcome(event));
         }
-        fillCount = 0;
+        clear();
     }
 
     private Outcome outcome(final CommandResultDecoder event) {

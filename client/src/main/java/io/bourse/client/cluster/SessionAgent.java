@@ -130,6 +130,7 @@ final class SessionAgent implements Agent, ReplyAdapter.Listener {
                 case RECOVERING -> recovering();
                 case ACTIVE -> active();
             };
+            connection.flush();
         } catch (final AgentTerminationException termination) {
             throw termination;
         } catch (final RuntimeException failure) {
@@ -215,6 +216,7 @@ final class SessionAgent implements Agent, ReplyAdapter.Listener {
     }
 
     private int active() {
+        follower.onLeader(leader.memberId());
         if ((clientSessions != null && clientSessions.wantsMarketSnapshot() || isSnapshotWanted.getAsBoolean()) &&
             nowNs - snapshotNs >= 0 && publisher.sendMarketSnapshotRequest()) {
             snapshotNs = nowNs + SNAPSHOT_INTERVAL_NS;
@@ -289,6 +291,7 @@ final class SessionAgent implements Agent, ReplyAdapter.Listener {
     }
 
     private void beginLogon() {
+        connection.discard();
         state = SessionState.LOGON;
         logonNs = nowNs;
     }

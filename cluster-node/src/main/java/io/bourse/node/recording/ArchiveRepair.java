@@ -4,6 +4,7 @@ import io.aeron.archive.client.AeronArchive;
 import io.aeron.archive.codecs.RecordingState;
 import io.bourse.node.exit.MemberExit;
 import io.bourse.node.exit.NodeException;
+import io.bourse.wire.EventFrame;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,6 +40,16 @@ public final class ArchiveRepair {
      * @throws NodeException if the archive is damaged
      */
     public static void repair(final Path archive) {
+        repair(archive, true);
+    }
+
+    /**
+     * Like {@link #repair(Path)}.
+     *
+     * @param areEventsSynced false if the member has not stopped cleanly. Any of the newest pages and files of its events may
+     *                        then be missing, wherever the catalog says that they end
+     */
+    public static void repair(final Path archive, final boolean areEventsSynced) {
         if (!ArchiveCatalog.exists(archive)) {
             return;
         }
@@ -50,7 +61,7 @@ public final class ArchiveRepair {
                     "all members are affected, ./bourse cluster restore restores them from a backup");
             }
             for (final Recording recording : catalog.recordings()) {
-                repair.recording(recording);
+                repair.recording(recording, areEventsSynced || recording.streamId() != EventFrame.STREAM_ID);
             }
             LOGGER.info("verified {} bytes of {} in {} ms", repair.byteCount, archive,
                 TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs));
@@ -87,7 +98,7 @@ public final class ArchiveRepair {
         }
     }
 
-    private void recording(final Recording recording) throws IOException {
+    private void recording(final Recording recording, final boolean isSynced) throws IOException {
         if (recording.state() == RecordingState.DELETED) {
             return;
         }
@@ -102,7 +113,9 @@ public final class ArchiveRepair {
             byteCount += end - from;
             // A power loss after a clean stop may have lost the newest pages although the catalog includes them.
             final boolean isLost = end < stop && reader.isPageMissing(end) && !reader.hasFramesBehind(end);
-            if (isOpen || isLost) {
+            if (!isSynced && end != stop && (reader.isPageMissing(end) || reader.isFileMissing(end))) {
+                cutAt(recording, reader, end);
+            } else if (isOpen || isLost) {
                 close(recording, reader, end);
             } else if (end != stop) {
                 throw damaged(recording, "at position " + end + " of " + stop + ", in " + reader.fileOf(end) + ", " +
@@ -113,23 +126,24 @@ public final class ArchiveRepair {
 
     /** Ends a recording that was being written after its last valid frame. */
     private void close(final Recording recording, final RecordingReader reader, final long end) throws IOException {
-        final String trouble = reader.trouble();
-        final boolean isLast = !reader.hasFramesBehind(end);
-        if (!isLast && !reader.isPageMissing(end)) {
-            throw damaged(recording, "at position " + end + ", in " + reader.fileOf(end) + ", " + trouble +
+        if (reader.hasFramesBehind(end) && !reader.isPageMissing(end)) {
+            throw damaged(recording, "at position " + end + ", in " + reader.fileOf(end) + ", " + reader.trouble() +
                 ", and good frames follow");
         }
-        if (!isLast || reader.hasBytesFrom(end)) {
-            LOGGER.warn("cut off an incomplete frame at the end of {}: position={}: {}", reader.fileOf(end), end, trouble);
-            final Path file = reader.fileOf(end);
-            final long base = reader.baseOf(end);
+        cutAt(recording, reader, end);
+    }
+
+    private void cutAt(final Recording recording, final RecordingReader reader, final long end) throws IOException {
+        final Path file = reader.fileOf(end);
+        if (reader.hasBytesFrom(end)) {
+            LOGGER.warn("cut off an incomplete frame at the end of {}: position={}: {}", file, end, reader.trouble());
             reader.close();
-            cut(file, end - base, recording.segmentLength());
+            cut(file, end - reader.baseOf(end), recording.segmentLength());
         }
         // The archive creates the next segment file itself, and fails if the file exists.
-        for (final Path file : reader.filesBehind(reader.baseOf(end))) {
-            LOGGER.warn("deleting {}, after the last frame of its recording", file);
-            Files.delete(file);
+        for (final Path later : reader.filesBehind(reader.baseOf(end))) {
+            LOGGER.warn("deleting {}, after the last frame of its recording", later);
+            Files.delete(later);
         }
         catalog.stop(recording, end, System.currentTimeMillis());
     }

@@ -202,6 +202,11 @@ final class RecordingReader implements AutoCloseable {
         return length <= recording.mtuLength() && offset + length > pageEnd && isZero(pageEnd, pageEnd + PAGE_LENGTH);
     }
 
+    /** Whether the segment file of a position, or its length, never reached the disk. */
+    boolean isFileMissing(final long position) throws IOException {
+        return !select(position) || segment.capacity() == 0;
+    }
+
     /** Whether there is any non-zero byte at or after a position in its segment file. */
     boolean hasBytesFrom(final long position) throws IOException {
         return select(position) && !isZero((int) (position - segmentBase), segment.capacity());

@@ -33,7 +33,7 @@ public final class StateAtEvent {
     private final Visitor visitor;
     private final int memberCount;
     private int next;
-    private LogReplay reached;
+    private LogReplay replay;
 
     /** Receives the engine, which it must not change. */
     @FunctionalInterface
@@ -72,7 +72,7 @@ public final class StateAtEvent {
 
     /** Returns the replay that has executed the command of an event, and no later one. It fails like {@link #visit}. */
     public static LogReplay replayTo(final List<Path> memberFolders, final long eventSequence) {
-        return run(memberFolders, List.of(eventSequence), (wanted, reachedSequence, engine) -> { }).reached;
+        return run(memberFolders, List.of(eventSequence), (wanted, reachedSequence, engine) -> { }).replay;
     }
 
     private static StateAtEvent run(final List<Path> memberFolders, final List<Long> eventSequences, final Visitor visitor) {
@@ -108,13 +108,13 @@ public final class StateAtEvent {
         if (member.log() == null) {
             throw new IOException("it has no log");
         }
-        final LogReplay replay = new LogReplay(memberCount, Long.MAX_VALUE, new Events());
-        long position = load(member, replay);
-        visitReached(replay);
+        replay = new LogReplay(memberCount, Long.MAX_VALUE, new Events());
+        long position = load(member);
+        visitReached();
         final RecordingReader.FrameHandler handler = MemberRecordings.assembling((buffer, offset, length, end) -> {
             if (next < eventSequences.size()) {
                 replay.onEntry(buffer, offset, length, end);
-                visitReached(replay);
+                visitReached();
             }
         });
         try (RecordingReader reader = member.reader(member.log().recording())) {
@@ -136,7 +136,7 @@ public final class StateAtEvent {
     }
 
     /** Loads the newest snapshot that is not newer than the next event. Returns the log position at which the replay begins. */
-    private long load(final MemberRecordings member, final LogReplay replay) throws IOException {
+    private long load(final MemberRecordings member) throws IOException {
         final Snapshot ofUpgrade = member.snapshotOfUpgrade().orElse(null);
         for (final Snapshot snapshot : member.snapshots().reversed()) {
             final List<DirectBuffer> messages = member.messages(snapshot);
@@ -156,10 +156,9 @@ public final class StateAtEvent {
         return 0;
     }
 
-    private void visitReached(final LogReplay replay) {
+    private void visitReached() {
         while (next < eventSequences.size() && replay.eventSequence() >= eventSequences.get(next)) {
             visitor.onState(eventSequences.get(next), replay.eventSequence(), replay.engine());
-            reached = replay;
             next++;
             if (next == 1 && visitor instanceof EventVisitor) {
                 replay.marketSnapshot(new Events());
@@ -174,6 +173,12 @@ public final class StateAtEvent {
             if (next > 0 && visitor instanceof EventVisitor events) {
                 events.onEvents(buffer, length);
             }
+        }
+
+        @Override
+        public boolean goesOn() {
+            visitReached();
+            return next < eventSequences.size();
         }
 
         @Override

@@ -12,6 +12,7 @@ import io.bourse.node.TestCluster;
 import io.bourse.node.exit.MemberExit;
 import io.bourse.node.exit.NodeException;
 import io.bourse.testing.Seeds;
+import io.bourse.wire.EventFrame;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.CountersReader;
 import org.junit.jupiter.api.BeforeAll;
@@ -39,7 +40,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class ArchiveRepairTest {
     private static final int TERM_LENGTH = 64 * 1024;
     private static final int SEGMENT_LENGTH = 128 * 1024;
-    private static final int STREAM_ID = 7;
+    private static final int STREAM_ID = EventFrame.STREAM_ID;
     private static final int LENGTH_MAX = 3_000;
     private static final int BYTES = 300_000;
     private static final int PAGE = 4_096;
@@ -210,6 +211,26 @@ class ArchiveRepairTest {
         assertTrue(recording().stopPosition() <= page);
         assertEquals(before.size() - 2, segments().size());
         ArchiveRepair.repair(archive);
+    }
+
+    /** They are computed again. A flipped bit is damage all the same. */
+    @Test
+    void shouldCutOffEventsThatWereNotSyncedAtTheFirstMissingPageOrFile() throws IOException {
+        final long page = FRAMES.get(20).begin() / PAGE * PAGE;
+        zero(page, PAGE);
+        ArchiveRepair.repair(archive, false);
+        assertTrue(recording().stopPosition() <= page && recording().stopPosition() > page - LENGTH_MAX);
+        assertEquals(1, segments().size());
+
+        copySegments();
+        Files.delete(archive.resolve("0-" + SEGMENT_LENGTH + ".rec"));
+        ArchiveRepair.repair(archive, false);
+        assertEquals(SEGMENT_LENGTH, recording().stopPosition());
+        assertEquals(1, segments().size());
+
+        copySegments();
+        flip(FRAMES.get(20).end() - 1, 1);
+        assertEquals(MemberExit.DAMAGED, assertThrows(NodeException.class, () -> ArchiveRepair.repair(archive, false)).exit());
     }
 
     @Test

@@ -16,7 +16,6 @@ import java.nio.channels.Selector;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /** Sends load through the binary protocol, with one connection per account. */
@@ -26,6 +25,7 @@ public final class BinaryLoadClient implements LoadClient {
     private static final long QUIET_POLL_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private final Selector selector = Selector.open();
+    private final SocketWait wait = new SocketWait(selector);
     private final Consumer<SelectionKey> onReadable = key -> ((Account) key.attachment()).needsPoll = true;
     private final Account[] accounts;
     private final int instrumentId;
@@ -81,7 +81,7 @@ public final class BinaryLoadClient implements LoadClient {
                     throw new LoadException(address + " does not accept the logon; is the exchange up?");
                 }
                 pollAll();
-                LockSupport.parkNanos(SLEEP_NS);
+                wait.await(QUIET_POLL_NS / 10);
             }
         }
     }
@@ -130,7 +130,7 @@ public final class BinaryLoadClient implements LoadClient {
             nextQuietPollNs = nowNs + QUIET_POLL_NS;
             return pollAll();
         }
-        select(0);
+        select();
         int work = 0;
         for (final Account account : accounts) {
             if (account.needsPoll) {
@@ -143,12 +143,7 @@ public final class BinaryLoadClient implements LoadClient {
 
     @Override
     public void await(final long timeoutNs) {
-        // A selector cannot wait for less than a millisecond.
-        if (timeoutNs >= TimeUnit.MILLISECONDS.toNanos(1)) {
-            select(1);
-        } else {
-            LockSupport.parkNanos(Math.min(timeoutNs, SLEEP_NS));
-        }
+        wait.await(timeoutNs);
     }
 
     @Override
@@ -156,16 +151,12 @@ public final class BinaryLoadClient implements LoadClient {
         for (final Account account : accounts) {
             account.client.close();
         }
-        CloseHelper.quietClose(selector);
+        CloseHelper.quietCloseAll(wait, selector);
     }
 
-    private void select(final long timeoutMs) {
+    private void select() {
         try {
-            if (timeoutMs == 0) {
-                selector.selectNow(onReadable);
-            } else {
-                selector.select(onReadable, timeoutMs);
-            }
+            selector.selectNow(onReadable);
         } catch (final IOException e) {
             throw new LoadException("cannot wait for the gateway: " + e.getMessage(), e);
         }

@@ -23,6 +23,7 @@ import io.bourse.schema.ResultCode;
 import io.bourse.schema.SelfTradePrevention;
 import io.bourse.schema.TimeInForce;
 import io.bourse.wire.EventFrame;
+import io.bourse.wire.MessageBatch;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.IdleStrategy;
@@ -51,10 +52,11 @@ public final class ClusterLoadClient implements LoadClient, EgressListener {
     private final MessageHeaderDecoder replyHeader = new MessageHeaderDecoder();
     private final CommandResultDecoder result = new CommandResultDecoder();
     private final NewOrderDecoder echo = new NewOrderDecoder();
+    private final MessageBatch batch = new MessageBatch();
     private final IdleStrategy idle;
     private final AeronCluster cluster;
     private final int gatewayId;
-    private final int instrumentId;
+    private final int[] instrumentIds;
     private final long[] accountIds;
     private final long gatewayEpoch = System.currentTimeMillis();
     private long sleepLimitNs = Long.MAX_VALUE;
@@ -81,9 +83,19 @@ public final class ClusterLoadClient implements LoadClient, EgressListener {
     public ClusterLoadClient(
         final AeronConnection aeron, final ClusterEndpoints endpoints, final int gatewayId, final PrincipalKey key,
         final int instrumentId, final long[] accountIds) {
+        this(aeron, endpoints, gatewayId, key, new int[] {instrumentId}, accountIds);
+    }
+
+    /**
+     * The same for several instruments, of which each account trades one. With none the client is that of an echo service, and
+     * sends no batches.
+     */
+    public ClusterLoadClient(
+        final AeronConnection aeron, final ClusterEndpoints endpoints, final int gatewayId, final PrincipalKey key,
+        final int[] instrumentIds, final long[] accountIds) {
         this.idle = aeron.idleStrategy(() -> sleepLimitNs);
         this.gatewayId = gatewayId;
-        this.instrumentId = instrumentId;
+        this.instrumentIds = instrumentIds.clone();
         this.accountIds = accountIds.clone();
         cluster = AeronCluster.connect(new AeronCluster.Context()
             .aeron(aeron.aeron())
@@ -115,7 +127,8 @@ public final class ClusterLoadClient implements LoadClient, EgressListener {
         if (request.orderId == 0) {
             newOrder.clientOrderId().word0(0).word1(0).word2(0).word3(0);
             newOrder.priceTicks(request.priceTicks).quantityLots(request.quantityLots).quoteAmount(0)
-                .instrumentId(instrumentId).side(request.side).orderType(OrderType.LIMIT)
+                .instrumentId(instrumentIds.length == 0 ? 0 : instrumentIds[request.account % instrumentIds.length])
+                .side(request.side).orderType(OrderType.LIMIT)
                 .timeInForce(request.isImmediate ? TimeInForce.IOC : TimeInForce.GTC).stopPriceTicks(0).displayLots(0)
                 .expireTimeNs(0).sessionId(0).trailingDeltaBasisPoints(0).selfTradePrevention(SelfTradePrevention.NONE)
                 .cancelOnDisconnect((short) 0).minimumLots(0).pegOffsetLevels(0).pricing(Pricing.FIXED);
@@ -123,11 +136,10 @@ public final class ClusterLoadClient implements LoadClient, EgressListener {
             cancelOrder.clientOrderId().word0(0).word1(0).word2(0).word3(0);
             cancelOrder.orderId(request.orderId);
         }
-        if (!isLoggedOn || cluster.offer(buffer, 0, length) <= 0) {
+        if (!isLoggedOn || !(instrumentIds.length == 0 ? offer(buffer, 0, length) :
+            batch.add(buffer, 0, length) || flush() && batch.add(buffer, 0, length))) {
             return false;
         }
-        // Counts as work, so that the media driver is woken to send the request.
-        idle.idle(1);
         inSequence++;
         newestRequestId = requestId;
         return true;
@@ -136,6 +148,7 @@ public final class ClusterLoadClient implements LoadClient, EgressListener {
     @Override
     public int poll(final Listener answers) {
         listener = answers;
+        flush();
         int work = 0;
         for (int i = 0; i < POLLS_MAX; i++) {
             final int fragments = cluster.pollEgress();
@@ -207,6 +220,7 @@ public final class ClusterLoadClient implements LoadClient, EgressListener {
     public void onNewLeader(
         final long clusterSessionId, final long leadershipTermId, final int leaderMemberId, final String ingressEndpoints) {
         isLoggedOn = false;
+        batch.clear();
         nextQuestionNs = System.nanoTime();
     }
 
@@ -240,6 +254,20 @@ public final class ClusterLoadClient implements LoadClient, EgressListener {
         if (nextAnswer == requestId) {
             listener.onAnswer(nextAnswer++, isAccepted, orderId);
         }
+    }
+
+    private boolean flush() {
+        if (!batch.isEmpty() && offer(batch.buffer(), batch.offset(), batch.length())) {
+            batch.clear();
+        }
+        return batch.isEmpty();
+    }
+
+    private boolean offer(final DirectBuffer message, final int offset, final int length) {
+        final boolean isSent = cluster.offer(message, offset, length) > 0;
+        // Counts as work, so that the media driver is woken to send it.
+        idle.idle(1);
+        return isSent;
     }
 
     private void rejectUpTo(final long requestId) {

@@ -15,7 +15,6 @@ import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * Sends load through FIX 4.4, with one connection per account. It implements only the necessary part of FIX, so that the
@@ -33,6 +32,7 @@ final class FixLoadClient implements LoadClient {
 
     private final Account[] accounts;
     private final Selector selector;
+    private final SocketWait wait;
     private final Instrument instrument;
     private Listener listener;
     private int answerCount;
@@ -124,6 +124,7 @@ final class FixLoadClient implements LoadClient {
         accounts = new Account[users.length];
         try {
             selector = Selector.open();
+            wait = new SocketWait(selector);
             for (int i = 0; i < accounts.length; i++) {
                 accounts[i] = new Account(socket, users[i]);
                 awaitLogons(i + 1 - LOGONS_PENDING_MAX, address);
@@ -183,7 +184,7 @@ final class FixLoadClient implements LoadClient {
 
     @Override
     public void await(final long timeoutNs) {
-        LockSupport.parkNanos(Math.min(timeoutNs, SLEEP_NS));
+        wait.await(timeoutNs);
     }
 
     @Override
@@ -192,6 +193,7 @@ final class FixLoadClient implements LoadClient {
             for (final Account account : accounts) {
                 account.channel.close();
             }
+            wait.close();
             selector.close();
         } catch (final IOException e) {
             throw new LoadException("cannot close: " + e.getMessage(), e);

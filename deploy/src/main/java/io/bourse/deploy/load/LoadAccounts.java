@@ -14,6 +14,10 @@ import java.util.concurrent.CompletionException;
 public final class LoadAccounts {
     /** Deposit per asset and account, in minor units. */
     private static final long AMOUNT = 1_000_000_000_000_000L;
+    /** Well below the largest supply of an asset. */
+    private static final long AMOUNT_OF_ALL = 1_000 * AMOUNT;
+    /** Their requests fit into the queue of the cluster agent. */
+    private static final int ACCOUNTS_AT_ONCE = 1_000;
 
     private LoadAccounts() {
     }
@@ -27,18 +31,22 @@ public final class LoadAccounts {
      */
     public static long[] open(final ClusterRequests requests, final int count, final int... assetIds) {
         requireNotReal(requests);
-        final List<CompletableFuture<Outcome>> accounts = new ArrayList<>();
-        for (int i = 0; i < count; i++) {
-            accounts.add(requests.createAccount(UUID.randomUUID()));
-        }
-        final long[] accountIds = accounts.stream().mapToLong(answer -> require(answer).subjectId()).toArray();
-        final List<CompletableFuture<Outcome>> deposits = new ArrayList<>();
-        for (final long accountId : accountIds) {
-            for (final int assetId : assetIds) {
-                deposits.add(requests.depositPlayMoney(accountId, assetId, AMOUNT, UUID.randomUUID()));
+        final long amount = Math.min(AMOUNT, AMOUNT_OF_ALL / count);
+        final long[] accountIds = new long[count];
+        for (int from = 0; from < count; from += ACCOUNTS_AT_ONCE) {
+            final List<CompletableFuture<Outcome>> accounts = new ArrayList<>();
+            for (int i = from; i < Math.min(count, from + ACCOUNTS_AT_ONCE); i++) {
+                accounts.add(requests.createAccount(UUID.randomUUID()));
             }
+            final List<CompletableFuture<Outcome>> deposits = new ArrayList<>();
+            for (int i = 0; i < accounts.size(); i++) {
+                accountIds[from + i] = require(accounts.get(i)).subjectId();
+                for (final int assetId : assetIds) {
+                    deposits.add(requests.depositPlayMoney(accountIds[from + i], assetId, amount, UUID.randomUUID()));
+                }
+            }
+            deposits.forEach(LoadAccounts::require);
         }
-        deposits.forEach(LoadAccounts::require);
         return accountIds;
     }
 

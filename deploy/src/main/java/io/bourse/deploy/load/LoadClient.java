@@ -2,9 +2,6 @@ package io.bourse.deploy.load;
 
 /** A client that sends generated load over one protocol of the exchange. Not thread-safe. */
 public interface LoadClient extends AutoCloseable {
-    /** Results in the shortest sleep that the operating system supports, about 60 us. */
-    long SLEEP_NS = 1_000;
-
     /** Receives the answers to requests. */
     interface Listener {
         /**

@@ -15,16 +15,16 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * Sends load through REST, with one connection per pending request. Unsigned requests name the user, which only an
  * exchange on the loopback address accepts. The sending thread serves all sockets: the threads of an HTTP client library
  * compete with the exchange for the processors, which made the measured latency on two cores half as high again.
  */
-final class RestLoadClient implements LoadClient {
+public final class RestLoadClient implements LoadClient {
     private static final int RESPONSE_LENGTH_MAX = 16 * 1024;
     private static final String END_OF_HEADERS = "\r\n\r\n";
     private static final String LENGTH = "content-length: ";
@@ -33,6 +33,7 @@ final class RestLoadClient implements LoadClient {
 
     private final Deque<Connection> idle = new ArrayDeque<>();
     private final Selector selector;
+    private final SocketWait wait;
     private final URI url;
     private final Instrument instrument;
     private final LoadUser[] users;
@@ -59,11 +60,24 @@ final class RestLoadClient implements LoadClient {
         final int connectionsMax,
         final boolean isSigned) throws IOException {
         selector = Selector.open();
+        wait = new SocketWait(selector);
         url = URI.create(httpUrl);
         this.instrument = instrument;
         this.users = users;
         this.isSigned = isSigned;
         this.connectionsMax = connectionsMax;
+    }
+
+    /**
+     * Creates funded users at the exchange that runs on a data folder, for signed requests with one connection each.
+     *
+     * @throws LoadException if the exchange does not run, lacks the market or refuses the users
+     */
+    public static RestLoadClient openSigned(final Path dataFolder, final String symbol, final int accountCount)
+        throws IOException, InterruptedException {
+        final LoadMarket market = LoadMarket.of(ExchangeAddress.of(dataFolder), symbol);
+        return new RestLoadClient(
+            market.exchange().httpUrl(), market.instrument(), market.newUsers(accountCount), accountCount, true);
     }
 
     @Override
@@ -99,13 +113,13 @@ final class RestLoadClient implements LoadClient {
 
     @Override
     public void await(final long timeoutNs) {
-        LockSupport.parkNanos(Math.min(timeoutNs, SLEEP_NS));
+        wait.await(timeoutNs);
     }
 
     @Override
     public void close() {
         selector.keys().forEach(key -> CloseHelper.quietClose(key.channel()));
-        CloseHelper.quietClose(selector);
+        CloseHelper.quietCloseAll(wait, selector);
     }
 
     private Connection connect() throws IOException {

@@ -4,6 +4,7 @@ import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.gateway.http.Catalogue;
 import io.bourse.gateway.http.ListeningPort;
 import io.bourse.gateway.http.identity.Authenticator;
+import io.netty.channel.EventLoopGroup;
 import io.netty.handler.ssl.SslContext;
 import io.netty.util.concurrent.FastThreadLocal;
 import org.agrona.concurrent.EpochNanoClock;
@@ -35,8 +36,9 @@ public final class BinaryServer implements AutoCloseable {
      * @throws ListeningPort.PortInUseException if the port is in use
      */
     public BinaryServer(
-        final ClientSessions clients, final ClusterRequests requests, final Authenticator authenticator,
-        final Catalogue catalogue, final int requestsPerSecond, final InetSocketAddress address,
+        final ClientSessions clients, final EventLoopGroup loops, final ClusterRequests requests,
+        final Authenticator authenticator, final Catalogue catalogue, final int requestsPerSecond,
+            final InetSocketAddress address,
         final int connectionsPerAddressMax, final SslContext tls) {
         this.clients = clients;
         this.requests = requests;
@@ -49,7 +51,7 @@ public final class BinaryServer implements AutoCloseable {
                 return new RequestAdapter(requests);
             }
         };
-        port = clients.listen(address, "--binary-port", connectionsPerAddressMax, tls,
+        port = clients.listen(loops, address, "--binary-port", connectionsPerAddressMax, tls,
             child -> child.pipeline().addLast(new BinarySession(this, adapters.get())));
     }
 

@@ -128,10 +128,10 @@ public final class ClientSessions implements AutoCloseable {
      * @throws ListeningPort.PortInUseException if the port is in use
      */
     public ListeningPort listen(
-        final InetSocketAddress address, final String option, final int connectionsPerAddressMax, final SslContext tls,
-        final Consumer<SocketChannel> handlers) {
+        final EventLoopGroup group, final InetSocketAddress address, final String option, final int connectionsPerAddressMax,
+        final SslContext tls, final Consumer<SocketChannel> handlers) {
         final ConnectionLimiter limiter = new ConnectionLimiter(connectionsPerAddressMax);
-        return new ListeningPort(loops, address, option, new ChannelInitializer<SocketChannel>() {
+        return new ListeningPort(group, address, option, new ChannelInitializer<SocketChannel>() {
             @Override
             protected void initChannel(final SocketChannel child) {
                 child.config().setSendBufferSize(SEND_BUFFER);

@@ -3,6 +3,7 @@ package io.bourse.gateway.fix;
 import io.bourse.gateway.binary.ClientSessions;
 import io.bourse.gateway.http.ListeningPort;
 import io.bourse.gateway.http.v1.Services;
+import io.netty.channel.EventLoopGroup;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.ssl.SslContext;
 
@@ -26,7 +27,8 @@ public final class FixServer implements AutoCloseable {
      * @throws ListeningPort.PortInUseException if the port is in use
      */
     public FixServer(
-        final ClientSessions clients, final Services services, final int requestsPerSecond, final InetSocketAddress address,
+        final ClientSessions clients, final EventLoopGroup loops, final Services services, final int requestsPerSecond,
+            final InetSocketAddress address,
         final int connectionsPerAddressMax, final SslContext tls) {
         this.clients = clients;
         this.services = services;
@@ -37,7 +39,7 @@ public final class FixServer implements AutoCloseable {
             FixSession.readDictionary();
             return null;
         });
-        port = clients.listen(address, "--fix-port", connectionsPerAddressMax, tls, this::addHandlers);
+        port = clients.listen(loops, address, "--fix-port", connectionsPerAddressMax, tls, this::addHandlers);
     }
 
     private void addHandlers(final SocketChannel child) {

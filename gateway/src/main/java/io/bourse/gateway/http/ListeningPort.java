@@ -1,5 +1,6 @@
 package io.bourse.gateway.http;
 
+import io.bourse.media.Core;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Metrics;
 import io.netty.bootstrap.ServerBootstrap;
@@ -11,6 +12,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.SelectStrategyFactory;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollIoHandler;
@@ -20,6 +22,9 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 
 import java.net.InetSocketAddress;
+import java.nio.channels.spi.SelectorProvider;
+import java.util.Iterator;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A TCP port that clients connect to. */
@@ -62,6 +67,20 @@ public final class ListeningPort implements AutoCloseable {
     public static EventLoopGroup newEventLoops(final int count, final String name) {
         return new MultiThreadIoEventLoopGroup(count, new DefaultThreadFactory(name, true),
             Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
+    }
+
+    /** Creates an event loop for each core, which polls its sockets without ever sleeping. */
+    public static EventLoopGroup newSpinningEventLoops(final List<Core> cores, final String name) {
+        final Iterator<Core> next = cores.iterator();
+        final SelectStrategyFactory spinning = () -> {
+            final Core core = next.next();
+            return (selectNow, hasTasks) -> {
+                core.spin();
+                return selectNow.get();
+            };
+        };
+        return new MultiThreadIoEventLoopGroup(cores.size(), new DefaultThreadFactory(name, true), Epoll.isAvailable() ?
+            EpollIoHandler.newFactory(0, spinning) : NioIoHandler.newFactory(SelectorProvider.provider(), spinning));
     }
 
     private static ChannelHandler countConnections(final String option) {

@@ -100,6 +100,11 @@ public record Route(
         return !"GET".equals(method) && (access == Access.LOGIN || access == Access.CUSTODY || access == Access.OPERATE);
     }
 
+    /** Whether it is a route of orders or quotes. Their handlers send all commands on their own thread. */
+    boolean changesOrders() {
+        return access == Access.TRADE && (path.startsWith("/api/v1/order") || path.startsWith("/api/v1/quotes"));
+    }
+
     /** The budget that calls count against. */
     Work work() {
         return switch (access) {

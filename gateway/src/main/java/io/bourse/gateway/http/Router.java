@@ -13,6 +13,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -75,7 +76,9 @@ public final class Router {
                 return CompletableFuture.completedFuture(withoutRoute(request, candidates, page != null));
             }
             final long usedWeight = limits.weights().use(route.work(), request.network(), route.weight());
-            return workers.submit(route.work(), request.network(), () -> answer(request, route, pathValues))
+            final Supplier<HttpAnswer> handling = () -> answer(request, route, pathValues);
+            return workers.submit(route.work(), request.network(),
+                    () -> route.changesOrders() ? authenticator.inOneTrip(handling) : handling.get())
                 .orTimeout(HttpLimits.ANSWER_DEADLINE_MS, TimeUnit.MILLISECONDS)
                 .handle((answer, ex) -> answered(request, route, startNs, ex == null ? answer : failed(ex, route))
                     .with(RequestWeights.HEADER, Long.toString(usedWeight)));

@@ -135,6 +135,11 @@ public final class Authenticator {
         replays.admit(Policy.ONCE, caller, firstSentMs, request.target().getBytes(StandardCharsets.UTF_8), request.body());
     }
 
+    /** Handles a request for orders, whose signature is accepted in the same trip through the log as its first command. */
+    public <T> T inOneTrip(final Supplier<T> handling) {
+        return replays.inOneTrip(handling);
+    }
+
     /** Runs an authentication on a virtual thread, within the budget of the client's address. */
     public <T> CompletableFuture<T> submit(final String address, final Callable<T> authentication) {
         return workers.submit(Work.LOGON, RawRequest.network(address), authentication);

@@ -1,5 +1,6 @@
 package io.bourse.gateway.http.identity;
 
+import io.bourse.client.cluster.CarriedNonce;
 import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.client.cluster.Outcome;
 import io.bourse.gateway.http.HttpError;
@@ -12,11 +13,14 @@ import java.util.HexFormat;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.function.Supplier;
 
 /** Asks the engine whether a request is new, so that the answer is the same at every gateway and after every restart. */
 public final class Replays {
     private static final Set<Scope> READ_ONLY = Set.of(Scope.READ);
     private static final int NONCE_DIGITS = 16;
+    private static final int RECENT_COUNT = 1 << 16;
 
     /** How often a signature is accepted. */
     public enum Policy {
@@ -28,6 +32,8 @@ public final class Replays {
         ONCE
     }
 
+    /** Nonces that this gateway has seen, as far as later ones have not taken their places. */
+    private final AtomicLongArray recent = new AtomicLongArray(RECENT_COUNT);
     private final ClusterRequests cluster;
 
     Replays(final ClusterRequests cluster) {
@@ -35,7 +41,7 @@ public final class Replays {
     }
 
     /**
-     * Marks a request as received. Blocks for {@link Policy#ONCE}.
+     * Marks a request as received. Blocks for {@link Policy#ONCE}, except within {@link #inOneTrip}.
      *
      * @param content identifies the request, and depends on its timestamp
      * @throws HttpError 409 if it was received before, 503 if the engine does not answer
@@ -46,16 +52,51 @@ public final class Replays {
             return;
         }
         final String hash = RequestSignature.hmacHex(caller.userId().getBytes(StandardCharsets.US_ASCII), content);
-        final CompletableFuture<Outcome> command =
-            cluster.useNonce(caller.accountId(), HexFormat.fromHexDigitsToLong(hash, 0, NONCE_DIGITS), timestampMs);
-        if (policy == Policy.ONCE) {
-            final ResultCode code = await(command);
-            if (code == ResultCode.ALREADY_EXECUTED) {
-                throw HttpError.conflict("ALREADY_RECEIVED", "This request was already received, or is older than the requests " +
-                    "that are remembered for the account. It is not executed now; query its outcome.");
+        final long nonce = HexFormat.fromHexDigitsToLong(hash, 0, NONCE_DIGITS);
+        final CarriedNonce carried = CarriedNonce.current();
+        if (policy == Policy.ONCE && carried != null) {
+            carried.set(caller.accountId(), nonce, timestampMs);
+            // A likely replay is checked at once, so that it does not count against the limits of the account.
+            if (recent.getAndSet((int) nonce & RECENT_COUNT - 1, nonce) == nonce) {
+                requireNew(carried.sendAlone(cluster));
             }
-            HttpErrors.requireOk(code);
+        } else if (policy == Policy.ONCE) {
+            requireNew(cluster.useNonce(caller.accountId(), nonce, timestampMs));
+        } else {
+            cluster.useNonce(caller.accountId(), nonce, timestampMs);
         }
+    }
+
+    /**
+     * Handles a request that changes something only by commands that it sends on this thread. Its nonce travels with the
+     * first of them.
+     *
+     * @throws HttpError 409 if it was received before, whatever else has happened to it
+     */
+    <T> T inOneTrip(final Supplier<T> handling) {
+        final CarriedNonce nonce = new CarriedNonce();
+        try {
+            return nonce.during(handling);
+        } finally {
+            if (nonce.isWaiting()) {
+                requireNew(nonce.sendAlone(cluster));
+            } else if (nonce.isRefused()) {
+                throw receivedBefore();
+            }
+        }
+    }
+
+    private static void requireNew(final CompletableFuture<Outcome> command) {
+        final ResultCode code = await(command);
+        if (code == ResultCode.ALREADY_EXECUTED) {
+            throw receivedBefore();
+        }
+        HttpErrors.requireOk(code);
+    }
+
+    private static HttpError receivedBefore() {
+        return HttpError.conflict("ALREADY_RECEIVED", "This request was already received, or is older than the requests " +
+            "that are remembered for the account. It is not executed now; query its outcome.");
     }
 
     private static ResultCode await(final CompletableFuture<Outcome> command) {

@@ -207,7 +207,8 @@ public final class CompatibleApi {
             if (endpoint == null) {
                 throw HttpError.notFound("NOT_FOUND", "There is no such request.");
             }
-            return services.workers().submit(work(name, endpoint), network, () -> handling.apply(endpoint))
+            return services.workers().submit(work(name, endpoint), network, () -> endpoint.scope == Scope.TRADE ?
+                    services.authenticator().inOneTrip(() -> handling.apply(endpoint)) : handling.apply(endpoint))
                 .orTimeout(HttpLimits.ANSWER_DEADLINE_MS, TimeUnit.MILLISECONDS)
                 .handle((answer, failure) -> failure == null ? answer : failed(name, failure, isQuery))
                 .thenApply(answer -> answer.with(RequestWeights.HEADER, Long.toString(usedWeight)));

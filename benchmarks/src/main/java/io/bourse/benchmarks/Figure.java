@@ -1,0 +1,33 @@
+package io.bourse.benchmarks;
+
+/** The figures of one start of a {@link ClusterSubject}, in the order of the report. */
+enum Figure {
+    RATE("messages/s", "messagesPerSecond", true),
+    STORED_RATE("  until all are stored", "storedPerSecond", true),
+    SUSTAINED_RATE("  sustained", "sustainedPerSecond", true),
+    SUSTAINED_LAG("    consumers behind, most ms", "sustainedLagMs", false),
+    RATE_P50("at that rate: p50 us", "highestP50Us", true),
+    RATE_P99("at that rate: p99 us", "highestP99Us", true),
+    P50("at 1,000/s: p50 us", "p50Us", true),
+    P99("at 1,000/s: p99 us", "p99Us", true),
+    P999("at 1,000/s: p99.9 us", "p999Us", true),
+    COLD_P50("  p50 after the start, to warm", "coldToWarm", false),
+    FAST_P50("at 10,000/s: p50 us", "fastP50Us", true),
+    FAST_P99("at 10,000/s: p99 us", "fastP99Us", true),
+    QUIET_P50("at 100/s: p50 us", "quietP50Us", true),
+    SIGNED_REST("  p50 of signed REST, to this", "signedRestToBinary", false),
+    FLUSHES("  disk flushes per message", "flushesPerMessage", false),
+    SWITCHES("  context switches/s", "contextSwitchesPerSecond", true),
+    CPU("CPU us per message", "cpuUsPerMessage", true);
+
+    final String title;
+    final String key;
+    /** Whether the report has its ratio to the reference. */
+    final boolean isCompared;
+
+    Figure(final String title, final String key, final boolean isCompared) {
+        this.title = title;
+        this.key = key;
+        this.isCompared = isCompared;
+    }
+}

@@ -1,0 +1,160 @@
+package io.bourse.service;
+
+import io.bourse.engine.EngineLimits;
+import io.bourse.engine.RuleLevel;
+import io.bourse.schema.CommandHeaderEncoder;
+import io.bourse.schema.CommandResultDecoder;
+import io.bourse.schema.CreateAccountEncoder;
+import io.bourse.schema.MessageHeaderDecoder;
+import io.bourse.schema.MessageHeaderEncoder;
+import io.bourse.schema.QueryBalancesEncoder;
+import io.bourse.schema.ResultCode;
+import io.bourse.schema.WithNonceEncoder;
+import io.bourse.wire.EventFrame;
+import io.bourse.wire.MessageBatch;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.LongStream;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** Log entries that hold more than one thing: batches, and commands with a nonce. */
+class BatchTest {
+    private static final int HEADER = MessageHeaderEncoder.ENCODED_LENGTH;
+    private static final int ENVELOPE = HEADER + WithNonceEncoder.BLOCK_LENGTH;
+
+    private final ServiceBench bench = new ServiceBench(EngineLimits.defaults());
+    private final List<DirectBuffer> answers = new ArrayList<>();
+
+    BatchTest() {
+        bench.onAnswer = answers::add;
+    }
+
+    @Test
+    void shouldGiveTheStateOfSingleEntriesAndOneAnswer() {
+        final ServiceBench single = new ServiceBench(EngineLimits.defaults());
+        LongStream.rangeClosed(1, 5).forEach(id -> single.deliver(createAccount(single, id)));
+
+        deliver(bench, batchOf(bench, 5), Integer.MAX_VALUE);
+
+        assertEquals(single.engine.stateHash(), bench.engine.stateHash());
+        assertEquals(single.eventCount, bench.eventCount);
+        assertEquals(1, answers.size());
+        assertEquals(List.of(1L, 2L, 3L, 4L, 5L), subjects());
+    }
+
+    @Test
+    void shouldSplitAnAnswerThatIsTooLongBetweenCommands() {
+        deliver(bench, batchOf(bench, 100), Integer.MAX_VALUE);
+
+        assertEquals(3, answers.size());
+        assertTrue(answers.stream().allMatch(answer -> answer.capacity() <= Egress.MAX_LENGTH));
+        assertEquals(LongStream.rangeClosed(1, 100).boxed().toList(), subjects());
+    }
+
+    @Test
+    void shouldAnswerAQueryAfterTheCommandsBeforeIt() {
+        final MessageBatch batch = batchOf(bench, 1);
+        new QueryBalancesEncoder().wrapAndApplyHeader(bench.message, 0, bench.messageHeader).header().accountId(1);
+        batch.add(bench.message, 0, HEADER + QueryBalancesEncoder.BLOCK_LENGTH);
+
+        deliver(bench, batch, Integer.MAX_VALUE);
+
+        assertEquals(List.of(CommandResultDecoder.TEMPLATE_ID, io.bourse.schema.BalancesReplyDecoder.TEMPLATE_ID),
+            answers.stream().map(answer -> EventFrame.templateId(answer, 0)).toList());
+    }
+
+    @Test
+    void shouldStopAReplayWithinABatch() {
+        deliver(bench, batchOf(bench, 5), 2);
+
+        assertEquals(2, bench.engine.accountCount());
+    }
+
+    @Test
+    void shouldDropABatchThatIsCutOrThatOlderMembersWouldDrop() {
+        final MessageBatch batch = batchOf(bench, 3);
+        for (int length = 0; length < batch.length(); length++) {
+            bench.deliver(batch.buffer(), length, () -> true);
+        }
+        final ServiceBench older = new ServiceBench(EngineLimits.defaults(), RuleLevel.V0_8);
+        deliver(older, batchOf(older, 3), Integer.MAX_VALUE);
+
+        assertEquals(List.of(0L, 0L), List.of(bench.engine.accountCount(), older.engine.accountCount()));
+        assertEquals(List.of(), answers);
+    }
+
+    @Test
+    void shouldExecuteACommandOnlyWithANewNonce() {
+        bench.deliver(withNonce(7, createAccount(bench, 1)));
+        assertEquals(ResultCode.OK, bench.result().resultCode());
+        assertEquals(CreateAccountEncoder.TEMPLATE_ID, bench.result().commandTemplateId());
+
+        bench.deliver(withNonce(7, createAccount(bench, 2)));
+        assertEquals(ResultCode.ALREADY_EXECUTED, bench.result().resultCode());
+        assertEquals(1, bench.engine.accountCount());
+    }
+
+    @Test
+    void shouldKeepANonceUnusedIfNoWholeCommandFollows() {
+        for (int length = ENVELOPE; length < ENVELOPE + HEADER + CreateAccountEncoder.BLOCK_LENGTH; length++) {
+            withNonce(7, createAccount(bench, 1));
+            bench.deliver(length);
+            assertEquals(ResultCode.MALFORMED, bench.result().resultCode());
+        }
+        bench.deliver(withNonce(7, withNonce(8, createAccount(bench, 1))));
+        assertEquals(ResultCode.MALFORMED, bench.result().resultCode());
+
+        bench.deliver(withNonce(7, createAccount(bench, 1)));
+        assertEquals(ResultCode.OK, bench.result().resultCode());
+    }
+
+    /** Wraps the message in the buffer of the bench. */
+    private int withNonce(final long nonce, final int length) {
+        final byte[] command = new byte[length];
+        bench.message.getBytes(0, command);
+        bench.message.putBytes(ENVELOPE, command);
+        bench.message.putBytes(HEADER, command, HEADER, CommandHeaderEncoder.ENCODED_LENGTH);
+        new WithNonceEncoder().wrapAndApplyHeader(bench.message, 0, bench.messageHeader)
+            .nonceAccountId(0).nonce(nonce).timestampMs(1);
+        return ENVELOPE + length;
+    }
+
+    private List<Long> subjects() {
+        final List<Long> subjects = new ArrayList<>();
+        for (final DirectBuffer answer : answers) {
+            for (int frame = 0; frame < answer.capacity(); frame += EventFrame.length(answer, frame)) {
+                subjects.add(new CommandResultDecoder().wrapAndApplyHeader(answer, frame, new MessageHeaderDecoder())
+                    .subjectId());
+            }
+        }
+        return subjects;
+    }
+
+    private static void deliver(final ServiceBench service, final MessageBatch batch, final int messagesMax) {
+        final int[] asked = {0};
+        service.deliver(new UnsafeBuffer(batch.buffer(), batch.offset(), batch.length()), batch.length(),
+            () -> asked[0]++ < messagesMax);
+    }
+
+    private static MessageBatch batchOf(final ServiceBench service, final int accountCount) {
+        final MessageBatch batch = new MessageBatch();
+        for (int id = 1; id <= accountCount; id++) {
+            assertTrue(batch.add(service.message, 0, createAccount(service, id)));
+        }
+        return batch;
+    }
+
+    private static int createAccount(final ServiceBench service, final long externalId) {
+        final CreateAccountEncoder command =
+            new CreateAccountEncoder().wrapAndApplyHeader(service.message, 0, service.messageHeader);
+        service.header(command.header(), 0);
+        command.masterAccountId(0).externalId().high(0).low(externalId);
+        return HEADER + CreateAccountEncoder.BLOCK_LENGTH;
+    }
+}

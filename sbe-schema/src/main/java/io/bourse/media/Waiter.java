@@ -1,0 +1,104 @@
+package io.bourse.media;
+
+import org.agrona.concurrent.IdleStrategy;
+
+import java.lang.invoke.VarHandle;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+
+/**
+ * The idle strategy of an agent of an {@link AgentGroup}. It wakes the media driver after work, and sleeps until the agent has
+ * input. It never yields: on a busy Linux host a thread that yields waits for a whole time slice of another thread, while a
+ * thread that is woken usually runs at once.
+ */
+public final class Waiter implements IdleStrategy {
+    /** Shortest sleep, in ns. Also the resolution of a selector. */
+    static final long SLEEP_NS_MIN = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final long BATCH_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(10);
+
+    final Inputs inputs;
+    private final Runnable driverWake;
+    private final LongSupplier sleepLimitNs;
+    private final Core core;
+    private final long sleepNsMax;
+    private BooleanSupplier isBatching = () -> false;
+    private boolean isPauseDue;
+    private long sleepNs = SLEEP_NS_MIN;
+    private boolean hasOutput;
+    private volatile boolean isWoken;
+    private volatile Thread sleeper;
+
+    Waiter(
+        final Inputs inputs, final Runnable driverWake, final long sleepNsMax, final LongSupplier sleepLimitNs, final Core core) {
+        this.inputs = inputs;
+        this.driverWake = driverWake;
+        this.sleepNsMax = sleepNsMax;
+        this.sleepLimitNs = sleepLimitNs;
+        this.core = core;
+    }
+
+    /** Makes the agent pause after its work while a condition holds, so that it finds a batch. A spinning one does not. */
+    public Waiter batchingWhile(final BooleanSupplier condition) {
+        isBatching = condition;
+        return this;
+    }
+
+    /** Ends the sleep of the agent, or prevents its next one. May be called from any thread. */
+    public void wake() {
+        // The agent must see its input if it has just reset the flag. A write would take the cache line from a busy one.
+        VarHandle.fullFence();
+        if (!isWoken) {
+            isWoken = true;
+            LockSupport.unpark(sleeper);
+        }
+    }
+
+    @Override
+    public void idle(final int workCount) {
+        if (workCount > 0) {
+            sleepNs = sleepNsMax;
+            isPauseDue = isBatching.getAsBoolean();
+            driverWake.run();
+        } else {
+            idle();
+        }
+    }
+
+    /** An agent that was woken and has found no work looks again soon: Aeron polls some streams only once a millisecond. */
+    @Override
+    public void idle() {
+        if (hasOutput) {
+            hasOutput = false;
+            driverWake.run();
+        }
+        if (core.spin()) {
+            return;
+        }
+        if (isPauseDue) {
+            isPauseDue = false;
+            LockSupport.parkNanos(BATCH_PAUSE_NS);
+        }
+        final boolean hasWorked = sleepNs == sleepNsMax && isWoken;
+        sleeper = Thread.currentThread();
+        if (!isWoken) {
+            LockSupport.parkNanos(Math.min(sleepNs, sleepLimitNs.getAsLong()));
+        }
+        sleeper = null;
+        if (isWoken) {
+            isWoken = false;
+            sleepNs = hasWorked ? sleepNsMax : SLEEP_NS_MIN;
+        } else {
+            sleepNs = Math.min(2 * sleepNs, sleepNsMax);
+        }
+    }
+
+    /** Begins a wait within a duty cycle, for the answer to what the agent sends now. */
+    @Override
+    public void reset() {
+        sleepNs = SLEEP_NS_MIN;
+        isPauseDue = false;
+        hasOutput = true;
+    }
+}
