@@ -553,6 +553,11 @@
     <field name="nonce" id="3" type="int64" description="As in UseNonce"/>
     <field name="timestampMs" id="4" type="int64"/>
   </sbe:message>
+  <sbe:message name="CancelUnfilledOrder" id="68" description="As CancelOrder, unless the order has traded">
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="clientOrderId" id="2" type="packed4"/>
+    <field name="orderId" id="3" type="int64"/>
+  </sbe:message>
 
   <!-- ======== queries: through the log, so that they see everything acknowledged before; change nothing ======== -->
 

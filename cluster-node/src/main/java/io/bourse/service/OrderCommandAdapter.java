@@ -11,6 +11,7 @@ import io.bourse.schema.AmendOrderDecoder;
 import io.bourse.schema.CancelAllDecoder;
 import io.bourse.schema.CancelOrderDecoder;
 import io.bourse.schema.CancelOrderListDecoder;
+import io.bourse.schema.CancelUnfilledOrderDecoder;
 import io.bourse.schema.EndSessionDecoder;
 import io.bourse.schema.ListedOrderDecoder;
 import io.bourse.schema.MassQuoteDecoder;
@@ -34,6 +35,7 @@ final class OrderCommandAdapter {
 
     private final NewOrderDecoder newOrder = new NewOrderDecoder();
     private final CancelOrderDecoder cancelOrder = new CancelOrderDecoder();
+    private final CancelUnfilledOrderDecoder cancelUnfilled = new CancelUnfilledOrderDecoder();
     private final CancelAllDecoder cancelAll = new CancelAllDecoder();
     private final ReplaceOrderDecoder replaceOrder = new ReplaceOrderDecoder();
     private final AmendOrderDecoder amendOrder = new AmendOrderDecoder();
@@ -62,6 +64,11 @@ final class OrderCommandAdapter {
             case CancelOrderDecoder.TEMPLATE_ID -> {
                 cancelOrder.wrap(message, HEADER_LENGTH, blockLength, version);
                 engine.cancelOrder(header, cancelOrder.orderId(), decode(cancelOrder.clientOrderId(), clientOrderId));
+            }
+            case CancelUnfilledOrderDecoder.TEMPLATE_ID -> {
+                cancelUnfilled.wrap(message, HEADER_LENGTH, blockLength, version);
+                engine.cancelUnfilledOrder(
+                    header, cancelUnfilled.orderId(), decode(cancelUnfilled.clientOrderId(), clientOrderId));
             }
             case CancelAllDecoder.TEMPLATE_ID -> {
                 cancelAll.wrap(message, HEADER_LENGTH, blockLength, version);

@@ -9,6 +9,7 @@ import io.bourse.schema.BlockSessionDecoder;
 import io.bourse.schema.CancelAllDecoder;
 import io.bourse.schema.CancelOrderDecoder;
 import io.bourse.schema.CancelOrderListDecoder;
+import io.bourse.schema.CancelUnfilledOrderDecoder;
 import io.bourse.schema.ChangeInstrumentDecoder;
 import io.bourse.schema.ChangeMaxPriceDecoder;
 import io.bourse.schema.CreateAccountDecoder;
@@ -99,6 +100,7 @@ final class SchemaVersions {
             case GatewayLogonDecoder.TEMPLATE_ID -> GatewayLogonDecoder.BLOCK_LENGTH;
             case OpenSessionDecoder.TEMPLATE_ID -> OpenSessionDecoder.BLOCK_LENGTH;
             case NewOrderListDecoder.TEMPLATE_ID -> NewOrderListDecoder.BLOCK_LENGTH;
+            case CancelUnfilledOrderDecoder.TEMPLATE_ID -> CancelUnfilledOrderDecoder.BLOCK_LENGTH;
             case CancelOrderListDecoder.TEMPLATE_ID -> CancelOrderListDecoder.BLOCK_LENGTH;
             case MassQuoteDecoder.TEMPLATE_ID -> MassQuoteDecoder.BLOCK_LENGTH;
             case ResetProtectionDecoder.TEMPLATE_ID -> ResetProtectionDecoder.BLOCK_LENGTH;

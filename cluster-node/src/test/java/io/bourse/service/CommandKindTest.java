@@ -17,6 +17,7 @@ class CommandKindTest {
 
     private static final Map<String, CommandKind> KINDS = Map.ofEntries(
         Map.entry("NewOrder", CommandKind.NEW_ORDER), Map.entry("CancelOrder", CommandKind.CANCEL),
+        Map.entry("CancelUnfilledOrder", CommandKind.CANCEL_UNFILLED),
         Map.entry("CancelAll", CommandKind.CANCEL_ALL), Map.entry("NewOrderList", CommandKind.NEW_ORDER_LIST),
         Map.entry("CancelOrderList", CommandKind.CANCEL_ORDER_LIST), Map.entry("MassQuote", CommandKind.MASS_QUOTE),
         Map.entry("ResetProtection", CommandKind.RESET_PROTECTION), Map.entry("ReplaceOrder", CommandKind.REPLACE),

@@ -22,6 +22,7 @@ import io.bourse.schema.BlockSessionDecoder;
 import io.bourse.schema.CancelAllDecoder;
 import io.bourse.schema.CancelOrderDecoder;
 import io.bourse.schema.CancelOrderListDecoder;
+import io.bourse.schema.CancelUnfilledOrderDecoder;
 import io.bourse.schema.ChangeInstrumentDecoder;
 import io.bourse.schema.ChangeMaxPriceDecoder;
 import io.bourse.schema.CommandHeaderDecoder;
@@ -312,12 +313,9 @@ public final class OracleReplay {
     private Command command(final int templateId, final long timestampNs, final long accountId) {
         return switch (templateId) {
             case NewOrderDecoder.TEMPLATE_ID -> new Command(CommandKind.NEW_ORDER, timestampNs, accountId, newOrder());
-            case CancelOrderDecoder.TEMPLATE_ID -> {
-                final CancelOrderDecoder it = new CancelOrderDecoder().wrapAndApplyHeader(message, 0, messageHeader);
-                final var id = it.clientOrderId();
-                yield new Command(CommandKind.CANCEL, timestampNs, accountId,
-                    new long[] {it.orderId(), id.word0(), id.word1(), id.word2(), id.word3()});
-            }
+            case CancelOrderDecoder.TEMPLATE_ID -> new Command(CommandKind.CANCEL, timestampNs, accountId, cancel());
+            case CancelUnfilledOrderDecoder.TEMPLATE_ID ->
+                new Command(CommandKind.CANCEL_UNFILLED, timestampNs, accountId, cancel());
             case NewOrderListDecoder.TEMPLATE_ID ->
                 new Command(CommandKind.NEW_ORDER_LIST, timestampNs, accountId, newOrderList());
             case MassQuoteDecoder.TEMPLATE_ID -> new Command(CommandKind.MASS_QUOTE, timestampNs, accountId, massQuote());
@@ -385,6 +383,14 @@ public final class OracleReplay {
             rules.minQuantityLots(), rules.maxQuantityLots(), rules.minNotional(), rules.maxNotional(),
             rules.makerFeePpm(), rules.takerFeePpm(), rules.priceRangeBasisPoints(), rules.priceBandBasisPoints(),
             rules.priceBandMode(), rules.referenceWindowMs(), rules.interruptionMs()};
+    }
+
+    /** Both kinds of cancel have the same fields. */
+    private long[] cancel() {
+        final CancelOrderDecoder it = new CancelOrderDecoder().wrap(
+            message, MessageHeaderDecoder.ENCODED_LENGTH, CancelOrderDecoder.BLOCK_LENGTH, CancelOrderDecoder.SCHEMA_VERSION);
+        final var id = it.clientOrderId();
+        return new long[] {it.orderId(), id.word0(), id.word1(), id.word2(), id.word3()};
     }
 
     private long[] newOrder() {

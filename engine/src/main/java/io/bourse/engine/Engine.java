@@ -14,6 +14,8 @@ import io.bourse.engine.collection.Hashing;
 public final class Engine {
     /** Side code for both sides. */
     public static final int ANY_SIDE = 255;
+    /** In place of the limit or the quantity of {@link #amendOrder}: it stays as it is. */
+    public static final long UNCHANGED = Long.MIN_VALUE;
     /** Mode of {@link #replaceOrder}: both or neither. */
     public static final int REPLACE_ATOMIC = 0;
     /** Flag in the mode of {@link #replaceOrder}: the original is cancelled even if the new order is rejected. */
@@ -99,7 +101,7 @@ public final class Engine {
         final Amendments amendments =
             new Amendments(listener, lists, expiries, live, capacity, validator, lifecycle, touched, matcher);
         orderCommands =
-            new OrderCommands(ledger, instruments, orders, lists, validator, amendments, lifecycle, matcher, live);
+            new OrderCommands(ledger, instruments, orders, lists, validator, amendments, lifecycle, matcher, live, rules);
         orderListCommands = new OrderListCommands(listener, ledger, instruments, orders, validator, matcher);
         quoteCommands = new QuoteCommands(listener, ledger, instruments, orders, validator, amendments, lifecycle,
             orderCommands, quoteSets);
@@ -286,7 +288,13 @@ public final class Engine {
     public void cancelOrder(
         final CommandHeader header, final long orderId, final ClientOrderId clientOrderId) {
         cycle.begin(header);
-        cycle.end(header, orderCommands.cancel(header.accountId, orderId, clientOrderId, result));
+        cycle.end(header, orderCommands.cancel(header.accountId, orderId, clientOrderId, false, result));
+    }
+
+    /** Like {@link #cancelOrder}, but an order that has traded stays open: ORDER_ALREADY_TRADED. */
+    public void cancelUnfilledOrder(final CommandHeader header, final long orderId, final ClientOrderId clientOrderId) {
+        cycle.begin(header);
+        cycle.end(header, orderCommands.cancel(header.accountId, orderId, clientOrderId, true, result));
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.bourse.engine;
 
+import io.bourse.engine.book.OrderBook;
 import io.bourse.engine.book.Side;
 
 /** Commands for single orders: finds the order, checks the request, then executes it. */
@@ -16,13 +17,14 @@ final class OrderCommands {
     private final OrderLifecycle lifecycle;
     private final Matcher matcher;
     private final UnexpiredOrders live;
+    private final Rules rules;
     /** A request whose limit or quantity the engine has calculated. The caller's request is never changed. */
     private final OrderRequest calculated = new OrderRequest();
 
     OrderCommands(
         final Ledger ledger, final InstrumentTable instruments, final OpenOrders orders, final OrderLists lists,
         final OrderValidator validator, final Amendments amendments, final OrderLifecycle lifecycle, final Matcher matcher,
-        final UnexpiredOrders live) {
+        final UnexpiredOrders live, final Rules rules) {
         this.ledger = ledger;
         this.instruments = instruments;
         this.orders = orders;
@@ -32,6 +34,7 @@ final class OrderCommands {
         this.lifecycle = lifecycle;
         this.matcher = matcher;
         this.live = live;
+        this.rules = rules;
     }
 
     RejectReason enter(
@@ -55,8 +58,7 @@ final class OrderCommands {
             idTaken = open != null;
         }
         final Side side = Side.of(request.side);
-        final OrderRequest priced = request.pricing == Pricing.FIXED.code() || instrument == null || side == null
-            ? request : calculated.copy(request, live.limitTicks(request, instrument, side), request.quantityLots);
+        final OrderRequest priced = instrument == null || side == null ? request : completed(request, instrument, side);
         final RejectReason reason = validator.check(priced, instrument, account, idTaken);
         if (reason == null) {
             enter(priced, instrument, account, side, content, timestampNs, result);
@@ -64,8 +66,35 @@ final class OrderCommands {
         return reason;
     }
 
+    /** The request with the limit or quantity that follows from the book. */
+    private OrderRequest completed(final OrderRequest request, final Instrument instrument, final Side side) {
+        if (side == Side.SELL && request.isMarketByAmount() && rules.since(RuleLevel.V0_9)) {
+            calculated.copy(request, request.priceTicks, lotsToSell(instrument, request.quoteAmount)).quoteAmount = 0;
+            return calculated;
+        }
+        return request.pricing == Pricing.FIXED.code()
+            ? request : calculated.copy(request, live.limitTicks(request, instrument, side), request.quantityLots);
+    }
+
+    /** The largest quantity on the step for which the bids pay at most an amount. */
+    private static long lotsToSell(final Instrument instrument, final long amount) {
+        final OrderBook book = instrument.book;
+        long left = amount;
+        long lots = 0;
+        for (int level = book.best(Side.BUY); level != OrderBook.NONE; level = book.next(level)) {
+            final long perLot = book.priceTicks(level) * instrument.quoteUnitsPerTickLot;
+            final long taken = Math.min(book.totalLots(level), left / perLot);
+            lots += taken;
+            left -= taken * perLot;
+            if (taken < book.totalLots(level)) {
+                break;
+            }
+        }
+        return lots - lots % instrument.quantityStepLots;
+    }
+
     RejectReason cancel(
-        final long accountId, final long orderId, final ClientOrderId clientOrderId,
+        final long accountId, final long orderId, final ClientOrderId clientOrderId, final boolean isOnlyUnfilled,
         final CommandResult result) {
         if (!isName(orderId, clientOrderId)) {
             return RejectReason.MALFORMED;
@@ -77,6 +106,9 @@ final class OrderCommands {
         final Order order = find(accountId, orderId, clientOrderId);
         if (order == null) {
             return RejectReason.UNKNOWN_ORDER;
+        }
+        if (isOnlyUnfilled && order.executedLots != 0) {
+            return RejectReason.ORDER_ALREADY_TRADED;
         }
         lifecycle.cancel(order, CloseReason.REQUESTED);
         Matcher.describe(order, OrderStatus.CANCELLED, result);
@@ -94,7 +126,14 @@ final class OrderCommands {
             return RejectReason.UNKNOWN_ACCOUNT;
         }
         final Order order = find(accountId, orderId, clientOrderId);
-        return order == null ? RejectReason.UNKNOWN_ORDER : amendments.amend(order, priceTicks, quantityLots, result);
+        if (order == null) {
+            return RejectReason.UNKNOWN_ORDER;
+        }
+        return amendments.amend(order, given(priceTicks, order.priceTicks), given(quantityLots, order.quantityLots), result);
+    }
+
+    private long given(final long value, final long present) {
+        return value == Engine.UNCHANGED && rules.since(RuleLevel.V0_9) ? present : value;
     }
 
     /** Checks the new order completely before the original is changed. */

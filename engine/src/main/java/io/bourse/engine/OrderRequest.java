@@ -14,9 +14,9 @@ public final class OrderRequest {
     public int timeInForce;
     /** Limit in ticks; 0 for market orders. For a pegged order its cap, or 0. */
     public long priceTicks;
-    /** Quantity in lots; 0 for market buys by amount. */
+    /** Quantity in lots; 0 for market orders by amount. */
     public long quantityLots;
-    /** Amount of a market buy in quote minor units; else 0. */
+    /** Amount of a market order in quote minor units; else 0. */
     public long quoteAmount;
     /** Trigger price of a stop, ticks; for a trailing stop its activation price or 0; 0 for all others. */
     public long stopPriceTicks;
@@ -42,6 +42,10 @@ public final class OrderRequest {
     public final ClientOrderId clientOrderId = new ClientOrderId();
     /** Quote set of a quote; 0 for all other orders. Only {@link QuoteCommands} sets it. */
     int quoteSetId;
+
+    boolean isMarketByAmount() {
+        return orderType == OrderType.MARKET.code() && quoteAmount > 0 && quantityLots == 0;
+    }
 
     boolean isPegged() {
         return pricing == Pricing.PRIMARY_PEG.code() || pricing == Pricing.MARKET_PEG.code();

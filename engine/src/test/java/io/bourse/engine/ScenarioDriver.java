@@ -111,7 +111,7 @@ final class ScenarioDriver {
             case "quote" -> quote();
             case "reset-protection" -> engine.resetProtection(header(words[1]), Integer.parseInt(words[2]),
                 number("window", 1_000), number("lots", 0), integer("fills", 0));
-            case "cancel" -> cancel();
+            case "cancel", "cancel-unfilled" -> cancel();
             case "cancel-all" -> engine.cancelAll(
                 header(words[1]), words.length > 2 && !words[2].contains("=") ? instrumentId(words[2]) : 0,
                 side(), number("session", 0));
@@ -277,16 +277,23 @@ final class ScenarioDriver {
 
     private void cancel() {
         final String id = option("id");
-        engine.cancelOrder(header(words[1]), orderId(),
-            new ClientOrderId().set(pack(id, 0), pack(id, 1), pack(id, 2), pack(id, 3)));
+        final ClientOrderId name = new ClientOrderId().set(pack(id, 0), pack(id, 1), pack(id, 2), pack(id, 3));
+        if ("cancel".equals(words[0])) {
+            engine.cancelOrder(header(words[1]), orderId(), name);
+        } else {
+            engine.cancelUnfilledOrder(header(words[1]), orderId(), name);
+        }
     }
 
     private void amend() {
         final String id = option("id");
         final String[] parts = words[3].split("@");
         engine.amendOrder(header(words[1]), orderId(),
-            new ClientOrderId().set(pack(id, 0), pack(id, 1), pack(id, 2), pack(id, 3)), Long.parseLong(parts[1]),
-            Long.parseLong(parts[0]));
+            new ClientOrderId().set(pack(id, 0), pack(id, 1), pack(id, 2), pack(id, 3)), amended(parts[1]), amended(parts[0]));
+    }
+
+    private static long amended(final String text) {
+        return "same".equals(text) ? Engine.UNCHANGED : Long.parseLong(text);
     }
 
     private void replace() {

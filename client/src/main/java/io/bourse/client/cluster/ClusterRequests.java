@@ -6,6 +6,7 @@ import io.bourse.schema.AmendOrderEncoder;
 import io.bourse.schema.CancelAllEncoder;
 import io.bourse.schema.CancelOrderEncoder;
 import io.bourse.schema.CancelOrderListEncoder;
+import io.bourse.schema.CancelUnfilledOrderEncoder;
 import io.bourse.schema.CommandHeaderEncoder;
 import io.bourse.schema.CreateAccountEncoder;
 import io.bourse.schema.DepositEncoder;
@@ -55,6 +56,9 @@ public final class ClusterRequests {
     public static final int REPLACE_KEEP_TOTAL = 2;
     /** Mode bit: nothing changes if the original order has traded. */
     public static final int REPLACE_ONLY_UNFILLED = 4;
+
+    /** In place of the price or the quantity of {@link #amendOrder}: it stays as it is. */
+    public static final long UNCHANGED = Long.MIN_VALUE;
 
     /** Account id in commands and queries of the operator. */
     static final long OPERATOR = 0;
@@ -125,6 +129,17 @@ public final class ClusterRequests {
                 new CancelOrderEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
             header(message.header(), correlationId, accountId);
             id.encode(message.clientOrderId());
+            message.orderId(orderId);
+        });
+    }
+
+    /** Cancels an order unless it has traded. A leader of release 0.8 does not know this, see {@link #depositPlayMoney}. */
+    public CompletableFuture<Outcome> cancelUnfilledOrder(final long accountId, final long orderId) {
+        return command(CancelUnfilledOrderEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
+            final CancelUnfilledOrderEncoder message =
+                new CancelUnfilledOrderEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
+            header(message.header(), correlationId, accountId);
+            Text.clientOrderId("").encode(message.clientOrderId());
             message.orderId(orderId);
         });
     }

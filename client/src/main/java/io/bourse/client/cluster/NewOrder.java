@@ -14,7 +14,7 @@ import io.bourse.schema.TimeInForce;
  * @param timeInForce              time in force
  * @param priceTicks               limit price; 0 for types without one
  * @param quantityLots             quantity; 0 if {@code quoteAmount} is used
- * @param quoteAmount              amount to spend with a market buy, in quote minor units; else 0
+ * @param quoteAmount              amount of a market order, in quote minor units; else 0
  * @param stopPriceTicks           trigger price of a stop order, or activation price of a trailing stop; else 0
  * @param trailingDeltaBasisPoints trailing distance of a trailing stop; else 0
  * @param displayLots              displayed quantity of an iceberg order; else 0

@@ -5,6 +5,7 @@ import io.bourse.schema.ResultCode;
 import io.bourse.schema.Side;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The outcome of a command as executed by the engine.
@@ -23,6 +24,7 @@ import java.util.List;
  * @param fills         fills of this command as taker, in order
  * @param priceTicks    limit of the order if this command has entered it; else 0
  * @param rejectedQuotes sides of a mass quote that were rejected
+ * @param changes       orders that this command has amended or cancelled, in order; also those of other accounts
  */
 public record Outcome(
     ResultCode code,
@@ -38,7 +40,33 @@ public record Outcome(
     long eventSequence,
     List<Fill> fills,
     long priceTicks,
-    List<RejectedQuote> rejectedQuotes) {
+    List<RejectedQuote> rejectedQuotes,
+    List<Change> changes) {
+
+    /** Creates the outcome of a command that has amended and cancelled nothing. */
+    public Outcome(
+        final ResultCode code, final long subjectId, final OrderStatus status, final long executedLots, final long executedQuote,
+        final long remainingLots, final int count, final long available, final long locked, final long timestampNs,
+        final long eventSequence, final List<Fill> fills, final long priceTicks, final List<RejectedQuote> rejectedQuotes) {
+        this(code, subjectId, status, executedLots, executedQuote, remainingLots, count, available, locked, timestampNs,
+            eventSequence, fills, priceTicks, rejectedQuotes, List.of());
+    }
+
+    /**
+     * An order at the time when it was amended or cancelled.
+     *
+     * @param orderId      its id
+     * @param accountId    its owner
+     * @param instrumentId its market
+     * @param priceTicks   its limit
+     * @param quantityLots its total quantity
+     * @param executedLots the executed part of it
+     * @param isCancelled  false if it was amended
+     */
+    public record Change(
+        long orderId, long accountId, int instrumentId, long priceTicks, long quantityLots, long executedLots,
+        boolean isCancelled) {
+    }
 
     /**
      * One trade of the command.
@@ -60,5 +88,10 @@ public record Outcome(
     /** Whether the command was executed. */
     public boolean isOk() {
         return code == ResultCode.OK;
+    }
+
+    /** The first change of the order that the command names; empty if it was neither amended nor cancelled. */
+    public Optional<Change> change() {
+        return changes.stream().filter(change -> change.orderId() == subjectId).findFirst();
     }
 }

@@ -4,11 +4,14 @@ import io.bourse.schema.CommandResultDecoder;
 import io.bourse.schema.MessageHeaderDecoder;
 import io.bourse.schema.OpenSessionDecoder;
 import io.bourse.schema.OrderAcceptedDecoder;
+import io.bourse.schema.OrderAmendedDecoder;
+import io.bourse.schema.OrderCancelledDecoder;
 import io.bourse.schema.OrderStatus;
 import io.bourse.schema.QuoteRejectedDecoder;
 import io.bourse.schema.TradeDecoder;
 import io.bourse.wire.EventFrame;
 import org.agrona.DirectBuffer;
+import org.agrona.collections.LongArrayList;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -40,11 +43,14 @@ final class ResultAdapter {
 
     private static final int FRAME_LENGTH_MIN = MessageHeaderDecoder.ENCODED_LENGTH + EventFrame.TRAILER_LENGTH;
     private static final int FILL_WORDS = 7;
+    private static final int CHANGE_WORDS = 7;
     private static final int INITIAL_FILLS = 64;
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final TradeDecoder trade = new TradeDecoder();
     private final OrderAcceptedDecoder accepted = new OrderAcceptedDecoder();
+    private final OrderAmendedDecoder amended = new OrderAmendedDecoder();
+    private final OrderCancelledDecoder cancelled = new OrderCancelledDecoder();
     private final QuoteRejectedDecoder quoteRejected = new QuoteRejectedDecoder();
     private final CommandResultDecoder result = new CommandResultDecoder();
     private final int gatewayId;
@@ -55,6 +61,8 @@ final class ResultAdapter {
      */
     private long[] fills = new long[INITIAL_FILLS * FILL_WORDS];
     private int fillCount;
+    /** The fields of each {@link Outcome.Change} of the current command; limited like the fills. */
+    private final LongArrayList changes = new LongArrayList();
     /** Of the current command; at most two per quote. */
     private final List<Outcome.RejectedQuote> rejectedQuotes = new ArrayList<>();
     private long acceptedOrderId;
@@ -95,6 +103,17 @@ final class ResultAdapter {
                 acceptedOrderId = accepted.orderId();
                 acceptedPriceTicks = accepted.priceTicks();
             }
+            case OrderAmendedDecoder.TEMPLATE_ID -> {
+                begin(amended.wrapAndApplyHeader(buffer, offset, header).header().logPosition());
+                addChange(amended.orderId(), amended.accountId(), amended.instrumentId(), amended.priceTicks(),
+                    amended.quantityLots(), amended.executedLots(), false);
+            }
+            case OrderCancelledDecoder.TEMPLATE_ID -> {
+                begin(cancelled.wrapAndApplyHeader(buffer, offset, header).header().logPosition());
+                addChange(cancelled.orderId(), cancelled.accountId(), cancelled.instrumentId(), cancelled.priceTicks(),
+                    cancelled.executedLots() + cancelled.preventedLots() + cancelled.remainingLots(), cancelled.executedLots(),
+                    true);
+            }
             case QuoteRejectedDecoder.TEMPLATE_ID -> {
                 begin(quoteRejected.wrapAndApplyHeader(buffer, offset, header).header().logPosition());
                 rejectedQuotes.add(
@@ -120,6 +139,28 @@ final class ResultAdapter {
         acceptedOrderId = 0;
         acceptedPriceTicks = 0;
         rejectedQuotes.clear();
+        changes.clear();
+    }
+
+    private void addChange(
+        final long orderId, final long accountId, final int instrumentId, final long priceTicks, final long quantityLots,
+        final long executedLots, final boolean isCancelled) {
+        changes.addLong(orderId);
+        changes.addLong(accountId);
+        changes.addLong(instrumentId);
+        changes.addLong(priceTicks);
+        changes.addLong(quantityLots);
+        changes.addLong(executedLots);
+        changes.addLong(isCancelled ? 1 : 0);
+    }
+
+    private List<Outcome.Change> changes() {
+        final List<Outcome.Change> list = new ArrayList<>(changes.size() / CHANGE_WORDS);
+        for (int word = 0; word < changes.size(); word += CHANGE_WORDS) {
+            list.add(new Outcome.Change(changes.getLong(word), changes.getLong(word + 1), (int) changes.getLong(word + 2),
+                changes.getLong(word + 3), changes.getLong(word + 4), changes.getLong(word + 5), changes.getLong(word + 6) == 1));
+        }
+        return List.copyOf(list);
     }
 
     private void onTrade(final TradeDecoder event) {
@@ -171,7 +212,8 @@ final class ResultAdapter {
             event.header().eventSequence(),
             fills(event.subjectId()),
             event.subjectId() == acceptedOrderId ? acceptedPriceTicks : 0,
-            List.copyOf(rejectedQuotes));
+            List.copyOf(rejectedQuotes),
+            changes());
     }
 
     /** Returns the fills of one order, without those of stop orders that the command triggered. */

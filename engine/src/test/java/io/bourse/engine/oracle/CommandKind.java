@@ -18,6 +18,7 @@ public enum CommandKind {
         "bid2", "bidLots2", "ask2", "askLots2", "#instrument2", "bid3", "bidLots3", "ask3", "askLots3", "#instrument3"),
     RESET_PROTECTION("window", "lots", "#fills", "#set"),
     CANCEL("order", "id0", "id1", "id2", "id3"),
+    CANCEL_UNFILLED("order", "id0", "id1", "id2", "id3"),
     CANCEL_ALL("#instrument", "#side", "session"),
     AMEND("order", "id0", "id1", "id2", "id3", "price", "quantity"),
     REPLACE("#instrument", "#side", "#type", "#tif", "price", "quantity", "amount", "stop", "#trailing", "display",

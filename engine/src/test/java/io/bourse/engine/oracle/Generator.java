@@ -1,5 +1,7 @@
 package io.bourse.engine.oracle;
 
+import io.bourse.engine.Engine;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -96,7 +98,7 @@ final class Generator {
                 it[0] = order == null ? swarm.random.nextInt(50) : order.listId == 0 ? order.id : order.listId;
                 account = order == null ? account : order.accountId;
             }
-            case CANCEL -> {
+            case CANCEL, CANCEL_UNFILLED -> {
                 final NaiveOrder order = anyOrder(oracle.state);
                 orders.reference(it, 0, order);
                 account = order == null ? account : swarm.oneIn(20) ? 0 : order.accountId;
@@ -105,6 +107,9 @@ final class Generator {
                 final NaiveOrder order = anyOrder(oracle.state);
                 orders.reference(it, 0, order);
                 orders.amend(it, oracle.state, order);
+                if (swarm.oneIn(10)) {
+                    it[5 + swarm.random.nextInt(2)] = Engine.UNCHANGED;
+                }
                 account = order == null ? account : order.accountId;
             }
             case REPLACE -> {
@@ -130,7 +135,7 @@ final class Generator {
     /** Usually assigns the next request number of a session, and sometimes a used number or an unknown session. */
     private Command ofSession(final Command command, final NaiveState state) {
         final boolean isRequest = switch (command.kind()) {
-            case NEW_ORDER, NEW_ORDER_LIST, CANCEL_ORDER_LIST, CANCEL, CANCEL_ALL, AMEND, REPLACE, MASS_QUOTE,
+            case NEW_ORDER, NEW_ORDER_LIST, CANCEL_ORDER_LIST, CANCEL, CANCEL_UNFILLED, CANCEL_ALL, AMEND, REPLACE, MASS_QUOTE,
                 RESET_PROTECTION -> true;
             default -> false;
         };

@@ -221,7 +221,7 @@ final class NaiveEngine {
             case CANCEL_ORDER_LIST -> lists.cancel(command, result);
             case MASS_QUOTE -> quotes.quote(command, result);
             case RESET_PROTECTION -> quotes.reset(command, result);
-            case CANCEL -> orders.cancel(command, result);
+            case CANCEL, CANCEL_UNFILLED -> orders.cancel(command, result);
             case CANCEL_ALL -> orders.cancelAll(command, result);
             case OPEN_SESSION -> sessions.open(command, gatewayId, result);
             case END_SESSION -> accounts.endSession(command, gatewayId, result);

@@ -5,6 +5,7 @@ import io.bourse.engine.OrderStatus;
 import io.bourse.engine.RejectReason;
 
 import java.math.BigInteger;
+import java.util.Comparator;
 
 /** New order, replace, amend, cancel. */
 final class NaiveOrderCommands {
@@ -47,11 +48,31 @@ final class NaiveOrderCommands {
             return null;
         }
         final NaiveOrder order = new NaiveOrder(command, null);
+        if (state.hasRulesOf9() && order.side == 1 && order.type == NaiveOrder.MARKET && order.amount > 0 &&
+            order.quantity == 0 && state.instrument(order.instrumentId) != null) {
+            sellByQuantity(order, state.instrument(order.instrumentId));
+        }
         final RejectReason reason = validator.reject(order, null);
         if (reason == null) {
             accept(order, validator.reservation(order, null), result);
         }
         return reason;
+    }
+
+    private void sellByQuantity(final NaiveOrder order, final NaiveInstrument instrument) {
+        BigInteger left = BigInteger.valueOf(order.amount);
+        for (final NaiveOrder bid : state.resting(instrument.id).stream().filter(NaiveOrder::isBuy)
+            .sorted(Comparator.comparingLong(it -> -it.price)).toList()) {
+            final long lots = Math.min(bid.remaining, left.divide(instrument.quoteOf(bid.price, 1)).longValueExact());
+            order.quantity += lots;
+            left = left.subtract(instrument.quoteOf(bid.price, lots));
+            if (lots < bid.remaining) {
+                break;
+            }
+        }
+        order.quantity = order.quantity / instrument.quantityStep * instrument.quantityStep;
+        order.remaining = order.quantity;
+        order.amount = 0;
     }
 
     RejectReason replace(final Command command, final NaiveResult result) {
@@ -156,6 +177,9 @@ final class NaiveOrderCommands {
         if (order == null) {
             return RejectReason.UNKNOWN_ORDER;
         }
+        if (command.kind() == CommandKind.CANCEL_UNFILLED && order.executed > 0) {
+            return RejectReason.ORDER_ALREADY_TRADED;
+        }
         lifecycle.cancel(order, CloseReason.REQUESTED);
         result.show(order, OrderStatus.CANCELLED);
         return null;
@@ -194,7 +218,10 @@ final class NaiveOrderCommands {
         if (order == null) {
             return RejectReason.UNKNOWN_ORDER;
         }
-        return amend(order, account, command.field(5), command.field(6), result);
+        final boolean keepsPrice = state.hasRulesOf9() && command.field(5) == Long.MIN_VALUE;
+        final boolean keepsQuantity = state.hasRulesOf9() && command.field(6) == Long.MIN_VALUE;
+        return amend(order, account, keepsPrice ? order.price : command.field(5),
+            keepsQuantity ? order.quantity : command.field(6), result);
     }
 
     RejectReason amend(

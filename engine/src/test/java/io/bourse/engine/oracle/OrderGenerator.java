@@ -28,7 +28,7 @@ final class OrderGenerator {
         it[Command.PREVENTION] = swarm.weighted(swarm.preventionWeights);
         final long around = around(instrument);
         if (type == NaiveOrder.MARKET) {
-            if (buy && random(3) == 0) {
+            if (random(buy ? 3 : 6) == 0) {
                 it[Command.QUANTITY] = 0;
                 it[Command.AMOUNT] = Math.max(1, around * (1 + random(2 * swarm.quantityMax)) * instrument.unit + random(7) - 3);
             }

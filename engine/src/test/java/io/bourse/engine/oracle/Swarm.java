@@ -85,7 +85,7 @@ final class Swarm {
                 case CANCEL, AMEND, REPLACE -> 80;
                 case TIMER, MASS_QUOTE -> 40;
                 case NEW_ORDER_LIST -> 60;
-                case TRANSFER, WITHDRAW, RESET_PROTECTION, USE_NONCE -> 12;
+                case TRANSFER, WITHDRAW, RESET_PROTECTION, USE_NONCE, CANCEL_UNFILLED -> 12;
                 case DEPOSIT -> 25;
                 case CANCEL_ALL, FINISH_WITHDRAWAL, END_SESSION, DEAD_MAN_TIMER, INSTRUMENT_STATE,
                     OPEN_SESSION, CANCEL_ORDER_LIST -> 8;

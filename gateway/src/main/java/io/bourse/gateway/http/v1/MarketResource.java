@@ -81,7 +81,7 @@ final class MarketResource {
         final long nowMs = System.currentTimeMillis();
         final long endMs = Math.min(timeMs(parameters.number("endTime", nowMs)), nowMs);
         // Bars from the start time on, or without one the newest.
-        final long startMs = timeMs(parameters.number("startTime", 0));
+        final long startMs = parameters.text("startTime") == null ? 0 : Math.max(1, timeMs(parameters.number("startTime", 0)));
         final Instrument instrument = instrument(call);
         return HttpAnswer.ok(PublicBars.klines(services, instrument, interval, startMs, endMs, limit)
             .stream().map(bar -> kline(instrument, bar)).toList());

@@ -15,6 +15,7 @@ import io.bourse.schema.OrderListType;
 import io.bourse.schema.OrderStatus;
 import io.bourse.schema.Pricing;
 import io.bourse.schema.ResultCode;
+import io.bourse.schema.Side;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -156,7 +157,7 @@ public final class OrderEntry {
         return orders().find(accountId, 0, form.order().clientOrderId()).map(orders()::entry);
     }
 
-    /** Compares the terms that are stored as they were sent. The engine calculates pegged limits and trailing stop prices. */
+    /** Compares the terms that are stored as they were sent. The engine calculates pegs, trails and sells by amount. */
     private static boolean isSame(final OrderForm form, final Entry entry, final boolean isQuantityAsSent) {
         final NewOrder order = form.order();
         final OrderRow row = entry.order();
@@ -165,7 +166,8 @@ public final class OrderEntry {
             OrderTypes.withLimit(order.type(), row.priceTicks()).name().equals(row.orderType()) &&
             order.timeInForce().name().equals(row.timeInForce()) &&
             (order.entry().pricing() != Pricing.FIXED || order.priceTicks() == entry.priceTicks()) &&
-            (!isQuantityAsSent || order.quantityLots() == entry.quantityLots()) && order.quoteAmount() == row.quoteAmount() &&
+            (form.side() == Side.SELL && order.quoteAmount() != 0 || order.quoteAmount() == row.quoteAmount() &&
+            (!isQuantityAsSent || order.quantityLots() == entry.quantityLots())) &&
             order.trailingDeltaBasisPoints() == terms.trailingDeltaBasisPoints() &&
             (order.trailingDeltaBasisPoints() != 0 || order.stopPriceTicks() == terms.stopPriceTicks()) &&
             order.displayLots() == terms.displayLots() && order.expireTimeNs() == terms.expireTimeNs() &&

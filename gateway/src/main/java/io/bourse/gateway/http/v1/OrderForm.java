@@ -67,9 +67,6 @@ public record OrderForm(Instrument instrument, Side side, NewOrder order) {
         if (isByAmount) {
             refuse(parameters, "quantity", "a market order by quote_quantity");
         }
-        if (isByAmount && side == Side.SELL) {
-            throw HttpError.badRequest("INVALID_QUANTITY", "Only a market BUY can specify quote_quantity.");
-        }
         if (!isStop) {
             refuse(parameters, "stop_price", kind);
             refuse(parameters, "trailing_delta", kind);

@@ -31,7 +31,8 @@ import static io.bourse.gateway.http.Route.Access.TRADE;
 
 /** Enters, shows, amends, replaces and cancels single orders. */
 final class OrderResource {
-    static final AnswerSchema CANCELLED = AnswerSchema.of("status", "order_id");
+    static final AnswerSchema CANCELLED =
+        AnswerSchema.of("status", "order_id").optional("executed_quantity", "executed_quote_quantity");
     private static final AnswerSchema STATE = AnswerSchema.of("status", "order_id", "user_id", "market", "side", "order_status",
         "executed_quantity", "executed_quote_quantity", "remaining_quantity", "timestamp").with("fills",
         AnswerSchema.listOf("trade_id", "price", "quantity", "quote_quantity", "fee", "fee_asset"));
@@ -94,14 +95,17 @@ final class OrderResource {
         final Original original = original(call, id);
         final Instrument instrument = original.instrument;
         final long priceTicks = parameters.text("price") == null ?
-            original.priceTicks : OrderForm.price("price", parameters, instrument);
+            ClusterRequests.UNCHANGED : OrderForm.price("price", parameters, instrument);
         final long quantityLots = parameters.text("quantity") == null ?
-            original.quantityLots : OrderForm.quantity(parameters, instrument);
+            ClusterRequests.UNCHANGED : OrderForm.quantity(parameters, instrument);
         final Outcome outcome = awaitOk(services.cluster()
             .amendOrder(call.principal().accountId(), id.orderId(), id.clientOrderId(), priceTicks, quantityLots));
         final Map<String, Object> answer = state("Amended Order", call, instrument, original.side, outcome);
-        answer.put("price", instrument.priceText(priceTicks));
-        answer.put("quantity", instrument.quantityText(quantityLots));
+        final Outcome.Change change = outcome.change().orElseThrow();
+        answer.put("price", instrument.priceText(change.priceTicks()));
+        // A quantity that is already executed closes the order, which keeps its terms.
+        answer.put("quantity",
+            instrument.quantityText(quantityLots == ClusterRequests.UNCHANGED ? change.quantityLots() : quantityLots));
         return HttpAnswer.ok(answer);
     }
 
@@ -147,16 +151,23 @@ final class OrderResource {
     static Sent cancel(final Services services, final HttpCall call, final OrderId id) {
         final CompletableFuture<Outcome> command =
             services.cluster().cancelOrder(call.principal().accountId(), id.orderId(), id.clientOrderId());
-        return () -> Json.object("order_id", Long.toString(awaitOk(command).subjectId()), "status", "Cancelled Order");
+        return () -> {
+            final Outcome outcome = awaitOk(command);
+            final Map<String, Object> answer =
+                Json.object("order_id", Long.toString(outcome.subjectId()), "status", "Cancelled Order");
+            outcome.change().map(change -> services.catalogue().instrument(change.instrumentId())).ifPresent(instrument -> {
+                answer.put("executed_quantity", instrument.quantityText(outcome.executedLots()));
+                answer.put("executed_quote_quantity", instrument.quoteText(outcome.executedQuote()));
+            });
+            return answer;
+        };
     }
 
     /** The order to be changed. It may have ended meanwhile: then a repeated request still gets its answer. */
     private Original original(final HttpCall call, final OrderId id) {
         return find(call, id,
-            open -> new Original(open.orderId(), instrument(open.instrumentId()), open.side(),
-                open.terms().priceTicks(), open.terms().quantityLots()),
-            past -> new Original(past.orderId(), instrument(past.instrumentId()), Side.valueOf(past.side()),
-                past.priceTicks(), past.quantityLots()));
+            open -> new Original(open.orderId(), instrument(open.instrumentId()), open.side()),
+            past -> new Original(past.orderId(), instrument(past.instrumentId()), Side.valueOf(past.side())));
     }
 
     private Instrument instrument(final int instrumentId) {
@@ -228,6 +239,6 @@ final class OrderResource {
         Map<String, Object> await();
     }
 
-    private record Original(long orderId, Instrument instrument, Side side, long priceTicks, long quantityLots) {
+    private record Original(long orderId, Instrument instrument, Side side) {
     }
 }
