@@ -95,8 +95,7 @@ final class ReportLog {
             // Readers must see this before they see overwritten data.
             VarHandle.fullFence();
         }
-        // After a restore the numbers jump. A reader must not follow a link across that.
-        final long previous = newest.number(accountId) == number - 1 ? newest.position(accountId) : 0;
+        final long previous = newest.position(accountId);
         final int index = (int) (position & mask);
         ring.putLong(index + NUMBER, number);
         ring.putLong(index + PREVIOUS, previous);

@@ -124,6 +124,8 @@ final class SessionEvents implements ClientSessionListener, ReportAdapter.Listen
 
     @Override
     public void onReport(final long accountId, final long number, final Frame frame, final int textLength) {
+        // After a restore the numbers jump. A reader must not go on across that.
+        log.onKnown(accountId, number - 1);
         log.append(accountId, number, frame.buffer(), frame.length(), textLength);
         reported.addLong(accountId);
     }
