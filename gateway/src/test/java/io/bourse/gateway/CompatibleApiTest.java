@@ -10,15 +10,20 @@ import io.bourse.gateway.testing.WebSocketClient;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
+import java.math.BigDecimal;
 import java.net.http.HttpRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Tests signatures and error codes of {@code /api/v3}. The system tests cover client libraries. */
 class CompatibleApiTest {
@@ -155,7 +160,7 @@ class CompatibleApiTest {
             assertEquals("{\"subscriptionId\":0}", socket.awaitReply().path("result").toString());
             final String id = signed("POST", "/api/v3/order", LIMIT + "7").text("orderId");
             sell(other, "0.4");
-            assertEquals("0.8", signed("PUT", "/api/v3/order/amend/keepPriority",
+            assertEquals("0.80000000", signed("PUT", "/api/v3/order/amend/keepPriority",
                 "symbol=CCCQQQ&newQty=0.8&orderId=" + id).json().path("amendedOrder").path("qty").asText());
             assertEquals("CANCELED", signed("DELETE", "/api/v3/order", "symbol=CCCQQQ&orderId=" + id).text("status"));
             assertEquals(List.of("NEW NEW 0", "TRADE PARTIALLY_FILLED 0.4", "REPLACED PARTIALLY_FILLED 0.4",
@@ -181,7 +186,8 @@ class CompatibleApiTest {
         while (reports.size() < count) {
             final JsonNode event = socket.awaitReply().path("event");
             if ("executionReport".equals(event.path("e").asText())) {
-                reports.add(event.path("x").asText() + ' ' + event.path("X").asText() + ' ' + event.path("z").asText());
+                reports.add(event.path("x").asText() + ' ' + event.path("X").asText() + ' ' +
+                    new BigDecimal(event.path("z").asText()).stripTrailingZeros().toPlainString());
             }
         }
         return reports;
@@ -332,5 +338,109 @@ class CompatibleApiTest {
         assertEquals(200, send("POST", target, "").status());
         assertEquals("Duplicate order sent.", send("POST", target, "").text("msg"));
         assertEquals(1, signed("DELETE", "/api/v3/openOrders", "symbol=CCCQQQ").json().size());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        POST /api/v3/order            | side=BUY&type=LIMIT&quantity=1&price=2&timeinForce=IOC  | -1104 | 'timeinForce'
+        POST /api/v3/order            | side=BUY&type=LIMIT&quantity=1&price=2&stopPrice=3      | -1106 | stopPrice
+        POST /api/v3/order            | side=BUY&type=MARKET&quantity=1&newOrderRespType=ALL    | -1100 | newOrderRespType
+        POST /api/v3/order            | side=BUY&type=STOP_LOSS&quantity=1                      | -1102 | trailingDelta
+        POST /api/v3/order/test       | side=BUY&type=LIMIT&quantity=1&price=0.5                | -1013 | NOTIONAL
+        POST /api/v3/order/oco        | side=BUY&quantity=1&price=2&stopPrice=9&stopLimitprice=9 | -1104 | stopLimitprice
+        POST /api/v3/orderList/oco    | side=BUY&quantity=1&aboveType=LIMIT_MAKER               | -1102 | abovePrice
+        DELETE /api/v3/openOrders     | side=BUY                                                | -1104 | side
+        DELETE /api/v3/order          | orderId=1&cancelRestrictions=ONLY_OLD                   | -1100 | cancelRestrictions
+        GET /api/v3/depth             | symbolStatus=HALT                                       | -1220 | symbolStatus
+        GET /api/v3/dance             | limit=1                                                 | -1000 | GET /api/v3/dance
+        """)
+    void shouldRefuseWhatItWouldIgnoreAndNameIt(final String route, final String parameters, final int code, final String name)
+        throws Exception {
+        final Answer answer = signed(route.split(" ")[0], route.split(" ")[1], "symbol=CCCQQQ&" + parameters);
+        assertEquals(code, answer.json().path("code").asInt(), answer.body());
+        assertTrue(answer.text("msg").contains(name), answer.body());
+    }
+
+    @Test
+    void shouldTakeMicrosecondsAndFractionsOfAWindow() throws Exception {
+        final String query = "recvWindow=5000.0&timestamp=" + System.currentTimeMillis() * 1_000;
+        send("GET", "/api/v3/account?" + query + "&signature=" + RestClient.sign(user.apiSecret(), query), "").ok();
+        assertEquals(0, user.get("/api/v3/exchangeInfo?symbolStatus=HALT").ok().json().path("symbols").size());
+    }
+
+    @Test
+    void shouldSpellALevelAlikeInSnapshotsAndStreams() throws Exception {
+        try (WebSocketClient socket = new WebSocketClient(exchange.port(), "/ws/cccqqq@depth/cccqqq@dept")) {
+            assertEquals("UNKNOWN_STREAM", socket.awaitReply().path("error").path("code").asText());
+            socket.send("{\"method\":\"SET_PROPERTY\",\"params\":[\"combined\",true],\"id\":1}");
+            socket.awaitReply();
+            final String id = signed("POST", "/api/v3/order", LIMIT + "8.5").text("orderId");
+            TestExchange.await(() -> user.get("/api/v3/depth?symbol=CCCQQQ").body().contains("[\"8.50000000\",\"1.00000000\"]"));
+            signed("DELETE", "/api/v3/order", "symbol=CCCQQQ&orderId=" + id).ok();
+            TestExchange.await(() -> socket.awaitStream("cccqqq@depth").toString().contains("[\"8.50000000\",\"0.00000000\"]"));
+        }
+    }
+
+    @Test
+    void shouldReportOnceAndNotAfterALogout() throws Exception {
+        try (WebSocketClient socket = new WebSocketClient(exchange.port(), "/ws-api/v3")) {
+            socket.send(message(1, "session.logon", ""));
+            for (final String method : List.of("userDataStream.subscribe", "userDataStream.subscribe", "session.logout")) {
+                socket.send("{\"id\":2,\"method\":\"" + method + "\",\"params\":null}");
+            }
+            socket.awaitReply();
+            assertEquals(200, socket.awaitReply().path("status").asInt());
+            assertEquals(-2035, socket.awaitReply().at("/error/code").asInt());
+            assertEquals("false", socket.awaitReply().at("/result/userDataStream").asText());
+            assertEquals("eventStreamTerminated", socket.awaitReply().at("/event/e").asText());
+        }
+    }
+
+    @Test
+    void shouldShowAnOrderOfAnotherProtocolInItsOwnWords() throws Exception {
+        final String id = user.post("/api/v1/order",
+            Map.of("market", "CCC_QQQ", "side", "BUY", "price", "3", "quantity", "1", "time_in_force", "DAY")).text("order_id");
+        final String name = "symbol=CCCQQQ&origClientOrderId=bourse-" + id;
+        assertEquals("GTC", signed("GET", "/api/v3/order", name).text("timeInForce"));
+        assertEquals(-2039, signed("DELETE", "/api/v3/order", "symbol=CCCQQQ&origClientOrderId=other&orderId=" + id).json()
+            .path("code").asInt());
+        assertEquals("bourse-" + id,
+            signed("DELETE", "/api/v3/order", name + "&cancelRestrictions=ONLY_NEW").text("clientOrderId"));
+        assertEquals("CANCELED", signed("GET", "/api/v3/order", name).text("status"));
+    }
+
+    @Test
+    void shouldSellForAnAmount() throws Exception {
+        final RestClient other = TestExchange.client(exchange.port()).newUser();
+        other.post("/api/v1/order", Map.of("market", "CCC_QQQ", "side", "BUY", "price", "8", "quantity", "2")).ok();
+        final Answer sold = signed("POST", "/api/v3/order", "symbol=CCCQQQ&side=SELL&type=MARKET&quoteOrderQty=10");
+        assertEquals("FILLED 1.25000000 10.00000000",
+            sold.text("status") + ' ' + sold.text("executedQty") + ' ' + sold.text("cummulativeQuoteQty"));
+        assertEquals("1.25",
+            other.delete("/api/v1/order?order_id=" + other.get("/api/v1/orders").json().at("/0/order_id").asText())
+            .text("executed_quantity"));
+    }
+
+    /** A taker arrives at about the same time as the cancel. */
+    @Test
+    void shouldAnswerACancelWithTheRealEndOfItsOrder() throws Exception {
+        final RestClient other = TestExchange.client(exchange.port()).newUser();
+        for (int round = 0; round < 40; round++) {
+            final String name = "symbol=CCCQQQ&orderId=" + signed("POST", "/api/v3/order", LIMIT + "7").text("orderId");
+            final Map<String, String> taker = Map.of("market", "CCC_QQQ", "side", "SELL", "price", "7", "time_in_force", "IOC",
+                "quantity", round % 4 == 0 ? "1" : "0.5");
+            final CompletableFuture<Answer> taken = CompletableFuture.supplyAsync(() -> other.post("/api/v1/order", taker));
+            final boolean isAll = round % 2 == 0;
+            final JsonNode answer = isAll ? signed("DELETE", "/api/v3/openOrders", "symbol=CCCQQQ").json().path(0) :
+                signed("DELETE", "/api/v3/order", name + "&cancelRestrictions=ONLY_NEW").json();
+            final BigDecimal traded = new BigDecimal(taken.get().ok().text("executed_quantity"));
+            if (answer.has("status")) {
+                assertEquals(0, traded.compareTo(new BigDecimal(answer.path("executedQty").asText())), answer::toString);
+                assertTrue(isAll || traded.signum() == 0, answer::toString);
+            } else {
+                assertTrue(traded.signum() > 0, answer::toString);
+                signed("DELETE", "/api/v3/order", name);
+            }
+        }
     }
 }

@@ -16,6 +16,7 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 
 import static io.bourse.gateway.testing.FixClient.text;
 import static io.bourse.gateway.testing.TestExchange.ok;
@@ -103,7 +105,7 @@ class FixTest {
             maker.send("F", "11=m-3 41=m-2 55=FIX_QUO 54=2 38=8");
             maker.await("35=8 150=4 39=4 11=m-3 41=m-2 14=4 151=0 37=" + orderId);
             maker.send("F", "11=m-4 41=m-2 55=FIX_QUO 54=2 38=8");
-            maker.await("35=9 11=m-4 41=m-2 102=1 434=1");
+            maker.await("35=9 11=m-4 41=m-2 102=0 434=1 39=4 37=" + orderId);
             maker.send("H", "11=m-1 55=FIX_QUO 54=2");
             maker.await("35=8 150=I 39=4 14=4 151=0 37=" + orderId);
 
@@ -206,6 +208,17 @@ class FixTest {
         D | 11=known 55=FIX_QUO 54=1 38=1 40=2 44=5 59=1    | 35=8 150=I 39=0 11=known
         F | 11=x 41=nobody 55=FIX_QUO 54=1 38=1             | 35=9 11=x 41=nobody 39=8 102=1 434=1
         G | 11=x 41=nobody 55=FIX_QUO 54=1 38=1 40=2 44=5   | 35=9 11=x 41=nobody 102=1 434=2
+        G | 11=x 41=known 55=FIX_QUO 54=1 38=90000 40=2 44=5000 | 35=9 41=known 39=0 102=99
+        G | 11=x 41=known 55=FIX_QUO 54=1 38=1 40=2 44=6 18=6   | 35=9 41=known 39=0 102=99
+        G | 11=x 41=known 55=FIX_QUO 54=1 38=1 40=2 44=6 59=3   | 35=9 41=known 39=0 102=99
+        G | 11=x 41=known 55=FIX_QUO 54=1 38=1 40=2 44=6 432=20991231 | 35=9 41=known 39=0 102=99
+        G | 11=x 41=known 55=FIX_QUO 54=1 38=2 40=2 44=6 111=1  | 35=9 41=known 39=0 102=99
+        D | 11=x 55=FIX_QUO 54=1 38=5 40=2 44=5 18=G        | 35=8 150=8 11=x 103=99
+        D | 11=x 55=FIX_QUO 54=1 38=1 40=1 18=6             | 35=8 150=8 11=x 103=99
+        D | 11=x 55=FIX_QUO 54=1 38=1 40=2 44=5 18=R        | 35=8 150=8 11=x 103=99
+        D | 11=x 55=FIX_QUO 54=1 38=5 40=2 44=5 210=1       | 35=8 150=8 11=x 103=99
+        D | 11=x 55=FIX_QUO 54=1 38=1 40=2 44=5 59=6 432=soon | 35=8 150=8 11=x 103=99
+        D | 11=x 55=FIX_QUO 54=1 38=.5 40=2 44=1. 59=3 1=A 21=1 | 35=8 150=C 11=x 38=0.5 44=1
         G | 11=x 41=known 55=FIX_QUO 54=2 38=1 40=2 44=5    | 35=9 11=x 41=known 102=99 434=2
         G | 11=x 41=known 55=FIX_QUO 54=1 38=1 40=2 44=.001 | 35=9 11=x 41=known 102=99 434=2
         H | 11=nobody 55=FIX_QUO 54=1                       | 35=8 150=I 39=8 11=nobody 103=5
@@ -237,10 +250,9 @@ class FixTest {
         553=0123456789012345678901 | Username (553) or Password (554) is wrong
         554=wrong                  | Username (553) or Password (554) is wrong
         554=                       | Username (553) must be an API key and Password (554) its secret
-        49=DESK                    | SenderCompID (49) must be a number from 1 to 1073741823
+        49=A,B                     | SenderCompID (49) must have 1 to 64 letters, digits or one of _.:/-
         56=OTHER                   | TargetCompID (56) must be BOURSE
         108=0                      | HeartBtInt (108) must be a number from 1 to 300
-        34=5                       | A Logon needs NextExpectedMsgSeqNum (789), or ResetSeqNumFlag (141)
         34=5 789=1 141=Y           | With ResetSeqNumFlag (141) MsgSeqNum (34) must be 1
         """)
     void shouldSayWhyALogonIsRefused(final String changes, final String reason) throws Exception {
@@ -336,34 +348,138 @@ class FixTest {
         assertEquals(List.of(), answers(bytes.replace('|', '\u0001')));
     }
 
+    @Test
+    void shouldHonourTheInstructionsOfAnOrder() throws Exception {
+        final RestClient user = exchange.trader("FIX", "QUO");
+        try (FixClient desk = client(first, user, "instructed", FixClient.noReports())) {
+            desk.send("D", "11=dated 55=FIX_QUO 54=1 38=1 40=2 44=20 59=6 432=20991230");
+            desk.await("150=0 11=dated 59=6");
+            assertEquals(Instant.parse("2099-12-31T00:00:00Z").toEpochMilli(),
+                ok(user.get("/api/v1/order?client_order_id=dated")).json().path("expire_time").asLong());
+            desk.send("D", limit("own", 2, "1", "20") + " 20004=EXPIRE_TAKER");
+            desk.await("150=C 11=own 14=0 58=SELF_TRADE_PREVENTION");
+            desk.send("D", "11=cash 55=FIX_QUO 54=2 152=10 40=1");
+            desk.await("150=F 11=cash 39=2 32=0.5 31=20");
+            desk.send("F", "11=end 41=dated 55=FIX_QUO 54=1 38=1");
+            desk.send("D", limit("tied", 1, "1", "2") + " 18=Q");
+            desk.await("150=0 11=tied");
+            desk.cut();
+            desk.await("150=4 11=tied 58=DISCONNECT");
+        }
+    }
+
+    /** The engine does not send NextExpectedMsgSeqNum. */
+    @ParameterizedTest
+    @CsvSource({"DESK", "7"})
+    void shouldRecoverByResendRequestsAtAnyGateway(final String compId) throws Exception {
+        final RestClient user = exchange.trader("FIX", "QUO");
+        final Map<Long, String> reports = FixClient.noReports();
+        final List<String> expected = new ArrayList<>();
+        for (final Gateway gateway : List.of(first, second)) {
+            try (FixClient desk = FixClient.withDefaults(gateway.fixPort(), user, compId, folder.resolve(compId), reports)) {
+                final String id = "stored-" + expected.size();
+                desk.stayAway();
+                desk.send("D", limit(id, 1, "1", "3"));
+                desk.comeBack();
+                desk.await("150=0 11=" + id);
+                expected.add(id + " 0 ");
+            }
+        }
+        assertEquals(expected, List.copyOf(reports.values()));
+        assertEquals(2, ok(user.delete("/api/v1/orders")).json().path("count").asInt());
+    }
+
+    @Test
+    void shouldNotEnterAnEndedOrderAgainThatHasPossResend() throws Exception {
+        final RestClient user = exchange.trader("FIX", "QUO");
+        final String order = "11=again 55=FIX_QUO 54=1 38=1 40=2 44=1 59=3 97=Y";
+        final String orderId;
+        try (FixClient desk = client(first, user, "again", FixClient.noReports())) {
+            desk.send("D", order);
+            orderId = text(desk.await("150=C 11=again"), 37);
+            desk.send("D", order);
+            desk.await("150=I 39=C 37=" + orderId);
+        }
+        try (FixClient desk = new FixClient(second.fixPort(), user, 8, folder.resolve("elsewhere"), FixClient.noReports())) {
+            desk.send("D", order);
+            desk.await("150=I 39=C 37=" + orderId);
+            desk.send("F", "11=late 41=again 55=FIX_QUO 54=1 38=1");
+            desk.await("35=9 39=C 102=0 37=" + orderId);
+        }
+        assertEquals(1, ok(user.get("/api/v1/orders?status=all")).json().size());
+    }
+
+    @Test
+    void shouldNotAskAgainForAnOrderThatWasRejectedAsLate() throws Exception {
+        final String late = TIME.format(LocalDateTime.now(ZoneOffset.UTC).minusSeconds(125));
+        final Map<String, String> order = new LinkedHashMap<>(Map.of("34", "2", "49", "10", "56", "BOURSE", "52", late));
+        order.putAll(Map.of("11", "late", "55", MARKET, "54", "1", "38", "1", "40", "2", "44", "5", "60", late));
+        final List<String> answers = answers(message("A", logon(10)), message("D", order));
+        assertEquals(List.of("3 SendingTime accuracy problem", "5 SendingTime accuracy problem"),
+            answers.stream().filter(each -> each.contains("accuracy")).toList());
+
+        final Map<String, String> again = logon(10);
+        again.putAll(Map.of("34", "3", "789", "9"));
+        final String answer = received(message("A", again), message("5", Map.of("34", "4", "49", "10", "56", "BOURSE")));
+        assertEquals("4", field(answer, "789"), answer);
+        assertEquals(404, shared.get("/api/v1/order?client_order_id=late").status());
+    }
+
+    @Test
+    void shouldIgnoreGarbledMessagesAndTakeAPaddedLength() throws Exception {
+        final String logout = message("5", Map.of("34", "2", "49", "12", "56", "BOURSE"));
+        final String test = message("1", Map.of("34", "2", "49", "12", "56", "BOURSE", "112", "x"));
+        final String logon = message("A", logon(12));
+        assertEquals(List.of("A ", "5 "), answers(summed(logon.substring(0, logon.length() - 7).replaceFirst("9=", "9=0000")),
+            test.replace("112=x", "112=y"), test.replace("112=x", "112="), "noise", logout).stream()
+            .filter(each -> !each.startsWith("1 ") && !each.startsWith("8 ")).toList());
+    }
+
+    @Test
+    @Timeout(10)
+    void shouldSkipToAHighNumberAtOnce() throws Exception {
+        final List<String> answers = answers(message("A", logon(11)),
+            message("4", Map.of("34", "2", "49", "11", "56", "BOURSE", "123", "Y", "36", "2000000000")),
+            message("5", Map.of("34", "2000000000", "49", "11", "56", "BOURSE")));
+        assertEquals("5 ", answers.getLast());
+    }
+
+    @Test
+    void shouldAddressARefusalToItsSender() throws Exception {
+        final Map<String, String> fields = logon(17);
+        fields.putAll(Map.of("49", "DESK", "108", "0"));
+        assertEquals("DESK", field(received(message("A", fields)), "56"));
+    }
+
     private static String message(final String type, final Map<String, String> fields) {
-        final StringBuilder body = new StringBuilder("35=" + type + "\u000152=" + TIME.format(LocalDateTime.now(ZoneOffset.UTC)) +
-            "\u0001");
+        final StringBuilder body = new StringBuilder("35=" + type + "\u000152=" +
+            fields.getOrDefault("52", TIME.format(LocalDateTime.now(ZoneOffset.UTC))) + "\u0001");
         for (final String header : List.of("34", "49", "56")) {
             body.append(header).append('=').append(fields.get(header)).append('\u0001');
         }
         fields.forEach((tag, value) -> body.append(
-            List.of("34", "49", "56").contains(tag) ? "" : tag + "=" + value + "\u0001"));
-        final String text = "8=FIX.4.4\u00019=" + body.length() + "\u0001" + body;
+            List.of("34", "49", "52", "56").contains(tag) ? "" : tag + "=" + value + "\u0001"));
+        return summed("8=FIX.4.4\u00019=" + body.length() + "\u0001" + body);
+    }
+
+    private static String summed(final String text) {
         return text + "10=%03d\u0001".formatted(text.chars().sum() % 256);
     }
 
     /** MsgType and Text of everything that comes until the gateway closes the connection. */
     private static List<String> answers(final String... messages) throws Exception {
+        return Stream.of(received(messages).split("(?=8=FIX\\.4\\.4\u0001)")).filter(message -> !message.isEmpty())
+            .map(message -> field(message, "35") + " " + field(message, "58")).toList();
+    }
+
+    private static String received(final String... messages) throws Exception {
         try (Socket socket = new Socket("127.0.0.1", first.fixPort())) {
             socket.setSoTimeout(15_000);
             socket.setTcpNoDelay(true);
             for (final String message : messages) {
                 socket.getOutputStream().write(message.getBytes(StandardCharsets.ISO_8859_1));
             }
-            final String all = new String(socket.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);
-            final List<String> answers = new ArrayList<>();
-            for (final String message : all.split("(?=8=FIX\\.4\\.4\u0001)")) {
-                if (!message.isEmpty()) {
-                    answers.add(field(message, "35") + " " + field(message, "58"));
-                }
-            }
-            return answers;
+            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);
         }
     }
 

@@ -18,6 +18,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -160,9 +161,11 @@ final class Program implements AutoCloseable {
                 HTTP.newWebSocketBuilder().buildAsync(URI.create(exchange.url().replace("http", "ws") + words[2]), socket).join();
             case "send" -> socket.connection.sendText(words[2], true).join();
             default -> {
-                final Pattern wanted = Pattern.compile(words[2]);
-                Await.until("a message with " + wanted, PATIENCE, () -> socket.messages.stream().anyMatch(wanted.asPredicate()));
-                final String message = socket.messages.stream().filter(wanted.asPredicate()).findFirst().orElseThrow();
+                final Pattern pattern = Pattern.compile(words[2]);
+                // The patterns have whole numbers without the zeros of /api/v3.
+                final Predicate<String> wanted = text -> pattern.matcher(text.replace(".00000000\"", "\"")).find();
+                Await.until("a message with " + pattern, PATIENCE, () -> socket.messages.stream().anyMatch(wanted));
+                final String message = socket.messages.stream().filter(wanted).findFirst().orElseThrow();
                 socket.messages.remove(message);
                 return JSON.readTree(message);
             }

@@ -58,9 +58,16 @@ final class RecordedAnswer {
             for (int i = 0; i < recorded.size(); i++) {
                 compare(path + "/" + i, recorded.get(i), actual.get(i), found);
             }
-        } else if (!recorded.equals(typeOf(actual)) && !recorded.toString().equals(actual.toString())) {
+        } else if (!recorded.equals(typeOf(actual)) && !recorded.toString().equals(actual.toString()) &&
+            !isPadded(recorded, actual)) {
             found.add(path + " was " + recorded + ", is " + (actual.isMissingNode() ? "missing" : actual));
         }
+    }
+
+    /** Whether a decimal number has only gained the zeros that {@code /api/v3} writes. */
+    private static boolean isPadded(final JsonNode recorded, final JsonNode actual) {
+        return recorded.isTextual() && actual.asText().matches("-?\\d+\\.\\d{8,}") &&
+            recorded.asText().equals(actual.asText().replaceAll("\\.?0+$", ""));
     }
 
     /** Whether two runs agree in a field only by chance, as in whether a bar is closed, or in a text that may change. */

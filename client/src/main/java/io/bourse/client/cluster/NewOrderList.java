@@ -21,7 +21,7 @@ public record NewOrderList(int instrumentId, OrderListType type, String clientLi
     public void encode(final NewOrderListEncoder message) {
         Text.clientOrderId(clientListId).encode(message.clientListId());
         message.quoteAmount(orders.getFirst().order().quoteAmount()).sessionId(0).instrumentId(instrumentId)
-            .listType(type).cancelOnDisconnect((short) 0);
+            .listType(type).cancelOnDisconnect((short) (orders.getFirst().order().cancelOnDisconnect() ? 1 : 0));
         for (int i = 0; i < ORDERS_MAX; i++) {
             final ListedOrderEncoder order = i == 0 ? message.first() : i == 1 ? message.second() : message.third();
             message.buffer().setMemory(order.offset(), ListedOrderEncoder.ENCODED_LENGTH, (byte) 0);

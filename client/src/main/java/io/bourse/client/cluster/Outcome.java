@@ -43,7 +43,12 @@ public record Outcome(
     List<RejectedQuote> rejectedQuotes,
     List<Change> changes) {
 
-    /** Creates the outcome of a command that has amended and cancelled nothing. */
+    /**
+     * Creates an outcome without changes.
+     *
+     * @deprecated pass the changes too
+     */
+    @Deprecated
     public Outcome(
         final ResultCode code, final long subjectId, final OrderStatus status, final long executedLots, final long executedQuote,
         final long remainingLots, final int count, final long available, final long locked, final long timestampNs,

@@ -21,6 +21,7 @@ import quickfix.field.ListStatusType;
 import quickfix.field.MassCancelRejectReason;
 import quickfix.field.MassCancelRequestType;
 import quickfix.field.MassCancelResponse;
+import quickfix.field.MsgSeqNum;
 import quickfix.field.MsgType;
 import quickfix.field.NoOrders;
 import quickfix.field.NoRpts;
@@ -35,7 +36,10 @@ import quickfix.field.QuoteID;
 import quickfix.field.QuoteStatus;
 import quickfix.field.RefMsgType;
 import quickfix.field.RefSeqNum;
+import quickfix.field.RefTagID;
 import quickfix.field.RptSeq;
+import quickfix.field.SendingTime;
+import quickfix.field.SessionRejectReason;
 import quickfix.field.Side;
 import quickfix.field.StopPx;
 import quickfix.field.Symbol;
@@ -48,6 +52,12 @@ import java.util.List;
 
 /** Creates the messages that clients receive about their orders and requests. */
 final class Answers {
+    static final HttpError LATE = HttpError.badRequest("BAD_TIMESTAMP", "SendingTime accuracy problem");
+    /** The order of a request with PossResend may have ended, which only PostgreSQL knows. It must not be called rejected. */
+    static final HttpError MAYBE_ENTERED =
+        HttpError.conflict("MAYBE_ENTERED",
+            "This message was not executed. Whether an earlier one was is not known: ask for the status.");
+
     /** OrderID of answers without an order. */
     private static final String NO_ORDER = "NONE";
 
@@ -104,6 +114,13 @@ final class Answers {
     /** The reject of a request. */
     static Message refusal(final Message request, final String execId, final HttpError reason) {
         final String type = type(request);
+        if (reason == LATE) {
+            return late(request);
+        }
+        if (reason == MAYBE_ENTERED) {
+            return refusal(request.getHeader().getOptionalString(MsgSeqNum.FIELD).orElseThrow(), type,
+                request.getOptionalString(ClOrdID.FIELD).orElse(""), reason);
+        }
         if (request.getGroupCount(NoOrders.FIELD) > 0) {
             return listReject(request, reason);
         }
@@ -118,11 +135,38 @@ final class Answers {
         return answer;
     }
 
+    /** The reject of a cancel or replace of an order, in its present state. */
+    static Message refusal(final Message request, final HttpError reason, final FixOrder order) {
+        final Message answer = refusal(request, "", reason);
+        answer.setString(OrderID.FIELD, Long.toString(order.orderId));
+        answer.setChar(OrdStatus.FIELD, order.status());
+        if (order.hasEnded()) {
+            answer.setInt(CxlRejReason.FIELD, CxlRejReason.TOO_LATE_TO_CANCEL);
+        }
+        return answer;
+    }
+
+    private static Message late(final Message request) {
+        final Message answer = of(MsgType.REJECT);
+        answer.setString(RefSeqNum.FIELD, request.getHeader().getOptionalString(MsgSeqNum.FIELD).orElseThrow());
+        answer.setString(RefMsgType.FIELD, type(request));
+        answer.setInt(RefTagID.FIELD, SendingTime.FIELD);
+        answer.setInt(SessionRejectReason.FIELD, SessionRejectReason.SENDINGTIME_ACCURACY_PROBLEM);
+        answer.setString(Text.FIELD, LATE.getMessage());
+        return answer;
+    }
+
     /** The reject of a request of an earlier connection, of which only the number and the ClOrdID are known. */
     static Message refusal(final long number, final String clientOrderId, final HttpError reason) {
+        return refusal(
+            Integer.toString(RequestNumber.msgSeqNum(number)), String.valueOf(RequestNumber.type(number)), clientOrderId, reason);
+    }
+
+    private static Message refusal(final String msgSeqNum, final String type, final String clientOrderId,
+        final HttpError reason) {
         final Message answer = of(MsgType.BUSINESS_MESSAGE_REJECT);
-        answer.setInt(RefSeqNum.FIELD, RequestNumber.msgSeqNum(number));
-        answer.setString(RefMsgType.FIELD, String.valueOf(RequestNumber.type(number)));
+        answer.setString(RefSeqNum.FIELD, msgSeqNum);
+        answer.setString(RefMsgType.FIELD, type);
         if (!clientOrderId.isEmpty()) {
             answer.setString(BusinessRejectRefID.FIELD, clientOrderId);
         }
@@ -247,7 +291,7 @@ final class Answers {
         final Message answer = of(MsgType.ORDER_CANCEL_REJECT);
         answer.setString(OrderID.FIELD, request.getOptionalString(OrderID.FIELD).orElse(NO_ORDER));
         copy(request, answer, OrigClOrdID.FIELD);
-        // FIX prescribes this status for an unknown order. The present status of any other order is not known here.
+        // FIX prescribes this status for an unknown order.
         answer.setChar(OrdStatus.FIELD, OrdStatus.REJECTED);
         answer.setChar(CxlRejResponseTo.FIELD, MsgType.ORDER_CANCEL_REQUEST.equals(type)
             ? CxlRejResponseTo.ORDER_CANCEL_REQUEST : CxlRejResponseTo.ORDER_CANCEL_REPLACE_REQUEST);

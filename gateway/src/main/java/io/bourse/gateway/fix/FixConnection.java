@@ -27,7 +27,9 @@ import java.nio.charset.StandardCharsets;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -35,8 +37,8 @@ import java.util.concurrent.TimeUnit;
 /**
  * One connection: authenticates the client, finds the state of its session, then hands over to {@link FixSession}. Each FIX
  * session uses two client sessions of the exchange. The first numbers the requests. The last request number of the second is
- * the number of the next report for the client. Runs on the event loop of the connection, except for the methods of
- * {@link ClientConnection}.
+ * the number of the next report for the client. A third one may keep the {@link SentNumbers}. Runs on the event loop of the
+ * connection, except for the methods of {@link ClientConnection}.
  */
 final class FixConnection extends SimpleChannelInboundHandler<String> implements ClientConnection {
     private static final int LOGON_TIMEOUT_MS = 5_000;
@@ -44,16 +46,18 @@ final class FixConnection extends SimpleChannelInboundHandler<String> implements
 
     /** Messages that have not been processed yet; at most those of one read. */
     private final Deque<String> received = new ArrayDeque<>();
+    private final List<Stored> stored = new ArrayList<>();
     private final FixServer server;
     private ChannelHandlerContext context;
     private Future<?> timeout;
     private boolean isLoggingOn;
+    private String compId;
     private Logon logon;
+    private int sessionId;
     private long accountId;
     private long lastRequest;
     /** Newest report at the time when {@code lastRequest} was the last request. */
     private long reportAtOpen;
-    private Position position;
     private volatile FixSession session;
 
     FixConnection(final FixServer server) {
@@ -67,7 +71,7 @@ final class FixConnection extends SimpleChannelInboundHandler<String> implements
 
     @Override
     public int sessionId() {
-        return logon.sessionId();
+        return sessionId;
     }
 
     // ---- the connection
@@ -116,9 +120,7 @@ final class FixConnection extends SimpleChannelInboundHandler<String> implements
         if (session != null) {
             session.close();
         }
-        if (position != null) {
-            server.clients().leave(position, 0);
-        }
+        stored.forEach(each -> server.clients().leave(each, 0));
         if (accountId != 0) {
             server.clients().leave(this, 0);
         }
@@ -139,8 +141,10 @@ final class FixConnection extends SimpleChannelInboundHandler<String> implements
             context.close();
             return;
         }
+        compId = Logon.compId(message);
         try {
             logon = Logon.of(message);
+            sessionId = logon.sessionId();
         } catch (final HttpError wrong) {
             refuse(wrong.getMessage());
             return;
@@ -190,16 +194,50 @@ final class FixConnection extends SimpleChannelInboundHandler<String> implements
             if (code != ResultCode.OK.value()) {
                 refuse(HttpErrors.of(ResultCode.get(code)).getMessage());
             } else if (context.channel().isActive()) {
-                position = new Position();
-                if (!server.clients().open(position)) {
-                    refuse("The gateway is busy");
-                }
+                open(FixSession.positionSession(sessionId), this::onPosition);
             }
         });
     }
 
-    /** The second client session, whose last request number is the position of the client in the reports. */
-    private final class Position implements ClientConnection {
+    private void onPosition(final int code, final long savedReport, final long newestReport) {
+        if (code != ResultCode.OK.value()) {
+            refuse(HttpErrors.of(ResultCode.get(code)).getMessage());
+        } else if (!logon.needsSentNumbers()) {
+            start(savedReport, newestReport, null);
+        } else {
+            open(logon.numbersSessionId(), (numbersCode, sentNumbers, newest) -> {
+                if (numbersCode == ResultCode.OK.value()) {
+                    start(savedReport, newest, sentNumbers);
+                } else {
+                    refuse("The account has too many sessions: send NextExpectedMsgSeqNum (789), or ResetSeqNumFlag (141)");
+                }
+            });
+        }
+    }
+
+    private void open(final int storedId, final Opened opened) {
+        stored.add(new Stored(storedId, opened));
+        if (!server.clients().open(stored.getLast())) {
+            refuse("The gateway is busy");
+        }
+    }
+
+    /** See {@link ClientConnection#onOpened}. */
+    @FunctionalInterface
+    private interface Opened {
+        void onOpened(int code, long number, long newestReport);
+    }
+
+    /** A client session whose last request number stores a number of the FIX session. */
+    private final class Stored implements ClientConnection {
+        private final int storedId;
+        private final Opened opened;
+
+        private Stored(final int storedId, final Opened opened) {
+            this.storedId = storedId;
+            this.opened = opened;
+        }
+
         @Override
         public long accountId() {
             return accountId;
@@ -207,29 +245,27 @@ final class FixConnection extends SimpleChannelInboundHandler<String> implements
 
         @Override
         public int sessionId() {
-            return FixSession.positionSession(logon.sessionId());
+            return storedId;
         }
 
         @Override
         public void onOpened(final int code, final long executedRequest, final long newestReport) {
             context.executor().execute(() -> {
-                if (code != ResultCode.OK.value()) {
-                    refuse(HttpErrors.of(ResultCode.get(code)).getMessage());
-                } else if (context.channel().isActive()) {
-                    start(executedRequest, newestReport);
+                if (context.channel().isActive()) {
+                    opened.onOpened(code, executedRequest, newestReport);
                 }
             });
         }
     }
 
-    private void start(final long savedReport, final long newestReport) {
+    private void start(final long savedReport, final long newestReport, final Long sentNumbers) {
         final long nextReport = savedReport == 0 ? reportAtOpen + 1 : savedReport;
         if (!RequestNumber.hasNext(lastRequest)) {
             refuse("The session was reset too often: use another SenderCompID (49)");
         } else {
             timeout.cancel(false);
             session = new FixSession(server, context, received, accountId, logon, lastRequest, nextReport, newestReport);
-            session.start(savedReport == 0);
+            session.start(savedReport == 0, sentNumbers);
         }
     }
 
@@ -242,7 +278,7 @@ final class FixConnection extends SimpleChannelInboundHandler<String> implements
         logout.getHeader().setString(BeginString.FIELD, FixSession.BEGIN_STRING);
         logout.getHeader().setString(MsgType.FIELD, MsgType.LOGOUT);
         logout.getHeader().setString(SenderCompID.FIELD, FixSession.COMP_ID);
-        logout.getHeader().setString(TargetCompID.FIELD, logon == null ? "?" : Integer.toString(logon.sessionId()));
+        logout.getHeader().setString(TargetCompID.FIELD, compId);
         logout.getHeader().setInt(MsgSeqNum.FIELD, logon == null ? 1 : Math.max(1, logon.nextExpected()));
         logout.getHeader().setUtcTimeStamp(SendingTime.FIELD, LocalDateTime.now(ZoneOffset.UTC), true);
         logout.setString(Text.FIELD, reason);

@@ -8,7 +8,10 @@ import io.netty.handler.codec.CorruptedFrameException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** Splits the stream into messages by their BodyLength. Checksums are verified later. */
+/**
+ * Splits the stream into messages by their BodyLength. Checksums are verified later. Garbled bytes after the first message are
+ * skipped, as the session protocol requires: the gap in the sequence numbers leads to a ResendRequest.
+ */
 final class FixFrameDecoder extends ByteToMessageDecoder {
     /** Maximum length of the fields between BodyLength and CheckSum. */
     static final int BODY_LENGTH_MAX = 16 * 1024;
@@ -17,12 +20,27 @@ final class FixFrameDecoder extends ByteToMessageDecoder {
     private static final byte[] BEGIN = "8=FIX.4.4\u00019=".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] CHECKSUM = "10=".getBytes(StandardCharsets.US_ASCII);
     private static final int CHECKSUM_LENGTH = CHECKSUM.length + 4;
-    private static final int DIGITS_MAX = 5;
+    private static final int DIGITS_MAX = 8;
+
+    private boolean hasMessage;
 
     @Override
     protected void decode(final ChannelHandlerContext ctx, final ByteBuf in, final List<Object> out) {
+        if (!isGarbled(in, out)) {
+            return;
+        }
+        if (!hasMessage) {
+            throw new CorruptedFrameException("not a message of FIX.4.4, or its BodyLength (9) is wrong");
+        }
+        in.skipBytes(1);
+    }
+
+    /** Takes a message if it is complete. */
+    private boolean isGarbled(final ByteBuf in, final List<Object> out) {
         final int begin = in.readerIndex();
-        requireText(in, begin, BEGIN);
+        if (differs(in, begin, BEGIN)) {
+            return true;
+        }
         final int digits = begin + BEGIN.length;
         int bodyLength = 0;
         int index = digits;
@@ -30,34 +48,40 @@ final class FixFrameDecoder extends ByteToMessageDecoder {
             final int digit = in.getByte(index) - '0';
             bodyLength = 10 * bodyLength + digit;
             index++;
-            if (digit < 0 || digit > 9 || bodyLength > BODY_LENGTH_MAX || index - digits > DIGITS_MAX) {
+            if (digit < 0 || digit > 9 || index - digits > DIGITS_MAX) {
+                return true;
+            }
+            if (bodyLength > BODY_LENGTH_MAX) {
                 throw new CorruptedFrameException("BodyLength (9) must be a number up to " + BODY_LENGTH_MAX);
             }
         }
         if (index >= in.writerIndex()) {
-            return;
-        }
-        if (bodyLength == 0) {
-            throw new CorruptedFrameException("BodyLength (9) is missing");
+            return false;
         }
         final int checksum = index + 1 + bodyLength;
-        requireText(in, checksum, CHECKSUM);
         final int end = checksum + CHECKSUM_LENGTH;
-        if (end <= in.writerIndex()) {
-            if (in.getByte(checksum - 1) != SEPARATOR || in.getByte(end - 1) != SEPARATOR) {
-                throw new CorruptedFrameException("CheckSum (10) is not where BodyLength (9) says");
-            }
-            out.add(in.toString(begin, end - begin, StandardCharsets.ISO_8859_1));
-            in.readerIndex(end);
+        if (bodyLength == 0 || differs(in, checksum, CHECKSUM)) {
+            return true;
         }
+        if (end > in.writerIndex()) {
+            return false;
+        }
+        if (in.getByte(checksum - 1) != SEPARATOR || in.getByte(end - 1) != SEPARATOR) {
+            return true;
+        }
+        out.add(in.toString(begin, end - begin, StandardCharsets.ISO_8859_1));
+        in.readerIndex(end);
+        hasMessage = true;
+        return false;
     }
 
     /** Compares the bytes that have arrived so far. */
-    private static void requireText(final ByteBuf in, final int index, final byte[] text) {
+    private static boolean differs(final ByteBuf in, final int index, final byte[] text) {
         for (int i = 0; i < text.length && index + i < in.writerIndex(); i++) {
             if (in.getByte(index + i) != text[i]) {
-                throw new CorruptedFrameException("not a message of FIX.4.4, or its BodyLength (9) is wrong");
+                return true;
             }
         }
+        return false;
     }
 }

@@ -27,6 +27,10 @@ final class FixOrder {
     /** Without the quantity removed by self-trade prevention; 0 for an order by amount. */
     long quantityLots;
     long executedLots;
+    /** Terms that a replace cannot change; 0 for none. */
+    long displayLots;
+    long expireTimeNs;
+    boolean cancelsOnDisconnect;
     /** OrdStatus of an order that has ended; 0 while it is open. */
     char endStatus;
     /** Its list, if that was entered on this connection; else null. */
@@ -61,6 +65,9 @@ final class FixOrder {
             open.terms().quantityLots() - open.preventedLots(), newestReport);
         order.executedLots = open.executedLots();
         order.executedQuote = open.executedQuote();
+        order.displayLots = open.terms().displayLots();
+        order.expireTimeNs = open.terms().expireTimeNs();
+        order.cancelsOnDisconnect = open.terms().cancelOnDisconnect();
         return order;
     }
 
@@ -113,6 +120,10 @@ final class FixOrder {
     /** The quantity that is still open, or was open at the end of the order. */
     long remainingLots() {
         return quantityLots == 0 ? 0 : quantityLots - executedLots;
+    }
+
+    boolean isPostOnly() {
+        return type == OrderType.LIMIT_MAKER;
     }
 
     boolean hasEnded() {

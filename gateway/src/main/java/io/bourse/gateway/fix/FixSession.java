@@ -3,6 +3,7 @@ package io.bourse.gateway.fix;
 import io.bourse.gateway.binary.ClientSessions;
 import io.bourse.gateway.binary.ReportReader;
 import io.bourse.gateway.binary.RequestBudget;
+import io.bourse.gateway.http.HttpError;
 import io.bourse.trading.SessionCode;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
@@ -29,12 +30,17 @@ import quickfix.SessionSettings;
 import quickfix.UnsupportedMessageType;
 import quickfix.field.MsgSeqNum;
 import quickfix.field.MsgType;
+import quickfix.field.NewSeqNo;
 import quickfix.field.PossResend;
+import quickfix.field.SendingTime;
 import quickfix.field.TestReqID;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -62,11 +68,13 @@ final class FixSession extends ApplicationAdapter implements Responder {
         ConnectionType=acceptor
         NonStopSession=Y
         PersistMessages=N
-        EnableNextExpectedMsgSeqNum=Y
+        CheckLatency=N
         RejectMessageOnUnhandledException=Y
         ValidateUnorderedGroupFields=N
         ValidateUserDefinedFields=N
         """;
+    /** How far the SendingTime of a message may be from the gateway's time. */
+    private static final Duration LATENCY_MAX = Duration.ofSeconds(120);
     private static final int TICK_MS = 1_000;
     /** Ticks between two updates of the confirmed reports at the exchange. */
     private static final int SAVE_TICKS = 5;
@@ -88,9 +96,13 @@ final class FixSession extends ApplicationAdapter implements Responder {
     private final Logon logon;
     private final int numbering;
     private final boolean isAnew;
+    /** Null if the client says which number it expects. */
+    private SentNumbers sentNumbers;
     private Future<?> ticks;
     private int tickCount;
     private int earlyMessageCount;
+    /** Early messages that may stay in the queue of QuickFIX/J. */
+    private int skippedMessageCount;
     private int highestEarlyNumber;
     /** Orders or quotes of the last message. The next message waits until the budget has room for them. */
     private int weight = 1;
@@ -143,12 +155,11 @@ final class FixSession extends ApplicationAdapter implements Responder {
         savedReport = nextReport;
         resentReport = newestReport;
         lastSentReport = nextReport - 1;
-        session = newSession(this, Integer.toString(logon.sessionId()), context.channel().id().asLongText());
+        session = newSession(this, logon.compId(), context.channel().id().asLongText(), logon.nextExpected() != 0);
         session.setResponder(this);
         session.setHeartBeatInterval(logon.heartbeatSeconds());
         try {
             session.setNextTargetMsgSeqNum(isAnew ? logon.msgSeqNum() : expected);
-            session.setNextSenderMsgSeqNum(Math.max(1, logon.nextExpected()));
         } catch (final IOException impossible) {
             throw new IllegalStateException(impossible);
         }
@@ -161,13 +172,15 @@ final class FixSession extends ApplicationAdapter implements Responder {
 
     /** Loads the data dictionary, so that the first session does not have to wait for it. */
     static void readDictionary() throws IOException {
-        newSession(new ApplicationAdapter(), "0", "").close();
+        newSession(new ApplicationAdapter(), "0", "", false).close();
     }
 
-    private static Session newSession(final Application application, final String clientCompId, final String qualifier) {
+    private static Session newSession(
+        final Application application, final String clientCompId, final String qualifier, final boolean hasNextExpected) {
         try {
             final SessionSettings settings =
                 new SessionSettings(new ByteArrayInputStream(SETTINGS.getBytes(StandardCharsets.US_ASCII)));
+            settings.setBool(Session.SETTING_ENABLE_NEXT_EXPECTED_MSG_SEQ_NUM, hasNextExpected);
             return new DefaultSessionFactory(application, new MemoryStoreFactory(), null, new DefaultMessageFactory()).create(
                 new SessionID(BEGIN_STRING, COMP_ID, "", "", clientCompId, "", "", qualifier), settings);
         } catch (final ConfigError impossible) {
@@ -175,8 +188,23 @@ final class FixSession extends ApplicationAdapter implements Responder {
         }
     }
 
-    /** Answers the Logon. {@code isFirst}: the exchange has no position in the reports for this client yet. */
-    void start(final boolean isFirst) {
+    /**
+     * Answers the Logon.
+     *
+     * @param isFirst       the exchange has no position in the reports for this client yet
+     * @param storedNumbers see {@link SentNumbers}; null if they are not kept
+     */
+    void start(final boolean isFirst, final Long storedNumbers) {
+        if (storedNumbers != null) {
+            sentNumbers = new SentNumbers(storedNumbers, numbering, !logon.isNumber(),
+                number -> publisher.skip(logon.numbersSessionId(), number));
+        }
+        try {
+            session.setNextSenderMsgSeqNum(sentNumbers == null || logon.msgSeqNum() == 1 ? Math.max(1, logon.nextExpected())
+                : sentNumbers.first());
+        } catch (final IOException impossible) {
+            throw new IllegalStateException(impossible);
+        }
         ticks = context.executor().scheduleAtFixedRate(this::tick, TICK_MS, TICK_MS, TimeUnit.MILLISECONDS);
         if (isFirst) {
             publisher.skip(positionSession(logon.sessionId()), savedReport);
@@ -204,7 +232,7 @@ final class FixSession extends ApplicationAdapter implements Responder {
         if (!isEnding && !isClosed) {
             isEnding = true;
             if (session.isLoggedOn()) {
-                session.logout(reason);
+                session.logout(reason.replace('\u0001', ' '));
                 next();
                 context.flush();
                 readOn();
@@ -310,15 +338,19 @@ final class FixSession extends ApplicationAdapter implements Responder {
             if (message.getHeader().isSetField(MsgSeqNum.FIELD)) {
                 countIfEarly(message.getHeader().getInt(MsgSeqNum.FIELD));
             }
-            if (earlyMessageCount > EARLY_MESSAGES_MAX) {
+            if (earlyMessageCount + skippedMessageCount > EARLY_MESSAGES_MAX) {
                 end("Messages from " + session.getExpectedTargetNum() + " on are missing");
             } else if (context.channel().bytesBeforeWritable() > UNREAD_BYTES_MAX) {
                 end("The client does not read its answers");
             } else {
                 session.next(message);
             }
-        } catch (final InvalidMessage | FieldNotFound | IncorrectDataFormat | IncorrectTagValue | RejectLogon
-            | UnsupportedMessageType malformed) {
+        } catch (final InvalidMessage garbled) {
+            // The session protocol ignores it. The next message shows the gap.
+            if (!session.isLoggedOn()) {
+                disconnect();
+            }
+        } catch (final FieldNotFound | IncorrectDataFormat | IncorrectTagValue | RejectLogon | UnsupportedMessageType malformed) {
             end("Malformed message: " + malformed.getMessage());
         } catch (final FieldException unfit) {
             end("Malformed message: field " + unfit.getField() + " is not a number, or is too large");
@@ -367,24 +399,39 @@ final class FixSession extends ApplicationAdapter implements Responder {
         requests.onNotSent(request);
     }
 
+    /**
+     * QuickFIX/J would reject a late request without consuming its number, so that the next Logon asks for it again and it
+     * is executed after all.
+     */
+    private static boolean isLate(final Message message) throws FieldNotFound {
+        return Duration.between(message.getHeader().getUtcTimeStamp(SendingTime.FIELD), LocalDateTime.now(ZoneOffset.UTC))
+            .abs().compareTo(LATENCY_MAX) > 0;
+    }
+
     @Override
-    public void fromApp(final Message message, final SessionID sessionId) throws UnsupportedMessageType {
+    public void fromApp(final Message message, final SessionID sessionId) throws UnsupportedMessageType, FieldNotFound {
         final String type = Answers.type(message);
         if (!RequestNumber.isNumbered(type) && !Requests.isQuery(message)) {
             throw new UnsupportedMessageType();
         }
         RequestFields.rejectUnknownFields(message);
         weight = RequestFields.weight(message);
-        requests.onMessage(message);
+        requests.onMessage(message, isLate(message) ? Answers.LATE : null);
     }
 
     @Override
-    public void fromAdmin(final Message message, final SessionID sessionId) throws FieldNotFound {
+    public void fromAdmin(final Message message, final SessionID sessionId) throws FieldNotFound, RejectLogon {
         final String type = Answers.type(message);
-        if (MsgType.HEARTBEAT.equals(type) && testedReport != 0 && message.isSetField(TestReqID.FIELD) &&
+        if (isLate(message) && MsgType.LOGON.equals(type)) {
+            throw new RejectLogon(Answers.LATE.getMessage());
+        } else if (isLate(message)) {
+            refuse(message, NO_REPORT, Answers.LATE, 0);
+        } else if (MsgType.HEARTBEAT.equals(type) && testedReport != 0 && message.isSetField(TestReqID.FIELD) &&
             message.getString(TestReqID.FIELD).equals(Long.toString(testedReport))) {
             unconfirmedReport = testedReport;
             testedReport = 0;
+        } else if (MsgType.SEQUENCE_RESET.equals(type) && message.getInt(NewSeqNo.FIELD) > session.getExpectedTargetNum()) {
+            skipTo(message.getInt(NewSeqNo.FIELD));
         } else if (MsgType.RESEND_REQUEST.equals(type)) {
             // QuickFIX/J sends a gap fill, and the reports are sent again after it.
             resentReport = Math.max(resentReport, lastSentReport);
@@ -392,6 +439,17 @@ final class FixSession extends ApplicationAdapter implements Responder {
             frameLength = 0;
             reader.seek(unconfirmedReport);
             wake();
+        }
+    }
+
+    /** QuickFIX/J would count from 1 to the number to drop early messages, which can block the event loop for a minute. */
+    private void skipTo(final int msgSeqNum) {
+        skippedMessageCount += earlyMessageCount;
+        earlyMessageCount = 0;
+        try {
+            session.setNextTargetMsgSeqNum(msgSeqNum);
+        } catch (final IOException impossible) {
+            throw new IllegalStateException(impossible);
         }
     }
 
@@ -465,6 +523,23 @@ final class FixSession extends ApplicationAdapter implements Responder {
         });
     }
 
+    /**
+     * Sends the reject of a request. A late message also ends the session.
+     *
+     * @param report 0 if it is not the message for a report
+     */
+    void refuse(final Message request, final String execId, final HttpError reason, final long report) {
+        final Message answer = Answers.refusal(request, execId, reason);
+        if (reason == Answers.LATE) {
+            send(answer);
+            context.executor().execute(() -> end(reason.getMessage()));
+        } else if (report == 0) {
+            send(answer);
+        } else {
+            send(answer, report);
+        }
+    }
+
     /** Sends a message that is not a report. */
     void send(final Message message) {
         session.send(message);
@@ -481,6 +556,9 @@ final class FixSession extends ApplicationAdapter implements Responder {
 
     @Override
     public boolean send(final String message) {
+        if (sentNumbers != null) {
+            sentNumbers.onSent(session.getExpectedSenderNum());
+        }
         context.write(Unpooled.wrappedBuffer(message.getBytes(StandardCharsets.ISO_8859_1)), context.voidPromise());
         return true;
     }
@@ -497,12 +575,12 @@ final class FixSession extends ApplicationAdapter implements Responder {
 
     @Override
     public void onLogon(final SessionID sessionId) {
-        LOG.info("FIX session {} logged on from {}", logon.sessionId(), getRemoteAddress());
+        LOG.info("FIX session {} logged on from {}", logon.compId(), getRemoteAddress());
         wake();
     }
 
     @Override
     public void onLogout(final SessionID sessionId) {
-        LOG.info("FIX session {} logged out", logon.sessionId());
+        LOG.info("FIX session {} logged out", logon.compId());
     }
 }

@@ -11,10 +11,13 @@ import quickfix.field.SenderCompID;
 import quickfix.field.TargetCompID;
 import quickfix.field.Username;
 
+import java.nio.charset.StandardCharsets;
+import java.util.UUID;
+
 /**
  * The fields of a Logon message.
  *
- * @param sessionId        SenderCompID (49)
+ * @param compId           SenderCompID (49)
  * @param msgSeqNum        of the message
  * @param nextExpected     NextExpectedMsgSeqNum (789); 0 for none
  * @param heartbeatSeconds HeartBtInt (108)
@@ -22,10 +25,11 @@ import quickfix.field.Username;
  * @param password         its secret
  */
 record Logon(
-    int sessionId, int msgSeqNum, int nextExpected, int heartbeatSeconds, String username, String password) {
+    String compId, int msgSeqNum, int nextExpected, int heartbeatSeconds, String username, String password) {
     /** Higher session numbers are reserved for the gateways, see {@link FixSession#positionSession}. */
     static final int SESSION_ID_MAX = (1 << 30) - 1;
 
+    private static final String COMP_ID = "[A-Za-z0-9_.:/-]{1,64}";
     private static final int HEARTBEAT_SECONDS_MAX = 300;
 
     /**
@@ -34,7 +38,10 @@ record Logon(
      * @throws HttpError if a field is missing or out of range
      */
     static Logon of(final String text) {
-        final Logon logon = new Logon(number(text, SenderCompID.FIELD, "SenderCompID", 1, SESSION_ID_MAX),
+        if (!compId(text).matches(COMP_ID)) {
+            throw wrong("SenderCompID (49) must have 1 to 64 letters, digits or one of _.:/-");
+        }
+        final Logon logon = new Logon(compId(text),
             number(text, MsgSeqNum.FIELD, "MsgSeqNum", 1, Integer.MAX_VALUE),
             field(text, NextExpectedMsgSeqNum.FIELD) == null ? 0
                 : number(text, NextExpectedMsgSeqNum.FIELD, "NextExpectedMsgSeqNum", 1, Integer.MAX_VALUE),
@@ -49,16 +56,44 @@ record Logon(
         if ("Y".equals(field(text, ResetSeqNumFlag.FIELD)) && logon.msgSeqNum != 1) {
             throw wrong("With ResetSeqNumFlag (141) MsgSeqNum (34) must be 1");
         }
-        if (logon.msgSeqNum != 1 && logon.nextExpected == 0) {
-            throw wrong("A Logon needs NextExpectedMsgSeqNum (789), or ResetSeqNumFlag (141)");
-        }
         return logon;
+    }
+
+    /** The SenderCompID of any message, to which an answer is addressed. */
+    static String compId(final String text) {
+        final String compId = field(text, SenderCompID.FIELD);
+        return compId == null || compId.isEmpty() ? "?" : compId;
+    }
+
+    /** The client session that numbers the requests: the SenderCompID if it is such a number, else a hash of it. */
+    int sessionId() {
+        return isNumber() ? Integer.parseInt(compId) : hash(compId);
+    }
+
+    boolean isNumber() {
+        return compId.matches("[1-9][0-9]{0,9}") && Long.parseLong(compId) <= SESSION_ID_MAX;
+    }
+
+    /** The client session that keeps the {@link SentNumbers}. */
+    int numbersSessionId() {
+        return hash(compId + " numbers");
+    }
+
+    /** A client with a number takes that client session only when it resumes, so that an account can have eight of them. */
+    boolean needsSentNumbers() {
+        return nextExpected == 0 && (msgSeqNum != 1 || !isNumber());
+    }
+
+    /** A number in the upper half of the session ids. Stored sessions depend on it. */
+    private static int hash(final String name) {
+        final long bits = UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.US_ASCII)).getLeastSignificantBits();
+        return (int) bits & SESSION_ID_MAX | (SESSION_ID_MAX + 1) / 2;
     }
 
     /** Without the secret. */
     @Override
     public String toString() {
-        return "Logon[sessionId=" + sessionId + ", msgSeqNum=" + msgSeqNum + "]";
+        return "Logon[compId=" + compId + ", msgSeqNum=" + msgSeqNum + "]";
     }
 
     private static String field(final String text, final int tag) {

@@ -12,12 +12,15 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
-/** Cache of an account's open orders. Others are looked up in the engine or, if they have ended, in PostgreSQL. */
+/** Cache of an account's newest orders. Others are looked up in the engine or, if they have ended, in PostgreSQL. */
 final class Orders {
     /** Maximum number of cached orders; dropped ones are looked up again. */
     private static final int KNOWN_MAX = 10_000;
 
     private final Map<Long, FixOrder> known = new Newest<>();
+    private final Map<Long, FixOrder> ended = new Newest<>();
+    /** The newest order that was entered with a ClOrdID. */
+    private final Map<String, Long> entered = new Newest<>();
     private final Map<String, Long> replacements = new Newest<>();
     private final Services services;
     private final Executor executor;
@@ -38,6 +41,7 @@ final class Orders {
     void add(final FixOrder order) {
         onEnter(order.clientOrderId);
         known.put(order.orderId, order);
+        entered.put(order.clientOrderId, order.orderId);
     }
 
     /** The ClOrdID belongs to a new order from now on. */
@@ -45,8 +49,15 @@ final class Orders {
         replacements.remove(clientOrderId);
     }
 
-    void forget(final FixOrder order) {
+    void onEnded(final FixOrder order) {
         known.remove(order.orderId);
+        ended.put(order.orderId, order);
+    }
+
+    /** Like {@link #find}, but prefers the state after the reports that were sent, which needs no lookup. */
+    CompletableFuture<FixOrder> findReported(final long orderId, final String clientOrderId) {
+        final long id = orderId == 0 ? entered.getOrDefault(clientOrderId, 0L) : orderId;
+        return ended.containsKey(id) ? CompletableFuture.completedFuture(ended.get(id)) : find(id, clientOrderId);
     }
 
     /** Maps the ClOrdID of a replacement to its order. The engine only knows the ClOrdID with which the order was entered. */

@@ -168,6 +168,9 @@ final class Reports {
         final FixOrder order = new FixOrder(accepted.orderId(), instrument, clientOrderId, Side.get(accepted.sideRaw()),
             OrderType.get(accepted.orderTypeRaw()), TimeInForce.get(accepted.timeInForceRaw()), accepted.price(),
             accepted.stopPrice(), accepted.quantity(), accepted.report());
+        order.displayLots = accepted.displayQuantity();
+        order.expireTimeNs = accepted.expireTimeNs();
+        order.cancelsOnDisconnect = accepted.cancelOnDisconnect() == 1;
         orders.add(order);
         if (entered.size() == NewOrderList.ORDERS_MAX) {
             entered.removeLast();
@@ -193,7 +196,7 @@ final class Reports {
         report.setString(CommCurrency.FIELD, feeAsset.symbol());
         if (isFilled) {
             order.endStatus = OrdStatus.FILLED;
-            orders.forget(order);
+            orders.onEnded(order);
         }
         send(report, fill.report(), fill.timeNs());
     }
@@ -244,7 +247,7 @@ final class Reports {
         }
         report.setString(Text.FIELD, reason.name());
         order.endStatus = isCancelled ? OrdStatus.CANCELED : OrdStatus.EXPIRED;
-        orders.forget(order);
+        orders.onEnded(order);
         send(report, closed.report(), closed.timeNs());
     }
 
@@ -260,9 +263,11 @@ final class Reports {
                 continue;
             }
             isKnown = true;
-            if (request.refusal() != null || code != ResultCode.OK) {
-                session.send(Answers.refusal(request.message(), id(report),
-                    request.refusal() != null ? request.refusal() : HttpErrors.of(code)), report);
+            if (request.refusal() == Requests.REPEATED) {
+                session.sendWhenFound(orders.findReported(request.orderId(), ""), order -> Answers.status(order, id(report)),
+                    report);
+            } else if (request.refusal() != null || code != ResultCode.OK) {
+                onRefused(request, request.refusal() != null ? request.refusal() : HttpErrors.of(code), report);
             } else {
                 onExecuted(request, report);
             }
@@ -274,6 +279,22 @@ final class Reports {
         }
         entered.clear();
         requests.sendWaiting();
+    }
+
+    /** The reject of a cancel or replace has the state of the order, unless that cannot be found. */
+    private void onRefused(final Requests.Request request, final HttpError reason, final long report) {
+        final Message message = request.message();
+        final String original = message.getOptionalString(OrigClOrdID.FIELD).orElse("");
+        if (reason == Answers.LATE || "FG".indexOf(RequestNumber.type(request.number())) < 0 ||
+            "INVALID_CLIENT_ORDER_ID".equals(reason.code())) {
+            session.refuse(message, id(report), reason, report);
+            return;
+        }
+        final long orderId = request.orderId() == 0 ? requests.orderId(message, original) : request.orderId();
+        session.sendWhenFound(CompletableFuture.completedFuture(orderId).thenCompose(id -> orders.findReported(id, original))
+            .handle((order, failure) -> order == null ?
+                Answers.refusal(message, id(report), reason) : Answers.refusal(message, reason, order)), answer -> answer,
+                    report);
     }
 
     /** Sends the answer to a request, unless the reports of its orders are the answer. */

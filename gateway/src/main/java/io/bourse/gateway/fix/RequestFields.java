@@ -7,9 +7,7 @@ import io.bourse.client.cluster.QuoteRequests;
 import io.bourse.client.cluster.QuoteRequests.Quote;
 import io.bourse.client.trading.TradingClient;
 import io.bourse.gateway.http.Catalogue;
-import io.bourse.gateway.http.Field;
 import io.bourse.gateway.http.HttpError;
-import io.bourse.gateway.http.Parameters;
 import io.bourse.gateway.http.v1.OrderForm;
 import io.bourse.schema.OrderListType;
 import io.bourse.schema.Side;
@@ -20,36 +18,21 @@ import quickfix.Group;
 import quickfix.Message;
 import quickfix.field.BidPx;
 import quickfix.field.BidSize;
-import quickfix.field.ClOrdID;
-import quickfix.field.ExecInst;
-import quickfix.field.ExpireTime;
 import quickfix.field.ListExecInst;
 import quickfix.field.ListID;
-import quickfix.field.MaxFloor;
-import quickfix.field.MinQty;
 import quickfix.field.MsgType;
 import quickfix.field.NoOrders;
 import quickfix.field.NoQuoteEntries;
 import quickfix.field.NoQuoteSets;
 import quickfix.field.OfferPx;
 import quickfix.field.OfferSize;
-import quickfix.field.OrdType;
-import quickfix.field.OrderQty;
-import quickfix.field.PegOffsetType;
-import quickfix.field.PegOffsetValue;
-import quickfix.field.Price;
 import quickfix.field.QuoteSetID;
 import quickfix.field.SessionRejectReason;
-import quickfix.field.StopPx;
 import quickfix.field.Symbol;
-import quickfix.field.TimeInForce;
 import quickfix.field.TotNoOrders;
 
-import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
@@ -65,12 +48,6 @@ final class RequestFields {
     private static final int MAX_LOTS = 20_002;
     private static final int MAX_FILLS = 20_003;
     private static final Set<Integer> PROTECTION = Set.of(WINDOW_MS, MAX_LOTS, MAX_FILLS);
-    private static final char STAY_ON_BID_SIDE = '9';
-    private static final char STAY_ON_OFFER_SIDE = '0';
-    private static final Map<Integer, Field> TERMS = Map.of(
-        Price.FIELD, Field.decimal("price"), OrderQty.FIELD, Field.decimal("quantity"),
-        StopPx.FIELD, Field.decimal("stop_price"), MaxFloor.FIELD, Field.decimal("display_quantity"),
-        MinQty.FIELD, Field.decimal("minimum_quantity"));
 
     private final Catalogue catalogue;
 
@@ -80,7 +57,11 @@ final class RequestFields {
 
     /** Causes a Reject for a user-defined field that would be ignored. QuickFIX/J can only accept all of them or none. */
     static void rejectUnknownFields(final Message message) {
-        rejectUnknownFields(message, MsgType.MASS_QUOTE.equals(Answers.type(message)) ? PROTECTION : Set.of());
+        rejectUnknownFields(message, switch (Answers.type(message)) {
+            case MsgType.MASS_QUOTE -> PROTECTION;
+            case MsgType.ORDER_SINGLE -> Set.of(OrderTerms.PREVENTION_MODE);
+            default -> Set.of();
+        });
     }
 
     private static void rejectUnknownFields(final FieldMap fields, final Set<Integer> known) {
@@ -100,8 +81,13 @@ final class RequestFields {
     }
 
     OrderForm order(final FieldMap order) throws FieldNotFound {
-        final Instrument instrument = instrument(order);
-        return OrderForm.of(terms(order), instrument, side(order), order.getString(ClOrdID.FIELD));
+        return OrderTerms.read(order, instrument(order));
+    }
+
+    /** A number of FIX, which may begin or end with its point, as the other protocols write it. */
+    static String decimal(final FieldMap fields, final int tag) throws FieldNotFound {
+        final String text = fields.getString(tag);
+        return (text.startsWith(".") ? "0" : "") + text + (text.endsWith(".") ? "0" : "");
     }
 
     /** The orders of a NewOrderList. */
@@ -131,6 +117,9 @@ final class RequestFields {
                 throw invalidList("All orders must have the same Symbol (55).");
             }
             listed.add(order(order).listed());
+            if (listed.getLast().order().cancelOnDisconnect() != listed.getFirst().order().cancelOnDisconnect()) {
+                throw invalidList("All orders or none must have the ExecInst (18) Q.");
+            }
         }
         return new NewOrderList(instrumentId, type, listId(list), listed);
     }
@@ -171,8 +160,8 @@ final class RequestFields {
             final long bidLots = lots(entry, BidPx.FIELD, BidSize.FIELD, instrument);
             final long askLots = lots(entry, OfferPx.FIELD, OfferSize.FIELD, instrument);
             quotes.add(new Quote(instrument.instrumentId(),
-                bidLots == 0 ? 0 : instrument.parsePrice(entry.getString(BidPx.FIELD)), bidLots,
-                askLots == 0 ? 0 : instrument.parsePrice(entry.getString(OfferPx.FIELD)), askLots));
+                bidLots == 0 ? 0 : instrument.parsePrice(decimal(entry, BidPx.FIELD)), bidLots,
+                askLots == 0 ? 0 : instrument.parsePrice(decimal(entry, OfferPx.FIELD)), askLots));
         }
         return quotes;
     }
@@ -181,7 +170,7 @@ final class RequestFields {
     private static long lots(final Group entry, final int priceTag, final int quantityTag, final Instrument instrument)
         throws FieldNotFound {
         return entry.isSetField(priceTag) || entry.isSetField(quantityTag)
-            ? instrument.parseQuantity(entry.getString(quantityTag)) : 0;
+            ? instrument.parseQuantity(decimal(entry, quantityTag)) : 0;
     }
 
     private static Group quoteSet(final Message massQuote) {
@@ -211,79 +200,5 @@ final class RequestFields {
             case quickfix.field.Side.SELL -> Side.SELL;
             default -> throw HttpError.badRequest("INVALID_SIDE", "Side (54) must be 1 or 2.");
         };
-    }
-
-    /** Converts the terms of an order to the fields of REST, which are validated there. */
-    private static Parameters terms(final FieldMap message) throws FieldNotFound {
-        final Map<Field, String> terms = new HashMap<>();
-        TERMS.forEach((tag, field) -> message.getOptionalString(tag).ifPresent(text -> terms.put(field, text)));
-        final char type = message.getChar(OrdType.FIELD);
-        final boolean isTrailing = has(message, ExecInst.TRAILING_STOP_PEG);
-        terms.put(Field.text("type"), type(message, isTrailing));
-        if (isTrailing) {
-            if (message.getInt(PegOffsetType.FIELD) != PegOffsetType.BASIS_POINTS) {
-                throw HttpError.badRequest("INVALID_TRAILING_DELTA", "PegOffsetType (836) of a trailing order must be 1.");
-            }
-            terms.put(Field.integer("trailing_delta"), message.getString(PegOffsetValue.FIELD));
-        } else {
-            message.getOptionalString(PegOffsetValue.FIELD).ifPresent(text -> terms.put(Field.integer("peg_offset"), text));
-        }
-        if (has(message, STAY_ON_BID_SIDE) || has(message, STAY_ON_OFFER_SIDE)) {
-            if (type != OrdType.LIMIT || has(message, side(message) == Side.BUY ? STAY_ON_OFFER_SIDE : STAY_ON_BID_SIDE)) {
-                throw HttpError.badRequest("INVALID_PRICING", "ExecInst (18) 9 is for a limit buy, and 0 for a limit sell.");
-            }
-            terms.put(Field.text("pricing"), "SLIDE");
-        } else if (type == OrdType.PEGGED && !isTrailing) {
-            terms.put(Field.text("pricing"), peg(message));
-        }
-        // In FIX an order without TimeInForce is a day order. A market order never rests.
-        final char timeInForce =
-            message.isSetField(TimeInForce.FIELD) ? message.getChar(TimeInForce.FIELD) : TimeInForce.DAY;
-        if (type != OrdType.MARKET || timeInForce != TimeInForce.DAY) {
-            terms.put(Field.text("time_in_force"), switch (timeInForce) {
-                case TimeInForce.DAY -> "DAY";
-                case TimeInForce.GOOD_TILL_CANCEL -> "GTC";
-                case TimeInForce.IMMEDIATE_OR_CANCEL -> "IOC";
-                case TimeInForce.FILL_OR_KILL -> "FOK";
-                case TimeInForce.GOOD_TILL_DATE -> "GTD";
-                default -> throw HttpError.badRequest(
-                    "INVALID_TIME_IN_FORCE", "TimeInForce (59) must be 0, 1, 3, 4 or 6.");
-            });
-        }
-        if (message.isSetField(ExpireTime.FIELD)) {
-            terms.put(Field.integer("expire_time"), Long.toString(
-                message.getUtcTimeStamp(ExpireTime.FIELD).toInstant(ZoneOffset.UTC).toEpochMilli()));
-        }
-        return Parameters.of(terms);
-    }
-
-    private static String peg(final FieldMap message) throws FieldNotFound {
-        final String instructions = message.getString(ExecInst.FIELD);
-        final boolean isPrimary = instructions.indexOf(ExecInst.PRIMARY_PEG) >= 0;
-        if (isPrimary == instructions.indexOf(ExecInst.MARKET_PEG) >= 0) {
-            throw HttpError.badRequest("INVALID_PRICING", "ExecInst (18) of a pegged order must have either R or P.");
-        }
-        if (message.isSetField(PegOffsetValue.FIELD) && message.getInt(PegOffsetType.FIELD) != PegOffsetType.PRICE_TIER_LEVEL) {
-            throw HttpError.badRequest("INVALID_PRICING", "PegOffsetType (836) must be 3.");
-        }
-        return isPrimary ? "PRIMARY_PEG" : "MARKET_PEG";
-    }
-
-    private static String type(final FieldMap order, final boolean isTrailing) throws FieldNotFound {
-        final String limit = has(order, ExecInst.PARTICIPATE_DONT_INITIATE) ? "LIMIT_MAKER" : "LIMIT";
-        final String suffix = order.isSetField(Price.FIELD) ? "_LIMIT" : "";
-        return switch (order.getChar(OrdType.FIELD)) {
-            case OrdType.MARKET -> "MARKET";
-            case OrdType.LIMIT -> limit;
-            case OrdType.PEGGED -> isTrailing ? "STOP_LOSS" + suffix : limit;
-            case OrdType.STOP_STOP_LOSS -> "STOP_LOSS";
-            case OrdType.STOP_LIMIT -> "STOP_LOSS_LIMIT";
-            case OrdType.MARKET_IF_TOUCHED -> "TAKE_PROFIT" + suffix;
-            default -> throw HttpError.badRequest("INVALID_ORDER_TYPE", "OrdType (40) must be 1, 2, 3, 4, J or P.");
-        };
-    }
-
-    private static boolean has(final FieldMap order, final char instruction) {
-        return order.getOptionalString(ExecInst.FIELD).orElse("").indexOf(instruction) >= 0;
     }
 }

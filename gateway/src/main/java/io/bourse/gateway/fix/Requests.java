@@ -18,6 +18,7 @@ import quickfix.field.MsgType;
 import quickfix.field.OrderID;
 import quickfix.field.OrderQty;
 import quickfix.field.OrigClOrdID;
+import quickfix.field.PossResend;
 import quickfix.field.Price;
 
 import java.util.ArrayDeque;
@@ -31,6 +32,9 @@ import java.util.concurrent.CompletableFuture;
  * refused here consumes its number, too, so that it is answered in order and not executed later.
  */
 final class Requests {
+    /** In place of a refusal: the request is answered with the status of the order that it has entered before. */
+    static final HttpError REPEATED = HttpError.conflict("DUPLICATE_CLIENT_ORDER_ID", "The order was entered before.");
+
     /** Maximum number of unanswered requests; at the limit no more are read. */
     private static final int UNANSWERED_MAX = 1_000;
 
@@ -48,7 +52,7 @@ final class Requests {
         }
     }
 
-    private final Deque<Message> waiting = new ArrayDeque<>();
+    private final Deque<Runnable> waiting = new ArrayDeque<>();
     private final Deque<Request> unanswered = new ArrayDeque<>();
     private final FixSession session;
     private final OrderPublisher publisher;
@@ -87,9 +91,13 @@ final class Requests {
         return waiting.isEmpty() && !isSearching && unanswered.size() < UNANSWERED_MAX;
     }
 
-    /** Adds a message. While an order is being looked up, later messages wait. */
-    void onMessage(final Message message) {
-        waiting.add(message);
+    /**
+     * Adds a message. While an order is being looked up, later messages wait.
+     *
+     * @param refusal what the session has found wrong with it; null for nothing
+     */
+    void onMessage(final Message message, final HttpError refusal) {
+        waiting.add(() -> attempt(message, () -> send(message, refusal)));
         sendWaiting();
     }
 
@@ -130,8 +138,7 @@ final class Requests {
     void sendWaiting() {
         while (!isSearching && !waiting.isEmpty() && !session.isEnding() &&
             RequestNumber.numbering(answeredNumber) == session.numbering()) {
-            final Message message = waiting.remove();
-            attempt(message, () -> send(message));
+            waiting.remove().run();
         }
     }
 
@@ -155,7 +162,7 @@ final class Requests {
 
     private void refuse(final Message message, final HttpError refusal) {
         if (isQuery(message)) {
-            session.send(Answers.refusal(message, FixSession.NO_REPORT, refusal));
+            session.refuse(message, FixSession.NO_REPORT, refusal, 0);
         } else {
             onSent(publisher.skip(remember(message, 0, refusal)));
         }
@@ -175,13 +182,23 @@ final class Requests {
         }
     }
 
-    private void send(final Message message) throws FieldNotFound {
-        if (MsgType.ORDER_STATUS_REQUEST.equals(Answers.type(message))) {
+    private void send(final Message message, final HttpError refusal) throws FieldNotFound {
+        if (!isQuery(message) && session.number(message) <= answeredNumber) {
+            // It has already been executed through another gateway.
+            return;
+        }
+        final boolean mayRepeat = "Y".equals(message.getHeader().getOptionalString(PossResend.FIELD).orElse(""));
+        if (refusal != null) {
+            throw refusal;
+        } else if (MsgType.ORDER_STATUS_REQUEST.equals(Answers.type(message))) {
             show(message);
         } else if (isQuery(message)) {
             search(message, orders.findList(RequestFields.listId(message)), list -> session.send(Answers.status(list, false)));
-        } else if (session.number(message) > answeredNumber) {
-            // Otherwise it has already been executed through another gateway.
+        } else if (mayRepeat && MsgType.ORDER_SINGLE.equals(Answers.type(message))) {
+            enterOnce(message);
+        } else if (mayRepeat && MsgType.ORDER_LIST.equals(Answers.type(message))) {
+            throw Answers.MAYBE_ENTERED;
+        } else {
             switch (Answers.type(message)) {
                 case MsgType.ORDER_SINGLE -> enter(message);
                 case MsgType.ORDER_CANCEL_REQUEST -> cancel(message);
@@ -199,6 +216,20 @@ final class Requests {
         final OrderForm form = fields.order(message);
         orders.onEnter(form.order().clientOrderId());
         onSent(publisher.newOrder(remember(message, 0, null), form.instrument().instrumentId(), form.side(), form.order()));
+    }
+
+    /** Enters an order with PossResend, unless an order with its ClOrdID exists or has existed. */
+    private void enterOnce(final Message message) throws FieldNotFound {
+        final String clientOrderId = fields.order(message).order().clientOrderId();
+        search(message, orders.findReported(0, clientOrderId).handle((order, failure) -> (Step) () -> {
+            if (failure != null) {
+                throw Answers.MAYBE_ENTERED;
+            } else if (order == null) {
+                enter(message);
+            } else {
+                onSent(publisher.skip(remember(message, order.orderId, REPEATED)));
+            }
+        }), Step::run);
     }
 
     private void enterList(final Message message) throws FieldNotFound {
@@ -251,13 +282,9 @@ final class Requests {
         final long orderId = orderId(message, clientOrderId);
         OrderForm.checkClientOrderId(message.getString(ClOrdID.FIELD));
         search(message, orderId, clientOrderId, order -> {
-            if (fields.instrument(message).instrumentId() != order.instrument.instrumentId() ||
-                RequestFields.side(message) != order.side) {
-                throw HttpError.badRequest("INVALID_REPLACE", "A replacement must have the Symbol and Side of the original " +
-                    "order.");
-            }
-            final long priceTicks = order.instrument.parsePrice(message.getString(Price.FIELD));
-            final long quantityLots = order.instrument.parseQuantity(message.getString(OrderQty.FIELD));
+            OrderTerms.checkReplace(message, fields.instrument(message), order);
+            final long priceTicks = order.instrument.parsePrice(RequestFields.decimal(message, Price.FIELD));
+            final long quantityLots = order.instrument.parseQuantity(RequestFields.decimal(message, OrderQty.FIELD));
             final long number = remember(message, order.orderId, null);
             orders.onReplace(clientOrderId, order.orderId);
             orders.onReplace(message.getString(ClOrdID.FIELD), order.orderId);
@@ -311,7 +338,7 @@ final class Requests {
     }
 
     /** Order id by OrderID, or by the ClOrdID of a replacement; 0 if only the engine can find the order. */
-    private long orderId(final Message message, final String clientOrderId) {
+    long orderId(final Message message, final String clientOrderId) {
         final String orderId = message.getOptionalString(OrderID.FIELD).orElse("");
         return orderId.matches("[1-9][0-9]{0,17}") ? Long.parseLong(orderId) : orders.replaced(clientOrderId);
     }

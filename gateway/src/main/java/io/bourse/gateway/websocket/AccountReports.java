@@ -8,6 +8,7 @@ import io.bourse.client.cluster.NewOrder;
 import io.bourse.gateway.http.Catalogue;
 import io.bourse.gateway.http.HttpError;
 import io.bourse.gateway.http.Json;
+import io.bourse.gateway.http.v3.Spelling;
 import io.bourse.persistence.query.History.OrderListRow;
 import io.bourse.schema.BalanceCause;
 import io.bourse.schema.BalanceChangedDecoder;
@@ -226,10 +227,10 @@ final class AccountReports {
         final Map<String, Object> report = report(order, event.header(), "TRADE", isFilled ? "FILLED" : "PARTIALLY_FILLED");
         final Asset feeAsset = instrument.feeAsset(
             isMaker ? event.makerFeeAssetId() : event.takerFeeAssetId(), order.side == Side.BUY);
-        report.put("l", instrument.quantityText(event.quantityLots()));
-        report.put("L", instrument.priceText(event.priceTicks()));
-        report.put("Y", instrument.quoteText(event.quoteAmount()));
-        report.put("n", feeAsset.amountText(fee));
+        report.put("l", Spelling.quantity(instrument, event.quantityLots()));
+        report.put("L", Spelling.price(instrument, event.priceTicks()));
+        report.put("Y", Spelling.quote(instrument, event.quoteAmount()));
+        report.put("n", Spelling.amount(feeAsset, fee));
         report.put("N", feeAsset.symbol());
         report.put("t", event.tradeId());
         report.put("m", isMaker);
@@ -250,12 +251,12 @@ final class AccountReports {
         if (asset == null) {
             return;
         }
-        balances.put(event.assetId(), Json.object("a", asset.symbol(), "f", asset.amountText(event.available()),
-            "l", asset.amountText(event.locked())));
+        balances.put(event.assetId(), Json.object("a", asset.symbol(), "f", Spelling.amount(asset, event.available()),
+            "l", Spelling.amount(asset, event.locked())));
         if (MOVED.contains(event.cause())) {
             final long timeMs = timeMs(event.header());
             publish(Json.object("e", "balanceUpdate", "E", timeMs, "a", asset.symbol(),
-                "d", asset.amountText(event.availableDelta()), "T", timeMs));
+                "d", Spelling.amount(asset, event.availableDelta()), "T", timeMs));
         }
     }
 
@@ -330,18 +331,21 @@ final class AccountReports {
         final NewOrder terms = order.terms;
         final long timeMs = timeMs(event);
         final long quantityLots = order.quantityLots == 0 ? order.executedLots : order.quantityLots;
+        final String clientOrderId = Spelling.clientOrderId(terms.clientOrderId(), order.orderId);
         return Json.object(
-            "e", "executionReport", "E", timeMs, "s", instrument.symbol().replace("_", ""), "c", terms.clientOrderId(),
+            "e", "executionReport", "E", timeMs, "s", instrument.symbol().replace("_", ""), "c", clientOrderId,
             "S", order.side.name(), "o", OrderTypes.withLimit(terms.type(), order.priceTicks).name(),
-            "f", terms.timeInForce().name(),
-            "q", instrument.quantityText(quantityLots), "p", instrument.priceText(order.priceTicks),
-            "P", instrument.priceText(terms.stopPriceTicks()), "F", instrument.quantityText(terms.displayLots()),
-            "g", order.listId == 0 ? -1 : order.listId, "C", "CANCELED".equals(execution) ? terms.clientOrderId() : "",
+            "f", Spelling.timeInForce(terms.timeInForce().name()),
+            "q", Spelling.quantity(instrument, quantityLots), "p", Spelling.price(instrument, order.priceTicks),
+            "P", Spelling.price(instrument, terms.stopPriceTicks()), "F", Spelling.quantity(instrument, terms.displayLots()),
+            "g", order.listId == 0 ? -1 : order.listId, "C", "CANCELED".equals(execution) ? clientOrderId : "",
             "x", execution, "X", status, "r", "NONE",
-            "i", order.orderId, "l", "0", "z", instrument.quantityText(order.executedLots), "L", "0", "n", "0", "N", null,
+            "i", order.orderId, "l", Spelling.ZERO, "z", Spelling.quantity(instrument, order.executedLots), "L", Spelling.ZERO,
+                "n", "0", "N", null,
             "T", timeMs, "t", -1, "I", event.eventSequence(), "w", !order.isWaiting && "NEW".equals(status), "m", false,
             "M", false, "O", TimeUnit.NANOSECONDS.toMillis(order.timestampNs),
-            "Z", instrument.quoteText(order.executedQuote), "Y", "0", "Q", instrument.quoteText(terms.quoteAmount()),
+            "Z", Spelling.quote(instrument, order.executedQuote), "Y", Spelling.ZERO, "Q",
+                Spelling.quote(instrument, terms.quoteAmount()),
             "V", terms.selfTradePrevention().name());
     }
 

@@ -9,10 +9,13 @@ import io.bourse.gateway.http.v3.SocketRequest;
 import io.bourse.gateway.users.Users.Scope;
 
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
@@ -25,6 +28,10 @@ final class ApiCommands extends SessionCommands {
     private final long connectedMs = System.currentTimeMillis();
     /** Login by session.logon; null for none. */
     private CompatibleApi.Login login;
+    /** Accounts of the subscriptions, by their names. */
+    private final Map<String, Long> accountIds = new ConcurrentHashMap<>();
+    /** Subscriptions that end with the login. */
+    private final Set<String> ofLogin = new HashSet<>();
     private int subscriptionCount;
 
     ApiCommands(final WebSocketSession session, final SocketServices services, final SocketClient client) {
@@ -42,7 +49,7 @@ final class ApiCommands extends SessionCommands {
             if (!(message.get("method") instanceof final String method)) {
                 throw HttpError.badRequest("MISSING_FIELD", "Mandatory parameter 'method' was not sent.");
             }
-            final Object params = message.getOrDefault("params", Map.of());
+            final Object params = Objects.requireNonNullElse(message.get("params"), Map.of());
             if (!(params instanceof final Map<?, ?> fields)) {
                 throw HttpError.badRequest("BAD_TYPE", "The field params must be an object.");
             }
@@ -61,15 +68,18 @@ final class ApiCommands extends SessionCommands {
             case "session.status" -> reply(id, HttpAnswer.ok(status()), true);
             case "session.logout" -> {
                 login = null;
+                final List<String> ended = unsubscribe(ofLogin);
                 reply(id, HttpAnswer.ok(status()), true);
+                tellEnd(ended);
             }
             case "session.subscriptions" -> reply(id, HttpAnswer.ok(session().subscriptions().stream()
                 .map(name -> Json.object("subscriptionId", Integer.parseInt(name))).toList()), true);
             case "userDataStream.subscribe", "userDataStream.subscribe.signature" -> subscribe(id, request);
             case "userDataStream.unsubscribe" -> {
                 final String one = request.text("subscriptionId");
-                session().unsubscribe(one == null ? new ArrayList<>(session().subscriptions()) : List.of(one));
+                final List<String> ended = unsubscribe(one == null ? session().subscriptions() : Set.of(one));
                 reply(id, HttpAnswer.ok(Map.of()), true);
+                tellEnd(ended);
             }
             default -> answerAfter(id, request, services.api().answer(request), Function.identity());
         }
@@ -85,13 +95,35 @@ final class ApiCommands extends SessionCommands {
             throw HttpError.badRequest("TOO_MANY_SUBSCRIPTIONS", "This connection has too many subscriptions.");
         }
         final String name = Integer.toString(subscriptionCount);
-        final CompletableFuture<HttpAnswer> subscribed = services.api().logIn(request, Scope.READ).thenCompose(found ->
-            services.accountEvents().subscribe(found.principal().accountId(), new AccountReader(session(), name,
+        // Forgets those that have failed or ended. The next message is executed only after this one is answered.
+        accountIds.keySet().retainAll(session().subscriptions());
+        ofLogin.retainAll(session().subscriptions());
+        if (request.text("signature") == null) {
+            ofLogin.add(name);
+        }
+        final CompletableFuture<HttpAnswer> subscribed = services.api().logIn(request, Scope.READ).thenCompose(found -> {
+            if (accountIds.containsValue(found.principal().accountId())) {
+                throw HttpError.badRequest("ALREADY_SUBSCRIBED", "User Data Stream subscription already active.");
+            }
+            accountIds.put(name, found.principal().accountId());
+            return services.accountEvents().subscribe(found.principal().accountId(), new AccountReader(session(), name,
                 event -> Update.ofSubscription(name, event), () -> services.authenticator().submit(
-                    client.address(), () -> services.authenticator().key(found.apiKey(), client.address())))))
-            .thenApply(nothing -> HttpAnswer.ok(Json.object("subscriptionId", Integer.parseInt(name))));
+                    client.address(), () -> services.authenticator().key(found.apiKey(), client.address()))));
+        }).thenApply(nothing -> HttpAnswer.ok(Json.object("subscriptionId", Integer.parseInt(name))));
         subscriptionCount++;
         answerAfter(id, request, subscribed, Function.identity());
+    }
+
+    /** Returns the subscriptions that existed. */
+    private List<String> unsubscribe(final Set<String> names) {
+        final List<String> ended = session().subscriptions().stream().filter(names::contains).toList();
+        session().unsubscribe(ended);
+        return ended;
+    }
+
+    private void tellEnd(final List<String> names) {
+        names.forEach(name -> session().reply(Json.object("subscriptionId", Integer.parseInt(name),
+            "event", Json.object("e", "eventStreamTerminated", "E", System.currentTimeMillis()))));
     }
 
     private <T> void answerAfter(

@@ -32,6 +32,7 @@ final class StreamCommands extends SessionCommands {
     private static final String KNOWN =
         "Valid streams are depth, depth_100ms, depth_1s, trade, ticker, bookTicker, market and kline_<interval> of a market, " +
             "and user after AUTH.";
+    private static final String COMBINED = "combined";
     /** Method and path in the signed content of AUTH; the body is empty. */
     private static final String AUTH_METHOD = "GET";
     private static final String AUTH_TARGET = "/ws";
@@ -59,10 +60,14 @@ final class StreamCommands extends SessionCommands {
         if (firstNames.isEmpty()) {
             return;
         }
-        // Some clients put a connection number into the URL: texts that are not stream names are ignored.
-        await(catalogueOf(firstNames), (nothing, failure) ->
+        // Some clients put a connection number into the URL: texts that do not look like stream names are ignored.
+        await(catalogueOf(firstNames), (nothing, failure) -> {
+            if (firstNames.stream().anyMatch(name -> name.contains("@") && canonical(name) == null)) {
+                fail(services.catalogue().unknown("UNKNOWN_STREAM", "The URL names an unknown stream or market."), null);
+            }
             subscribeAll(firstNames.stream().map(this::canonical).filter(Objects::nonNull).toList(),
-                () -> { }, error -> session().close(WebSocketCloseStatus.POLICY_VIOLATION, error.code())));
+                () -> { }, error -> session().close(WebSocketCloseStatus.POLICY_VIOLATION, error.code()));
+        });
     }
 
     @Override
@@ -88,6 +93,20 @@ final class StreamCommands extends SessionCommands {
                 succeed(null, id);
             }
             case "LIST", "LIST_SUBSCRIPTIONS" -> succeed(List.copyOf(session().subscriptions()), id);
+            case "SET_PROPERTY" -> {
+                if (!(message.get("params") instanceof final List<?> params) || params.size() != 2 ||
+                    !COMBINED.equals(params.getFirst()) || !(params.getLast() instanceof final Boolean isCombined)) {
+                    throw HttpError.badRequest("BAD_TYPE", "The field params must be [\"combined\", true or false].");
+                }
+                session().isWrapped = isCombined;
+                succeed(null, id);
+            }
+            case "GET_PROPERTY" -> {
+                if (!List.of(COMBINED).equals(message.get("params"))) {
+                    throw HttpError.badRequest("BAD_TYPE", "The field params must be [\"combined\"].");
+                }
+                succeed(session().isWrapped, id);
+            }
             case "AUTH" -> authenticate(message.get("params"), id);
             default -> throw HttpError.badRequest("UNKNOWN_METHOD",
                 "Known methods are SUBSCRIBE, UNSUBSCRIBE, LIST and AUTH.");

@@ -30,9 +30,11 @@ import java.util.function.Supplier;
 final class WebSocketSession {
     private static final Logger LOG = LoggerFactory.getLogger(WebSocketSession.class);
 
+    /** Whether updates of streams of published client libraries contain the name of the stream. */
+    boolean isWrapped;
+
     private final Channel channel;
     private final StreamFanout fanout;
-    private final boolean isWrapped;
     private final Set<String> subscriptions = new LinkedHashSet<>();
     /** Actions that end subscriptions to events of users. The {@code renewals} check whether these are still permitted. */
     private final Map<String, Runnable> endings = new HashMap<>();
@@ -44,9 +46,6 @@ final class WebSocketSession {
     private long activityNs = System.nanoTime();
     private long stalledSinceNs;
 
-    /**
-     * @param isWrapped whether updates of streams of published client libraries contain the name of the stream
-     */
     WebSocketSession(final Channel channel, final StreamFanout fanout, final boolean isWrapped) {
         this.channel = channel;
         this.fanout = fanout;

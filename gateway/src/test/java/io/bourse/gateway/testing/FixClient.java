@@ -14,6 +14,7 @@ import quickfix.SocketInitiator;
 import quickfix.field.ExecID;
 import quickfix.field.ExecType;
 import quickfix.field.MsgType;
+import quickfix.field.PossResend;
 import quickfix.field.TransactTime;
 
 import java.io.ByteArrayInputStream;
@@ -44,6 +45,7 @@ public final class FixClient extends ApplicationAdapter implements AutoCloseable
     private final SocketInitiator initiator;
     private final SessionID session;
     private volatile String logout = "";
+    private volatile boolean isLoggedOn;
 
     /**
      * Connects and logs on, and again when the connection is lost.
@@ -54,6 +56,12 @@ public final class FixClient extends ApplicationAdapter implements AutoCloseable
     public FixClient(
         final int port, final RestClient user, final int sessionId, final Path store, final Map<Long, String> reports)
         throws Exception {
+        this(port, user, Integer.toString(sessionId), store, reports, "Y");
+    }
+
+    private FixClient(
+        final int port, final RestClient user, final String compId, final Path store, final Map<Long, String> reports,
+        final String sendsNextExpected) throws Exception {
         this.reports = reports;
         final UUID name = NAMES.computeIfAbsent(store, unnamed -> UUID.randomUUID());
         final SessionSettings settings = new SessionSettings(new ByteArrayInputStream("""
@@ -65,15 +73,15 @@ public final class FixClient extends ApplicationAdapter implements AutoCloseable
             HeartBtInt=10
             ReconnectInterval=1
             NonStopSession=Y
-            EnableNextExpectedMsgSeqNum=Y
+            EnableNextExpectedMsgSeqNum=%s
             [session]
-            SenderCompID=%d
+            SenderCompID=%s
             SessionQualifier=%s
             SocketConnectPort=%d
             FileStorePath=%s
             LogonTag=553=%s
             LogonTag1=554=%s
-            """.formatted(sessionId, name, port, store, user.apiKey(), user.apiSecret())
+            """.formatted(sendsNextExpected, compId, name, port, store, user.apiKey(), user.apiSecret())
             .getBytes(StandardCharsets.US_ASCII)));
         initiator = new SocketInitiator(
             this, new FileStoreFactory(settings), settings, id -> null, new DefaultMessageFactory());
@@ -85,6 +93,13 @@ public final class FixClient extends ApplicationAdapter implements AutoCloseable
             close();
             throw new AssertionError("no logon, logout=" + logout, failure);
         }
+    }
+
+    /** A client that recovers by ResendRequests, as QuickFIX/J does by default. */
+    public static FixClient withDefaults(
+        final int port, final RestClient user, final String compId, final Path store, final Map<Long, String> reports)
+        throws Exception {
+        return new FixClient(port, user, compId, store, reports, "N");
     }
 
     /** Returns an empty report map for a new client. */
@@ -141,7 +156,18 @@ public final class FixClient extends ApplicationAdapter implements AutoCloseable
     }
 
     public void awaitLogon() throws Exception {
-        TestExchange.await(() -> Session.lookupSession(session).isLoggedOn());
+        TestExchange.await(() -> isLoggedOn);
+    }
+
+    /** QuickFIX/J calls itself logged on before it has sent its gap fill, which can then cover a new message. */
+    @Override
+    public void onLogon(final SessionID id) {
+        isLoggedOn = true;
+    }
+
+    @Override
+    public void onLogout(final SessionID id) {
+        isLoggedOn = false;
     }
 
     /** Sends a message: type, then fields as in {@code 11=a 55=BTC_USD}; orders and cancels get their TransactTime. */
@@ -159,7 +185,7 @@ public final class FixClient extends ApplicationAdapter implements AutoCloseable
                 (tag == 299 ? message.getGroups(296).getLast() : message).addGroupRef(entry);
                 target = entry;
             }
-            target.setString(tag, field.substring(equal + 1));
+            (tag == PossResend.FIELD ? message.getHeader() : target).setString(tag, field.substring(equal + 1));
         }
         if ("DFGqK".contains(type)) {
             message.setUtcTimeStamp(TransactTime.FIELD, LocalDateTime.now(ZoneOffset.UTC), true);

@@ -182,11 +182,12 @@ public final class OrderEntry {
             entry.executedLots() == 0 ? OrderStatus.NEW : OrderStatus.PARTIALLY_FILLED;
         return new Outcome(ResultCode.OK, order.orderId(), status, entry.executedLots(), entry.executedQuote(),
             Math.max(0, entry.quantityLots() - entry.executedLots() - entry.preventedLots()), 0, 0, 0, order.timestampNs(), 0,
-            List.of(), entry.priceTicks(), List.of());
+            List.of(), entry.priceTicks(), List.of(), List.of());
     }
 
     private static Outcome duplicate() {
         return new Outcome(
-            ResultCode.DUPLICATE_CLIENT_ORDER_ID, 0, OrderStatus.REJECTED, 0, 0, 0, 0, 0, 0, 0, 0, List.of(), 0, List.of());
+            ResultCode.DUPLICATE_CLIENT_ORDER_ID, 0, OrderStatus.REJECTED, 0, 0, 0, 0, 0, 0, 0, 0, List.of(), 0, List.of(),
+                List.of());
     }
 }

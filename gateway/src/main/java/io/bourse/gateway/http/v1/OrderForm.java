@@ -86,9 +86,18 @@ public record OrderForm(Instrument instrument, Side side, NewOrder order) {
 
     /** The same order with another client order id. */
     OrderForm named(final String clientOrderId) {
+        return with(clientOrderId, order.cancelOnDisconnect());
+    }
+
+    /** The same order, to be cancelled when its session is disconnected. */
+    public OrderForm cancelledOnDisconnect() {
+        return with(order.clientOrderId(), true);
+    }
+
+    private OrderForm with(final String clientOrderId, final boolean cancelOnDisconnect) {
         return new OrderForm(instrument, side, new NewOrder(order.type(), order.timeInForce(), order.priceTicks(),
             order.quantityLots(), order.quoteAmount(), order.stopPriceTicks(), order.trailingDeltaBasisPoints(),
-            order.displayLots(), order.expireTimeNs(), order.selfTradePrevention(), order.sessionId(), order.cancelOnDisconnect(),
+            order.displayLots(), order.expireTimeNs(), order.selfTradePrevention(), order.sessionId(), cancelOnDisconnect,
             clientOrderId, order.entry()));
     }
 

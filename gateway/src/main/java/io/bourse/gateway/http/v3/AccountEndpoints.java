@@ -124,7 +124,7 @@ final class AccountEndpoints {
     private HttpAnswer assetDetail(final Call call) {
         final Map<String, Object> details = new LinkedHashMap<>();
         services.catalogue().assets().forEach(asset -> details.put(asset.symbol(), Json.object(
-            "minWithdrawAmount", asset.amountText(1), "depositStatus", true, "withdrawFee", "0", "withdrawStatus", true)));
+            "minWithdrawAmount", Spelling.amount(asset, 1), "depositStatus", true, "withdrawFee", "0", "withdrawStatus", true)));
         return HttpAnswer.ok(details);
     }
 
@@ -135,8 +135,8 @@ final class AccountEndpoints {
         for (final Asset asset : services.catalogue().assets()) {
             final Balance balance = balances.of(asset.assetId());
             if (!isWithoutZeros || balance.available() != 0 || balance.locked() != 0) {
-                texts.add(Json.object("asset", asset.symbol(), "free", asset.amountText(balance.available()),
-                    "locked", asset.amountText(balance.locked())));
+                texts.add(Json.object("asset", asset.symbol(), "free", Spelling.amount(asset, balance.available()),
+                    "locked", Spelling.amount(asset, balance.locked())));
             }
         }
         // Rates differ by market, but this answer has a single rate for all: the highest.
@@ -161,8 +161,9 @@ final class AccountEndpoints {
         return HttpAnswer.ok(services.catalogue().assets().stream().map(asset -> {
             final Balance balance = balances.of(asset.assetId());
             return Json.object("coin", asset.symbol(), "name", asset.symbol(), "depositAllEnable", true,
-                "withdrawAllEnable", true, "free", asset.amountText(balance.available()),
-                "locked", asset.amountText(balance.locked()), "freeze", "0", "withdrawing", "0", "ipoing", "0", "ipoable", "0",
+                "withdrawAllEnable", true, "free", Spelling.amount(asset, balance.available()),
+                "locked", Spelling.amount(asset, balance.locked()), "freeze", "0", "withdrawing", "0", "ipoing", "0", "ipoable",
+                    "0",
                 "storage", "0", "isLegalMoney", false, "trading", true, "networkList", List.of());
         }).toList());
     }

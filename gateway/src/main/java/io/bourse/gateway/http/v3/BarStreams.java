@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
+import java.util.function.LongFunction;
 import java.util.function.Predicate;
 
 /**
@@ -121,17 +122,21 @@ final class BarStreams {
             }
             final boolean isCompatible = stream.equals(compatibleName);
             final String symbol = isCompatible ? MarketEndpoints.symbol(instrument) : instrument.symbol();
+            final LongFunction<String> price = isCompatible ? ticks -> Spelling.price(instrument, ticks) : instrument::priceText;
+            final LongFunction<String> quantity =
+                isCompatible ? lots -> Spelling.quantity(instrument, lots) : instrument::quantityText;
+            final LongFunction<String> quote = isCompatible ? units -> Spelling.quote(instrument, units) : instrument::quoteText;
             final Map<String, Object> fields = Json.object(
                 "t", bar.startMs(), "T", bar.endMs() - 1, "s", symbol, "i", interval,
-                "o", instrument.priceText(bar.openTicks()), "c", instrument.priceText(bar.closeTicks()),
-                "h", instrument.priceText(bar.highTicks()), "l", instrument.priceText(bar.lowTicks()),
-                "v", instrument.quantityText(bar.volumeLots()), "q", instrument.quoteText(bar.quoteVolume()),
+                "o", price.apply(bar.openTicks()), "c", price.apply(bar.closeTicks()),
+                "h", price.apply(bar.highTicks()), "l", price.apply(bar.lowTicks()),
+                "v", quantity.apply(bar.volumeLots()), "q", quote.apply(bar.quoteVolume()),
                 "n", bar.tradeCount(), "x", isClosed);
             final boolean hasTrades = bar.lastTradeId() != 0;
             final long noTradeId = isCompatible ? -1 : 0;
             fields.putAll(Json.object(
                 "f", hasTrades ? bar.firstTradeId() : noTradeId, "L", hasTrades ? bar.lastTradeId() : noTradeId,
-                "V", instrument.quantityText(bar.takerBuyLots()), "Q", instrument.quoteText(bar.takerBuyQuote())));
+                "V", quantity.apply(bar.takerBuyLots()), "Q", quote.apply(bar.takerBuyQuote())));
             if (isCompatible) {
                 fields.put("B", "0");
             }

@@ -19,6 +19,7 @@ import org.slf4j.LoggerFactory;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -26,7 +27,8 @@ import java.util.regex.Pattern;
 
 /**
  * {@code /api/v3}: the spot API of published client libraries, with the same commands, queries and rules as {@code /api/v1}.
- * Parameters are form-encoded in query and body, or sent as WebSocket messages; unknown ones are ignored.
+ * Parameters are form-encoded in query and body, or sent as WebSocket messages. A request that changes orders
+ * refuses those that it does not know.
  */
 public final class CompatibleApi {
     private static final Logger LOG = LoggerFactory.getLogger(CompatibleApi.class);
@@ -86,6 +88,15 @@ public final class CompatibleApi {
     record Endpoint(int weight, Scope scope, boolean isSigned, Handler handler) {
         Endpoint(final int weight, final Scope scope, final Handler handler) {
             this(weight, scope, scope != null, handler);
+        }
+
+        /** A request that changes orders, with all its parameters. */
+        static Endpoint trading(final int weight, final Set<String> parameters, final Handler handler) {
+            return new Endpoint(weight, Scope.TRADE, call -> {
+                call.form().allowOnly(parameters);
+                call.form().choice("newOrderRespType", "ACK", "RESULT", "FULL");
+                return handler.handle(call);
+            });
         }
     }
 
@@ -205,7 +216,7 @@ public final class CompatibleApi {
         try {
             final long usedWeight = weights.use(work(name, endpoint), network, endpoint == null ? 1 : endpoint.weight);
             if (endpoint == null) {
-                throw HttpError.notFound("NOT_FOUND", "There is no such request.");
+                throw HttpError.notFound("NOT_FOUND", name.isEmpty() ? "There is no such method." : "There is no " + name + ".");
             }
             return services.workers().submit(work(name, endpoint), network, () -> endpoint.scope == Scope.TRADE ?
                     services.authenticator().inOneTrip(() -> handling.apply(endpoint)) : handling.apply(endpoint))

@@ -31,7 +31,8 @@ public final class CompatibleStreams implements AutoCloseable {
     private static final Pattern TRANSLATED = Pattern.compile("trade|aggTrade|depth(@100ms|@1000ms)?");
     private static final Pattern BOOKS = Pattern.compile("bookTicker|depth(5|10|20)(@100ms|@1000ms)?");
     private static final Pattern STATISTICS = Pattern.compile("ticker|miniTicker|avgPrice|ticker_(1h|4h|1d)");
-    private static final Pattern ALL_MARKETS = Pattern.compile("!(ticker|miniTicker|ticker_1h|ticker_4h|ticker_1d)@arr");
+    private static final Pattern ALL_MARKETS =
+        Pattern.compile("!(ticker|miniTicker|ticker_1h|ticker_4h|ticker_1d)@arr(@1000ms)?");
     private static final String BEST = "bookTicker.";
     private static final long BOOKS_MS = 100;
     private static final long BARS_MS = 250;
@@ -147,15 +148,19 @@ public final class CompatibleStreams implements AutoCloseable {
         return services.catalogue().find(name.substring(0, name.indexOf('@'))).orElseThrow();
     }
 
-    private static String translated(final String name, final String data) {
+    private String translated(final String name, final String data) {
+        final Instrument instrument = instrument(name);
         final ObjectNode event = (ObjectNode) Json.tree(data);
         event.put("s", event.path("s").asText().replace("_", ""));
         if (name.contains("@depth")) {
             // Strict client libraries refuse members that they do not know.
             event.remove("c");
+            Spelling.levels(instrument, event.path("b"));
+            Spelling.levels(instrument, event.path("a"));
             return event.put("e", "depthUpdate").toString();
         }
-        event.put("M", true);
+        event.put("M", true).put("p", Spelling.price(instrument, event.path("p").asText()))
+            .put("q", Spelling.quantity(instrument, event.path("q").asText()));
         if (name.endsWith("@aggTrade")) {
             // Trades are not aggregated: each one is published separately.
             event.put("e", "aggTrade").set("a", event.path("t"));

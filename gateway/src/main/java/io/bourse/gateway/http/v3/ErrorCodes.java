@@ -16,6 +16,10 @@ final class ErrorCodes {
             case "UNKNOWN_SYMBOL" -> of(400, -1121, "Invalid symbol.");
             case "UNKNOWN_INTERVAL" -> of(400, -1120, "Invalid interval.");
             case "MISSING_FIELD" -> of(400, -1102, reason);
+            case "UNKNOWN_FIELD" -> of(400, -1104, reason);
+            case "OTHER_STATUS" -> of(400, -1220, reason);
+            case "ALREADY_SUBSCRIBED" -> of(400, -2035, reason);
+            case "OTHER_CLIENT_ORDER_ID" -> of(400, -2039, reason);
             case "UNEXPECTED_FIELD" -> of(400, -1106, reason);
             case "TOO_MANY_PARAMETERS", "DUPLICATE_FIELD" -> of(400, -1101, reason);
             case "BAD_ENCODING", "BAD_JSON", "BAD_NUMBER", "BAD_QUERY", "BAD_TYPE", "EMPTY_FIELD", "INVALID_CLIENT_ORDER_ID" ->
@@ -59,7 +63,7 @@ final class ErrorCodes {
             case "DUPLICATE_CLIENT_ORDER_ID", "ALREADY_RECEIVED" -> of(400, -2010, "Duplicate order sent.");
             case "INSTRUMENT_NOT_TRADING" -> of(400, -2010, "Market is closed.");
             case "ACCOUNT_BLOCKED" -> of(400, -2010, "This action is disabled on this account.");
-            case "CANCEL_RESTRICTED" -> of(400, -2011, error.getMessage());
+            case "ORDER_ALREADY_TRADED" -> of(400, -2011, OrderEndpoints.restricted().getMessage());
             case "NOT_LOWER" -> of(400, -2038, error.getMessage());
             case "NOT_FOUND" -> of(404, -1000, error.getMessage());
             default -> of(400, -2010, error.getMessage());

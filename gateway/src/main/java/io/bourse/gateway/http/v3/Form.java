@@ -12,11 +12,17 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Form-encoded parameters of query and body. If both have one, that of the query is used. */
 final class Form {
+    /** Times from here on are in microseconds: in milliseconds they would be after the year 5000. */
+    private static final long FIRST_MICROSECONDS = 100_000_000_000_000L;
+    /** Parameters of every signed request. */
+    private static final Set<String> COMMON = Set.of("apiKey", "timestamp", "recvWindow", "signature", "returnRateLimits");
+
     private final Map<String, String> values = new LinkedHashMap<>();
 
     private Form() {
@@ -100,6 +106,38 @@ final class Form {
                 "'; legal range is '^[0-9]{1,18}$'.");
         }
         return Long.parseLong(value);
+    }
+
+    /** A time since the epoch, sent in milliseconds or microseconds. */
+    long timeMs(final String name, final long otherwise) {
+        final long time = number(name, otherwise);
+        return text(name) != null && time >= FIRST_MICROSECONDS ? time / 1_000 : time;
+    }
+
+    /** A number of milliseconds, which may have three decimals; rounded down. */
+    long durationMs(final String name, final long otherwise) {
+        final String value = text(name);
+        return value != null && value.matches("[0-9]{1,18}\\.[0-9]{1,3}") ?
+            Long.parseLong(value.substring(0, value.indexOf('.'))) : number(name, otherwise);
+    }
+
+    /** One of the given words; null when the parameter is missing. */
+    String choice(final String name, final String... words) {
+        final String value = text(name);
+        if (value != null && !List.of(words).contains(value)) {
+            throw HttpError.badRequest("BAD_NUMBER", "Illegal characters found in parameter '" + name + "'; legal values are " +
+                String.join(", ", words) + ".");
+        }
+        return value;
+    }
+
+    /** Refuses a parameter that would be ignored. */
+    void allowOnly(final Set<String> names) {
+        values.forEach((name, value) -> {
+            if (!value.isEmpty() && !names.contains(name) && !COMMON.contains(name)) {
+                throw HttpError.badRequest("UNKNOWN_FIELD", "Not all sent parameters were read; '" + name + "' is unknown.");
+            }
+        });
     }
 
     /** The parameter {@code limit}, clamped to the range from 1 to a maximum. */

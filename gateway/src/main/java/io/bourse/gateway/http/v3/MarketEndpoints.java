@@ -1,6 +1,7 @@
 package io.bourse.gateway.http.v3;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.bourse.client.Instrument;
 import io.bourse.client.InstrumentRule;
 import io.bourse.gateway.http.HttpAnswer;
@@ -49,9 +50,9 @@ final class MarketEndpoints {
         endpoints.put("GET /api/v3/historicalTrades", new Endpoint(25, null, this::historicalTrades));
         endpoints.put("GET /api/v3/klines", new Endpoint(2, null, this::klines));
         endpoints.put("GET /api/v3/uiKlines", new Endpoint(2, null, this::klines));
-        // Clients also request the futures markets; there are none.
-        for (final String futures : List.of("fapi", "dapi")) {
-            endpoints.put("GET /" + futures + "/v1/exchangeInfo",
+        // Clients also request the markets of futures and shares; there are none.
+        for (final String others : List.of("fapi/v1", "dapi/v1", "sapi/v1/equity/market")) {
+            endpoints.put("GET /" + others + "/exchangeInfo",
                 new Endpoint(1, null, call -> HttpAnswer.ok(Json.object("timezone", "UTC", "symbols", List.of()))));
         }
     }
@@ -78,10 +79,9 @@ final class MarketEndpoints {
     private static Map<String, Object> market(final Instrument instrument) {
         final int baseDecimals = instrument.base().decimals();
         final int quoteDecimals = instrument.quote().decimals();
-        final boolean isTrading = instrument.state() == InstrumentState.TRADING;
         return Json.object(
             "symbol", symbol(instrument),
-            "status", isTrading ? "TRADING" : instrument.state() == InstrumentState.HALT ? "HALT" : "BREAK",
+            "status", status(instrument),
             "baseAsset", instrument.base().symbol(), "baseAssetPrecision", baseDecimals,
             "quoteAsset", instrument.quote().symbol(), "quotePrecision", quoteDecimals, "quoteAssetPrecision", quoteDecimals,
             "baseCommissionPrecision", baseDecimals, "quoteCommissionPrecision", quoteDecimals,
@@ -97,20 +97,38 @@ final class MarketEndpoints {
             List.of("NONE", "EXPIRE_TAKER", "EXPIRE_MAKER", "EXPIRE_BOTH", "DECREMENT"));
     }
 
+    private static String status(final Instrument instrument) {
+        return instrument.state() == InstrumentState.TRADING ? "TRADING" :
+            instrument.state() == InstrumentState.HALT ? "HALT" : "BREAK";
+    }
+
+    private static boolean hasStatus(final Call call, final Instrument instrument) {
+        final String wanted = call.form().choice("symbolStatus", "TRADING", "HALT", "BREAK");
+        return wanted == null || wanted.equals(status(instrument));
+    }
+
+    private static void requireStatus(final Call call, final Instrument instrument) {
+        if (!hasStatus(call, instrument)) {
+            throw HttpError.badRequest("OTHER_STATUS", "The symbol's status does not match the requested symbolStatus.");
+        }
+    }
+
     private static Map<String, Object> lotSize(final String filterType, final Instrument instrument) {
-        return Json.object("filterType", filterType, "minQty", instrument.quantityText(instrument.minQuantityLots()),
-            "maxQty", instrument.quantityText(instrument.maxQuantityLots()), "stepSize", instrument.stepSizeText());
+        return Json.object("filterType", filterType, "minQty", Spelling.quantity(instrument, instrument.minQuantityLots()),
+            "maxQty", Spelling.quantity(instrument, instrument.maxQuantityLots()), "stepSize",
+                Spelling.quantity(instrument, instrument.quantityStepLots()));
     }
 
     static List<Object> filters(final Instrument instrument, final int ordersMax) {
         final List<Object> filters = new ArrayList<>(List.of(
-            Json.object("filterType", "PRICE_FILTER", "minPrice", instrument.tickSizeText(),
-                "maxPrice", instrument.priceText(instrument.maxPriceTicks()), "tickSize", instrument.tickSizeText()),
+            Json.object("filterType", "PRICE_FILTER", "minPrice", Spelling.price(instrument, instrument.priceStepTicks()),
+                "maxPrice", Spelling.price(instrument, instrument.maxPriceTicks()), "tickSize",
+                    Spelling.price(instrument, instrument.priceStepTicks())),
             lotSize("LOT_SIZE", instrument),
             lotSize("MARKET_LOT_SIZE", instrument),
             Json.object("filterType", "MAX_NUM_ORDERS", "maxNumOrders", ordersMax),
-            Json.object("filterType", "NOTIONAL", "minNotional", instrument.quoteText(instrument.minNotional()),
-                "applyMinToMarket", false, "maxNotional", instrument.quoteText(instrument.maxNotional()),
+            Json.object("filterType", "NOTIONAL", "minNotional", Spelling.quote(instrument, instrument.minNotional()),
+                "applyMinToMarket", false, "maxNotional", Spelling.quote(instrument, instrument.maxNotional()),
                 "applyMaxToMarket", false, "avgPriceMins", 0),
             Json.object("filterType", "ICEBERG_PARTS", "limit", ICEBERG_PARTS_MAX),
             Json.object("filterType", "TRAILING_DELTA",
@@ -129,7 +147,15 @@ final class MarketEndpoints {
     private HttpAnswer depth(final Call call) {
         final int limit = call.form().limit(100, DEPTH_LEVELS_MAX);
         final Instrument instrument = instrument(call);
-        return HttpAnswer.jsonText(services.reader().depth(instrument.symbol(), limit));
+        requireStatus(call, instrument);
+        return HttpAnswer.ok(depth(services, instrument, limit));
+    }
+
+    static JsonNode depth(final Services services, final Instrument instrument, final int limit) {
+        final JsonNode depth = Json.tree(services.reader().depth(instrument.symbol(), limit));
+        Spelling.levels(instrument, depth.path("bids"));
+        Spelling.levels(instrument, depth.path("asks"));
+        return depth;
     }
 
     private HttpAnswer trades(final Call call) {
@@ -152,8 +178,8 @@ final class MarketEndpoints {
         ReadYourWrites.await(services.history(), services.reader().appliedEventSequence());
         final var trades = services.history().tradesFrom(instrument.instrumentId(), fromId, limit);
         return HttpAnswer.ok(trades.stream().map(row -> Json.object(
-            "id", row.tradeId(), "price", instrument.priceText(row.priceTicks()),
-            "qty", instrument.quantityText(row.quantityLots()), "quoteQty", instrument.quoteText(row.quoteAmount()),
+            "id", row.tradeId(), "price", Spelling.price(instrument, row.priceTicks()),
+            "qty", Spelling.quantity(instrument, row.quantityLots()), "quoteQty", Spelling.quote(instrument, row.quoteAmount()),
             "time", TimeUnit.NANOSECONDS.toMillis(row.timestampNs()), "isBuyerMaker", row.buyerIsMaker(),
             "isBestMatch", true)).toList());
     }
@@ -161,8 +187,8 @@ final class MarketEndpoints {
     /** Trades are not aggregated: each one is returned separately. */
     private HttpAnswer aggregateTrades(final Call call) {
         final int limit = call.form().limit(ROWS, ROWS_MAX);
-        final long fromMs = call.form().number("startTime", 0);
-        final long toMs = call.form().number("endTime", Long.MAX_VALUE / 1_000_000);
+        final long fromMs = call.form().timeMs("startTime", 0);
+        final long toMs = call.form().timeMs("endTime", Long.MAX_VALUE / 1_000_000);
         final boolean isFromId = call.form().text("fromId") != null;
         final long fromId = call.form().number("fromId", 0);
         final Instrument instrument = instrument(call);
@@ -175,8 +201,8 @@ final class MarketEndpoints {
             services.history().firstTradeId(instrument.instrumentId(), TimeUnit.MILLISECONDS.toNanos(fromMs));
         return HttpAnswer.ok(services.history().tradesFrom(instrument.instrumentId(), firstId, limit).stream()
             .filter(row -> TimeUnit.NANOSECONDS.toMillis(row.timestampNs()) <= toMs)
-            .map(row -> aggregate(row.tradeId(), instrument.priceText(row.priceTicks()),
-                instrument.quantityText(row.quantityLots()), TimeUnit.NANOSECONDS.toMillis(row.timestampNs()),
+            .map(row -> aggregate(row.tradeId(), Spelling.price(instrument, row.priceTicks()),
+                Spelling.quantity(instrument, row.quantityLots()), TimeUnit.NANOSECONDS.toMillis(row.timestampNs()),
                 row.buyerIsMaker())).toList());
     }
 
@@ -189,7 +215,11 @@ final class MarketEndpoints {
     /** The newest trades, oldest first. */
     private List<JsonNode> newest(final Instrument instrument, final int limit) {
         final List<JsonNode> trades = new ArrayList<>();
-        Json.tree(services.reader().trades(instrument.symbol(), limit, Long.MAX_VALUE)).forEach(trades::addFirst);
+        for (final JsonNode trade : Json.tree(services.reader().trades(instrument.symbol(), limit, Long.MAX_VALUE))) {
+            trades.addFirst(((ObjectNode) trade).put("price", Spelling.price(instrument, trade.path("price").asText()))
+                .put("qty", Spelling.quantity(instrument, trade.path("qty").asText()))
+                .put("quoteQty", Spelling.padded(trade.path("quoteQty").asText(), instrument.quote().decimals())));
+        }
         return trades;
     }
 
@@ -197,15 +227,16 @@ final class MarketEndpoints {
         requireUtc(call);
         final String interval = KlineInterval.parse(call.form().required("interval"), false);
         final int limit = call.form().limit(ROWS, ROWS_MAX);
-        final long fromMs = call.form().number("startTime", 0);
-        final long toMs = Math.min(call.form().number("endTime", Long.MAX_VALUE - 1), System.currentTimeMillis()) + 1;
+        final long fromMs = call.form().text("startTime") == null ? 0 : Math.max(1, call.form().timeMs("startTime", 0));
+        final long toMs = Math.min(call.form().timeMs("endTime", Long.MAX_VALUE - 1), System.currentTimeMillis()) + 1;
         final Instrument instrument = instrument(call);
         return HttpAnswer.ok(
             PublicBars.klines(services, instrument, interval, fromMs, toMs, limit).stream().map(bar -> List.of(
-                bar.startMs(), instrument.priceText(bar.openTicks()), instrument.priceText(bar.highTicks()),
-                instrument.priceText(bar.lowTicks()), instrument.priceText(bar.closeTicks()),
-                instrument.quantityText(bar.volumeLots()), bar.endMs() - 1, instrument.quoteText(bar.quoteVolume()),
-                bar.tradeCount(), instrument.quantityText(bar.takerBuyLots()), instrument.quoteText(bar.takerBuyQuote()),
+                bar.startMs(), Spelling.price(instrument, bar.openTicks()), Spelling.price(instrument, bar.highTicks()),
+                Spelling.price(instrument, bar.lowTicks()), Spelling.price(instrument, bar.closeTicks()),
+                Spelling.quantity(instrument, bar.volumeLots()), bar.endMs() - 1, Spelling.quote(instrument, bar.quoteVolume()),
+                bar.tradeCount(), Spelling.quantity(instrument, bar.takerBuyLots()),
+                    Spelling.quote(instrument, bar.takerBuyQuote()),
                 "0")).toList());
     }
 
@@ -214,9 +245,13 @@ final class MarketEndpoints {
         final List<String> symbols = call.form().symbols();
         if (symbols.isEmpty()) {
             services.catalogue().refreshIfEmpty();
-            return services.catalogue().instruments();
         }
-        return symbols.stream().map(symbol -> services.catalogue().instrument(symbol)).toList();
+        final List<Instrument> instruments = symbols.isEmpty() ?
+            services.catalogue().instruments() : symbols.stream().map(symbol -> services.catalogue().instrument(symbol)).toList();
+        if (call.form().text("symbol") != null) {
+            requireStatus(call, instruments.getFirst());
+        }
+        return instruments.stream().filter(instrument -> hasStatus(call, instrument)).toList();
     }
 
     /** Refuses other time zones: days and weeks always begin in UTC. */

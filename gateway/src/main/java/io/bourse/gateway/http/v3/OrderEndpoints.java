@@ -4,6 +4,7 @@ import io.bourse.client.Instrument;
 import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.client.cluster.ClusterRequests.OpenOrder;
 import io.bourse.client.cluster.ClusterRequests.OrderPage;
+import io.bourse.client.cluster.NewOrder;
 import io.bourse.client.cluster.Outcome;
 import io.bourse.gateway.http.Field;
 import io.bourse.gateway.http.HttpAnswer;
@@ -23,29 +24,21 @@ import io.bourse.persistence.query.History;
 import io.bourse.schema.ResultCode;
 import io.bourse.schema.Side;
 
-import java.security.SecureRandom;
+import java.math.BigDecimal;
 import java.util.ArrayList;
-import java.util.Base64;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 import static io.bourse.gateway.http.HttpErrors.awaitOk;
 
 /** Orders and own trades. */
 final class OrderEndpoints {
-    private static final int GENERATED_ID_BYTES = 15;
-    private static final SecureRandom RANDOM = new SecureRandom();
-    /** Parameters of an order in this API, and the fields of {@code /api/v1} that they correspond to. */
-    static final Map<String, Field> TERMS = Map.ofEntries(
-        Map.entry("type", Field.text("type")), Map.entry("timeInForce", Field.text("time_in_force")),
-        Map.entry("quantity", Field.decimal("quantity")), Map.entry("quoteOrderQty", Field.decimal("quote_quantity")),
-        Map.entry("price", Field.decimal("price")), Map.entry("stopPrice", Field.decimal("stop_price")),
-        Map.entry("trailingDelta", Field.integer("trailing_delta")), Map.entry("icebergQty", Field.decimal("display_quantity")),
-        Map.entry("selfTradePreventionMode", Field.text("stp_mode")), Map.entry("pegPriceType", Field.text("pricing")),
-        Map.entry("pegOffsetValue", Field.integer("peg_offset")));
+    private static final List<OrderParameters> ONE = List.of(OrderParameters.SINGLE);
 
     private final Services services;
     private final OrderCounts counts;
@@ -56,18 +49,20 @@ final class OrderEndpoints {
     }
 
     void addTo(final Map<String, Endpoint> endpoints) {
-        endpoints.put("POST /api/v3/order", new Endpoint(1, Scope.TRADE, call -> create(call, form(call))));
-        endpoints.put("POST /api/v3/order/test", new Endpoint(1, Scope.TRADE, call -> {
-            final Instrument instrument = form(call).instrument();
-            return HttpAnswer.ok("true".equals(call.form().text("computeCommissionRates")) ?
-                AccountEndpoints.commission(services, call, instrument, "ForOrder") : Map.of());
-        }));
+        endpoints.put("POST /api/v3/order", Endpoint.trading(1, OrderParameters.allowed(ONE), call -> create(call, form(call))));
+        endpoints.put("POST /api/v3/order/test",
+            Endpoint.trading(1, OrderParameters.allowed(ONE, "computeCommissionRates"), this::test));
         endpoints.put("GET /api/v3/order", new Endpoint(4, Scope.READ, this::show));
-        endpoints.put("DELETE /api/v3/order", new Endpoint(1, Scope.TRADE, this::cancel));
+        // The client order id of a cancel names only the request.
+        endpoints.put("DELETE /api/v3/order", Endpoint.trading(
+            1, Set.of("symbol", "orderId", "origClientOrderId", "newClientOrderId", "cancelRestrictions"), this::cancel));
         endpoints.put("GET /api/v3/openOrders", new Endpoint(6, Scope.READ, this::open));
-        endpoints.put("DELETE /api/v3/openOrders", new Endpoint(1, Scope.TRADE, this::cancelAll));
-        endpoints.put("POST /api/v3/order/cancelReplace", new Endpoint(1, Scope.TRADE, this::cancelReplace));
-        endpoints.put("PUT /api/v3/order/amend/keepPriority", new Endpoint(4, Scope.TRADE, this::amend));
+        endpoints.put("DELETE /api/v3/openOrders", Endpoint.trading(1, Set.of("symbol"), this::cancelAll));
+        endpoints.put("POST /api/v3/order/cancelReplace", Endpoint.trading(1, OrderParameters.allowed(ONE, "cancelReplaceMode",
+            "cancelOrderId", "cancelOrigClientOrderId", "cancelNewClientOrderId", "cancelRestrictions",
+            "orderRateLimitExceededMode"), this::cancelReplace));
+        endpoints.put("PUT /api/v3/order/amend/keepPriority", Endpoint.trading(
+            4, Set.of("symbol", "orderId", "origClientOrderId", "newClientOrderId", "newQty"), this::amend));
         endpoints.put("GET /api/v3/rateLimit/order", new Endpoint(40, Scope.READ, call ->
             HttpAnswer.ok(counts.limits(call.principal().user().masterAccountId()))));
     }
@@ -77,27 +72,29 @@ final class OrderEndpoints {
     }
 
     private OrderForm form(final Call call) {
-        final Map<Field, String> terms = new LinkedHashMap<>();
-        TERMS.forEach((name, field) -> {
-            if (call.form().text(name) != null) {
-                terms.put(field, call.form().text(name));
-            }
-        });
-        if (call.form().text("pegOffsetType") != null && !"PRICE_LEVEL".equals(call.form().text("pegOffsetType"))) {
-            throw HttpError.badRequest("BAD_NUMBER", "Illegal characters found in parameter 'pegOffsetType'.");
-        }
         call.form().required("type");
-        final Side side = OrderForm.side(call.form().required("side"));
-        final String clientOrderId = call.form().text("newClientOrderId");
-        final Instrument instrument = instrument(call);
-        return OrderForm.of(Parameters.of(terms), instrument, side, clientOrderId == null ? generatedId() : clientOrderId);
+        call.form().required("side");
+        return OrderParameters.SINGLE.read(call.form(), instrument(call));
     }
 
-    /** Generates an id for an order or list without a client's id. */
-    static String generatedId() {
-        final byte[] bytes = new byte[GENERATED_ID_BYTES];
-        RANDOM.nextBytes(bytes);
-        return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
+    /** Checks what does not depend on the state of the market or the account. */
+    private HttpAnswer test(final Call call) {
+        final OrderForm form = form(call);
+        final Instrument instrument = form.instrument();
+        final NewOrder order = form.order();
+        final long priceTicks = order.priceTicks() == 0 ? order.stopPriceTicks() : order.priceTicks();
+        final BigDecimal notional = form.side() == Side.BUY && order.quoteAmount() != 0 ?
+            new BigDecimal(instrument.quoteText(order.quoteAmount())) :
+            new BigDecimal(instrument.priceText(priceTicks))
+                .multiply(new BigDecimal(instrument.quantityText(order.quantityLots())));
+        if (notional.signum() != 0 && notional.compareTo(new BigDecimal(instrument.quoteText(instrument.minNotional()))) < 0) {
+            throw HttpErrors.of(ResultCode.NOTIONAL_BELOW_MINIMUM);
+        }
+        if (notional.compareTo(new BigDecimal(instrument.quoteText(instrument.maxNotional()))) > 0) {
+            throw HttpErrors.of(ResultCode.NOTIONAL_ABOVE_MAXIMUM);
+        }
+        return HttpAnswer.ok("true".equals(call.form().text("computeCommissionRates")) ?
+            AccountEndpoints.commission(services, call, instrument, "ForOrder") : Map.of());
     }
 
     private HttpAnswer create(final Call call, final OrderForm form) {
@@ -108,68 +105,71 @@ final class OrderEndpoints {
     }
 
     private HttpAnswer show(final Call call) {
-        final long orderId = orderId(call);
-        final String clientOrderId = clientOrderId(call, orderId);
+        final Name name = Name.of(call.form());
         final Instrument instrument = instrument(call);
-        final OrderPage page = services.cluster().openOrder(call.accountId(), orderId, clientOrderId).join();
+        final OrderPage page = name.query(services, call);
         final History.OrderRow row;
         if (page.orders().isEmpty()) {
             ReadYourWrites.await(services.history(), page.eventSequence());
-            row = services.history().orders().find(call.accountId(), orderId, clientOrderId).orElseThrow(OrderEndpoints::unknown);
+            row = services.history().orders().find(call.accountId(), name.orderId, name.clientOrderId)
+                .or(() -> services.history().orders().find(call.accountId(), Spelling.orderId(name.clientOrderId), "")
+                    .filter(found -> found.clientOrderId().isEmpty()))
+                .orElseThrow(OrderEndpoints::unknown);
         } else {
             row = OrderTexts.row(call.accountId(), page.orders().getFirst());
         }
         checkMarket(instrument, row.instrumentId());
+        name.check(row.clientOrderId());
         return HttpAnswer.ok(OrderTexts.order(instrument, row));
     }
 
     private HttpAnswer cancel(final Call call) {
-        final long orderId = orderId(call);
-        final String clientOrderId = clientOrderId(call, orderId);
-        final Instrument instrument = instrument(call);
-        return cancel(call, instrument, orderId, clientOrderId);
+        return cancel(call, Name.of(call.form()), instrument(call));
     }
 
     /** Cancels an order. It is looked up first, because the answer contains its terms. */
-    private HttpAnswer cancel(final Call call, final Instrument instrument, final long orderId, final String clientOrderId) {
-        final OpenOrder order = openOrder(call, instrument, orderId, clientOrderId);
-        final String restriction = call.form().text("cancelRestrictions");
-        if (restriction != null && !restriction.equals(order.executedLots() == 0 ? "ONLY_NEW" : "ONLY_PARTIALLY_FILLED")) {
+    private HttpAnswer cancel(final Call call, final Name name, final Instrument instrument) {
+        final String restriction = restriction(call);
+        final OpenOrder order = openOrder(call, instrument, name);
+        // An order that has traded never becomes new again.
+        if ("ONLY_PARTIALLY_FILLED".equals(restriction) && order.executedLots() == 0) {
             throw restricted();
         }
-        final Outcome outcome = awaitOk(services.cluster().cancelOrder(call.accountId(), order.orderId(), ""));
+        final Outcome outcome = awaitOk("ONLY_NEW".equals(restriction) ?
+            services.cluster().cancelUnfilledOrder(call.accountId(), order.orderId()) :
+            services.cluster().cancelOrder(call.accountId(), order.orderId(), ""));
         return HttpAnswer.ok(
             OrderTexts.cancelled(instrument, order, outcome.executedLots(), outcome.executedQuote()));
     }
 
-    private OpenOrder openOrder(final Call call, final Instrument instrument, final long orderId, final String clientOrderId) {
-        final OrderPage page = services.cluster().openOrder(call.accountId(), orderId, clientOrderId).join();
-        if (page.orders().isEmpty()) {
-            throw unknown();
-        }
-        checkMarket(instrument, page.orders().getFirst().instrumentId());
-        return page.orders().getFirst();
+    private static String restriction(final Call call) {
+        return call.form().choice("cancelRestrictions", "ONLY_NEW", "ONLY_PARTIALLY_FILLED");
+    }
+
+    private OpenOrder openOrder(final Call call, final Instrument instrument, final Name name) {
+        final OpenOrder order = name.query(services, call).orders().stream().findFirst().orElseThrow(OrderEndpoints::unknown);
+        checkMarket(instrument, order.instrumentId());
+        name.check(order.terms().clientOrderId());
+        return order;
     }
 
     /** Cancels an order and then enters another. With ALLOW_FAILURE the new order is entered even if the cancel fails. */
     private HttpAnswer cancelReplace(final Call call) {
-        final boolean goesOn = switch (call.form().required("cancelReplaceMode")) {
-            case "STOP_ON_FAILURE" -> false;
-            case "ALLOW_FAILURE" -> true;
-            default -> throw HttpError.badRequest("BAD_NUMBER", "Illegal characters found in parameter 'cancelReplaceMode'.");
-        };
-        final long orderId = orderId(call, "cancelOrderId", "cancelOrigClientOrderId");
-        final String clientOrderId = clientOrderId(call, orderId, "cancelOrigClientOrderId");
+        call.form().required("cancelReplaceMode");
+        final boolean goesOn =
+            "ALLOW_FAILURE".equals(call.form().choice("cancelReplaceMode", "STOP_ON_FAILURE", "ALLOW_FAILURE"));
+        final Name name = Name.of(call.form(), "cancelOrderId", "cancelOrigClientOrderId");
         final OrderForm form = form(call);
-        if (!goesOn && "ONLY_NEW".equals(call.form().text("cancelRestrictions"))) {
-            for (final OpenOrder order : services.cluster().openOrder(call.accountId(), orderId, clientOrderId).join().orders()) {
+        if ("ONLY_NEW".equals(restriction(call)) && !goesOn) {
+            for (final OpenOrder order : name.query(services, call).orders()) {
+                name.check(order.terms().clientOrderId());
                 if (order.instrumentId() == form.instrument().instrumentId() && order.side() == form.side() &&
                     order.orderListId() == 0) {
                     return replaceUnfilled(call, order, form);
                 }
             }
         }
-        final HttpAnswer cancelled = attempt(() -> cancel(call, form.instrument(), orderId, clientOrderId));
+        final HttpAnswer cancelled = attempt(() -> cancel(call, name, form.instrument()));
         return replaced(cancelled, cancelled.status() == 200 || goesOn ? attempt(() -> create(call, form)) : null);
     }
 
@@ -179,8 +179,7 @@ final class OrderEndpoints {
         final Outcome outcome = new OrderEntry(services, call.accountId()).replace(order.orderId(), "", order.orderId(),
             ClusterRequests.REPLACE_CANCEL_REGARDLESS | ClusterRequests.REPLACE_ONLY_UNFILLED, form);
         if (!outcome.isOk() && outcome.count() == 0) {
-            return replaced(CompatibleApi.errorAnswer(
-                outcome.code() == ResultCode.ORDER_ALREADY_TRADED ? restricted() : HttpErrors.of(outcome.code())), null);
+            return replaced(CompatibleApi.errorAnswer(HttpErrors.of(outcome.code())), null);
         }
         return replaced(HttpAnswer.ok(OrderTexts.cancelled(form.instrument(), order, 0, 0)), attempt(() -> {
             HttpErrors.requireOk(outcome.code());
@@ -188,8 +187,8 @@ final class OrderEndpoints {
         }));
     }
 
-    private static HttpError restricted() {
-        return HttpError.conflict("CANCEL_RESTRICTED", "Order was not canceled due to cancel restrictions.");
+    static HttpError restricted() {
+        return HttpError.conflict("ORDER_ALREADY_TRADED", "Order was not canceled due to cancel restrictions.");
     }
 
     private static HttpAnswer attempt(final Supplier<HttpAnswer> step) {
@@ -220,11 +219,14 @@ final class OrderEndpoints {
 
     /** Reduces the quantity of an order, which keeps its place in the queue and its client order id. */
     private HttpAnswer amend(final Call call) {
-        final long orderId = orderId(call);
-        final String clientOrderId = clientOrderId(call, orderId);
+        final Name name = Name.of(call.form());
         call.form().required("newQty");
         final Instrument instrument = instrument(call);
-        final OpenOrder order = openOrder(call, instrument, orderId, clientOrderId);
+        final OpenOrder order = openOrder(call, instrument, name);
+        final String newId = call.form().text("newClientOrderId");
+        if (newId != null && !newId.equals(Spelling.clientOrderId(order.terms().clientOrderId(), order.orderId()))) {
+            throw HttpError.badRequest("UNEXPECTED_FIELD", "Parameter 'newClientOrderId' must be the id that the order has.");
+        }
         final long lots = OrderForm.quantity(
             Parameters.of(Map.of(Field.decimal("quantity"), call.form().text("newQty"))), instrument);
         if (lots >= order.terms().quantityLots()) {
@@ -232,7 +234,7 @@ final class OrderEndpoints {
                 "The requested amendment does not reduce the quantity of the order.");
         }
         final Outcome outcome = awaitOk(services.cluster()
-            .amendOrder(call.accountId(), order.orderId(), "", order.terms().priceTicks(), lots));
+            .amendOrder(call.accountId(), order.orderId(), "", ClusterRequests.UNCHANGED, lots));
         return HttpAnswer.ok(OrderTexts.amended(instrument, order, lots, outcome));
     }
 
@@ -262,38 +264,32 @@ final class OrderEndpoints {
         if (orders.isEmpty()) {
             throw unknown();
         }
-        awaitOk(services.cluster().cancelAll(call.accountId(), instrument.instrumentId(), null, 0));
-        return HttpAnswer.ok(orders.stream().map(order ->
-            OrderTexts.cancelled(instrument, order, order.executedLots(), order.executedQuote())).toList());
+        final Outcome outcome = awaitOk(services.cluster().cancelAll(call.accountId(), instrument.instrumentId(), null, 0));
+        return HttpAnswer.ok(cancelled(services, call, instrument, orders, outcome));
     }
 
-    private static long orderId(final Call call) {
-        return orderId(call, "orderId", "origClientOrderId");
-    }
-
-    /** The order id; 0 if the order is identified by its client order id. */
-    private static long orderId(final Call call, final String name, final String clientName) {
-        if (call.form().text(name) == null && call.form().text(clientName) == null) {
-            throw HttpError.badRequest("MISSING_FIELD",
-                "Param '" + clientName + "' or '" + name + "' must be sent, but both were empty/null!");
+    /** The orders that a command has cancelled. Those that changed after they were read are read again from PostgreSQL. */
+    static List<Map<String, Object>> cancelled(
+        final Services services, final Call call, final Instrument instrument, final List<OpenOrder> read,
+        final Outcome outcome) {
+        final Map<Long, OpenOrder> byId = read.stream().collect(Collectors.toMap(OpenOrder::orderId, order -> order));
+        final List<Map<String, Object>> texts = new ArrayList<>();
+        for (final Outcome.Change change : outcome.changes()) {
+            final OpenOrder order = byId.get(change.orderId());
+            if (!change.isCancelled() || change.accountId() != call.accountId() ||
+                change.instrumentId() != instrument.instrumentId()) {
+                continue;
+            }
+            if (order != null && order.executedLots() == change.executedLots() &&
+                order.terms().priceTicks() == change.priceTicks() && order.terms().quantityLots() == change.quantityLots()) {
+                texts.add(OrderTexts.cancelled(instrument, order, order.executedLots(), order.executedQuote()));
+            } else {
+                ReadYourWrites.await(services.history(), outcome.eventSequence());
+                texts.add(OrderTexts.cancelled(
+                    instrument, services.history().orders().find(call.accountId(), change.orderId(), "").orElseThrow()));
+            }
         }
-        final long orderId = call.form().number(name, 0);
-        if (call.form().text(name) != null && orderId == 0) {
-            throw unknown();
-        }
-        return orderId;
-    }
-
-    private static String clientOrderId(final Call call, final long orderId) {
-        return clientOrderId(call, orderId, "origClientOrderId");
-    }
-
-    private static String clientOrderId(final Call call, final long orderId, final String name) {
-        final String clientOrderId = orderId == 0 ? call.form().text(name) : "";
-        if (orderId == 0) {
-            OrderForm.checkClientOrderId(clientOrderId);
-        }
-        return clientOrderId;
+        return texts;
     }
 
     private static void checkMarket(final Instrument instrument, final int instrumentId) {
@@ -304,5 +300,40 @@ final class OrderEndpoints {
 
     static HttpError unknown() {
         return HttpError.notFound("UNKNOWN_ORDER", "There is no such order.");
+    }
+
+    /** How a request names an order: by its id, or if that is 0 by its client order id. Empty if that was not sent. */
+    private record Name(long orderId, String clientOrderId) {
+        static Name of(final Form form) {
+            return of(form, "orderId", "origClientOrderId");
+        }
+
+        static Name of(final Form form, final String name, final String clientName) {
+            if (form.text(name) == null && form.text(clientName) == null) {
+                throw HttpError.badRequest("MISSING_FIELD",
+                    "Param '" + clientName + "' or '" + name + "' must be sent, but both were empty/null!");
+            }
+            if (form.number(name, 1) == 0) {
+                throw unknown();
+            }
+            OrderForm.checkClientOrderId(form.text(clientName));
+            return new Name(form.number(name, 0), Objects.requireNonNullElse(form.text(clientName), ""));
+        }
+
+        OrderPage query(final Services services, final Call call) {
+            final OrderPage page = services.cluster().openOrder(call.accountId(), orderId, clientOrderId).join();
+            if (!page.orders().isEmpty() || orderId != 0 || Spelling.orderId(clientOrderId) == 0) {
+                return page;
+            }
+            final OrderPage byId = services.cluster().openOrder(call.accountId(), Spelling.orderId(clientOrderId), "").join();
+            return byId.orders().stream().allMatch(order -> order.terms().clientOrderId().isEmpty()) ? byId : page;
+        }
+
+        /** If both ids were sent, they must be of the same order. */
+        void check(final String found) {
+            if (orderId != 0 && !clientOrderId.isEmpty() && !clientOrderId.equals(Spelling.clientOrderId(found, orderId))) {
+                throw HttpError.badRequest("OTHER_CLIENT_ORDER_ID", "Client order ID is not correct for this order ID.");
+            }
+        }
     }
 }

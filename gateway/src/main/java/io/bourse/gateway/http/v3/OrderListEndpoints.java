@@ -4,12 +4,10 @@ import io.bourse.client.Instrument;
 import io.bourse.client.cluster.ClusterRequests.OpenOrder;
 import io.bourse.client.cluster.ClusterRequests.OrderPage;
 import io.bourse.client.cluster.Outcome;
-import io.bourse.gateway.http.Field;
 import io.bourse.gateway.http.HttpAnswer;
 import io.bourse.gateway.http.HttpErrors;
 import io.bourse.gateway.http.Json;
 import io.bourse.gateway.http.OrderCounts;
-import io.bourse.gateway.http.Parameters;
 import io.bourse.gateway.http.v1.InstrumentLookup;
 import io.bourse.gateway.http.v1.OrderEntry;
 import io.bourse.gateway.http.v1.OrderForm;
@@ -25,11 +23,12 @@ import io.bourse.schema.ResultCode;
 
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashMap;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 import static io.bourse.gateway.http.HttpErrors.awaitOk;
 
@@ -37,12 +36,11 @@ import static io.bourse.gateway.http.HttpErrors.awaitOk;
 final class OrderListEndpoints {
     private static final int LISTS = 500;
     private static final int LISTS_MAX = 1_000;
-    /** Names of the parameters of limit and stop in the older OCO request. */
-    private static final Map<String, String> OLDER_LIMIT = Map.of("price", "price", "quantity", "quantity",
-        "icebergQty", "limitIcebergQty", "selfTradePreventionMode", "selfTradePreventionMode");
-    private static final Map<String, String> OLDER_STOP = Map.of("price", "stopLimitPrice", "quantity", "quantity",
-        "stopPrice", "stopPrice", "trailingDelta", "trailingDelta", "timeInForce", "stopLimitTimeInForce",
-        "icebergQty", "stopIcebergQty", "selfTradePreventionMode", "selfTradePreventionMode");
+    /** Limit and stop of the older OCO request. */
+    private static final OrderParameters OLDER_LIMIT = older("limit", Map.of("price", "price"));
+    private static final OrderParameters OLDER_STOP = older("stop", Map.of("price", "stopLimitPrice", "stopPrice", "stopPrice",
+        "trailingDelta", "trailingDelta", "timeInForce", "stopLimitTimeInForce"));
+    private static final String LIST_ID = "listClientOrderId";
 
     private final Services services;
     private final OrderCounts counts;
@@ -53,14 +51,13 @@ final class OrderListEndpoints {
     }
 
     void addTo(final Map<String, Endpoint> endpoints) {
-        endpoints.put("POST /api/v3/orderList/oco", new Endpoint(1, Scope.TRADE, call ->
-            create(call, OrderListType.OCO, "above", "below")));
-        endpoints.put("POST /api/v3/orderList/oto", new Endpoint(1, Scope.TRADE, call ->
-            create(call, OrderListType.OTO, "working", "pending")));
-        endpoints.put("POST /api/v3/orderList/otoco", new Endpoint(1, Scope.TRADE, call ->
-            create(call, OrderListType.OTOCO, "working", "pendingAbove", "pendingBelow")));
-        endpoints.put("POST /api/v3/order/oco", new Endpoint(1, Scope.TRADE, this::createOlder));
-        endpoints.put("DELETE /api/v3/orderList", new Endpoint(1, Scope.TRADE, this::cancel));
+        endpoints.put("POST /api/v3/orderList/oco", creating(OrderListType.OCO, "above", "below"));
+        endpoints.put("POST /api/v3/orderList/oto", creating(OrderListType.OTO, "working", "pending"));
+        endpoints.put("POST /api/v3/orderList/otoco", creating(OrderListType.OTOCO, "working", "pendingAbove", "pendingBelow"));
+        endpoints.put("POST /api/v3/order/oco",
+            Endpoint.trading(1, OrderParameters.allowed(List.of(OLDER_LIMIT, OLDER_STOP), LIST_ID), this::createOlder));
+        endpoints.put("DELETE /api/v3/orderList",
+            Endpoint.trading(1, Set.of("symbol", "orderListId", LIST_ID, "newClientOrderId"), this::cancel));
         endpoints.put("GET /api/v3/orderList", new Endpoint(4, Scope.READ, this::show));
         endpoints.put("GET /api/v3/allOrderList", new Endpoint(20, Scope.READ, this::all));
         endpoints.put("GET /api/v3/openOrderList", new Endpoint(6, Scope.READ, this::open));
@@ -71,49 +68,38 @@ final class OrderListEndpoints {
     }
 
     /** Enters a list. The parameters of each order have a prefix, such as {@code working}. */
-    private HttpAnswer create(final Call call, final OrderListType type, final String... words) {
-        final Instrument instrument = instrument(call);
-        final List<OrderForm> forms = new ArrayList<>();
-        for (final String word : words) {
+    private Endpoint creating(final OrderListType type, final String... words) {
+        final List<OrderParameters> orders = Stream.of(words).map(word -> new OrderParameters(name -> switch (name) {
             // Both orders of a pair have the same side and quantity.
-            final String shared = word.replaceAll("(?i)(above|below)$", "");
-            forms.add(form(call.form(), instrument, call.form().required(named(word, "type")),
-                call.form().required(named(shared, "side")), named(word, "clientOrderId"), term ->
-                    "quantity".equals(term) ? named(shared, term) :
-                    "selfTradePreventionMode".equals(term) ? term : named(word, term)));
-        }
-        return enter(call, type, forms);
+            case "side", "quantity" -> named(word.replaceAll("(?i)(above|below)$", ""), name);
+            case "selfTradePreventionMode" -> name;
+            default -> named(word, name);
+        })).toList();
+        return Endpoint.trading(1, OrderParameters.allowed(orders, LIST_ID), call -> {
+            final Instrument instrument = instrument(call);
+            return enter(call, type, new ArrayList<>(orders.stream().map(order -> order.read(call.form(), instrument)).toList()));
+        });
+    }
+
+    private static OrderParameters older(final String word, final Map<String, String> own) {
+        return new OrderParameters(name -> switch (name) {
+            case "side", "quantity", "selfTradePreventionMode" -> name;
+            case "icebergQty", "newClientOrderId", "strategyId", "strategyType" -> named(word, name);
+            default -> own.get(name);
+        });
     }
 
     private HttpAnswer createOlder(final Call call) {
         final Form form = call.form();
-        final String side = form.required("side");
         final Instrument instrument = instrument(call);
+        final OrderType stop = form.text("stopLimitPrice") == null ? OrderType.STOP_LOSS : OrderType.STOP_LOSS_LIMIT;
         return enter(call, OrderListType.OCO, new ArrayList<>(List.of(
-            form(form, instrument, OrderType.LIMIT_MAKER.name(), side, "limitClientOrderId", OLDER_LIMIT::get),
-            form(form, instrument, (form.text("stopLimitPrice") == null ? OrderType.STOP_LOSS : OrderType.STOP_LOSS_LIMIT).name(),
-                side, "stopClientOrderId", OLDER_STOP::get))));
+            OLDER_LIMIT.read(form, instrument, OrderType.LIMIT_MAKER.name()), OLDER_STOP.read(form, instrument, stop.name()))));
     }
 
     private static String named(final String word, final String name) {
-        return word.isEmpty() ? name : word + Character.toUpperCase(name.charAt(0)) + name.substring(1);
-    }
-
-    private static OrderForm form(
-        final Form form, final Instrument instrument, final String type, final String side, final String idName,
-        final UnaryOperator<String> names) {
-        final Map<Field, String> terms = new LinkedHashMap<>();
-        OrderEndpoints.TERMS.forEach((term, field) -> {
-            final String name = names.apply(term);
-            if ("type".equals(term)) {
-                terms.put(field, type);
-            } else if (name != null && form.text(name) != null) {
-                terms.put(field, form.text(name));
-            }
-        });
-        final String clientOrderId = form.text(idName);
-        return OrderForm.of(Parameters.of(terms), instrument, OrderForm.side(side),
-            clientOrderId == null ? OrderEndpoints.generatedId() : clientOrderId);
+        final String own = name.replace("newClient", "client");
+        return word.isEmpty() ? own : word + Character.toUpperCase(own.charAt(0)) + own.substring(1);
     }
 
     private HttpAnswer enter(final Call call, final OrderListType type, final List<OrderForm> forms) {
@@ -121,9 +107,9 @@ final class OrderListEndpoints {
             // The engine expects the limit order of a pair first.
             Collections.swap(forms, forms.size() - 2, forms.size() - 1);
         }
-        final String given = call.form().text("listClientOrderId");
+        final String given = call.form().text(LIST_ID);
         OrderForm.checkClientOrderId(given);
-        final String clientListId = given == null ? OrderEndpoints.generatedId() : given;
+        final String clientListId = given == null ? OrderParameters.generatedId() : given;
         counts.add(call.principal().user().masterAccountId(), forms.size());
         final OrderEntry.EnteredList list = new OrderEntry(services, call.accountId()).list(type, clientListId, forms);
         HttpErrors.requireOk(list.outcome().code());
@@ -141,7 +127,7 @@ final class OrderListEndpoints {
             final OrderForm form = forms.get(i);
             final Map<String, Object> report = OrderTexts.created(kind, form, i == 0 ? outcome :
                 new Outcome(ResultCode.OK, outcome.subjectId() - i, OrderStatus.NEW, 0, 0, form.order().quantityLots(), 0, 0, 0,
-                    outcome.timestampNs(), outcome.eventSequence(), List.of(), 0, List.of()));
+                    outcome.timestampNs(), outcome.eventSequence(), List.of(), 0, List.of(), List.of()));
             report.put("orderListId", listId);
             reports.add(report);
         }
@@ -165,7 +151,8 @@ final class OrderListEndpoints {
     private static Map<String, Object> list(final Instrument instrument, final OrderListRow row) {
         return list(instrument, row.orderListId(), row.type(), isOpen(row), row.clientListId(),
             TimeUnit.NANOSECONDS.toMillis(row.timestampNs()), row.orders().stream().map(order ->
-                Json.object("orderId", order.orderId(), "clientOrderId", order.clientOrderId())).toList());
+                Json.object("orderId", order.orderId(), "clientOrderId",
+                    Spelling.clientOrderId(order.clientOrderId(), order.orderId()))).toList());
     }
 
     private static boolean isOpen(final OrderListRow row) {
@@ -174,10 +161,10 @@ final class OrderListEndpoints {
 
     /** Cancels a list. Works without PostgreSQL if the list is identified by its id. */
     private HttpAnswer cancel(final Call call) {
-        final String clientListId = call.form().text("listClientOrderId");
+        final String clientListId = call.form().text(LIST_ID);
         final Instrument instrument = instrument(call);
         final long listId = call.form().text("orderListId") == null ?
-            find(call, "listClientOrderId").orderListId() : call.form().number("orderListId", 0);
+            find(call, LIST_ID).orderListId() : call.form().number("orderListId", 0);
         final OrderPage page =
             services.cluster().openOrders(call.accountId(), instrument.instrumentId(), Math.max(0, listId - 1)).join();
         final List<OpenOrder> orders =
@@ -186,14 +173,14 @@ final class OrderListEndpoints {
             throw OrderEndpoints.unknown();
         }
         final Outcome outcome = awaitOk(services.cluster().cancelOrderList(call.accountId(), listId));
-        return HttpAnswer.ok(cancelled(instrument, listId, clientListId, orders, outcome));
+        return HttpAnswer.ok(cancelled(call, instrument, listId, clientListId, orders, outcome));
     }
 
-    private static Map<String, Object> cancelled(
-        final Instrument instrument, final long listId, final String clientListId, final List<OpenOrder> orders,
+    private Map<String, Object> cancelled(
+        final Call call, final Instrument instrument, final long listId, final String clientListId, final List<OpenOrder> orders,
         final Outcome outcome) {
-        final List<Map<String, Object>> reports = orders.stream().map(order ->
-            OrderTexts.cancelled(instrument, order, order.executedLots(), order.executedQuote())).toList();
+        final List<Map<String, Object>> reports = OrderEndpoints.cancelled(services, call, instrument, orders, outcome).stream()
+            .sorted(Comparator.comparing(report -> -(Long) report.get("orderId"))).toList();
         final OrderListType type = orders.stream().anyMatch(OpenOrder::isPending) ? OrderListType.OTO : OrderListType.OCO;
         final Map<String, Object> list = list(instrument, listId, type.name(), false,
             clientListId == null ? "" : clientListId, TimeUnit.NANOSECONDS.toMillis(outcome.timestampNs()), reports);

@@ -37,15 +37,16 @@ final class OrderTexts {
         answer.putAll(state(instrument, row));
         answer.put("workingTime", timeMs);
         if (order.entry().pricing() != Pricing.FIXED && outcome.priceTicks() != 0) {
-            final String price = instrument.priceText(outcome.priceTicks());
+            final String price = Spelling.price(instrument, outcome.priceTicks());
             answer.putAll(Json.object("price", price, "pegPriceType", order.entry().pricing().name(), "peggedPrice", price));
         }
         if (!"RESULT".equals(kind)) {
             answer.put("fills", outcome.fills().stream().map(fill -> {
                 final Asset feeAsset = instrument.feeAsset(fill.feeAssetId(), form.side() == Side.BUY);
                 return Json.object(
-                    "price", instrument.priceText(fill.priceTicks()), "qty", instrument.quantityText(fill.quantityLots()),
-                    "commission", feeAsset.amountText(fill.fee()), "commissionAsset", feeAsset.symbol(),
+                    "price", Spelling.price(instrument, fill.priceTicks()), "qty",
+                        Spelling.quantity(instrument, fill.quantityLots()),
+                    "commission", Spelling.amount(feeAsset, fill.fee()), "commissionAsset", feeAsset.symbol(),
                     "tradeId", fill.tradeId());
             }).toList());
         }
@@ -56,17 +57,19 @@ final class OrderTexts {
     static Map<String, Object> amended(
         final Instrument instrument, final OpenOrder order, final long quantityLots, final Outcome outcome) {
         final NewOrder terms = order.terms();
+        final String clientOrderId = Spelling.clientOrderId(terms.clientOrderId(), order.orderId());
         return Json.object("transactTime", TimeUnit.NANOSECONDS.toMillis(outcome.timestampNs()),
             "executionId", outcome.eventSequence(),
             "amendedOrder", Json.object(
                 "symbol", MarketEndpoints.symbol(instrument), "orderId", order.orderId(),
-                "orderListId", listId(order.orderListId()), "origClientOrderId", terms.clientOrderId(),
-                "clientOrderId", terms.clientOrderId(),
-                "price", instrument.priceText(terms.priceTicks()), "qty", instrument.quantityText(quantityLots),
-                "executedQty", instrument.quantityText(outcome.executedLots()),
-                "preventedQty", instrument.quantityText(order.preventedLots()), "quoteOrderQty", "0",
-                "cumulativeQuoteQty", instrument.quoteText(outcome.executedQuote()),
-                "status", outcome.status().name(), "timeInForce", terms.timeInForce().name(), "type", terms.type().name(),
+                "orderListId", listId(order.orderListId()), "origClientOrderId", clientOrderId, "clientOrderId", clientOrderId,
+                "price", Spelling.price(instrument, outcome.change().orElseThrow().priceTicks()), "qty",
+                    Spelling.quantity(instrument, quantityLots),
+                "executedQty", Spelling.quantity(instrument, outcome.executedLots()),
+                "preventedQty", Spelling.quantity(instrument, order.preventedLots()), "quoteOrderQty", Spelling.ZERO,
+                "cumulativeQuoteQty", Spelling.quote(instrument, outcome.executedQuote()),
+                "status", outcome.status().name(), "timeInForce", Spelling.timeInForce(terms.timeInForce().name()), "type",
+                    terms.type().name(),
                 "side", order.side().name(), "workingTime", TimeUnit.NANOSECONDS.toMillis(order.timestampNs()),
                 "selfTradePreventionMode", terms.selfTradePrevention().name()));
     }
@@ -74,11 +77,16 @@ final class OrderTexts {
     /** An order that was just cancelled. */
     static Map<String, Object> cancelled(
         final Instrument instrument, final OpenOrder order, final long executedLots, final long executedQuote) {
-        final OrderRow row = row(0, new OpenOrder(order.orderId(), order.instrumentId(), order.side(), order.terms(),
-            executedLots, executedQuote, order.preventedLots(), 0, order.timestampNs(), order.orderListId(), false), "CANCELLED");
+        return cancelled(instrument, row(0, new OpenOrder(order.orderId(), order.instrumentId(), order.side(), order.terms(),
+            executedLots, executedQuote, order.preventedLots(), 0, order.timestampNs(), order.orderListId(), false),
+                "CANCELLED"));
+    }
+
+    static Map<String, Object> cancelled(final Instrument instrument, final OrderRow row) {
+        final String clientOrderId = Spelling.clientOrderId(row.clientOrderId(), row.orderId());
         final Map<String, Object> answer = Json.object("symbol", MarketEndpoints.symbol(instrument),
-            "origClientOrderId", row.clientOrderId(), "orderId", row.orderId(), "orderListId", listId(order.orderListId()),
-            "clientOrderId", row.clientOrderId(), "transactTime", System.currentTimeMillis());
+            "origClientOrderId", clientOrderId, "orderId", row.orderId(), "orderListId", listId(row.terms().orderListId()),
+            "clientOrderId", clientOrderId, "transactTime", System.currentTimeMillis());
         answer.putAll(state(instrument, row));
         return answer;
     }
@@ -87,9 +95,10 @@ final class OrderTexts {
         final Asset feeAsset = instrument.feeAsset(trade.feeAssetId(), trade.isBuyer());
         return Json.object(
             "symbol", MarketEndpoints.symbol(instrument), "id", trade.tradeId(), "orderId", trade.orderId(),
-            "orderListId", listId(trade.orderListId()), "price", instrument.priceText(trade.priceTicks()),
-            "qty", instrument.quantityText(trade.quantityLots()), "quoteQty", instrument.quoteText(trade.quoteAmount()),
-            "commission", feeAsset.amountText(trade.fee()), "commissionAsset", feeAsset.symbol(),
+            "orderListId", listId(trade.orderListId()), "price", Spelling.price(instrument, trade.priceTicks()),
+            "qty", Spelling.quantity(instrument, trade.quantityLots()), "quoteQty",
+                Spelling.quote(instrument, trade.quoteAmount()),
+            "commission", Spelling.amount(feeAsset, trade.fee()), "commissionAsset", feeAsset.symbol(),
             "time", TimeUnit.NANOSECONDS.toMillis(trade.timestampNs()), "isBuyer", trade.isBuyer(),
             "isMaker", trade.isMaker(), "isBestMatch", true);
     }
@@ -97,10 +106,11 @@ final class OrderTexts {
     static Map<String, Object> order(final Instrument instrument, final OrderRow row) {
         final long timeMs = TimeUnit.NANOSECONDS.toMillis(row.timestampNs());
         final Map<String, Object> answer = Json.object("symbol", MarketEndpoints.symbol(instrument),
-            "orderId", row.orderId(), "orderListId", listId(row.terms().orderListId()), "clientOrderId", row.clientOrderId());
+            "orderId", row.orderId(), "orderListId", listId(row.terms().orderListId()),
+            "clientOrderId", Spelling.clientOrderId(row.clientOrderId(), row.orderId()));
         answer.putAll(state(instrument, row));
-        answer.putAll(Json.object("stopPrice", instrument.priceText(row.terms().stopPriceTicks()),
-            "icebergQty", instrument.quantityText(row.terms().displayLots()), "time", timeMs,
+        answer.putAll(Json.object("stopPrice", Spelling.price(instrument, row.terms().stopPriceTicks()),
+            "icebergQty", Spelling.quantity(instrument, row.terms().displayLots()), "time", timeMs,
             "updateTime", TimeUnit.NANOSECONDS.toMillis(row.updatedNs()), "isWorking", true, "workingTime", timeMs));
         return answer;
     }
@@ -110,16 +120,26 @@ final class OrderTexts {
     }
 
     static Map<String, Object> state(final Instrument instrument, final OrderRow row) {
-        return Json.object(
-            "price", instrument.priceText(row.priceTicks()),
+        final Map<String, Object> state = Json.object(
+            "price", Spelling.price(instrument, row.priceTicks()),
             // An order by amount has no quantity except the executed one.
-            "origQty", instrument.quantityText(row.quantityLots() == 0 ? row.executedLots() : row.quantityLots()),
-            "executedQty", instrument.quantityText(row.executedLots()),
-            "origQuoteOrderQty", instrument.quoteText(row.quoteAmount()),
-            "cummulativeQuoteQty", instrument.quoteText(row.executedQuote()),
+            "origQty", Spelling.quantity(instrument, row.quantityLots() == 0 ? row.executedLots() : row.quantityLots()),
+            "executedQty", Spelling.quantity(instrument, row.executedLots()),
+            "origQuoteOrderQty", Spelling.quote(instrument, row.quoteAmount()),
+            "cummulativeQuoteQty", Spelling.quote(instrument, row.executedQuote()),
             "status", "CANCELLED".equals(row.status()) ? "CANCELED" : row.status(),
-            "timeInForce", row.timeInForce(), "type", row.orderType(), "side", row.side(),
+            "timeInForce", Spelling.timeInForce(row.timeInForce()), "type", row.orderType(), "side", row.side(),
             "selfTradePreventionMode", row.terms().selfTradePrevention());
+        if (row.terms().stopPriceTicks() != 0) {
+            state.put("stopPrice", Spelling.price(instrument, row.terms().stopPriceTicks()));
+        }
+        if (row.terms().trailingDeltaBasisPoints() != 0) {
+            state.put("trailingDelta", row.terms().trailingDeltaBasisPoints());
+        }
+        if (row.terms().displayLots() != 0) {
+            state.put("icebergQty", Spelling.quantity(instrument, row.terms().displayLots()));
+        }
+        return state;
     }
 
     static OrderRow row(final long accountId, final OpenOrder order) {

@@ -88,19 +88,19 @@ final class PastEndpoints {
                 "symbol", MarketEndpoints.symbol(instrument), "preventedMatchId", row.preventedMatchId(),
                 "takerOrderId", row.takerOrderId(), "makerSymbol", MarketEndpoints.symbol(instrument),
                 "makerOrderId", row.makerOrderId(), "selfTradePreventionMode", row.selfTradePrevention(),
-                "price", instrument.priceText(row.priceTicks()),
-                "makerPreventedQuantity", instrument.quantityText(row.makerPreventedLots()),
-                "takerPreventedQuantity", instrument.quantityText(row.takerPreventedLots()),
+                "price", Spelling.price(instrument, row.priceTicks()),
+                "makerPreventedQuantity", Spelling.quantity(instrument, row.makerPreventedLots()),
+                "takerPreventedQuantity", Spelling.quantity(instrument, row.takerPreventedLots()),
                 "transactTime", TimeUnit.NANOSECONDS.toMillis(row.timestampNs()))).toList());
     }
 
     static long fromNs(final Call call) {
-        return TimeUnit.MILLISECONDS.toNanos(Math.min(call.form().number("startTime", 0), TO_MS_MAX));
+        return TimeUnit.MILLISECONDS.toNanos(Math.min(call.form().timeMs("startTime", 0), TO_MS_MAX));
     }
 
     /** End of the time range, including its last millisecond. */
     static long toNs(final Call call) {
-        final long toMs = call.form().number("endTime", TO_MS_MAX);
+        final long toMs = call.form().timeMs("endTime", TO_MS_MAX);
         return toMs >= TO_MS_MAX ? Long.MAX_VALUE : TimeUnit.MILLISECONDS.toNanos(toMs + 1) - 1;
     }
 }

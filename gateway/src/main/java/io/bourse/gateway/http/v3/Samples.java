@@ -34,7 +34,7 @@ final class Samples {
             return changing(name, () -> top(instrument, levels));
         }
         return changing(name, switch (kind) {
-            case "bookTicker" -> () -> best(instrument);
+            case "bookTicker" -> () -> best(instrument, MarketEndpoints.depth(services, instrument, 1), Spelling.ZERO);
             case "avgPrice" -> () -> average(instrument);
             default -> () -> ticker(instrument, kind);
         });
@@ -71,7 +71,7 @@ final class Samples {
     Sample ofBest(final String name, final Instrument instrument) {
         return changing(name, () -> {
             final Map<String, Object> event = Json.object("e", "bookTicker", "E", System.currentTimeMillis());
-            event.putAll(best(instrument));
+            event.putAll(best(instrument, Json.tree(services.reader().depth(instrument.symbol(), 1)), "0"));
             event.put("s", instrument.symbol());
             return event;
         });
@@ -105,17 +105,16 @@ final class Samples {
     }
 
     private Map<String, Object> top(final Instrument instrument, final int levels) {
-        final JsonNode depth = Json.tree(services.reader().depth(instrument.symbol(), levels));
+        final JsonNode depth = MarketEndpoints.depth(services, instrument, levels);
         return Json.object("lastUpdateId", depth.path("lastUpdateId"), "bids", depth.path("bids"), "asks", depth.path("asks"));
     }
 
-    private Map<String, Object> best(final Instrument instrument) {
-        final JsonNode depth = Json.tree(services.reader().depth(instrument.symbol(), 1));
+    private static Map<String, Object> best(final Instrument instrument, final JsonNode depth, final String zero) {
         final JsonNode bid = depth.path("bids").path(0);
         final JsonNode ask = depth.path("asks").path(0);
         return Json.object("u", depth.path("lastUpdateId"), "s", MarketEndpoints.symbol(instrument),
-            "b", bid.path(0).asText("0"), "B", bid.path(1).asText("0"),
-            "a", ask.path(0).asText("0"), "A", ask.path(1).asText("0"));
+            "b", bid.path(0).asText(zero), "B", bid.path(1).asText(zero),
+            "a", ask.path(0).asText(zero), "A", ask.path(1).asText(zero));
     }
 
     private Map<String, Object> average(final Instrument instrument) {

@@ -38,7 +38,7 @@ final class SignedForms {
         checked(apiKey);
         checkTimestamp(form);
         final Principal principal =
-            authenticator.signedForm(apiKey, form.required("signature"), payload, form.number("timestamp", 0), policy, address);
+            authenticator.signedForm(apiKey, form.required("signature"), payload, form.timeMs("timestamp", 0), policy, address);
         return checked(principal, scope);
     }
 
@@ -66,8 +66,8 @@ final class SignedForms {
 
     private void checkTimestamp(final Form form) {
         form.required("timestamp");
-        final long aheadMs = form.number("timestamp", 0) - clockMs.getAsLong();
-        final long windowMs = form.number("recvWindow", WINDOW_MS);
+        final long aheadMs = form.timeMs("timestamp", 0) - clockMs.getAsLong();
+        final long windowMs = form.durationMs("recvWindow", WINDOW_MS);
         if (windowMs > WINDOW_MS_MAX) {
             throw HttpError.badRequest("BAD_WINDOW", "'recvWindow' must be less than " + WINDOW_MS_MAX + ".");
         }

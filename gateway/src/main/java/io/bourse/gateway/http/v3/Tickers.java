@@ -30,16 +30,17 @@ final class Tickers {
     }
 
     Map<String, Object> price(final Instrument instrument) {
-        return Json.object("symbol", MarketEndpoints.symbol(instrument), "price", ticker(instrument).path("lastPrice"));
+        return Json.object("symbol", MarketEndpoints.symbol(instrument), "price",
+            Spelling.price(instrument, ticker(instrument).path("lastPrice").asText("0")));
     }
 
     Map<String, Object> best(final Instrument instrument) {
-        final JsonNode depth = Json.tree(services.reader().depth(instrument.symbol(), 1));
+        final JsonNode depth = MarketEndpoints.depth(services, instrument, 1);
         final JsonNode bid = depth.path("bids").path(0);
         final JsonNode ask = depth.path("asks").path(0);
         return Json.object("symbol", MarketEndpoints.symbol(instrument),
-            "bidPrice", bid.path(0).asText("0"), "bidQty", bid.path(1).asText("0"),
-            "askPrice", ask.path(0).asText("0"), "askQty", ask.path(1).asText("0"));
+            "bidPrice", bid.path(0).asText(Spelling.ZERO), "bidQty", bid.path(1).asText(Spelling.ZERO),
+            "askPrice", ask.path(0).asText(Spelling.ZERO), "askQty", ask.path(1).asText(Spelling.ZERO));
     }
 
     /** The last 24 hours. */
@@ -58,7 +59,7 @@ final class Tickers {
             "volume", ticker.path("volume"), "quoteVolume", ticker.path("quoteVolume"),
             "openTime", nowMs - DAY_MS, "closeTime", nowMs,
             "firstId", ticker.path("firstTradeId"), "lastId", ticker.path("lastTradeId"), "count", ticker.path("trades")));
-        return answer;
+        return spelled(instrument, answer);
     }
 
     /**
@@ -76,7 +77,7 @@ final class Tickers {
         final String quoteVolume = instrument.quoteText(traded.stream().mapToLong(KlineRow::quoteVolume).sum());
         final long count = traded.stream().mapToLong(KlineRow::tradeCount).sum();
         final List<KlineRow> own = bars.stream().filter(bar -> bar.lastTradeId() != 0).toList();
-        return Json.object(
+        return spelled(instrument, Json.object(
             "symbol", MarketEndpoints.symbol(instrument),
             "priceChange", instrument.priceText(closeTicks - openTicks),
             "priceChangePercent", openTicks == 0 ? "0" : BigDecimal.valueOf(closeTicks - openTicks).movePointRight(2)
@@ -88,7 +89,17 @@ final class Tickers {
             "lastPrice", instrument.priceText(closeTicks), "volume", volume, "quoteVolume", quoteVolume,
             "openTime", fromMs, "closeTime", System.currentTimeMillis(),
             "firstId", own.isEmpty() ? -1 : own.getFirst().firstTradeId(),
-            "lastId", own.isEmpty() ? -1 : own.getLast().lastTradeId(), "count", count);
+            "lastId", own.isEmpty() ? -1 : own.getLast().lastTradeId(), "count", count));
+    }
+
+    private static Map<String, Object> spelled(final Instrument instrument, final Map<String, Object> ticker) {
+        ticker.replaceAll((name, value) -> {
+            final String text = value instanceof final JsonNode node ? node.asText("0") : value.toString();
+            return name.endsWith("Price") || "priceChange".equals(name) ? Spelling.price(instrument, text) :
+                name.endsWith("Qty") || "volume".equals(name) ? Spelling.quantity(instrument, text) :
+                "quoteVolume".equals(name) ? Spelling.padded(text, instrument.quote().decimals()) : value;
+        });
+        return ticker;
     }
 
     /** Average price of the last minutes, weighted by quantity; the last price if there were no trades. */
