@@ -15,6 +15,7 @@ import io.bourse.deploy.load.LoadException;
 import io.bourse.deploy.load.LoadGenerator;
 import io.bourse.deploy.load.OrderMix;
 import io.bourse.deploy.load.RestLoadClient;
+import io.bourse.deploy.local.StartCache;
 import io.bourse.schema.InstrumentState;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -24,6 +25,8 @@ import picocli.CommandLine.Spec;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -75,13 +78,27 @@ final class ClusterCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print one JSON object on standard output, progress on standard error.")
     private boolean isJson;
 
+    @Option(names = "--no-cache", description = "Run without the startup cache, like the first start after a build.")
+    private boolean isUncached;
+
     @Spec
     private CommandLine.Model.CommandSpec spec;
 
+    private List<String> jvmOptions = List.of();
+
     @Override
-    public Integer call() {
+    public Integer call() throws IOException {
         final PrintWriter out = spec.commandLine().getOut();
         final PrintWriter progress = isJson ? spec.commandLine().getErr() : out;
+        if (!isUncached) {
+            progress.println("making the startup cache");
+            progress.flush();
+            final Path cache = Files.createTempFile("bourse-bench-", ".aot");
+            cache.toFile().deleteOnExit();
+            Files.delete(cache);
+            StartCache.make(cache);
+            jvmOptions = List.of("-XX:AOTCache=" + cache.toRealPath(), "-Xlog:aot=off", "-Xlog:cds=off");
+        }
         final Map<ClusterSubject, List<ClusterMeasurement>> all = new EnumMap<>(ClusterSubject.class);
         for (int run = 1; run <= runs; run++) {
             for (final ClusterSubject subject : subjects) {
@@ -113,7 +130,7 @@ final class ClusterCommand implements Callable<Integer> {
     }
 
     private ClusterMeasurement measure(final ClusterSubject subject) {
-        try (ClusterProcesses processes = ClusterProcesses.start(subject, durability);
+        try (ClusterProcesses processes = ClusterProcesses.start(subject, durability, jvmOptions);
             AeronConnection aeron = AeronConnection.connect(null, processes.endpoints())) {
             final ClusterKey key = ClusterKey.readOrCreate(processes.keyFile());
             final Market market = subject.isEcho() ? new Market(new int[0], new long[subject.accountCount()]) :

@@ -34,11 +34,14 @@ final class ClusterProcesses implements AutoCloseable {
     private final ClusterSubject subject;
     private final String durability;
     private final Path folder;
+    private final List<String> jvmOptions;
 
-    private ClusterProcesses(final ClusterSubject subject, final String durability, final Path folder) {
+    private ClusterProcesses(final ClusterSubject subject, final String durability, final Path folder,
+        final List<String> jvmOptions) {
         this.subject = subject;
         this.durability = durability;
         this.folder = folder;
+        this.jvmOptions = jvmOptions;
     }
 
     /**
@@ -46,10 +49,10 @@ final class ClusterProcesses implements AutoCloseable {
      *
      * @throws BenchException if a process does not start
      */
-    static ClusterProcesses start(final ClusterSubject subject, final String durability) {
+    static ClusterProcesses start(final ClusterSubject subject, final String durability, final List<String> jvmOptions) {
         final ClusterProcesses started;
         try {
-            started = new ClusterProcesses(subject, durability, Files.createTempDirectory("bourse-bench-"));
+            started = new ClusterProcesses(subject, durability, Files.createTempDirectory("bourse-bench-"), jvmOptions);
         } catch (final IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -189,6 +192,7 @@ final class ClusterProcesses implements AutoCloseable {
         // The options of jvm.options, copied from this process.
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
             .filter(option -> option.matches("--.*|-XX:.*(Inline|Metaspace).*")).forEach(command::add);
+        command.addAll(jvmOptions);
         command.addAll(List.of("-XX:+UseSerialGC", "-Xmx3g", "-Dlogback.configurationFile=bourse-role-logback.xml", "-cp",
             System.getProperty("java.class.path"), mainClass));
         command.addAll(List.of(arguments));

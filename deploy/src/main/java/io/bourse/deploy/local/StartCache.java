@@ -3,6 +3,7 @@ package io.bourse.deploy.local;
 import io.bourse.deploy.config.DataFolder;
 import io.bourse.deploy.config.Ports;
 import io.bourse.deploy.config.Settings;
+import io.bourse.deploy.load.LoadCommand;
 import io.bourse.deploy.process.JvmCommand;
 import io.bourse.deploy.process.Processes;
 import io.bourse.deploy.process.Progress;
@@ -10,6 +11,7 @@ import io.bourse.deploy.servers.Servers;
 import io.bourse.deploy.status.StatusCommand;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import picocli.CommandLine;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -21,25 +23,32 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /**
- * Creates the cache of loaded classes and method profiles (JEP 483, 514, 515) that makes later JVM starts faster. The first
- * exchange that runs after a build creates it once it is ready: a process of lowest priority briefly runs another exchange
- * in a temporary folder. It ends at the latest with the exchange that started it.
+ * Creates the cache of loaded classes and method profiles (JEP 483, 514, 515) that makes later JVMs start faster and compile the
+ * path of an order at once. The first exchange that runs after a build creates it once it is ready: a process of lowest priority
+ * briefly sends orders through another exchange in a temporary folder. It ends at the latest with the exchange that started it.
  */
-final class StartCache implements AutoCloseable {
+public final class StartCache implements AutoCloseable {
     /** System property with the path of the cache. The start script sets it if no cache matches the jars. */
     private static final String PROPERTY = "bourse.cache";
     private static final Logger LOGGER = LoggerFactory.getLogger(StartCache.class);
-    private static final long TRADING_MS = 10_000;
+    /** Options of {@code load run}: single orders, batches, and signed requests. */
+    private static final List<String> LOADS =
+        List.of("--door=binary --rate=1000 --duration=8", "--door=binary --pending=256 --duration=8",
+            "--door=rest --signed --pending=8 --duration=4");
     private static final int MEMBERS = 3;
 
     private final DataFolder folder;
     private final Process process;
+    private final CompletableFuture<Void> finished;
 
-    private StartCache(final DataFolder folder, final Process process) {
+    private StartCache(final DataFolder folder, final Process process, final CompletableFuture<Void> finished) {
         this.folder = folder;
         this.process = process;
+        this.finished = finished;
     }
 
     /** Starts creating the cache if it is missing. Failures are only logged, since the cache affects nothing but speed. */
@@ -48,24 +57,34 @@ final class StartCache implements AutoCloseable {
         if (file == null || Files.exists(Path.of(file)) || !Processes.onPath("nice")) {
             return () -> { };
         }
-        final Path cache = Path.of(file);
-        final Path unfinished = Path.of(file + "." + ProcessHandle.current().pid());
-        final FileTime begin = FileTime.fromMillis(System.currentTimeMillis());
         try {
-            final DataFolder folder = DataFolder.at(Files.createTempDirectory("bourse-cache").resolve("data"));
-            final List<String> command = new ArrayList<>(List.of("nice", "-n", "19"));
-            command.addAll(JvmCommand.common());
-            command.addAll(List.of("-XX:+UseSerialGC", "-Xmx1g", "-XX:AOTCacheOutput=" + unfinished, "-Xlog:aot=off",
-                "-Xlog:cds=off", "-Dlogback.configurationFile=bourse-quiet-logback.xml", StartCache.class.getName(),
-                folder.root().toString()));
-            final StartCache making = new StartCache(folder, new ProcessBuilder(command).redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD).start());
-            making.process.onExit().thenAccept(ended -> finish(ended.exitValue(), unfinished, cache, begin));
-            return making;
+            return begin(Path.of(file));
         } catch (final IOException e) {
             LOGGER.warn("no cache for faster starts: {}", e.toString());
             return () -> { };
         }
+    }
+
+    /** Creates a cache for the class path of this process, and waits for it. The file is missing if that fails. */
+    public static void make(final Path cache) throws IOException {
+        try (StartCache making = begin(cache)) {
+            making.finished.join();
+        }
+    }
+
+    private static StartCache begin(final Path cache) throws IOException {
+        final Path unfinished = Path.of(cache + "." + ProcessHandle.current().pid());
+        final FileTime begin = FileTime.fromMillis(System.currentTimeMillis());
+        final DataFolder folder = DataFolder.at(Files.createTempDirectory("bourse-cache").resolve("data"));
+        final List<String> command = new ArrayList<>(List.of("nice", "-n", "19"));
+        command.addAll(JvmCommand.common());
+        command.addAll(List.of("-XX:+UseSerialGC", "-Xmx1g", "-XX:AOTCacheOutput=" + unfinished, "-Xlog:aot=off",
+            "-Xlog:cds=off", "-Dlogback.configurationFile=bourse-quiet-logback.xml", StartCache.class.getName(),
+            folder.root().toString()));
+        final Process process =
+            new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
+        return new StartCache(
+            folder, process, process.onExit().thenAccept(ended -> finish(ended.exitValue(), unfinished, cache, begin)));
     }
 
     private static void finish(final int exitCode, final Path unfinished, final Path cache, final FileTime begin) {
@@ -111,7 +130,11 @@ final class StartCache implements AutoCloseable {
         try (AllInOne exchange = new AllInOne(settings, nobody)) {
             exchange.start();
             StatusCommand.show(folder);
-            Processes.pause(TRADING_MS);
+            for (final String load : LOADS) {
+                new CommandLine(new LoadCommand()).setCaseInsensitiveEnumValuesAllowed(true).execute(Stream.concat(
+                    Stream.of("run", "--data=" + folder.root(), "--accounts=20", "--warm-up=0"), Stream.of(load.split(" ")))
+                    .toArray(String[]::new));
+            }
         }
         clean(folder);
         System.exit(0);
