@@ -62,7 +62,7 @@ final class QuickStarts {
         Shell.run(JAVA, "@" + ROOT.resolve("jvm.options"), "-XX:+UseSerialGC", "-Xmx1g", FIRST_COMPILER_ONLY,
             "-XX:AOTCacheOutput=" + unfinished, "-Xlog:aot=off", "-Xlog:cds=off",
             "-Dlogback.configurationFile=bourse-quiet-logback.xml", "-cp", classPath,
-            "io.bourse.deploy.local.StartCache", Files.createTempDirectory("bourse-cache").resolve("data").toString());
+            "io.bourse.deploy.local.StartCache", Files.createTempDirectory("bourse-cache").resolve("data").toString(), "1");
         Files.move(unfinished, CACHE, StandardCopyOption.ATOMIC_MOVE);
         Figures.note("AOT cache for the tests: " + TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs) + " s");
     }

@@ -37,8 +37,8 @@ public final class StartCache implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(StartCache.class);
     /** Options of {@code load run}: single orders, batches, and signed requests. */
     private static final List<String> LOADS =
-        List.of("--door=binary --rate=1000 --duration=8", "--door=binary --pending=256 --duration=8",
-            "--door=rest --signed --pending=8 --duration=4");
+        List.of("--door=binary --rate=1000", "--door=binary --pending=256", "--door=rest --signed --pending=8");
+    private static final String LOAD_SECONDS = "7";
     private static final int MEMBERS = 3;
 
     private final DataFolder folder;
@@ -80,7 +80,7 @@ public final class StartCache implements AutoCloseable {
         command.addAll(JvmCommand.common());
         command.addAll(List.of("-XX:+UseSerialGC", "-Xmx1g", "-XX:AOTCacheOutput=" + unfinished, "-Xlog:aot=off",
             "-Xlog:cds=off", "-Dlogback.configurationFile=bourse-quiet-logback.xml", StartCache.class.getName(),
-            folder.root().toString()));
+            folder.root().toString(), LOAD_SECONDS));
         final Process process =
             new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
         return new StartCache(
@@ -119,7 +119,7 @@ public final class StartCache implements AutoCloseable {
         DataFolder.deleteTree(folder.root().getParent());
     }
 
-    /** Runs the exchange whose classes and profiles are recorded. The JVM writes the cache on exit. */
+    /** Takes a data folder and the seconds of each load, and runs the exchange. The JVM writes the cache on exit. */
     public static void main(final String[] arguments) {
         final DataFolder folder = DataFolder.at(Path.of(arguments[0]));
         folder.prepare(MEMBERS);
@@ -132,8 +132,8 @@ public final class StartCache implements AutoCloseable {
             StatusCommand.show(folder);
             for (final String load : LOADS) {
                 new CommandLine(new LoadCommand()).setCaseInsensitiveEnumValuesAllowed(true).execute(Stream.concat(
-                    Stream.of("run", "--data=" + folder.root(), "--accounts=20", "--warm-up=0"), Stream.of(load.split(" ")))
-                    .toArray(String[]::new));
+                    Stream.of("run", "--data=" + folder.root(), "--accounts=20", "--warm-up=0", "--duration=" + arguments[1]),
+                    Stream.of(load.split(" "))).toArray(String[]::new));
             }
         }
         clean(folder);

@@ -25,6 +25,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Future;
@@ -183,7 +184,8 @@ public final class ClientSessions implements AutoCloseable {
     public List<Map<String, Object>> describe(final int limit) {
         final List<ClientConnection> all = new ArrayList<>();
         registry.all().forEach(all::add);
-        return all.stream().limit(limit).map(each -> Json.object("account_id", each.accountId(), "session_id", each.sessionId(),
+        return all.stream().sorted(Comparator.comparingLong(ClientConnection::accountId)).limit(limit)
+            .map(each -> Json.object("account_id", each.accountId(), "session_id", each.sessionId(),
             "protocol", each instanceof BinarySession ? "binary" : "FIX")).toList();
     }
 

@@ -1,55 +1,62 @@
 package io.bourse.gateway.binary;
 
-import org.agrona.BitUtil;
 import org.agrona.collections.ArrayUtil;
+import org.agrona.collections.Hashing;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Consumer;
 
-/** Connections by the number of an account or an instrument. Changed under a lock, read without one. */
+/** Connections by the id of an account or an instrument. Changed under a lock, read without one and without allocation. */
 final class SessionTable {
-    private static final int INITIAL_LENGTH = 1_024;
+    private static final int BUCKETS = 4_096;
     private static final ClientConnection[] NOBODY = {};
 
-    private volatile AtomicReferenceArray<ClientConnection[]> table = new AtomicReferenceArray<>(INITIAL_LENGTH);
+    private record Entry(long key, ClientConnection[] sessions, Entry next) {
+    }
+
+    private final AtomicReferenceArray<Entry> buckets = new AtomicReferenceArray<>(BUCKETS);
 
     /** Connections of a key. The array must not be changed. */
     ClientConnection[] of(final long key) {
-        final AtomicReferenceArray<ClientConnection[]> all = table;
-        final ClientConnection[] sessions = key < all.length() ? all.get((int) key) : null;
-        return sessions == null ? NOBODY : sessions;
+        for (Entry entry = buckets.get(bucket(key)); entry != null; entry = entry.next) {
+            if (entry.key == key) {
+                return entry.sessions;
+            }
+        }
+        return NOBODY;
     }
 
     synchronized void add(final long key, final ClientConnection session) {
-        AtomicReferenceArray<ClientConnection[]> all = table;
-        if (key >= all.length()) {
-            all = new AtomicReferenceArray<>(BitUtil.findNextPositivePowerOfTwo((int) key + 1));
-            for (int i = 0; i < table.length(); i++) {
-                all.setPlain(i, table.getPlain(i));
-            }
-            table = all;
-        }
-        all.set((int) key, ArrayUtil.add(of(key), session));
+        set(key, ArrayUtil.add(of(key), session));
     }
 
     synchronized void remove(final long key, final ClientConnection session) {
-        if (key < table.length()) {
-            final ClientConnection[] left = ArrayUtil.remove(of(key), session);
-            table.set((int) key, left.length == 0 ? null : left);
-        }
+        set(key, ArrayUtil.remove(of(key), session));
     }
 
     void forEach(final Consumer<ClientConnection> action) {
         final List<ClientConnection> everybody = new ArrayList<>();
-        final AtomicReferenceArray<ClientConnection[]> all = table;
-        for (int i = 0; i < all.length(); i++) {
-            final ClientConnection[] sessions = all.get(i);
-            if (sessions != null) {
-                everybody.addAll(List.of(sessions));
+        for (int i = 0; i < BUCKETS; i++) {
+            for (Entry entry = buckets.get(i); entry != null; entry = entry.next) {
+                everybody.addAll(List.of(entry.sessions));
             }
         }
         everybody.forEach(action);
+    }
+
+    private void set(final long key, final ClientConnection[] sessions) {
+        Entry first = sessions.length == 0 ? null : new Entry(key, sessions, null);
+        for (Entry entry = buckets.get(bucket(key)); entry != null; entry = entry.next) {
+            if (entry.key != key) {
+                first = new Entry(entry.key, entry.sessions, first);
+            }
+        }
+        buckets.set(bucket(key), first);
+    }
+
+    private static int bucket(final long key) {
+        return Hashing.hash(key, BUCKETS - 1);
     }
 }
