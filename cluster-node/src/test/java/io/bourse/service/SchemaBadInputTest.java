@@ -88,7 +88,7 @@ class SchemaBadInputTest {
         "NewOrder account=1 quantityLots=3 trailingDeltaBasisPoints=100 instrumentId=1 orderType=4 timeInForce=5",
         "NewOrder account=1 priceTicks=101000 quantityLots=3 instrumentId=1 side=1 orderType=3 timeInForce=1",
         "CancelOrder account=1 orderId=1",
-        "CancelUnfilledOrder account=1 orderId=1",
+        "CancelUnfilledOrder account=1 orderId=3",
         "CancelOrder account=1 clientOrderId.word0=" + ID,
         "CancelAll account=1 side=255",
         "CancelAll account=1 instrumentId=1 side=0 sessionId=4",

@@ -117,10 +117,12 @@ class BarStreamsTest {
         final String path = "/api/v3/klines?symbol=QQQBAR&interval=1M";
         TestExchange.await(() -> seller.get(path).json().at("/0/8").asInt() == 3);
 
-        assertEquals("7 70 5 50", texts(ok(seller.get(path)).json(), "/0/5", "/0/7", "/0/9", "/0/10"));
+        assertEquals("7.00000000 70.00000000 5.00000000 50.00000000",
+            texts(ok(seller.get(path)).json(), "/0/5", "/0/7", "/0/9", "/0/10"));
         assertEquals("1 3", texts(ok(seller.get("/api/v3/ticker?symbol=QQQBAR")).json(), "/firstId", "/lastId"));
         try (WebSocketClient client = new WebSocketClient(exchange.port(), "/stream?streams=qqqbar@kline_1M")) {
-            assertEquals("5 50 1 3", texts(client.awaitStream("qqqbar@kline_1M"), "/k/V", "/k/Q", "/k/f", "/k/L"));
+            assertEquals("5.00000000 50.00000000 1 3",
+                texts(client.awaitStream("qqqbar@kline_1M"), "/k/V", "/k/Q", "/k/f", "/k/L"));
         }
     }
 

@@ -156,7 +156,7 @@ class MarketRulesTest {
         assertFields("executed_quantity=1 price=101", ok(order(user, immediate + 1)).json());
         assertFields("stop_price=120 trailing_delta=100",
             show(user, ok(order(user, "side=SELL type=TAKE_PROFIT stop_price=120 trailing_delta=100 quantity=1"))));
-        assertFields("peggedPrice=103", ok(compatible("order", "side=SELL&quantity=1&pegPriceType=PRIMARY_PEG")).json());
+        assertFields("peggedPrice=103.00000000", ok(compatible("order", "side=SELL&quantity=1&pegPriceType=PRIMARY_PEG")).json());
         refused(400, "UNEXPECTED_FIELD", user.post("/api/v1/order/list", Map.of("market", market, "list_type", "OTO", "orders",
             List.of(fields("side=BUY pricing=PRIMARY_PEG price=99 quantity=1"), fields("side=SELL price=110 quantity=1")))));
     }
@@ -199,7 +199,7 @@ class MarketRulesTest {
         ok(post(user, "user/fee-asset", "in_quote=true"));
         assertFields("fee=0.1 fee_asset=QQQ", ok(order(user, "side=BUY price=100 quantity=1")).json().at("/fills/0"));
         assertFields("fee=0.1 fee_asset=QQQ", ok(user.get("/api/v1/user/trades?market=" + market)).json().path(0));
-        assertFields("commission=0.1 commissionAsset=QQQ",
+        assertFields("commission=0.10000000 commissionAsset=QQQ",
             ok(compatible("order", "side=BUY&price=100&quantity=1")).json().at("/fills/0"));
         ok(post(user, "user/fee-asset", "in_quote=false"));
         assertFields("fee=0.001 fee_asset=AAA", ok(order(user, "side=BUY price=100 quantity=1")).json().at("/fills/0"));
