@@ -669,7 +669,7 @@
       <field name="preventedLots" id="19" type="int64" sinceVersion="1"/>
       <field name="remainingLots" id="20" type="int64" sinceVersion="1"/>
       <field name="orderListId" id="21" type="int64" description="0 for none"/>
-      <field name="isPending" id="22" type="uint8" description="1: it waits for the end of the working order of its list"/>
+      <field name="isPending" id="22" type="uint8" description="1: it waits for the end of the working order of its list; 2: for its trigger"/>
     </group>
   </sbe:message>
   <sbe:message name="AssetTotalsReply" id="54" description="accounts + fees = deposits - withdrawals">

@@ -159,6 +159,11 @@ public final class Order extends Keyed {
         return details.quoteSetId;
     }
 
+    /** Whether an open order is a stop that has not entered the book yet. */
+    public boolean isWaitingStop() {
+        return orderType.isStop() && location != OrderLocation.RESTING;
+    }
+
     /** Whether it is a pending order of a list, which has not entered the market yet. */
     public boolean isPending() {
         return location == OrderLocation.PENDING || location == OrderLocation.ENTERING;

@@ -119,6 +119,11 @@ class BarStreamsTest {
 
         assertEquals("7.00000000 70.00000000 5.00000000 50.00000000",
             texts(ok(seller.get(path)).json(), "/0/5", "/0/7", "/0/9", "/0/10"));
+        final String seconds = "/api/v3/klines?symbol=QQQBAR&interval=1s&limit=1";
+        final JsonNode oldest = ok(seller.get(seconds + "&startTime=0")).json();
+        assertTrue(oldest.at("/0/8").asInt() > 0, oldest::toString);
+        TestExchange.await(() -> seller.get(seconds).json().at("/0/0").asLong() > oldest.at("/0/0").asLong());
+        assertEquals(oldest.at("/0/0"), ok(seller.get(seconds + "&startTime=0")).json().at("/0/0"));
         assertEquals("1 3", texts(ok(seller.get("/api/v3/ticker?symbol=QQQBAR")).json(), "/firstId", "/lastId"));
         try (WebSocketClient client = new WebSocketClient(exchange.port(), "/stream?streams=qqqbar@kline_1M")) {
             assertEquals("5.00000000 50.00000000 1 3",

@@ -410,6 +410,18 @@ class CompatibleApiTest {
     }
 
     @Test
+    void shouldShowThatAStopWaits() throws Exception {
+        final String name = "symbol=CCCQQQ&orderId=" + signed("POST", "/api/v3/order",
+            "symbol=CCCQQQ&side=BUY&type=STOP_LOSS&quantity=1&stopPrice=900&trailingDelta=100").text("orderId");
+        for (int i = 0; i < 2; i++) {
+            final Answer order = signed("GET", "/api/v3/order", name);
+            assertEquals("false -1 100",
+                order.text("isWorking") + ' ' + order.text("workingTime") + ' ' + order.text("trailingDelta"));
+            signed("DELETE", "/api/v3/order", name);
+        }
+    }
+
+    @Test
     void shouldSellForAnAmount() throws Exception {
         final RestClient other = TestExchange.client(exchange.port()).newUser();
         other.post("/api/v1/order", Map.of("market", "CCC_QQQ", "side", "BUY", "price", "8", "quantity", "2")).ok();

@@ -499,11 +499,20 @@ public final class ClusterRequests {
 
     /**
      * An open order. {@code stopPriceTicks} of a trailing stop is the current trigger price, {@code orderListId} is 0 for
-     * none, and a pending order becomes active when the working order of its list has ended.
+     * none, and a pending order becomes active when the working order of its list has ended. An order is working if it is
+     * in the book: neither pending nor a stop that waits.
      */
     public record OpenOrder(
         long orderId, int instrumentId, Side side, NewOrder terms, long executedLots, long executedQuote,
-        long preventedLots, long remainingLots, long timestampNs, long orderListId, boolean isPending) {
+        long preventedLots, long remainingLots, long timestampNs, long orderListId, boolean isPending, boolean isWorking) {
+        /** Creates an order as it is on entry. */
+        public OpenOrder(
+            final long orderId, final int instrumentId, final Side side, final NewOrder terms, final long executedLots,
+            final long executedQuote, final long preventedLots, final long remainingLots, final long timestampNs,
+            final long orderListId, final boolean isPending) {
+            this(orderId, instrumentId, side, terms, executedLots, executedQuote, preventedLots, remainingLots, timestampNs,
+                orderListId, isPending, !isPending && terms.stopPriceTicks() == 0 && terms.trailingDeltaBasisPoints() == 0);
+        }
     }
 
     /** A limit, how much of it is in use (-1 if it has no single count), and the highest value that can be set. */

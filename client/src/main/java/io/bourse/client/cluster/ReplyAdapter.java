@@ -120,7 +120,8 @@ final class ReplyAdapter {
             NewOrder.Entry.NONE);
         return new OpenOrder(
             group.orderId(), group.instrumentId(), group.side(), terms, group.executedLots(), group.executedQuote(),
-            group.preventedLots(), group.remainingLots(), group.timestampNs(), group.orderListId(), group.isPending() == 1);
+            group.preventedLots(), group.remainingLots(), group.timestampNs(), group.orderListId(), group.isPending() == 1,
+            group.isPending() == 0);
     }
 
     private void onAssetTotals(final AssetTotalsReplyDecoder reply) {

@@ -23,6 +23,7 @@ import io.bourse.schema.OrderListAcceptedDecoder;
 import io.bourse.schema.OrderListType;
 import io.bourse.schema.OrderStatus;
 import io.bourse.schema.OrderTriggeredDecoder;
+import io.bourse.schema.OrderType;
 import io.bourse.schema.PreventedMatchDecoder;
 import io.bourse.schema.SelfTradePrevention;
 import io.bourse.schema.Side;
@@ -172,6 +173,7 @@ final class AccountReports {
             order.quantityLots = event.quantityLots();
             // A pending order of a list enters the market, with this quantity.
             final String execution = order.isPending ? "NEW" : "REPLACED";
+            order.isWaiting = order.isPending && order.terms.type().value() >= OrderType.STOP_LOSS.value();
             order.isPending = false;
             publish(report(order, event.header(), execution, order.openStatus()));
         }
@@ -342,7 +344,8 @@ final class AccountReports {
             "x", execution, "X", status, "r", "NONE",
             "i", order.orderId, "l", Spelling.ZERO, "z", Spelling.quantity(instrument, order.executedLots), "L", Spelling.ZERO,
                 "n", "0", "N", null,
-            "T", timeMs, "t", -1, "I", event.eventSequence(), "w", !order.isWaiting && "NEW".equals(status), "m", false,
+            "T", timeMs, "t", -1, "I", event.eventSequence(), "m", false,
+            "w", !order.isWaiting && order.openStatus().equals(status),
             "M", false, "O", TimeUnit.NANOSECONDS.toMillis(order.timestampNs),
             "Z", Spelling.quote(instrument, order.executedQuote), "Y", Spelling.ZERO, "Q",
                 Spelling.quote(instrument, terms.quoteAmount()),
@@ -383,7 +386,7 @@ final class AccountReports {
             executedQuote = order.executedQuote();
             listId = order.orderListId();
             isPending = order.isPending();
-            isWaiting = isPending || terms.stopPriceTicks() > 0;
+            isWaiting = !order.isWorking();
         }
 
         private String openStatus() {

@@ -108,16 +108,14 @@ final class OrderEndpoints {
         final Name name = Name.of(call.form());
         final Instrument instrument = instrument(call);
         final OrderPage page = name.query(services, call);
-        final History.OrderRow row;
-        if (page.orders().isEmpty()) {
-            ReadYourWrites.await(services.history(), page.eventSequence());
-            row = services.history().orders().find(call.accountId(), name.orderId, name.clientOrderId)
-                .or(() -> services.history().orders().find(call.accountId(), Spelling.orderId(name.clientOrderId), "")
-                    .filter(found -> found.clientOrderId().isEmpty()))
-                .orElseThrow(OrderEndpoints::unknown);
-        } else {
-            row = OrderTexts.row(call.accountId(), page.orders().getFirst());
+        if (!page.orders().isEmpty()) {
+            return HttpAnswer.ok(OrderTexts.order(instrument, checked(page, instrument, name)));
         }
+        ReadYourWrites.await(services.history(), page.eventSequence());
+        final History.OrderRow row = services.history().orders().find(call.accountId(), name.orderId, name.clientOrderId)
+            .or(() -> services.history().orders().find(call.accountId(), Spelling.orderId(name.clientOrderId), "")
+                .filter(found -> found.clientOrderId().isEmpty()))
+            .orElseThrow(OrderEndpoints::unknown);
         checkMarket(instrument, row.instrumentId());
         name.check(row.clientOrderId());
         return HttpAnswer.ok(OrderTexts.order(instrument, row));
@@ -130,7 +128,7 @@ final class OrderEndpoints {
     /** Cancels an order. It is looked up first, because the answer contains its terms. */
     private HttpAnswer cancel(final Call call, final Name name, final Instrument instrument) {
         final String restriction = restriction(call);
-        final OpenOrder order = openOrder(call, instrument, name);
+        final OpenOrder order = checked(name.query(services, call), instrument, name);
         // An order that has traded never becomes new again.
         if ("ONLY_PARTIALLY_FILLED".equals(restriction) && order.executedLots() == 0) {
             throw restricted();
@@ -146,8 +144,8 @@ final class OrderEndpoints {
         return call.form().choice("cancelRestrictions", "ONLY_NEW", "ONLY_PARTIALLY_FILLED");
     }
 
-    private OpenOrder openOrder(final Call call, final Instrument instrument, final Name name) {
-        final OpenOrder order = name.query(services, call).orders().stream().findFirst().orElseThrow(OrderEndpoints::unknown);
+    private static OpenOrder checked(final OrderPage page, final Instrument instrument, final Name name) {
+        final OpenOrder order = page.orders().stream().findFirst().orElseThrow(OrderEndpoints::unknown);
         checkMarket(instrument, order.instrumentId());
         name.check(order.terms().clientOrderId());
         return order;
@@ -217,16 +215,15 @@ final class OrderEndpoints {
         return answer == null ? "NOT_ATTEMPTED" : answer.status() == 200 ? "SUCCESS" : "FAILURE";
     }
 
-    /** Reduces the quantity of an order, which keeps its place in the queue and its client order id. */
+    /**
+     * Reduces the quantity of an order, which keeps its place in the queue and its client order id. Some clients
+     * always send a new id, so that is not refused; the answer has the one that holds.
+     */
     private HttpAnswer amend(final Call call) {
         final Name name = Name.of(call.form());
         call.form().required("newQty");
         final Instrument instrument = instrument(call);
-        final OpenOrder order = openOrder(call, instrument, name);
-        final String newId = call.form().text("newClientOrderId");
-        if (newId != null && !newId.equals(Spelling.clientOrderId(order.terms().clientOrderId(), order.orderId()))) {
-            throw HttpError.badRequest("UNEXPECTED_FIELD", "Parameter 'newClientOrderId' must be the id that the order has.");
-        }
+        final OpenOrder order = checked(name.query(services, call), instrument, name);
         final long lots = OrderForm.quantity(
             Parameters.of(Map.of(Field.decimal("quantity"), call.form().text("newQty"))), instrument);
         if (lots >= order.terms().quantityLots()) {
@@ -241,8 +238,7 @@ final class OrderEndpoints {
     private HttpAnswer open(final Call call) {
         final int instrumentId = call.form().text("symbol") == null ? 0 : instrument(call).instrumentId();
         return HttpAnswer.ok(openOrders(services, call, instrumentId).stream().map(order -> OrderTexts.order(
-            InstrumentLookup.required(services.catalogue(), order.instrumentId()), OrderTexts.row(call.accountId(), order)))
-            .toList());
+            InstrumentLookup.required(services.catalogue(), order.instrumentId()), order)).toList());
     }
 
     /** All open orders of an account; {@code instrumentId} 0 for all instruments. */

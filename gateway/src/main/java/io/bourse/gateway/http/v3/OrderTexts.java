@@ -31,11 +31,11 @@ final class OrderTexts {
         if ("ACK".equals(kind)) {
             return answer;
         }
-        final OrderRow row = row(0, new OpenOrder(outcome.subjectId(), instrument.instrumentId(), form.side(), order,
+        final OrderRow row = row(new OpenOrder(outcome.subjectId(), instrument.instrumentId(), form.side(), order,
             outcome.executedLots(), outcome.executedQuote(), 0, outcome.remainingLots(), outcome.timestampNs(), 0, false),
             outcome.status().name());
         answer.putAll(state(instrument, row));
-        answer.put("workingTime", timeMs);
+        answer.put("workingTime", order.stopPriceTicks() == 0 && order.trailingDeltaBasisPoints() == 0 ? timeMs : -1);
         if (order.entry().pricing() != Pricing.FIXED && outcome.priceTicks() != 0) {
             final String price = Spelling.price(instrument, outcome.priceTicks());
             answer.putAll(Json.object("price", price, "pegPriceType", order.entry().pricing().name(), "peggedPrice", price));
@@ -77,7 +77,7 @@ final class OrderTexts {
     /** An order that was just cancelled. */
     static Map<String, Object> cancelled(
         final Instrument instrument, final OpenOrder order, final long executedLots, final long executedQuote) {
-        return cancelled(instrument, row(0, new OpenOrder(order.orderId(), order.instrumentId(), order.side(), order.terms(),
+        return cancelled(instrument, row(new OpenOrder(order.orderId(), order.instrumentId(), order.side(), order.terms(),
             executedLots, executedQuote, order.preventedLots(), 0, order.timestampNs(), order.orderListId(), false),
                 "CANCELLED"));
     }
@@ -103,7 +103,15 @@ final class OrderTexts {
             "isMaker", trade.isMaker(), "isBestMatch", true);
     }
 
+    static Map<String, Object> order(final Instrument instrument, final OpenOrder order) {
+        return order(instrument, row(order, order.executedLots() == 0 ? "NEW" : "PARTIALLY_FILLED"), order.isWorking());
+    }
+
     static Map<String, Object> order(final Instrument instrument, final OrderRow row) {
+        return order(instrument, row, row.terms().stopPriceTicks() == 0 || row.terms().triggeredNs() != 0);
+    }
+
+    private static Map<String, Object> order(final Instrument instrument, final OrderRow row, final boolean isWorking) {
         final long timeMs = TimeUnit.NANOSECONDS.toMillis(row.timestampNs());
         final Map<String, Object> answer = Json.object("symbol", MarketEndpoints.symbol(instrument),
             "orderId", row.orderId(), "orderListId", listId(row.terms().orderListId()),
@@ -111,7 +119,8 @@ final class OrderTexts {
         answer.putAll(state(instrument, row));
         answer.putAll(Json.object("stopPrice", Spelling.price(instrument, row.terms().stopPriceTicks()),
             "icebergQty", Spelling.quantity(instrument, row.terms().displayLots()), "time", timeMs,
-            "updateTime", TimeUnit.NANOSECONDS.toMillis(row.updatedNs()), "isWorking", true, "workingTime", timeMs));
+            "updateTime", TimeUnit.NANOSECONDS.toMillis(row.updatedNs()), "isWorking", isWorking,
+            "workingTime", isWorking ? Math.max(timeMs, TimeUnit.NANOSECONDS.toMillis(row.terms().triggeredNs())) : -1));
         return answer;
     }
 
@@ -142,13 +151,9 @@ final class OrderTexts {
         return state;
     }
 
-    static OrderRow row(final long accountId, final OpenOrder order) {
-        return row(accountId, order, order.executedLots() == 0 ? "NEW" : "PARTIALLY_FILLED");
-    }
-
-    private static OrderRow row(final long accountId, final OpenOrder order, final String status) {
+    private static OrderRow row(final OpenOrder order, final String status) {
         final NewOrder terms = order.terms();
-        return new OrderRow(order.orderId(), terms.clientOrderId(), accountId, order.instrumentId(), order.side().name(),
+        return new OrderRow(order.orderId(), terms.clientOrderId(), 0, order.instrumentId(), order.side().name(),
             terms.type().name(), terms.timeInForce().name(), terms.priceTicks(), terms.quantityLots(), terms.quoteAmount(),
             order.executedLots(), order.executedQuote(), status, null, order.timestampNs(), order.timestampNs(),
             new History.OrderTerms(terms.stopPriceTicks(), terms.trailingDeltaBasisPoints(), 0, terms.displayLots(),
