@@ -155,7 +155,8 @@ final class FixSession extends ApplicationAdapter implements Responder {
         savedReport = nextReport;
         resentReport = newestReport;
         lastSentReport = nextReport - 1;
-        session = newSession(this, logon.compId(), context.channel().id().asLongText(), logon.nextExpected() != 0);
+        session = newSession(this, logon.compId(), context.channel().id().asLongText(),
+            logon.nextExpected() != 0 || logon.msgSeqNum() == 1);
         session.setResponder(this);
         session.setHeartBeatInterval(logon.heartbeatSeconds());
         try {
@@ -176,11 +177,11 @@ final class FixSession extends ApplicationAdapter implements Responder {
     }
 
     private static Session newSession(
-        final Application application, final String clientCompId, final String qualifier, final boolean hasNextExpected) {
+        final Application application, final String clientCompId, final String qualifier, final boolean sendsNextExpected) {
         try {
             final SessionSettings settings =
                 new SessionSettings(new ByteArrayInputStream(SETTINGS.getBytes(StandardCharsets.US_ASCII)));
-            settings.setBool(Session.SETTING_ENABLE_NEXT_EXPECTED_MSG_SEQ_NUM, hasNextExpected);
+            settings.setBool(Session.SETTING_ENABLE_NEXT_EXPECTED_MSG_SEQ_NUM, sendsNextExpected);
             return new DefaultSessionFactory(application, new MemoryStoreFactory(), null, new DefaultMessageFactory()).create(
                 new SessionID(BEGIN_STRING, COMP_ID, "", "", clientCompId, "", "", qualifier), settings);
         } catch (final ConfigError impossible) {
