@@ -288,8 +288,18 @@ public final class ClusterNode implements AutoCloseable {
         synchronized (lock) {
             isRunning = !isClosing;
         }
-        housekeeping = Housekeeping.start(
-            options.members().housekeeping(), folder, contexts, driver, view, stuckJoin, this::onLeftBehind);
+        housekeeping = Housekeeping.start(options.members().housekeeping(), folder, contexts, driver, view, stuckJoin,
+            this::onLeftBehind, () -> checkElection(view));
+    }
+
+    private void checkElection(final HousekeepingView view) {
+        final ElectionState state;
+        synchronized (lock) {
+            state = isRunning ? ElectionState.get(consensusModule.context().electionStateCounter()) : ElectionState.CLOSED;
+        }
+        if (stuckJoin.isStuck(state, view.eventPosition(), System.nanoTime())) {
+            fail(new NodeException(MemberExit.STUCK, "it cannot join the leader's log, whose stream has ended: start it again"));
+        }
     }
 
     private void onError(final Throwable error) {

@@ -30,13 +30,15 @@ final class Housekeeping implements AutoCloseable {
     private final MemberLogs memberLogs;
     private final StalledJoinDetector stuckJoin;
     private final Runnable onLeftBehind;
+    private final Runnable checkElection;
     private final Thread thread;
     private long purgedKeptFrom = KeptSnapshots.NONE;
     private long purgedEvents;
 
     private Housekeeping(
         final HousekeepingOptions options, final DataFolder folder, final MemberContexts contexts, final EmbeddedDriver driver,
-        final HousekeepingView view, final StalledJoinDetector stuckJoin, final Runnable onLeftBehind) {
+        final HousekeepingView view, final StalledJoinDetector stuckJoin, final Runnable onLeftBehind,
+        final Runnable checkElection) {
         this.options = options;
         this.folder = folder;
         this.contexts = contexts;
@@ -44,6 +46,7 @@ final class Housekeeping implements AutoCloseable {
         this.view = view;
         this.stuckJoin = stuckJoin;
         this.onLeftBehind = onLeftBehind;
+        this.checkElection = checkElection;
         memberLogs = new MemberLogs(contexts);
         storage = new DiskSpaceMonitor(options, folder, contexts, driver, view);
         thread = new Thread(this::run, contexts.name() + "-housekeeping");
@@ -53,14 +56,16 @@ final class Housekeeping implements AutoCloseable {
     /**
      * Starts periodic checks, which run until closed.
      *
-     * @param stuckJoin    tells when to ask the other members whether they still have the log that this member lacks
-     * @param onLeftBehind called if they do not
+     * @param stuckJoin     tells when to ask the other members whether they still have the log that this member lacks
+     * @param onLeftBehind  called if they do not
+     * @param checkElection called at each check
      */
     static Housekeeping start(
         final HousekeepingOptions options, final DataFolder folder, final MemberContexts contexts, final EmbeddedDriver driver,
-        final HousekeepingView view, final StalledJoinDetector stuckJoin, final Runnable onLeftBehind) {
+        final HousekeepingView view, final StalledJoinDetector stuckJoin, final Runnable onLeftBehind,
+        final Runnable checkElection) {
         final Housekeeping housekeeping =
-            new Housekeeping(options, folder, contexts, driver, view, stuckJoin, onLeftBehind);
+            new Housekeeping(options, folder, contexts, driver, view, stuckJoin, onLeftBehind, checkElection);
         housekeeping.thread.start();
         return housekeeping;
     }
@@ -87,6 +92,7 @@ final class Housekeeping implements AutoCloseable {
     }
 
     private void look() {
+        checkElection.run();
         try {
             storage.look();
         } catch (final IOException | RuntimeException failure) {

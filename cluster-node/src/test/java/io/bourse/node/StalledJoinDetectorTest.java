@@ -1,6 +1,7 @@
 package io.bourse.node;
 
 import io.aeron.archive.client.ArchiveException;
+import io.aeron.cluster.ElectionState;
 import io.aeron.exceptions.AeronException;
 import io.aeron.exceptions.TimeoutException;
 import org.junit.jupiter.api.Test;
@@ -34,6 +35,18 @@ class StalledJoinDetectorTest {
         stuckJoin.onWarning(new TimeoutException("failed to join catchup log", AeronException.Category.WARN));
         assertTrue(stuckJoin.pollWithoutLog());
         assertFalse(stuckJoin.pollWithoutLog());
+    }
+
+    @Test
+    void shouldEndAMemberThatWaitsForTheLogInSilence() {
+        final long step = StalledJoinDetector.SILENT_WAIT_NS_MAX;
+        assertFalse(stuckJoin.isStuck(ElectionState.CLOSED, 7, 0));
+        assertFalse(stuckJoin.isStuck(ElectionState.FOLLOWER_CATCHUP_AWAIT, 7, step));
+        assertFalse(stuckJoin.isStuck(ElectionState.FOLLOWER_CATCHUP_AWAIT, 8, 2 * step), "its service makes progress");
+        stuckJoin.onWarning(new TimeoutException("failed to join catchup log"));
+        assertFalse(stuckJoin.isStuck(ElectionState.FOLLOWER_CATCHUP_AWAIT, 8, 3 * step), "Aeron has tried again");
+        assertTrue(stuckJoin.isStuck(ElectionState.FOLLOWER_CATCHUP_AWAIT, 8, 4 * step));
+        assertFalse(stuckJoin.isStuck(ElectionState.CANVASS, 8, 5 * step));
     }
 
     private static ArchiveException refusal(final long join, final long stop) {
