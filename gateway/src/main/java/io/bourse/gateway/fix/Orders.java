@@ -5,26 +5,35 @@ import io.bourse.gateway.http.v1.InstrumentLookup;
 import io.bourse.gateway.http.v1.ReadYourWrites;
 import io.bourse.gateway.http.v1.Services;
 import io.bourse.persistence.query.History.OrderRow;
+import io.bourse.wire.PackedAscii;
 
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 
 /** Cache of an account's newest orders. Others are looked up in the engine or, if they have ended, in PostgreSQL. */
 final class Orders {
     /** Maximum number of cached orders; dropped ones are looked up again. */
     private static final int KNOWN_MAX = 10_000;
+    /** How long reports wait for the order of a refused cancel, and how long they do not after that was in vain. */
+    private static final long REJECT_WAIT_MS = 1_000;
+    private static final long REJECT_PAUSE_NS = TimeUnit.SECONDS.toNanos(30);
 
     private final Map<Long, FixOrder> known = new Newest<>();
     private final Map<Long, FixOrder> ended = new Newest<>();
     /** The newest order that was entered with a ClOrdID. */
     private final Map<String, Long> entered = new Newest<>();
     private final Map<String, Long> replacements = new Newest<>();
+    private final Set<String> rejected = Collections.newSetFromMap(new Newest<>());
     private final Services services;
     private final Executor executor;
     private final long accountId;
+    private volatile long lookupsResumeNs = System.nanoTime();
 
     /** Used only on the thread of the executor. */
     Orders(final Services services, final long accountId, final Executor executor) {
@@ -52,6 +61,26 @@ final class Orders {
     void onEnded(final FixOrder order) {
         known.remove(order.orderId);
         ended.put(order.orderId, order);
+    }
+
+    void onRejected(final String clientOrderId) {
+        if (clientOrderId.length() <= PackedAscii.CLIENT_ORDER_ID_MAX_LENGTH) {
+            rejected.add(clientOrderId);
+        }
+    }
+
+    /** The order of a refused cancel or replace; null if it is not found at once, because later reports wait. Never fails. */
+    CompletableFuture<FixOrder> findForReject(final long orderId, final String clientOrderId) {
+        final long id = orderId == 0 ? entered.getOrDefault(clientOrderId, 0L) : orderId;
+        final FixOrder order = known.getOrDefault(id, ended.get(id));
+        if (order != null || id == 0 && rejected.contains(clientOrderId) || System.nanoTime() - lookupsResumeNs < 0) {
+            return CompletableFuture.completedFuture(order);
+        }
+        return CompletableFuture.completedFuture(id).thenCompose(each -> find(each, clientOrderId))
+            .orTimeout(REJECT_WAIT_MS, TimeUnit.MILLISECONDS).exceptionally(failure -> {
+                lookupsResumeNs = System.nanoTime() + REJECT_PAUSE_NS;
+                return null;
+            });
     }
 
     /** Like {@link #find}, but prefers the state after the reports that were sent, which needs no lookup. */

@@ -285,16 +285,18 @@ final class Reports {
     private void onRefused(final Requests.Request request, final HttpError reason, final long report) {
         final Message message = request.message();
         final String original = message.getOptionalString(OrigClOrdID.FIELD).orElse("");
+        if (RequestNumber.type(request.number()) == 'D' && !reason.code().matches(".*CLIENT_ORDER_ID|MAYBE_ENTERED")) {
+            orders.onRejected(clientOrderId(request));
+        }
         if (reason == Answers.LATE || "FG".indexOf(RequestNumber.type(request.number())) < 0 ||
             "INVALID_CLIENT_ORDER_ID".equals(reason.code())) {
             session.refuse(message, id(report), reason, report);
             return;
         }
         final long orderId = request.orderId() == 0 ? requests.orderId(message, original) : request.orderId();
-        session.sendWhenFound(CompletableFuture.completedFuture(orderId).thenCompose(id -> orders.findReported(id, original))
-            .handle((order, failure) -> order == null ?
-                Answers.refusal(message, id(report), reason) : Answers.refusal(message, reason, order)), answer -> answer,
-                    report);
+        final CompletableFuture<Message> reject = orders.findForReject(orderId, original).thenApply(
+            order -> order == null ? Answers.refusal(message, id(report), reason) : Answers.refusal(message, reason, order));
+        session.sendWhenFound(reject, answer -> answer, report);
     }
 
     /** Sends the answer to a request, unless the reports of its orders are the answer. */
