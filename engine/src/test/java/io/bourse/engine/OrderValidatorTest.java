@@ -86,8 +86,11 @@ class OrderValidatorTest {
         failEach(List.of(
             new Check(RejectReason.INVALID_TIME_IN_FORCE, right -> right.timeInForce = TimeInForce.IOC.code()),
             new Check(RejectReason.INVALID_PRICE, right -> right.priceTicks = 0),
-            new Check(RejectReason.INVALID_QUANTITY, right -> right.quoteAmount = 499),
-            new Check(RejectReason.INVALID_AMOUNT, right -> right.side = Side.BUY.code()),
+            new Check(RejectReason.INVALID_QUANTITY, right -> right.quoteAmount = -1),
+            new Check(RejectReason.INVALID_AMOUNT, right -> {
+                right.side = Side.BUY.code();
+                right.quoteAmount = 499;
+            }),
             new Check(RejectReason.NOTIONAL_BELOW_MINIMUM, right -> right.quoteAmount = 901),
             new Check(RejectReason.NOTIONAL_ABOVE_MAXIMUM, right -> right.quoteAmount = 501),
             new Check(RejectReason.NO_REFERENCE_PRICE, right -> rest("sell alice RANGED 10@51")),
