@@ -18,6 +18,8 @@ public final class ClusterEventSource implements EventSource {
     private final EventStreamReader reader;
     private final ConsumerSession session;
     private long quietSinceNs = System.nanoTime();
+    /** Where the leader's events ended when it was first asked; -1 until it has answered. */
+    private long leaderEndPosition = Aeron.NULL_VALUE;
 
     private ClusterEventSource(final Aeron aeron, final EventStreamReader reader, final ConsumerSession session) {
         this.aeron = aeron;
@@ -48,7 +50,10 @@ public final class ClusterEventSource implements EventSource {
         session.poll();
         reader.onLeader(session.leaderId(), false);
         final int count = limit == 0 ? 0 : reader.poll(limit);
-        if (limit == 0 || count > 0 || !reader.isCurrent()) {
+        if (leaderEndPosition == Aeron.NULL_VALUE && session.leaderId() != Aeron.NULL_VALUE) {
+            leaderEndPosition = reader.pollEndPosition(session.leaderId());
+        }
+        if (limit == 0 || count > 0 || !isCurrent()) {
             quietSinceNs = System.nanoTime();
         }
         return count;
@@ -59,9 +64,10 @@ public final class ClusterEventSource implements EventSource {
         return reader.isFollowing();
     }
 
+    /** After a power loss, members lack their last events until they have computed them again. A leader has done so. */
     @Override
     public boolean isCurrent() {
-        return reader.isCurrent();
+        return reader.isCurrent() && leaderEndPosition != Aeron.NULL_VALUE && reader.hasTaken(leaderEndPosition);
     }
 
     @Override

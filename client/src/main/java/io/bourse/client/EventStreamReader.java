@@ -59,6 +59,7 @@ public final class EventStreamReader implements AutoCloseable {
     private boolean isFirstFrameKnown;
     private MemberEvents member;
     private MemberEvents probe;
+    private MemberEvents asked;
     private int memberId;
     private int probeMemberId;
     private int leaderId = Aeron.NULL_VALUE;
@@ -228,6 +229,26 @@ public final class EventStreamReader implements AutoCloseable {
         return isFollowing() && !isBehind && taken.nextPosition() >= member.endPosition();
     }
 
+    /** Asks a member where its events end. To be called until it returns another value than -1. */
+    long pollEndPosition(final int askedId) {
+        if (asked == null) {
+            asked = new MemberEvents(aeron, endpoints, key, askedId, LIVE_END);
+        }
+        asked.poll(System.nanoTime());
+        if (asked.state() != MemberEvents.State.READY && asked.state() != MemberEvents.State.FAILED) {
+            return Aeron.NULL_VALUE;
+        }
+        final long endPosition = asked.endPosition();
+        asked.close();
+        asked = null;
+        return endPosition;
+    }
+
+    /** Whether the events before a position have been taken. */
+    boolean hasTaken(final long position) {
+        return taken.nextPosition() >= position;
+    }
+
     /** Asks another member every 3 s while there are no events, instead of less and less often. */
     EventStreamReader probingOften() {
         silenceNsMax = SILENCE_NS_MIN;
@@ -276,7 +297,8 @@ public final class EventStreamReader implements AutoCloseable {
     @Override
     public void close() {
         isClosed = true;
-        CloseHelper.quietCloseAll(probe, member);
+        CloseHelper.quietCloseAll(asked, probe, member);
+        asked = null;
         probe = null;
         member = null;
     }

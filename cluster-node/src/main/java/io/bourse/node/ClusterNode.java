@@ -419,6 +419,9 @@ public final class ClusterNode implements AutoCloseable {
                 isClean = failure == null;
             }
             if (isClean) {
+                if (eventSync != null) {
+                    eventSync.sync();
+                }
                 folder.markClean();
             }
         } catch (final RuntimeException closeFailure) {

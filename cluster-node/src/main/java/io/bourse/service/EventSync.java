@@ -55,11 +55,10 @@ public final class EventSync implements AutoCloseable {
         }
     }
 
-    /** Syncs for the last time. To be called after the archive has been closed. */
+    /** Ends the periodic syncs. */
     @Override
     public void close() {
         isClosed = true;
-        sync();
     }
 
     /**
@@ -80,7 +79,7 @@ public final class EventSync implements AutoCloseable {
     }
 
     /** Returns when all that the archive has recorded so far is on disk. */
-    synchronized void sync() {
+    public synchronized void sync() {
         if (fileSyncLevel == 0 || recordingId == Aeron.NULL_VALUE) {
             return;
         }

@@ -48,6 +48,7 @@ final class LogLines {
         // retries.
         new Expected("existing publication has clashing sessionId=.*alias=catchup|failed to create replay publication: .*clash"),
         new Expected("no session with the cluster .*retrying"),
+        new Expected("the outcome \\w+ of audit entry \\d+ could not be written: .*ClusterUnavailableException", MEMBER_AWAY),
         // A gateway whose first question meets an election asks again.
         new Expected("the kind of the exchange is not known yet"),
         new Expected("cut off an incomplete frame at the end"),
