@@ -24,7 +24,7 @@ final class ClusterCommandTest {
     void shouldMeasureABareClusterAndTheMembersOfTheExchange() throws IOException {
         final StringWriter out = new StringWriter();
         final int exitCode = new CommandLine(new Bench()).setCaseInsensitiveEnumValuesAllowed(true).setOut(new PrintWriter(out))
-            .execute("cluster", "--runs", "1", "--seconds", "2", "--warm-up", "4", "--subjects", "echo,members", "--json",
+            .execute("cluster", "--runs", "1", "--seconds", "1", "--warm-up", "2", "--subjects", "echo,members", "--json",
                 "--no-cache");
         assertEquals(0, exitCode);
         final JsonNode report = new ObjectMapper().readTree(out.toString());

@@ -15,9 +15,9 @@ import java.util.stream.IntStream;
  * seed, because two builds of one commit may share a machine.
  */
 public final class FreePorts {
-    /** Each of the two JVMs that test a module has its own range, so that neither takes the port of a stopped server. */
-    private static final int LOWEST = Integer.getInteger("bourse.fork", 1) == 1 ? 11_000 : 22_000;
-    private static final int HIGHEST = LOWEST + 9_500;
+    /** Each of up to three JVMs that test a module has its own range, so that none takes the port of a stopped server. */
+    private static final int LOWEST = 11_000 + 7_200 * (Integer.getInteger("bourse.fork", 1) - 1);
+    private static final int HIGHEST = LOWEST + 6_000;
     private static final int PORTS_PER_MEMBER = 100;
     private static final int PORTS_USED_PER_MEMBER = 10;
     private static final int ATTEMPTS = 500;
