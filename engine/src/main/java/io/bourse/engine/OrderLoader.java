@@ -104,8 +104,8 @@ final class OrderLoader extends RecordReader {
     /** Calculates what is derived from the orders, after all of them have been loaded. */
     void countExposures() {
         for (int i = 1; i <= ledger.accountCount(); i++) {
-            if (ledger.accountAt(i).maxOpenNotional != 0 && ledger.account(i).masterAccountId() == 0) {
-                Exposures.restart(ledger.account(i), orders);
+            if (ledger.accountAt(i).maxOpenNotional != 0 && ledger.accountAt(i).masterAccountId() == 0) {
+                Exposures.restart(ledger.accountAt(i), orders);
             }
         }
     }

@@ -82,6 +82,20 @@ class EngineLoaderTest {
     }
 
     @Test
+    void shouldLoadTheNotionalLimitOfAnAccountWithASkippedId() {
+        final ScenarioDriver driver = new ScenarioDriver();
+        driver.execute("given markets");
+        driver.engine.accounts().compose(new CommandHeader(), funds -> {
+            funds.skipIds(7_000);
+            return null;
+        });
+        driver.execute("account late");
+        driver.engine.account(7_001).maxOpenNotional = 500;
+
+        assertEquals(500, load(Snapshot.of(driver.engine)).account(7_001).maxOpenNotional);
+    }
+
+    @Test
     void shouldKeepTheLevelOfRulesAndNeverLowerIt() throws IOException {
         final Engine loaded = load(Snapshot.of(GoldenState.engine(RuleLevel.V0_8)));
         assertEquals(RuleLevel.V0_8, loaded.ruleLevel());
