@@ -52,7 +52,7 @@ groups:
           summary: '{{ $labels.source }} is more than 10,000 events behind'
           description: 'Trading continues, but history or market data are stale. Runbook: Slow consumer.'
       - alert: BourseProjectionAhead
-        expr: bourse_event_sequence{source!="members"} - on (instance) group_left () (max by (instance) (bourse_event_sequence{source="members"}) > 0) > 0
+        expr: bourse_event_sequence{source!="members"} - on (instance) group_left () (max by (instance) (bourse_event_sequence{source="members"}) > 0) > 0 or bourse_event_undone > 0
         for: 1m
         labels: {severity: page}
         annotations:

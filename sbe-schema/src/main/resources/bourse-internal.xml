@@ -35,7 +35,7 @@
     </composite>
 
     <composite name="eventHeader" description="Begins every event; a frame ends with a uint32 chain hash behind the block">
-      <type name="eventSequence" primitiveType="int64" description="1, 2, 3 ... without gaps, for ever"/>
+      <type name="eventSequence" primitiveType="int64" description="1, 2, 3 ...; only a restore leaves a gap"/>
       <type name="epoch" primitiveType="int64" description="Identifies the stream; changes only when the history is reset"/>
       <type name="timestampNs" primitiveType="int64" description="Engine time of the command"/>
       <type name="logPosition" primitiveType="int64" description="Raft log position of the command"/>
@@ -849,7 +849,7 @@
   </sbe:message>
   <sbe:message name="BookDelta" id="110" description="New total of one price level; at most one per level and command, at the end of the command">
     <field name="header" id="1" type="eventHeader"/>
-    <field name="updateId" id="2" type="int64" description="1, 2, 3 ... per instrument without gaps"/>
+    <field name="updateId" id="2" type="int64" description="1, 2, 3 ... per instrument; only a restore leaves a gap"/>
     <field name="priceTicks" id="3" type="int64"/>
     <field name="quantityLots" id="4" type="int64" description="Open quantity at the price now; 0: the level is gone"/>
     <field name="orderCount" id="5" type="int32"/>

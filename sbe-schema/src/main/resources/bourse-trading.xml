@@ -533,7 +533,7 @@
     <field name="side" id="4" type="Side"/>
   </sbe:message>
   <sbe:message name="BookChange" id="132" description="New total of one price">
-    <field name="updateId" id="1" type="int64" description="1, 2, 3 ... per instrument, without gaps"/>
+    <field name="updateId" id="1" type="int64" description="1, 2, 3 ... per instrument; only a restore leaves a gap"/>
     <field name="timeNs" id="2" type="int64" description="Timestamp in the replicated log"/>
     <field name="price" id="3" type="int64"/>
     <field name="quantity" id="4" type="int64" description="0: nothing is left at this price"/>

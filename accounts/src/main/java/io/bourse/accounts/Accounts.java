@@ -82,10 +82,11 @@ public final class Accounts {
      * Marks the end of a restored log. Whatever followed it is lost, but may have reached a wallet: so withdrawals pause, and
      * ids continue above all that were ever given.
      */
-    public void onRestored(final CommandHeader header) {
+    public void onRestored(final CommandHeader header, final Row.Restore restore) {
         engine.accounts().compose(header, funds -> {
             begin();
-            funds.skipIds(register.onRestored());
+            register.onRestored(restore);
+            funds.skipIds(restore.skippedId());
             return null;
         });
     }

@@ -9,8 +9,6 @@ import io.bourse.accounts.data.Row.Counters;
 import io.bourse.accounts.data.Row.Status;
 import io.bourse.engine.RejectReason;
 
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.Objects;
 
 /** What concerns the whole exchange: the import, the pause of withdrawals, ids and the audit log. */
@@ -53,13 +51,10 @@ final class Register {
         }
     }
 
-    /** Returns the last id to skip: the time in microseconds, which no counter of an earlier history has reached. */
-    long onRestored() {
-        final long lastId = ChronoUnit.MILLIS.between(Instant.EPOCH, rows.now()) * 1_000;
-        raise(lastId, lastId);
-        rows.put(new Row.Restore(lastId));
+    void onRestored(final Row.Restore restore) {
+        raise(restore.skippedId(), restore.skippedId());
+        rows.put(restore);
         rows.put(new Status(ONLY, status().opened(), rows.now()));
-        return lastId;
     }
 
     void resumeWithdrawals() {

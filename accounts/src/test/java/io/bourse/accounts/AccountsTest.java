@@ -75,11 +75,11 @@ class AccountsTest {
     void shouldPauseWithdrawalsAndSkipIdsAfterARestore() {
         final long address = fundedAddress();
         ok(new Command.Withdraw(new UUID(3, 1), alice, ASSET, 7, address, false));
-        bench.accounts.onRestored(bench.next());
+        bench.accounts.onRestored(bench.next(), new Row.Restore(7_000, 50));
 
         ok(new Command.Withdraw(new UUID(3, 2), alice, ASSET, 20, address, true));
         final long id = bench.result.subjectId;
-        assertEquals(List.of(bench.nowNs / 1_000 + 1, 0), List.of(id, bench.result.count), "a new id, and not settled");
+        assertEquals(List.of(7_001L, 0), List.of(id, bench.result.count), "a new id, and not settled");
         assertEquals("NOT_DUE", bench.run(new Command.BeginReport(1)));
         assertEquals("NOT_DUE", bench.run(new Command.BeginReport(id)));
         ok(new Command.Finish(1, true, true));

@@ -9,6 +9,7 @@ import io.bourse.config.ClusterEndpoints;
 import io.bourse.config.PrincipalKey;
 import io.bourse.wire.EventFrame;
 import io.bourse.wire.EventPacketReader;
+import io.bourse.wire.RestoreGap;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.LangUtil;
@@ -441,7 +442,7 @@ public final class EventStreamReader implements AutoCloseable {
             return false;
         }
         if (isFirstFrameKnown || next.startPosition() == 0) {
-            final boolean isSuccessor = next.eventSequence() == taken.eventSequence() + 1 &&
+            final boolean isSuccessor = RestoreGap.isNext(taken.eventSequence(), next.eventSequence()) &&
                 (taken.isBeginning() || next.epoch() == taken.epoch());
             if (!isSuccessor || !packet.follows(taken.chainHash())) {
                 mismatch = "it continues with " + next + " after " + taken;

@@ -60,6 +60,11 @@ final class EventFrames {
         egress.begin();
     }
 
+    /** Makes the sequences of later events higher than this. The command must then publish one. */
+    void skipThrough(final long lastSequence) {
+        eventSequence = Math.max(eventSequence, lastSequence);
+    }
+
     /** Ends a command: writes the pending packet to the stream. */
     void end() {
         if (packet.eventCount() != 0) {

@@ -100,6 +100,11 @@ final class EventPublisher implements EngineListener, AccountsListener {
         frames.begin(commandLogPosition);
     }
 
+    /** See {@link EventFrames#skipThrough}. */
+    void skipThrough(final long lastSequence) {
+        frames.skipThrough(lastSequence);
+    }
+
     /** Ends a command: all its events are written to the stream. */
     void end() {
         frames.end();

@@ -2,6 +2,7 @@ package io.bourse.service;
 
 import io.aeron.cluster.service.ClientSession;
 import io.bourse.accounts.Accounts;
+import io.bourse.accounts.data.Row;
 import io.bourse.config.Principal;
 import io.bourse.engine.ClientOrderId;
 import io.bourse.engine.CommandHeader;
@@ -25,6 +26,7 @@ import io.bourse.schema.ResultCode;
 import io.bourse.schema.WithNonceDecoder;
 import io.bourse.wire.MessageBatch;
 import io.bourse.wire.RepeatingGroup;
+import io.bourse.wire.RestoreGap;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -162,7 +164,10 @@ final class IngressAdapter {
         header.commandTemplateId = 0;
         events.begin(logPosition);
         if (correlationId == ExchangeService.RESTORED) {
-            accounts.onRestored(header);
+            final long lastEventSequence = events.eventSequence();
+            final long skippedId = RestoreGap.lastId(Math.max(timestampNs, engine.timestampNs()));
+            events.skipThrough(skippedId);
+            accounts.onRestored(header, new Row.Restore(skippedId, lastEventSequence));
         } else {
             engine.onTimer(header);
         }

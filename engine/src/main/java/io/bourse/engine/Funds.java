@@ -93,7 +93,7 @@ public final class Funds {
         return transfers.accountOfPending(withdrawalId);
     }
 
-    /** Makes the ids of all later accounts, withdrawals, orders, trades, prevented matches and reports higher than this one. */
+    /** Makes the ids of all later accounts, withdrawals, orders, trades, prevented matches, level changes and reports higher. */
     public void skipIds(final long throughId) {
         ledger.skipAccountIds(throughId);
         for (int i = 1; i <= ledger.accountCount(); i++) {

@@ -207,6 +207,11 @@ public final class Instrument {
         return lastTradeId;
     }
 
+    long nextUpdateId() {
+        lastUpdateId = Math.max(lastUpdateId, skippedTradeId) + 1;
+        return lastUpdateId;
+    }
+
     long nextPreventedMatchId() {
         lastPreventedMatchId = Math.max(lastPreventedMatchId, skippedTradeId) + 1;
         return lastPreventedMatchId;

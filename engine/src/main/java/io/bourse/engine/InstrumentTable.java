@@ -77,7 +77,7 @@ final class InstrumentTable {
         instruments = Arrays.copyOf(instruments, count + 1);
     }
 
-    /** New trades and prevented matches of all instruments have higher ids than this. */
+    /** New trades, prevented matches and level changes of all instruments have higher ids than this. */
     long skippedTradeId() {
         return skippedTradeId;
     }

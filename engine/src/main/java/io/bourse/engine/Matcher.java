@@ -141,7 +141,7 @@ final class Matcher implements BookListener {
     @Override
     public void onLevelChanged(final Side side, final long priceTicks, final long quantityLots, final int orderCount) {
         listener.onBookDelta(
-            current.instrumentId, side, priceTicks, quantityLots, orderCount, ++current.lastUpdateId);
+            current.instrumentId, side, priceTicks, quantityLots, orderCount, current.nextUpdateId());
     }
 
     /** Matches an order, rests or ends the unfilled part, and queues the stops that it has triggered. */

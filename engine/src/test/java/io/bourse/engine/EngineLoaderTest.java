@@ -63,6 +63,20 @@ class EngineLoaderTest {
     }
 
     @Test
+    void shouldSkipTheUpdateIdsOfABook() {
+        final ScenarioDriver driver = new ScenarioDriver();
+        List.of("given markets", "sell alice SOL_USD 5@100").forEach(driver::execute);
+        driver.engine.accounts().compose(new CommandHeader(), funds -> {
+            funds.skipIds(7_000);
+            return null;
+        });
+
+        assertEquals(List.of("7001", "7002"), Stream.of("snapshot", "sell alice SOL_USD 5@101", "sell alice SOL_USD 5@102")
+            .flatMap(command -> driver.execute(command).stream()).filter(line -> line.startsWith("book "))
+            .map(line -> line.split(" ")[1]).toList());
+    }
+
+    @Test
     void shouldSkipTheIdsOfAccountsAndReportsAtEachRestore() {
         final ScenarioDriver driver = new ScenarioDriver();
         driver.execute("given markets");

@@ -199,7 +199,7 @@ public final class Gateway implements AutoCloseable {
         final EarlierAccounts earlier = new EarlierAccounts(postgres);
         final Workers workers = open(new Workers());
         final Catalogue catalogue = new Catalogue(reader, workers);
-        GatewayMetrics.register(cluster.requests(), freshness, reader, history);
+        GatewayMetrics.register(cluster.requests(), registry, freshness, reader, history);
 
         final Authenticator authenticator = new Authenticator(users, cluster.requests(), workers, options.identity(), clockMs);
         final Origins origins = new Origins(options.corsOrigins(), isDemo);

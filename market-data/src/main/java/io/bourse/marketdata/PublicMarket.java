@@ -2,6 +2,7 @@ package io.bourse.marketdata;
 
 import io.bourse.client.Instrument;
 import io.bourse.schema.Side;
+import io.bourse.wire.RestoreGap;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -38,7 +39,7 @@ final class PublicMarket {
     }
 
     void onBookDelta(final long updateId, final Side side, final long priceTicks, final long quantityLots) {
-        if (updateId != lastUpdateId + 1) {
+        if (!RestoreGap.isNext(lastUpdateId, updateId)) {
             throw new InconsistentEventsException("updateId=" + updateId + " after " + lastUpdateId +
                 " symbol=" + symbol());
         }

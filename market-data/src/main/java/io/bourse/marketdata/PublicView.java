@@ -27,6 +27,7 @@ import io.bourse.schema.Side;
 import io.bourse.schema.TradeDecoder;
 import io.bourse.wire.EventFrame;
 import io.bourse.wire.PackedAscii;
+import io.bourse.wire.RestoreGap;
 import org.agrona.DirectBuffer;
 
 import java.util.ArrayList;
@@ -140,7 +141,7 @@ final class PublicView implements EventHandler {
         if (sequence <= applied.eventSequence()) {
             return;
         }
-        if (sequence != applied.eventSequence() + 1) {
+        if (!RestoreGap.isNext(applied.eventSequence(), sequence)) {
             throw new InconsistentEventsException("eventSequence=" + sequence + " after " + applied.eventSequence());
         }
         engineTimeMs = Math.max(engineTimeMs, EventFrame.timestampNs(buffer, offset) / NS_PER_MS);

@@ -126,6 +126,10 @@ class HistorySystemTest {
         final long last = trades(user, NEWEST_TRADE + "&before=" + first).getFirst();
         assertTrue(last <= lostTrade, () -> "trade " + last);
         assertEquals(List.of(last, first), trades(user, from + last));
+
+        assertTrue(user.get("/api/v1/health").json().path("event_sequence").asLong() > RESTORE_SKIPS_MIN);
+        Await.until("a new update id", PATIENCE,
+            () -> user.get("/api/v1/depth?symbol=SOL_USDC").json().path("lastUpdateId").asLong() > RESTORE_SKIPS_MIN);
     }
 
     private static long awaitWithdrawal(final RestClient user) {

@@ -50,7 +50,7 @@ public sealed interface Row extends Message {
     }
 
     /** A restore of the cluster from a backup. Later ids are higher than {@code skippedId}. */
-    record Restore(long skippedId) implements Row {
+    record Restore(long skippedId, long lastEventSequence) implements Row {
         @Override
         public List<byte[]> paths() {
             return List.of(Index.RESTORE.path(skippedId));

@@ -49,8 +49,6 @@ final class MarketFeed {
     private static final int REQUESTS_MAX = 8_192;
     /** Subscribers share a snapshot for this time, so that they cannot keep the thread busy. */
     private static final long SNAPSHOT_AGE_NS_MAX = TimeUnit.SECONDS.toNanos(1);
-    /** Bits of a message number that count the messages of an update. More messages than that do not fit into the log. */
-    private static final int MESSAGE_BITS = 20;
 
     final ReportLog updates = new ReportLog(UPDATE_MEMORY);
     final ReportLog trades = new ReportLog(TRADE_MEMORY);
@@ -74,9 +72,9 @@ final class MarketFeed {
         this.wakeAgent = wakeAgent;
     }
 
-    /** Number in the log of the first message after an update. */
+    /** Number in the log of the first message after an update. The other messages of the next update share the next number. */
     static long numberAfter(final long updateId) {
-        return updateId + 1 << MESSAGE_BITS;
+        return 2 * (updateId + 1);
     }
 
     /**
@@ -185,7 +183,7 @@ final class MarketFeed {
         for (PublicBook book = changedBooks.poll(); book != null; book = changedBooks.poll()) {
             append(book, publisher.bestPrices(book, book.changeId, pollBestChanged(book)));
             book.updateId = book.changeId;
-            book.messageCount = 0;
+            book.isInUpdate = false;
             wakeSubscribers(book);
         }
         state = State.BETWEEN_COMMANDS;
@@ -197,12 +195,12 @@ final class MarketFeed {
     }
 
     private void append(final PublicBook book, final Frame frame) {
-        if (book.messageCount == 0) {
+        if (!book.isInUpdate) {
             changedBooks.add(book);
             state = State.IN_COMMAND;
         }
-        updates.append(book.instrumentId, numberAfter(book.updateId) + book.messageCount, frame.buffer(), frame.length());
-        book.messageCount = Math.min(book.messageCount + 1, (1 << MESSAGE_BITS) - 1);
+        updates.append(book.instrumentId, numberAfter(book.updateId) + (book.isInUpdate ? 1 : 0), frame.buffer(), frame.length());
+        book.isInUpdate = true;
     }
 
     private void wakeSubscribers(final PublicBook book) {

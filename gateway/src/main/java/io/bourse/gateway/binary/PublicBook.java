@@ -37,8 +37,8 @@ final class PublicBook {
     /** Of the newest change of a level. It is ahead of {@link #updateId} during an update. */
     long changeId;
     long timeNs;
-    /** Messages of the update in progress. */
-    int messageCount;
+    /** Whether a message of the next update was published. */
+    boolean isInUpdate;
 
     private final BookLevels bids = new BookLevels(Side.BUY);
     private final BookLevels asks = new BookLevels(Side.SELL);

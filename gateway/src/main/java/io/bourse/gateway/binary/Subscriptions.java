@@ -158,6 +158,8 @@ final class Subscriptions {
             if (length <= 0) {
                 return;
             }
+            // A reader that loses its place within an update needs a snapshot.
+            subscription.updates.nextNumber = 0;
             final boolean isWanted = switch (header.wrap(answers.frame().buffer(), Frame.BODY).templateId()) {
                 case BookOrderDecoder.TEMPLATE_ID -> subscription.depth == BookDepth.ORDERS;
                 case BookChangeDecoder.TEMPLATE_ID -> subscription.depth == BookDepth.LEVELS;

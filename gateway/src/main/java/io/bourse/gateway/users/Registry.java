@@ -29,6 +29,8 @@ public final class Registry {
     private final Function<byte[], Outcome> commands;
     private volatile boolean hasAnswered;
     private volatile boolean isOpen;
+    /** No gateway runs during a restore. */
+    private volatile List<Row.Restore> restores;
 
     Registry(final Function<byte[], AccountsReply> queries, final Function<byte[], Outcome> commands) {
         this.queries = queries;
@@ -62,6 +64,15 @@ public final class Registry {
     /** Sequence of the newest event of the members. */
     public long eventSequence() {
         return queries.apply(Codec.encode(new Find(Index.STATUS.path(), null, false))).eventSequence();
+    }
+
+    /** Whether a restore has undone the event. False until the cluster has answered. */
+    public boolean wasUndone(final long eventSequence) {
+        if (restores == null && isOpen) {
+            restores = list(Row.Restore.class, Index.RESTORE.path());
+        }
+        return restores != null &&
+            restores.stream().anyMatch(it -> eventSequence > it.lastEventSequence() && eventSequence <= it.skippedId());
     }
 
     /** Executes a command. */

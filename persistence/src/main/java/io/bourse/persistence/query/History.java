@@ -11,7 +11,6 @@ import io.bourse.persistence.jooq.tables.records.LedgerEntriesRecord;
 import io.bourse.persistence.jooq.tables.records.TransfersRecord;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
-import org.jooq.Field;
 import org.jooq.SortField;
 import org.jooq.Table;
 import org.jooq.impl.DSL;
@@ -38,7 +37,6 @@ import static io.bourse.persistence.jooq.Tables.CORRECTIONS;
 import static io.bourse.persistence.jooq.Tables.LEDGER_ENTRIES;
 import static io.bourse.persistence.jooq.Tables.LEDGER_PAGE;
 import static io.bourse.persistence.jooq.Tables.PREVENTED_MATCHES;
-import static io.bourse.persistence.jooq.Tables.RESTORES;
 import static io.bourse.persistence.jooq.Tables.TRADES;
 import static io.bourse.persistence.jooq.Tables.TRANSFERS;
 import static io.bourse.persistence.jooq.Tables.WITHDRAWAL_ADDRESSES;
@@ -59,10 +57,6 @@ public final class History implements AutoCloseable {
     /** Withdrawals that must not be paid now. */
     private static final Condition HELD = WITHDRAWAL_TARGETS.NEEDS_APPROVAL.isNotDistinctFrom(true).or(ACCOUNTS.BLOCKED)
         .orExists(DSL.selectOne().from(ACCOUNTS_STATUS).where(ACCOUNTS_STATUS.WITHDRAWALS_PAUSED.isNotNull()));
-    private static final Field<Long> TRANSFER_ID = TRANSFERS.EVENT_SEQUENCE.plus(DSL.coalesce(
-        DSL.field(DSL.select(DSL.max(RESTORES.SKIPPED_ID)).from(RESTORES)
-            .where(RESTORES.SKIPPED_ID.le(TRANSFERS.REQUESTED_NS.div(DSL.inline(1_000L))))), DSL.inline(0L)));
-    private static final String TRANSFER_ID_NAME = "transfer_id";
 
     /**
      * An order. Enum values are the names in the schema. {@code clientOrderId} is empty if there is none.
@@ -376,15 +370,15 @@ public final class History implements AutoCloseable {
     /** Deposits, withdrawals and transfers from and to an account, with ids below {@code beforeId}, newest first. */
     public List<TransferEntry> transfers(final long accountId, final long beforeId, final int limit) {
         final var pages = List.of(TRANSFERS.ACCOUNT_ID, TRANSFERS.TO_ACCOUNT_ID).stream().map(side -> dsl
-            .select(TRANSFERS.fields()).select(TRANSFER_ID.as(TRANSFER_ID_NAME)).from(TRANSFERS)
-            .where(side.eq(accountId)).and(TRANSFERS.EVENT_SEQUENCE.lt(beforeId)).and(TRANSFER_ID.lt(beforeId))
+            .select(TRANSFERS.fields()).from(TRANSFERS)
+            .where(side.eq(accountId)).and(TRANSFERS.EVENT_SEQUENCE.lt(beforeId))
             .orderBy(TRANSFERS.EVENT_SEQUENCE.desc()).limit(bounded(limit))).toList();
         final var rows =
             pages.getFirst().union(pages.getLast()).orderBy(TRANSFERS.EVENT_SEQUENCE.desc()).limit(bounded(limit)).fetch();
         final Map<UUID, Long> corrections = dsl.selectFrom(CORRECTIONS)
             .where(CORRECTIONS.IDEMPOTENCY_ID.in(rows.getValues(TRANSFERS.IDEMPOTENCY_ID)))
             .fetchMap(CORRECTIONS.IDEMPOTENCY_ID, CORRECTIONS.AMOUNT);
-        return rows.map(row -> new TransferEntry(row.get(TRANSFER_ID_NAME, Long.class),
+        return rows.map(row -> new TransferEntry(row.get(TRANSFERS.EVENT_SEQUENCE),
             switch (Long.signum(corrections.getOrDefault(row.get(TRANSFERS.IDEMPOTENCY_ID), 0L))) {
                 case 0 -> row.get(TRANSFERS.KIND).getLiteral();
                 case 1 -> "CORRECTION_CREDIT";

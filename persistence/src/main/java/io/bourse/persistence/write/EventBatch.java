@@ -42,6 +42,7 @@ import io.bourse.schema.TransferAppliedDecoder;
 import io.bourse.schema.WithdrawalFinishedDecoder;
 import io.bourse.schema.WithdrawalRequestedDecoder;
 import io.bourse.wire.EventFrame;
+import io.bourse.wire.RestoreGap;
 import org.agrona.DirectBuffer;
 import org.jooq.DSLContext;
 
@@ -208,7 +209,7 @@ final class EventBatch implements EventHandler {
         if (length < MessageHeaderDecoder.ENCODED_LENGTH || EventFrame.length(buffer, offset) != length) {
             throw new InconsistentEventsException("frame of " + length + " bytes does not fit its header");
         }
-        if (checkpoint.eventSequence() != to.eventSequence() + 1) {
+        if (!RestoreGap.isNext(to.eventSequence(), checkpoint.eventSequence())) {
             throw new InconsistentEventsException("does not follow eventSequence=" + to.eventSequence());
         }
     }

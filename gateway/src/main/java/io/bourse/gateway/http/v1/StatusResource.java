@@ -77,7 +77,8 @@ final class StatusResource {
         try {
             final long applied = appliedEventSequence.getAsLong();
             final boolean isFresh = services.freshness().isFresh(applied);
-            final boolean isAhead = applied > services.freshness().eventSequence() && applied > membersEventSequence();
+            final boolean isAhead = applied > services.freshness().eventSequence() && applied > membersEventSequence() ||
+                !isFresh && services.cluster().isConnected() && services.registry().wasUndone(applied);
             return Json.object("status", isAhead ? "ahead" : isFresh ? "fresh" : "stale", "event_sequence", applied);
         } catch (final RuntimeException ex) {
             LOG.warn("health: a projection cannot be read: {}", ex.toString());
@@ -87,7 +88,7 @@ final class StatusResource {
 
     /**
      * Newest event of the members. This gateway may not have received it yet. A projection with later events has another
-     * history: the members were restored from an older backup.
+     * history: the members have lost the end of theirs.
      */
     private long membersEventSequence() {
         try {

@@ -1,0 +1,23 @@
+package io.bourse.wire;
+
+/**
+ * The ids that a restore skips. The lost history may have given any id up to the time of the restore in microseconds, so all
+ * counters continue above it. These are the only gaps in event sequences and in the update ids of a book.
+ */
+public final class RestoreGap {
+    private static final long NS_PER_MS = 1_000_000;
+    private static final long IDS_PER_MS = 1_000;
+
+    private RestoreGap() {
+    }
+
+    /** The last id that a restore at this time skips. */
+    public static long lastId(final long timestampNs) {
+        return timestampNs / NS_PER_MS * IDS_PER_MS;
+    }
+
+    /** Whether a counter can go from one id to the other: by a step, or to the first id after a gap. */
+    public static boolean isNext(final long previous, final long id) {
+        return id == previous + 1 || id > previous && id % IDS_PER_MS == 1;
+    }
+}
