@@ -558,6 +558,14 @@
     <field name="clientOrderId" id="2" type="packed4"/>
     <field name="orderId" id="3" type="int64"/>
   </sbe:message>
+  <sbe:message name="AmendAndRenameOrder" id="69" description="As AmendOrder, and gives the order a new client order id">
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="clientOrderId" id="2" type="packed4"/>
+    <field name="orderId" id="3" type="int64"/>
+    <field name="priceTicks" id="4" type="int64"/>
+    <field name="quantityLots" id="5" type="int64"/>
+    <field name="newClientOrderId" id="6" type="packed4"/>
+  </sbe:message>
 
   <!-- ======== queries: through the log, so that they see everything acknowledged before; change nothing ======== -->
 
@@ -670,6 +678,7 @@
       <field name="remainingLots" id="20" type="int64" sinceVersion="1"/>
       <field name="orderListId" id="21" type="int64" description="0 for none"/>
       <field name="isPending" id="22" type="uint8" description="1: it waits for the end of the working order of its list; 2: for its trigger"/>
+      <field name="quoteSetId" id="23" type="int32" description="0 unless it is a quote"/>
     </group>
   </sbe:message>
   <sbe:message name="AssetTotalsReply" id="54" description="accounts + fees = deposits - withdrawals">

@@ -7,6 +7,7 @@ import io.bourse.engine.MassQuoteRequest;
 import io.bourse.engine.OrderListRequest;
 import io.bourse.engine.OrderRequest;
 import io.bourse.engine.Quote;
+import io.bourse.schema.AmendAndRenameOrderDecoder;
 import io.bourse.schema.AmendOrderDecoder;
 import io.bourse.schema.CancelAllDecoder;
 import io.bourse.schema.CancelOrderDecoder;
@@ -39,6 +40,7 @@ final class OrderCommandAdapter {
     private final CancelAllDecoder cancelAll = new CancelAllDecoder();
     private final ReplaceOrderDecoder replaceOrder = new ReplaceOrderDecoder();
     private final AmendOrderDecoder amendOrder = new AmendOrderDecoder();
+    private final AmendAndRenameOrderDecoder renameOrder = new AmendAndRenameOrderDecoder();
     private final OpenSessionDecoder openSession = new OpenSessionDecoder();
     private final EndSessionDecoder endSession = new EndSessionDecoder();
     private final SetDeadManTimerDecoder setDeadManTimer = new SetDeadManTimerDecoder();
@@ -47,6 +49,7 @@ final class OrderCommandAdapter {
     private final MassQuoteDecoder massQuote = new MassQuoteDecoder();
     private final ResetProtectionDecoder resetProtection = new ResetProtectionDecoder();
     private final ClientOrderId clientOrderId = new ClientOrderId();
+    private final ClientOrderId newClientOrderId = new ClientOrderId();
     private final OrderRequest request = new OrderRequest();
     private final MassQuoteRequest quoteRequest = new MassQuoteRequest();
     private final OrderListRequest listRequest = new OrderListRequest();
@@ -81,6 +84,12 @@ final class OrderCommandAdapter {
                 amendOrder.wrap(message, HEADER_LENGTH, blockLength, version);
                 engine.amendOrder(header, amendOrder.orderId(), decode(amendOrder.clientOrderId(), clientOrderId),
                     amendOrder.priceTicks(), amendOrder.quantityLots());
+            }
+            case AmendAndRenameOrderDecoder.TEMPLATE_ID -> {
+                renameOrder.wrap(message, HEADER_LENGTH, blockLength, version);
+                engine.amendOrder(header, renameOrder.orderId(), decode(renameOrder.clientOrderId(), clientOrderId),
+                    renameOrder.priceTicks(), renameOrder.quantityLots(),
+                    decode(renameOrder.newClientOrderId(), newClientOrderId));
             }
             case NewOrderListDecoder.TEMPLATE_ID ->
                 onNewOrderList(header, newOrderList.wrap(message, HEADER_LENGTH, blockLength, version));

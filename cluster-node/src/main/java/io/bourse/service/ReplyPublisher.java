@@ -230,6 +230,7 @@ final class ReplyPublisher {
             .preventedLots(order.preventedLots())
             .remainingLots(order.remainingLots())
             .orderListId(order.listId())
-            .isPending((short) (order.isPending() ? 1 : order.isWaitingStop() ? 2 : 0));
+            .isPending((short) (order.isPending() ? 1 : order.isWaitingStop() ? 2 : 0))
+            .quoteSetId(order.quoteSetId());
     }
 }

@@ -3,6 +3,7 @@ package io.bourse.service;
 import io.bourse.engine.Engine;
 import io.bourse.engine.RuleLevel;
 import io.bourse.schema.AccountsCommandDecoder;
+import io.bourse.schema.AmendAndRenameOrderDecoder;
 import io.bourse.schema.AmendOrderDecoder;
 import io.bourse.schema.BlockAccountDecoder;
 import io.bourse.schema.BlockSessionDecoder;
@@ -77,6 +78,7 @@ final class SchemaVersions {
                 version < 2 ? CreateAccountDecoder.masterAccountIdEncodingOffset() : CreateAccountDecoder.BLOCK_LENGTH;
             case CancelOrderDecoder.TEMPLATE_ID -> CancelOrderDecoder.BLOCK_LENGTH;
             case AmendOrderDecoder.TEMPLATE_ID -> AmendOrderDecoder.BLOCK_LENGTH;
+            case AmendAndRenameOrderDecoder.TEMPLATE_ID -> AmendAndRenameOrderDecoder.BLOCK_LENGTH;
             case EndSessionDecoder.TEMPLATE_ID -> EndSessionDecoder.BLOCK_LENGTH;
             case SetDeadManTimerDecoder.TEMPLATE_ID -> SetDeadManTimerDecoder.BLOCK_LENGTH;
             case UseNonceDecoder.TEMPLATE_ID -> UseNonceDecoder.BLOCK_LENGTH;

@@ -22,6 +22,7 @@ class CommandKindTest {
         Map.entry("CancelOrderList", CommandKind.CANCEL_ORDER_LIST), Map.entry("MassQuote", CommandKind.MASS_QUOTE),
         Map.entry("ResetProtection", CommandKind.RESET_PROTECTION), Map.entry("ReplaceOrder", CommandKind.REPLACE),
         Map.entry("AmendOrder", CommandKind.AMEND), Map.entry("EndSession", CommandKind.END_SESSION),
+        Map.entry("AmendAndRenameOrder", CommandKind.AMEND_AND_RENAME),
         Map.entry("OpenSession", CommandKind.OPEN_SESSION),
         Map.entry("SetDeadManTimer", CommandKind.DEAD_MAN_TIMER), Map.entry("Deposit", CommandKind.DEPOSIT),
         Map.entry("RequestWithdrawal", CommandKind.WITHDRAW), Map.entry("FinishWithdrawal", CommandKind.FINISH_WITHDRAWAL),

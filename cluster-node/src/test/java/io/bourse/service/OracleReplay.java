@@ -14,6 +14,7 @@ import io.bourse.engine.oracle.CommandKind;
 import io.bourse.engine.oracle.Lockstep;
 import io.bourse.schema.AccountCreatedDecoder;
 import io.bourse.schema.AccountsCommandDecoder;
+import io.bourse.schema.AmendAndRenameOrderDecoder;
 import io.bourse.schema.AmendOrderDecoder;
 import io.bourse.schema.AssetDefinedDecoder;
 import io.bourse.schema.AssetRemovedDecoder;
@@ -338,6 +339,8 @@ public final class OracleReplay {
                 yield new Command(CommandKind.AMEND, timestampNs, accountId, new long[] {it.orderId(), id.word0(), id.word1(),
                     id.word2(), id.word3(), it.priceTicks(), it.quantityLots()});
             }
+            case AmendAndRenameOrderDecoder.TEMPLATE_ID ->
+                new Command(CommandKind.AMEND_AND_RENAME, timestampNs, accountId, amendAndRename());
             case OpenSessionDecoder.TEMPLATE_ID -> new Command(CommandKind.OPEN_SESSION, timestampNs, accountId, new long[] {
                 new OpenSessionDecoder().wrapAndApplyHeader(message, 0, messageHeader).sessionId()});
             case EndSessionDecoder.TEMPLATE_ID -> new Command(CommandKind.END_SESSION, timestampNs, accountId, new long[] {
@@ -386,6 +389,14 @@ public final class OracleReplay {
     }
 
     /** Both kinds of cancel have the same fields. */
+    private long[] amendAndRename() {
+        final AmendAndRenameOrderDecoder it = new AmendAndRenameOrderDecoder().wrapAndApplyHeader(message, 0, messageHeader);
+        final var id = it.clientOrderId();
+        final var newId = it.newClientOrderId();
+        return new long[] {it.orderId(), id.word0(), id.word1(), id.word2(), id.word3(), it.priceTicks(), it.quantityLots(),
+            newId.word0(), newId.word1(), newId.word2(), newId.word3()};
+    }
+
     private long[] cancel() {
         final CancelOrderDecoder it = new CancelOrderDecoder().wrap(
             message, MessageHeaderDecoder.ENCODED_LENGTH, CancelOrderDecoder.BLOCK_LENGTH, CancelOrderDecoder.SCHEMA_VERSION);

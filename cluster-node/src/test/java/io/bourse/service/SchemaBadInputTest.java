@@ -97,6 +97,7 @@ class SchemaBadInputTest {
             " quantityLots=6 stopPriceTicks=104000 orderType=4 timeInForce=1 mode=1",
         "AmendOrder account=1 orderId=1 priceTicks=100000 quantityLots=9",
         "AmendOrder account=1 clientOrderId.word0=" + ID + " priceTicks=99001 quantityLots=12",
+        "AmendAndRenameOrder account=1 orderId=1 priceTicks=100000 quantityLots=9 newClientOrderId.word0=90",
         "NewOrderList account=1 instrumentId=1 listType=3 clientListId.word0=80 sessionId=4 " +
             "first.clientOrderId0=81 first.priceTicks=99000 first.quantityLots=3 first.orderType=1 first.timeInForce=1 " +
             "second.clientOrderId0=82 second.priceTicks=104000 second.quantityLots=3 second.side=1 second.orderType=3 " +

@@ -8,6 +8,7 @@ import io.bourse.engine.book.Side;
  */
 final class Amendments {
     private final EngineListener listener;
+    private final OpenOrders orders;
     private final OrderLists lists;
     private final Expiries expiries;
     private final UnexpiredOrders live;
@@ -18,10 +19,11 @@ final class Amendments {
     private final Matcher matcher;
 
     Amendments(
-        final EngineListener listener, final OrderLists lists, final Expiries expiries, final UnexpiredOrders live,
-        final Capacity capacity, final OrderValidator validator, final OrderLifecycle lifecycle, final TouchedBooks touched,
-        final Matcher matcher) {
+        final EngineListener listener, final OpenOrders orders, final OrderLists lists, final Expiries expiries,
+        final UnexpiredOrders live, final Capacity capacity, final OrderValidator validator, final OrderLifecycle lifecycle,
+        final TouchedBooks touched, final Matcher matcher) {
         this.listener = listener;
+        this.orders = orders;
         this.lists = lists;
         this.expiries = expiries;
         this.live = live;
@@ -32,9 +34,10 @@ final class Amendments {
         this.matcher = matcher;
     }
 
-    /** Amends an open order of the account that sent the request. */
+    /** Amends an open order of the account that sent the request. An empty {@code newId} leaves its client order id. */
     RejectReason amend(
-        final Order order, final long priceTicks, final long quantityLots, final CommandResult result) {
+        final Order order, final long priceTicks, final long quantityLots, final ClientOrderId newId,
+        final CommandResult result) {
         RejectReason reason = checkRequest(order, priceTicks, quantityLots);
         if (reason != null) {
             return reason;
@@ -56,6 +59,9 @@ final class Amendments {
         reason = checkChange(order, priceTicks, remainingLots, lockAmount);
         if (reason != null) {
             return reason;
+        }
+        if (!newId.isEmpty()) {
+            orders.rename(order, newId);
         }
         if (priceTicks == order.priceTicks && remainingLots <= order.remainingLots) {
             lower(order, quantityLots, order.remainingLots - remainingLots, -lockAmount);

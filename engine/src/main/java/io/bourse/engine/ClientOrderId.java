@@ -1,5 +1,7 @@
 package io.bourse.engine;
 
+import io.bourse.engine.collection.Hashing;
+
 /**
  * The id that a client gives to an order or an order list: up to 36 characters of 7 bits in four words, nine per word, first
  * one lowest, zero-padded. Mutable, so that it can be reused: the receiver of an id copies it and keeps no reference.
@@ -57,6 +59,10 @@ public final class ClientOrderId {
 
     boolean isValid() {
         return PackedText.isText(word0, word1, word2, word3);
+    }
+
+    long hash(final Hashing hashing, final Account account) {
+        return hashing.hash(account.accountId, word0, word1, word2, word3);
     }
 
     boolean isSame(final ClientOrderId other) {

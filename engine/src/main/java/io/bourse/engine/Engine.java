@@ -99,7 +99,7 @@ public final class Engine {
         final OrderValidator validator =
             new OrderValidator(expiries, live, capacity, blockedSessions, storage);
         final Amendments amendments =
-            new Amendments(listener, lists, expiries, live, capacity, validator, lifecycle, touched, matcher);
+            new Amendments(listener, orders, lists, expiries, live, capacity, validator, lifecycle, touched, matcher);
         orderCommands =
             new OrderCommands(ledger, instruments, orders, lists, validator, amendments, lifecycle, matcher, live, rules);
         orderListCommands = new OrderListCommands(listener, ledger, instruments, orders, validator, matcher);
@@ -351,8 +351,19 @@ public final class Engine {
         final CommandHeader header, final long orderId,
         final ClientOrderId clientOrderId,
         final long newPriceTicks, final long newQuantityLots) {
+        amendOrder(header, orderId, clientOrderId, newPriceTicks, newQuantityLots, ClientOrderId.NONE);
+    }
+
+    /**
+     * An amend that also gives the order a new client order id, unless that is empty. The id with which the order was entered
+     * still finds it. Further outcome: DUPLICATE_CLIENT_ORDER_ID.
+     */
+    public void amendOrder(
+        final CommandHeader header, final long orderId, final ClientOrderId clientOrderId, final long newPriceTicks,
+        final long newQuantityLots, final ClientOrderId newClientOrderId) {
         cycle.begin(header);
-        cycle.end(header, orderCommands.amend(header.accountId, orderId, clientOrderId, newPriceTicks, newQuantityLots, result));
+        cycle.end(header, orderCommands.amend(
+            header.accountId, orderId, clientOrderId, newPriceTicks, newQuantityLots, newClientOrderId, result));
     }
 
     /**

@@ -21,7 +21,7 @@ final class EngineLoader extends RecordReader {
     private final Hashing hashing;
     private final DiskSpaceReports storage;
     private final Nonces nonces;
-    private final long[] seen = new long[RecordKind.NONCE.code() + 1];
+    private final long[] seen = new long[RecordKind.FIRST_NAME.code() + 1];
     private final long[] expected = new long[seen.length];
     /** By asset: sum of the balances loaded so far. */
     private long[] held = new long[1];
@@ -79,7 +79,8 @@ final class EngineLoader extends RecordReader {
             kindCode = records.nextRecord();
         }
         for (int i = 1; i < expected.length; i++) {
-            require(i == RecordKind.BALANCE.code() || i == RecordKind.USED_TRANSFER_IDS.code() || seen[i] == expected[i],
+            require(i == RecordKind.BALANCE.code() || i == RecordKind.USED_TRANSFER_IDS.code() ||
+                i == RecordKind.FIRST_NAME.code() || seen[i] == expected[i],
                 "records of kind=" + i + " expected=" + expected[i] + " read=" + seen[i]);
         }
         require(formatVersion <= EngineState.ANSWERS_UNTIL || transfers.window().usedIdCount() == usedTransferIdCount,
@@ -121,6 +122,7 @@ final class EngineLoader extends RecordReader {
             case QUOTE_SET -> quoteSet();
             case INSTRUMENT_CHANGE -> instrumentChange();
             case NONCE -> require(nonces.restore(next(), next(), next()), "a nonce is not possible, or there twice");
+            case FIRST_NAME -> orders.firstName();
             default -> throw new IllegalStateException("snapshot: record kind=" + kind + " is not known");
         }
     }

@@ -117,6 +117,7 @@ final class EngineState {
         quoteSets(visitor);
         instrumentChanges(listed, visitor);
         nonces(visitor);
+        orders.firstNames.accept(visitor);
     }
 
     private static void recentIds(final IdCount ids, final StateVisitor visitor) {

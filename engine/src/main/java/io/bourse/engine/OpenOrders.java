@@ -12,6 +12,7 @@ import java.util.Arrays;
 final class OpenOrders {
     private final Hashing hashing;
     final OrderBooks books;
+    final FirstNames firstNames;
     /** By client order id; quotes, which have none, by quote set, instrument and side. */
     private final HashTable<Order> byName = new HashTable<>();
     private Order[] bySlot = {};
@@ -21,6 +22,7 @@ final class OpenOrders {
     OpenOrders(final Hashing hashing) {
         this.hashing = hashing;
         books = new OrderBooks(hashing);
+        firstNames = new FirstNames(hashing);
     }
 
     /** Takes an order object from the pool. The caller sets every field except the links. */
@@ -81,16 +83,34 @@ final class OpenOrders {
         return bySlot[slot];
     }
 
-    /** The open order of an account with this client order id, or null. */
+    /** The open order of an account that has this client order id or was entered with it, or null. */
     Order get(final Account account, final ClientOrderId id) {
         if (id.isEmpty()) {
             return null;
         }
-        Order order = byName.first(hash(account, id));
+        Order order = byName.first(id.hash(hashing, account));
         while (order != null && !(order.account == account && order.clientOrderId.isSame(id))) {
             order = byName.next(order);
         }
-        return order;
+        return order == null ? firstNames.get(account, id) : order;
+    }
+
+    /** Whether a client order id names another open order of the same account. */
+    boolean isOfOther(final Order order, final ClientOrderId id) {
+        final Order named = get(order.account, id);
+        return named != null && named != order;
+    }
+
+    /** Gives an open order a client order id that no other one has. A quote keeps having none. */
+    void rename(final Order order, final ClientOrderId id) {
+        if (order.details.quoteSetId != 0 || order.clientOrderId.isSame(id)) {
+            return;
+        }
+        if (order.hasClientOrderId()) {
+            byName.remove(order);
+            firstNames.add(order, order.clientOrderId);
+        }
+        byName.add(order, order.clientOrderId.set(id).hash(hashing, order.account));
     }
 
     /** The open order of a side of a quote, or null. */
@@ -101,10 +121,6 @@ final class OpenOrders {
             order = byName.next(order);
         }
         return order;
-    }
-
-    private long hash(final Account account, final ClientOrderId id) {
-        return hashing.hash(account.accountId, id.word0(), id.word1(), id.word2(), id.word3());
     }
 
     private long quoteHash(final Account account, final int quoteSetId, final Instrument instrument, final Side side) {
@@ -132,7 +148,7 @@ final class OpenOrders {
         }
         bySlot[order.slot] = order;
         if (order.hasClientOrderId()) {
-            byName.add(order, hash(order.account, order.clientOrderId));
+            byName.add(order, order.clientOrderId.hash(hashing, order.account));
         } else if (order.details.quoteSetId != 0) {
             byName.add(order, quoteHash(order.account, order.details.quoteSetId, order.instrument, order.side));
         }
@@ -144,6 +160,7 @@ final class OpenOrders {
         if (order.hasClientOrderId() || order.details.quoteSetId != 0) {
             byName.remove(order);
         }
+        firstNames.remove(order);
         order.account.orderIds.remove(order.orderId);
         order.account.master.openOrderCount--;
         Exposures.remove(order);

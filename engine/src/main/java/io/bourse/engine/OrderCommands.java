@@ -117,8 +117,8 @@ final class OrderCommands {
 
     RejectReason amend(
         final long accountId, final long orderId, final ClientOrderId clientOrderId,
-        final long priceTicks, final long quantityLots, final CommandResult result) {
-        if (!isName(orderId, clientOrderId)) {
+        final long priceTicks, final long quantityLots, final ClientOrderId newId, final CommandResult result) {
+        if (!isName(orderId, clientOrderId) || !newId.isValid() || !newId.isEmpty() && !rules.since(RuleLevel.V0_9)) {
             return RejectReason.MALFORMED;
         }
         result.clientOrderId.set(clientOrderId);
@@ -129,7 +129,11 @@ final class OrderCommands {
         if (order == null) {
             return RejectReason.UNKNOWN_ORDER;
         }
-        return amendments.amend(order, given(priceTicks, order.priceTicks), given(quantityLots, order.quantityLots), result);
+        if (orders.isOfOther(order, newId)) {
+            return RejectReason.DUPLICATE_CLIENT_ORDER_ID;
+        }
+        return amendments.amend(
+            order, given(priceTicks, order.priceTicks), given(quantityLots, order.quantityLots), newId, result);
     }
 
     private long given(final long value, final long present) {

@@ -88,6 +88,13 @@ final class OrderLoader extends RecordReader {
         orderIds[count - 1] = order.orderId;
     }
 
+    void firstName() {
+        final ClientOrderId id = new ClientOrderId().set(next(), next(), next(), next());
+        final Order order = orders.get(next());
+        require(order != null && order.hasClientOrderId() && id.isValid() && !id.isEmpty() && !orders.isOfOther(order, id) &&
+            orders.firstNames.add(order, id), "a first client order id is not possible, or there twice");
+    }
+
     /** Adds the orders to the lists of accounts and sessions, which are in order of id; the records are in order of the books. */
     void link() {
         final int count = orders.count();

@@ -146,7 +146,7 @@ final class QuoteCommands {
         }
         final long ended = order.executedLots + order.preventedLots;
         return ended == 0 || isSamePrice && quantityLots < order.remainingLots
-            ? amendments.amend(order, priceTicks, ended + quantityLots, sideResult)
+            ? amendments.amend(order, priceTicks, ended + quantityLots, ClientOrderId.NONE, sideResult)
             : enter(order.instrument, order.account, order.side, order, priceTicks, quantityLots, timestampNs);
     }
 

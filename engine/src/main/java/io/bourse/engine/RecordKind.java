@@ -35,12 +35,14 @@ public enum RecordKind {
     /** An announced change of an instrument, by instrument id. */
     INSTRUMENT_CHANGE(15),
     /** A used nonce, oldest first. */
-    NONCE(16);
+    NONCE(16),
+    /** The client order id with which a renamed open order was entered, in the order of the first renaming. */
+    FIRST_NAME(17);
 
     /** An ended order; only up to format 3. */
     static final int REMEMBERED_ORDER = 10;
 
-    private static final RecordKind[] BY_CODE = new RecordKind[17];
+    private static final RecordKind[] BY_CODE = new RecordKind[18];
 
     static {
         for (final RecordKind value : values()) {

@@ -140,7 +140,11 @@ class EngineLoaderTest {
         for (int i = 0; i < count; i++) {
             final Snapshot snapshot = Snapshot.of(engine);
             final long[] removed = snapshot.records.remove(i);
-            assertThrows(IllegalStateException.class, () -> load(snapshot), "without record=" + Arrays.toString(removed));
+            if (removed[0] == RecordKind.FIRST_NAME.code()) {
+                assertNotEquals(engine.stateHash(), load(snapshot).stateHash(), "they have no count, so the hash must tell");
+            } else {
+                assertThrows(IllegalStateException.class, () -> load(snapshot), "without record=" + Arrays.toString(removed));
+            }
         }
     }
 

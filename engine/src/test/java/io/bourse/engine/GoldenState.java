@@ -20,7 +20,7 @@ public final class GoldenState {
         driver.ruleLevel = level;
         try (InputStream commands = GoldenState.class.getResourceAsStream("/golden-state.txt")) {
             new String(commands.readAllBytes(), StandardCharsets.US_ASCII).lines().filter(line -> !line.startsWith("#"))
-                .forEach(driver::execute);
+                .filter(line -> level != RuleLevel.V0_8 || !line.contains(" as=renamed")).forEach(driver::execute);
         }
         return driver.engine;
     }

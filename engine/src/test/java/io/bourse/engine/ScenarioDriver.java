@@ -288,8 +288,10 @@ final class ScenarioDriver {
     private void amend() {
         final String id = option("id");
         final String[] parts = words[3].split("@");
+        final String newId = option("as");
         engine.amendOrder(header(words[1]), orderId(),
-            new ClientOrderId().set(pack(id, 0), pack(id, 1), pack(id, 2), pack(id, 3)), amended(parts[1]), amended(parts[0]));
+            new ClientOrderId().set(pack(id, 0), pack(id, 1), pack(id, 2), pack(id, 3)), amended(parts[1]), amended(parts[0]),
+            new ClientOrderId().set(pack(newId, 0), pack(newId, 1), pack(newId, 2), pack(newId, 3)));
     }
 
     private static long amended(final String text) {

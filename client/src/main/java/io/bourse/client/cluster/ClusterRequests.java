@@ -2,6 +2,7 @@ package io.bourse.client.cluster;
 
 import io.bourse.client.AccountsReply;
 import io.bourse.schema.AccountsCommandEncoder;
+import io.bourse.schema.AmendAndRenameOrderEncoder;
 import io.bourse.schema.AmendOrderEncoder;
 import io.bourse.schema.CancelAllEncoder;
 import io.bourse.schema.CancelOrderEncoder;
@@ -180,6 +181,19 @@ public final class ClusterRequests {
             header(message.header(), correlationId, accountId);
             id.encode(message.clientOrderId());
             message.orderId(orderId).priceTicks(priceTicks).quantityLots(quantityLots);
+        });
+    }
+
+    /** An amend that also gives the order a new client order id. The first one still finds it. */
+    public CompletableFuture<Outcome> amendAndRenameOrder(
+        final long accountId, final long orderId, final long priceTicks, final long quantityLots, final String newClientOrderId) {
+        final Text newId = Text.clientOrderId(newClientOrderId);
+        return command(AmendAndRenameOrderEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
+            final AmendAndRenameOrderEncoder message =
+                new AmendAndRenameOrderEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
+            header(message.header(), correlationId, accountId);
+            Text.clientOrderId("").encode(message.clientOrderId());
+            newId.encode(message.orderId(orderId).priceTicks(priceTicks).quantityLots(quantityLots).newClientOrderId());
         });
     }
 
@@ -500,18 +514,19 @@ public final class ClusterRequests {
     /**
      * An open order. {@code stopPriceTicks} of a trailing stop is the current trigger price, {@code orderListId} is 0 for
      * none, and a pending order becomes active when the working order of its list has ended. An order is working if it is
-     * in the book: neither pending nor a stop that waits.
+     * in the book: neither pending nor a stop that waits. {@code quoteSetId} is 0 unless it is a quote.
      */
     public record OpenOrder(
         long orderId, int instrumentId, Side side, NewOrder terms, long executedLots, long executedQuote,
-        long preventedLots, long remainingLots, long timestampNs, long orderListId, boolean isPending, boolean isWorking) {
+        long preventedLots, long remainingLots, long timestampNs, long orderListId, boolean isPending, boolean isWorking,
+        int quoteSetId) {
         /** Creates an order as it is on entry. */
         public OpenOrder(
             final long orderId, final int instrumentId, final Side side, final NewOrder terms, final long executedLots,
             final long executedQuote, final long preventedLots, final long remainingLots, final long timestampNs,
             final long orderListId, final boolean isPending) {
             this(orderId, instrumentId, side, terms, executedLots, executedQuote, preventedLots, remainingLots, timestampNs,
-                orderListId, isPending, !isPending && terms.stopPriceTicks() == 0 && terms.trailingDeltaBasisPoints() == 0);
+                orderListId, isPending, !isPending && terms.stopPriceTicks() == 0 && terms.trailingDeltaBasisPoints() == 0, 0);
         }
     }
 

@@ -121,7 +121,7 @@ final class ReplyAdapter {
         return new OpenOrder(
             group.orderId(), group.instrumentId(), group.side(), terms, group.executedLots(), group.executedQuote(),
             group.preventedLots(), group.remainingLots(), group.timestampNs(), group.orderListId(), group.isPending() == 1,
-            group.isPending() == 0);
+            group.isPending() == 0, group.quoteSetId());
     }
 
     private void onAssetTotals(final AssetTotalsReplyDecoder reply) {

@@ -27,6 +27,8 @@ public record Command(CommandKind kind, long timestampNs, long accountId, long[]
     static final int ORDER_FIELDS = 21;
     static final int ORIGINAL = 21;
     static final int MODE = 26;
+    /** Index of the new client order id in an AMEND_AND_RENAME. */
+    static final int NEW_ID = 7;
     /** Index of the first rule in a CHANGE_INSTRUMENT. */
     static final int RULES = 2;
     /** Index of the first order in a NEW_ORDER_LIST. */

@@ -21,6 +21,7 @@ public enum CommandKind {
     CANCEL_UNFILLED("order", "id0", "id1", "id2", "id3"),
     CANCEL_ALL("#instrument", "#side", "session"),
     AMEND("order", "id0", "id1", "id2", "id3", "price", "quantity"),
+    AMEND_AND_RENAME("order", "id0", "id1", "id2", "id3", "price", "quantity", "new0", "new1", "new2", "new3"),
     REPLACE("#instrument", "#side", "#type", "#tif", "price", "quantity", "amount", "stop", "#trailing", "display",
         "expires", "#stp", "session", "?cod", "id0", "id1", "id2", "id3", "minimum", "#pegOffset", "#pricing",
         "original", "original0", "original1", "original2", "original3", "#mode"),

@@ -86,6 +86,8 @@ final class EngineDriver {
             case CANCEL -> engine.cancelOrder(header, it[0], new ClientOrderId().set(it[1], it[2], it[3], it[4]));
             case CANCEL_ALL -> engine.cancelAll(header, (int) it[0], (int) it[1], it[2]);
             case AMEND -> engine.amendOrder(header, it[0], new ClientOrderId().set(it[1], it[2], it[3], it[4]), it[5], it[6]);
+            case AMEND_AND_RENAME -> engine.amendOrder(header, it[0], new ClientOrderId().set(it[1], it[2], it[3], it[4]), it[5],
+                it[6], new ClientOrderId().set(it[7], it[8], it[9], it[10]));
             case REPLACE -> engine.replaceOrder(header, it[Command.ORIGINAL],
                 new ClientOrderId().set(it[22], it[23], it[24], it[25]), fill(request, it), (int) it[Command.MODE]);
             case OPEN_SESSION -> engine.openSession(header, (int) it[0]);

@@ -103,10 +103,13 @@ final class Generator {
                 orders.reference(it, 0, order);
                 account = order == null ? account : swarm.oneIn(20) ? 0 : order.accountId;
             }
-            case AMEND -> {
+            case AMEND, AMEND_AND_RENAME -> {
                 final NaiveOrder order = anyOrder(oracle.state);
                 orders.reference(it, 0, order);
                 orders.amend(it, oracle.state, order);
+                if (kind == CommandKind.AMEND_AND_RENAME) {
+                    orders.name(it, Command.NEW_ID);
+                }
                 if (swarm.oneIn(10)) {
                     it[5 + swarm.random.nextInt(2)] = Engine.UNCHANGED;
                 }
@@ -136,7 +139,7 @@ final class Generator {
     private Command ofSession(final Command command, final NaiveState state) {
         final boolean isRequest = switch (command.kind()) {
             case NEW_ORDER, NEW_ORDER_LIST, CANCEL_ORDER_LIST, CANCEL, CANCEL_UNFILLED, CANCEL_ALL, AMEND, REPLACE, MASS_QUOTE,
-                RESET_PROTECTION -> true;
+                RESET_PROTECTION, AMEND_AND_RENAME -> true;
             default -> false;
         };
         if (!isRequest || !swarm.oneIn(swarm.sessionOdds)) {

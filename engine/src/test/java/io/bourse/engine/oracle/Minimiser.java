@@ -101,7 +101,7 @@ final class Minimiser {
 
     private static int orderField(final CommandKind kind) {
         return switch (kind) {
-            case CANCEL, CANCEL_UNFILLED, AMEND -> 0;
+            case CANCEL, CANCEL_UNFILLED, AMEND, AMEND_AND_RENAME -> 0;
             case REPLACE -> Command.ORIGINAL;
             default -> -1;
         };

@@ -216,7 +216,7 @@ final class NaiveEngine {
         return switch (command.kind()) {
             case NEW_ORDER -> orders.enter(command, result);
             case REPLACE -> orders.replace(command, result);
-            case AMEND -> orders.amend(command, result);
+            case AMEND, AMEND_AND_RENAME -> orders.amend(command, result);
             case NEW_ORDER_LIST -> lists.enter(command, result);
             case CANCEL_ORDER_LIST -> lists.cancel(command, result);
             case MASS_QUOTE -> quotes.quote(command, result);

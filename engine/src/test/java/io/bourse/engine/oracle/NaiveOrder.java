@@ -1,6 +1,7 @@
 package io.bourse.engine.oracle;
 
 import java.math.BigInteger;
+import java.util.Arrays;
 import java.util.List;
 
 /** An order of the oracle. */
@@ -70,10 +71,15 @@ final class NaiveOrder {
     int quoteSet;
     boolean sessionEnded;
     long sessionEndNs;
+    /** The client order id that it has now, and the first one that it had. */
+    long[] name;
+    long[] firstName;
 
     NaiveOrder(final Command command, final NaiveOrder original) {
         this.command = command;
         accountId = command.accountId();
+        name = Arrays.copyOfRange(command.fields(), Command.ID, Command.ID + 4);
+        firstName = name;
         instrumentId = original == null ? command.intField(Command.INSTRUMENT) : original.instrumentId;
         side = original == null ? command.intField(Command.SIDE) : original.side;
         type = command.intField(Command.TYPE);
@@ -156,7 +162,7 @@ final class NaiveOrder {
     }
 
     long clientId(final int word) {
-        return command.field(Command.ID + word);
+        return name[word];
     }
 
     boolean hasClientId() {
@@ -164,17 +170,23 @@ final class NaiveOrder {
     }
 
     boolean hasClientId(final long[] words, final int offset) {
-        return clientId(0) == words[offset] && clientId(1) == words[offset + 1] && clientId(2) == words[offset + 2] &&
-            clientId(3) == words[offset + 3];
+        return Arrays.equals(name, 0, 4, words, offset, offset + 4) || Arrays.equals(firstName, 0, 4, words, offset, offset + 4);
     }
 
-    /** Returns whether the request is a retry. The session is ignored, as are the instrument and side of a replace. */
+    void rename(final long[] newName) {
+        if (quoteSet == 0 && !NaiveText.isEmpty(newName, 0)) {
+            firstName = hasClientId() ? firstName : newName;
+            name = newName;
+        }
+    }
+
+    /** Whether the request is a retry. Session and client order id are ignored, as are instrument and side of a replace. */
     boolean hasContentOf(final Command other) {
-        if (listCommand != null || command.kind() != other.kind()) {
+        if (listCommand != null || command.kind() != other.kind() || NaiveText.isEmpty(command.fields(), Command.ID)) {
             return false;
         }
         for (int i = command.kind() == CommandKind.REPLACE ? Command.TYPE : 0; i < command.fields().length; i++) {
-            if (i != Command.SESSION && command.field(i) != other.field(i)) {
+            if (i != Command.SESSION && (i < Command.ID || i >= Command.ID + 4) && command.field(i) != other.field(i)) {
                 return false;
             }
         }

@@ -5,6 +5,7 @@ import io.bourse.engine.OrderStatus;
 import io.bourse.engine.RejectReason;
 
 import java.math.BigInteger;
+import java.util.Arrays;
 import java.util.Comparator;
 
 /** New order, replace, amend, cancel. */
@@ -206,7 +207,8 @@ final class NaiveOrderCommands {
     }
 
     RejectReason amend(final Command command, final NaiveResult result) {
-        if (!isName(command, 0)) {
+        final long[] newName = Arrays.copyOfRange(command.fields(), Command.NEW_ID, Command.NEW_ID + 4);
+        if (!isName(command, 0) || !NaiveText.isText(newName, 0) || !NaiveText.isEmpty(newName, 0) && !state.hasRulesOf9()) {
             return RejectReason.MALFORMED;
         }
         result.echo(command.fields(), 1);
@@ -218,14 +220,19 @@ final class NaiveOrderCommands {
         if (order == null) {
             return RejectReason.UNKNOWN_ORDER;
         }
+        final NaiveOrder named = state.find(order.accountId, 0, newName, 0);
+        if (named != null && named != order) {
+            return RejectReason.DUPLICATE_CLIENT_ORDER_ID;
+        }
         final boolean keepsPrice = state.hasRulesOf9() && command.field(5) == Long.MIN_VALUE;
         final boolean keepsQuantity = state.hasRulesOf9() && command.field(6) == Long.MIN_VALUE;
         return amend(order, account, keepsPrice ? order.price : command.field(5),
-            keepsQuantity ? order.quantity : command.field(6), result);
+            keepsQuantity ? order.quantity : command.field(6), newName, result);
     }
 
     RejectReason amend(
-        final NaiveOrder order, final NaiveAccount account, final long price, final long quantity, final NaiveResult result) {
+        final NaiveOrder order, final NaiveAccount account, final long price, final long quantity, final long[] newName,
+        final NaiveResult result) {
         RejectReason reason = rejectAmend(order, account, price, quantity);
         if (reason != null) {
             return reason;
@@ -243,6 +250,7 @@ final class NaiveOrderCommands {
         reason = reason != null ? reason : NaiveValidator.rejectNotional(instrument.quoteOf(price, quantity), instrument);
         reason = reason != null ? reason : rejectOpenAmend(order, account, price, quantity);
         if (reason == null) {
+            order.rename(newName);
             change(order, price, quantity, result);
         }
         return reason;

@@ -159,7 +159,7 @@ final class NaiveQuotes {
         if (old != null && old.session == command.field(Command.QUOTE_SESSION)) {
             final long gone = old.executed + old.prevented;
             if (gone == 0 || old.price == price && lots < old.remaining) {
-                return orders.amend(old, state.account(set.accountId), price, lots + gone, new NaiveResult());
+                return orders.amend(old, state.account(set.accountId), price, lots + gone, new long[4], new NaiveResult());
             }
         }
         final long[] fields = new long[Command.ORDER_FIELDS];

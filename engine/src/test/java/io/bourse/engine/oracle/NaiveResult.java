@@ -28,7 +28,7 @@ final class NaiveResult {
         executed = order.executed;
         executedQuote = order.executedQuote;
         remaining = order.remaining;
-        echo(order.command.fields(), Command.ID);
+        echo(order.name, 0);
     }
 
     void showOpen(final NaiveOrder order) {

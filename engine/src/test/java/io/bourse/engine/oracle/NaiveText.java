@@ -8,6 +8,10 @@ final class NaiveText {
     private NaiveText() {
     }
 
+    static boolean isEmpty(final long[] words, final int offset) {
+        return (words[offset] | words[offset + 1] | words[offset + 2] | words[offset + 3]) == 0;
+    }
+
     /** Returns whether four words hold a valid string, which may be empty. */
     static boolean isText(final long[] words, final int offset) {
         return isText(words, offset, 4);

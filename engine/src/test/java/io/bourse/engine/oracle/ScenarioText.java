@@ -56,6 +56,7 @@ final class ScenarioText {
             case RULES -> it[0] == 9 ? "rules 9" : null;
             case STORAGE -> "storage " + it[0] + " " + (it[2] != 0 ? "low" : "ok") + " of=" + it[1];
             case NEW_ORDER, REPLACE, CANCEL, CANCEL_UNFILLED, AMEND -> orderLine(command);
+            case AMEND_AND_RENAME -> NaiveText.isText(it, Command.NEW_ID) ? orderLine(command) : null;
             case NEW_ORDER_LIST -> listLine(command);
             case CANCEL_ORDER_LIST -> "cancel-list " + account + " " + it[0];
             case MASS_QUOTE -> quoteLine(command);
@@ -115,6 +116,8 @@ final class ScenarioText {
             case NEW_ORDER -> (it[Command.SIDE] == 1 ? "sell " : "buy ") + command.accountId() + " " + it[0] + " " + order;
             case REPLACE -> "replace " + command.accountId() + " " + it[name] + " " + order + by + " mode=" + it[Command.MODE];
             case AMEND -> "amend " + command.accountId() + " " + it[0] + " " + it[6] + "@" + it[5] + by;
+            case AMEND_AND_RENAME -> "amend " + command.accountId() + " " + it[0] + " " + it[6] + "@" + it[5] + by +
+                option(NaiveText.unpack(it, Command.NEW_ID), "as");
             case CANCEL_UNFILLED -> "cancel-unfilled " + command.accountId() + " " + it[0] + by;
             default -> "cancel " + command.accountId() + " " + it[0] + by;
         };

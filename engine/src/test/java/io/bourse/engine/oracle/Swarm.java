@@ -83,7 +83,7 @@ final class Swarm {
             weights[kind.ordinal()] = switch (kind) {
                 case NEW_ORDER -> 600;
                 case CANCEL, AMEND, REPLACE -> 80;
-                case TIMER, MASS_QUOTE -> 40;
+                case TIMER, MASS_QUOTE, AMEND_AND_RENAME -> 40;
                 case NEW_ORDER_LIST -> 60;
                 case TRANSFER, WITHDRAW, RESET_PROTECTION, USE_NONCE, CANCEL_UNFILLED -> 12;
                 case DEPOSIT -> 25;

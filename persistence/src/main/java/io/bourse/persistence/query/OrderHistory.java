@@ -41,18 +41,21 @@ public final class OrderHistory {
         this.dsl = dsl;
     }
 
-    /** Finds an order of an account by id or, if {@code orderId} is 0, the newest order with the client order id. */
+    /** Finds an order of an account by id or, if {@code orderId} is 0, the newest whose first or last client id it is. */
     public Optional<OrderRow> find(final long accountId, final long orderId, final String clientOrderId) {
         if (orderId == 0 && (clientOrderId == null || clientOrderId.isEmpty() || clientOrderId.indexOf(0) >= 0)) {
             return Optional.empty();
         }
-        final Condition wanted = orderId != 0 ? ORDERS.ORDER_ID.eq(orderId) : ORDERS.CLIENT_ORDER_ID.eq(clientOrderId);
         return dsl.selectFrom(ORDERS)
-            .where(wanted)
+            .where(ORDERS.ORDER_ID.eq(orderId != 0 ? DSL.val(orderId) : DSL.greatest(
+                newestId(accountId, ORDERS.CLIENT_ORDER_ID.eq(clientOrderId)),
+                newestId(accountId, ORDERS.LATER_CLIENT_ORDER_ID.eq(clientOrderId)))))
             .and(ORDERS.ACCOUNT_ID.eq(accountId))
-            .orderBy(ORDERS.ORDER_ID.desc())
-            .limit(1)
             .fetchOptional(OrderHistory::orderRow);
+    }
+
+    private static Field<Long> newestId(final long accountId, final Condition wanted) {
+        return DSL.field(DSL.select(DSL.max(ORDERS.ORDER_ID)).from(ORDERS).where(wanted).and(ORDERS.ACCOUNT_ID.eq(accountId)));
     }
 
     /** Reads how an order was entered. All events of a command have its timestamp. */
@@ -74,7 +77,8 @@ public final class OrderHistory {
     /** Whether an order was entered in place of the one with this id or, if {@code orderId} is 0, this client order id. */
     public boolean hasReplaced(final OrderRow order, final long orderId, final String clientOrderId) {
         return dsl.fetchExists(ORDERS,
-            orderId != 0 ? ORDERS.ORDER_ID.eq(orderId) : ORDERS.CLIENT_ORDER_ID.eq(clientOrderId),
+            orderId != 0 ? ORDERS.ORDER_ID.eq(orderId)
+                : ORDERS.CLIENT_ORDER_ID.eq(clientOrderId).or(ORDERS.LATER_CLIENT_ORDER_ID.eq(clientOrderId)),
             ORDERS.ACCOUNT_ID.eq(order.accountId()), ORDERS.CLOSE_REASON.eq(CloseReason.REPLACED),
             ORDERS.UPDATED_NS.eq(order.timestampNs()));
     }
@@ -178,8 +182,9 @@ public final class OrderHistory {
     }
 
     private static OrderRow orderRow(final OrdersRecord row) {
+        final String clientOrderId = row.getLaterClientOrderId() == null ? row.getClientOrderId() : row.getLaterClientOrderId();
         return new OrderRow(
-            row.getOrderId(), RunTrades.text(row.getClientOrderId()), row.getAccountId(), row.getInstrumentId(),
+            row.getOrderId(), RunTrades.text(clientOrderId), row.getAccountId(), row.getInstrumentId(),
             row.getSide().getLiteral(), row.getOrderType().getLiteral(), row.getTimeInForce().getLiteral(),
             row.getPriceTicks(), row.getQuantityLots(), row.getQuoteAmount(), row.getExecutedLots(), row.getExecutedQuote(),
             row.getStatus().getLiteral(), row.getCloseReason() == null ? null : row.getCloseReason().getLiteral(),

@@ -248,8 +248,7 @@ final class EventBatch implements EventHandler {
                 balances.onChanged(balanceChanged.wrap(buffer, block, blockLength, version), eventSequence, timestampNs);
             case CommandResultDecoder.TEMPLATE_ID -> {
                 CommandTelemetry.read(commandResult.wrap(buffer, block, blockLength, version));
-                orders.onOutcome(
-                    commandResult.subjectId(), commandResult.commandTemplateId(), commandResult.orderStatus(), timestampNs);
+                orders.onOutcome(commandResult, timestampNs);
                 endsCommand = true;
             }
             case RowChangedDecoder.TEMPLATE_ID -> accounts.onEvent(buffer, offset);

@@ -4,7 +4,9 @@ import io.bourse.client.OrderTypes;
 import io.bourse.persistence.jooq.Routines;
 import io.bourse.persistence.jooq.enums.CloseReason;
 import io.bourse.persistence.jooq.enums.OrderStatus;
+import io.bourse.schema.AmendAndRenameOrderDecoder;
 import io.bourse.schema.AmendOrderDecoder;
+import io.bourse.schema.CommandResultDecoder;
 import io.bourse.schema.NewOrderDecoder;
 import io.bourse.schema.NewOrderListDecoder;
 import io.bourse.schema.OrderAcceptedDecoder;
@@ -13,6 +15,7 @@ import io.bourse.schema.OrderTriggeredDecoder;
 import io.bourse.schema.Packed4Decoder;
 import io.bourse.schema.PreventedMatchDecoder;
 import io.bourse.schema.ReplaceOrderDecoder;
+import io.bourse.schema.ResultCode;
 import io.bourse.schema.TradeDecoder;
 import io.bourse.wire.PackedAscii;
 import org.agrona.collections.Long2ObjectHashMap;
@@ -23,6 +26,8 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 import static io.bourse.persistence.jooq.Tables.ORDERS;
 import static io.bourse.persistence.jooq.Tables.ORDER_AMENDMENTS;
@@ -44,12 +49,14 @@ final class OrderChanges {
         ORDERS.ENTRY_PRICE_TICKS, ORDERS.ENTRY_QUANTITY_LOTS);
     private final CopyRows amendments = new CopyRows(ORDER_AMENDMENTS.ORDER_ID, ORDER_AMENDMENTS.EVENT_SEQUENCE,
         ORDER_AMENDMENTS.PRICE_TICKS, ORDER_AMENDMENTS.QUANTITY_LOTS, ORDER_AMENDMENTS.TIMESTAMP_NS);
+    private final Map<Long, String> newNames = new TreeMap<>();
     private int oldCount;
 
     void clear() {
         changeByOrderId.clear();
         changes.clear();
         amendments.clear();
+        newNames.clear();
         oldCount = 0;
     }
 
@@ -132,10 +139,16 @@ final class OrderChanges {
      * filled, because its trades do not contain the remaining amount. The same applies to an order that was accepted in
      * an earlier batch because its command spans batches. The result may answer a repeated command much later.
      */
-    void onOutcome(
-        final long orderId, final int commandTemplateId, final io.bourse.schema.OrderStatus status, final long timestampNs) {
-        if (status == io.bourse.schema.OrderStatus.FILLED &&
-            (commandTemplateId == NewOrderDecoder.TEMPLATE_ID || commandTemplateId == NewOrderListDecoder.TEMPLATE_ID ||
+    void onOutcome(final CommandResultDecoder result, final long timestampNs) {
+        final long orderId = result.subjectId();
+        final int commandTemplateId = result.commandTemplateId();
+        final boolean isRenamed =
+            commandTemplateId == AmendAndRenameOrderDecoder.TEMPLATE_ID && result.resultCode() == ResultCode.OK;
+        if (isRenamed) {
+            newNames.put(orderId, text(result.clientOrderId()));
+        }
+        if (result.orderStatus() == io.bourse.schema.OrderStatus.FILLED && (isRenamed ||
+            commandTemplateId == NewOrderDecoder.TEMPLATE_ID || commandTemplateId == NewOrderListDecoder.TEMPLATE_ID ||
             commandTemplateId == ReplaceOrderDecoder.TEMPLATE_ID || commandTemplateId == AmendOrderDecoder.TEMPLATE_ID)) {
             final OrderChange change = change(orderId);
             if (change.status != OrderStatus.FILLED) {
@@ -157,6 +170,10 @@ final class OrderChanges {
         amendments.write(connection);
         if (oldCount > 0) {
             writeOld(dsl);
+        }
+        if (!newNames.isEmpty()) {
+            Routines.renameOrders(
+                dsl.configuration(), newNames.keySet().toArray(Long[]::new), newNames.values().toArray(String[]::new));
         }
     }
 
