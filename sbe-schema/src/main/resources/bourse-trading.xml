@@ -10,7 +10,7 @@
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    package="io.bourse.trading"
-                   id="510" version="2" semanticVersion="1.2" byteOrder="littleEndian"
+                   id="510" version="3" semanticVersion="1.3" byteOrder="littleEndian"
                    description="Bourse order entry">
   <types>
     <composite name="messageHeader" description="Follows the frame length">
@@ -459,6 +459,8 @@
     <field name="cancelOnDisconnect" id="15" type="uint8"/>
     <field name="orderListId" id="16" type="int64" sinceVersion="2" description="0: the order belongs to no list"/>
     <field name="isPending" id="17" type="uint8" sinceVersion="2" description="1: it waits for the working order of its list; an OrderAmended reports its entry"/>
+    <field name="displayQuantity" id="18" type="int64" sinceVersion="3" description="Of an iceberg; else 0"/>
+    <field name="quoteSetId" id="19" type="int32" sinceVersion="3" description="0 unless it is a quote"/>
   </sbe:message>
   <sbe:message name="Balance" id="122">
     <field name="queryId" id="1" type="int64"/>

@@ -6,7 +6,7 @@ import io.bourse.client.cluster.ClusterAgentConfiguration;
 import io.bourse.config.Principal;
 import io.bourse.config.PrincipalKey;
 import io.bourse.gateway.binary.BinaryServer;
-import io.bourse.gateway.binary.ClientSessions;
+import io.bourse.gateway.fix.Dictionary;
 import io.bourse.gateway.fix.FixServer;
 import io.bourse.gateway.http.Catalogue;
 import io.bourse.gateway.http.HttpServer;
@@ -14,6 +14,7 @@ import io.bourse.gateway.http.ListeningPort;
 import io.bourse.gateway.http.Origins;
 import io.bourse.gateway.http.ReloadingTls;
 import io.bourse.gateway.http.Router;
+import io.bourse.gateway.http.WebFile;
 import io.bourse.gateway.http.WebPages;
 import io.bourse.gateway.http.Workers;
 import io.bourse.gateway.http.identity.Audit;
@@ -30,6 +31,7 @@ import io.bourse.gateway.http.v1.OverviewResource;
 import io.bourse.gateway.http.v1.Services;
 import io.bourse.gateway.http.v3.CompatibleApi;
 import io.bourse.gateway.http.v3.CompatibleStreams;
+import io.bourse.gateway.session.ClientSessions;
 import io.bourse.gateway.users.AuditLog;
 import io.bourse.gateway.users.Registry;
 import io.bourse.gateway.users.UserImport;
@@ -64,7 +66,9 @@ import java.security.GeneralSecurityException;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -208,7 +212,7 @@ public final class Gateway implements AutoCloseable {
             new SignUpLimit(options.signUpsPerHour(), clockMs), freshness, isDemo, options.isAutoSettle(),
             options.addressDelay(), options.compatibility().isMonth1m(),
             options.compatibility().isClientOrderIdUsedOnce() ? open(history.clientIdLocks()) : null);
-        final PrivateStreams privateStreams = new PrivateStreams(catalogue);
+        final PrivateStreams privateStreams = new PrivateStreams(catalogue, cluster.requests());
         final AccountEvents accountEvents = new AccountEvents(services);
         List.of(new UserChanges(authenticator), catalogue, privateStreams, accountEvents, freshness)
             .forEach(cluster::addEventListener);
@@ -216,7 +220,7 @@ public final class Gateway implements AutoCloseable {
         open(new UserImport(registry, earlier, history::appliedEventSequence)).start(cluster.requests()::isConnected);
         final CompatibleApi compatibleApi = new CompatibleApi(services);
         final KindOfExchange kind = open(new KindOfExchange(services, earlier, onRefused));
-        final Router router = new Router(kind.guarded(Api.routes(services)), WebPages.load(options.identity()), authenticator,
+        final Router router = new Router(kind.guarded(Api.routes(services)), files(options), authenticator,
             origins, compatibleApi::answer, workers, options.rateLimits());
 
         final EventLoopGroup loops = openLoops(ListeningPort.newEventLoops(EVENT_LOOPS, "gateway-http"));
@@ -286,6 +290,14 @@ public final class Gateway implements AutoCloseable {
             fixPort = open(new FixServer(clients, loops, services, options.binaryRequestsPerSecond(),
                 new InetSocketAddress(address.getAddress(), options.fixPort()), options.connectionsPerAddress(), tls)).port();
         }
+    }
+
+    private static Map<String, WebFile> files(final GatewayOptions options) {
+        final Map<String, WebFile> files = new HashMap<>(WebPages.load(options.identity()));
+        if (options.fixPort() >= 0) {
+            files.put(Dictionary.PATH, WebPages.file(Dictionary.PATH, Dictionary.xml()));
+        }
+        return files;
     }
 
     private SslContext tls(final String option, final Path[] files, final String... protocols) {

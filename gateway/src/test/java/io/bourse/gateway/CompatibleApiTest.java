@@ -410,6 +410,17 @@ class CompatibleApiTest {
     }
 
     @Test
+    void shouldGiveAnAmendedOrderItsNewId() throws Exception {
+        signed("POST", "/api/v3/order", LIMIT + "3&newClientOrderId=before");
+
+        final JsonNode amended = signed("PUT", "/api/v3/order/amend/keepPriority",
+            "symbol=CCCQQQ&newQty=0.5&origClientOrderId=before&newClientOrderId=after").json().path("amendedOrder");
+
+        assertEquals("before after", amended.path("origClientOrderId").asText() + " " + amended.path("clientOrderId").asText());
+        assertEquals("after", signed("DELETE", "/api/v3/order", "symbol=CCCQQQ&origClientOrderId=after").text("clientOrderId"));
+    }
+
+    @Test
     void shouldShowThatAStopWaits() throws Exception {
         final String name = "symbol=CCCQQQ&orderId=" + signed("POST", "/api/v3/order",
             "symbol=CCCQQQ&side=BUY&type=STOP_LOSS&quantity=1&stopPrice=900&trailingDelta=100").text("orderId");

@@ -236,7 +236,7 @@ class FixTest {
         i | 117=b 20001=0 302=1 304=1 299=1                 | 35=b 117=b 297=5
         i | 117=c 20001=1 302=4294967297 304=1 299=1        | 35=b 117=c 297=5
         i | 117=d 20001=1 302=1 304=1 299=1 55=FIX_QUO      | 35=b 117=d 297=5
-        AF | 584=x 585=7                                    | 35=j 372=AF 380=3
+        g | 335=x 263=0                                     | 35=j 372=g 380=3
         D | 11=x 55=FIX_QUO 54=1 38=1 44=5                  | 35=3 371=40 372=D
         """)
     void shouldAnswerARequestThatIsNotPossible(final String type, final String fields, final String answer) throws Exception {

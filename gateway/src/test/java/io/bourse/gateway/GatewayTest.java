@@ -31,6 +31,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 
 import static io.bourse.gateway.testing.TestExchange.ok;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -433,6 +434,27 @@ class GatewayTest {
             assertEquals(BookReader.of(anybody.get("/api/v1/depth?symbol=" + market + "&limit=1000").json()), book.levels());
             assertNotNull(socket.awaitStream("trade." + market));
         }
+    }
+
+    @Test
+    void shouldReadABookInPagesAndShowItsBestPrices() throws Exception {
+        final String market = market();
+        final RestClient user = anybody.newUser();
+        for (final String price : List.of("2", "3", "4")) {
+            ok(order(user, market, "SELL", "1" + price, "2"));
+            ok(order(user, market, "BUY", price, "1"));
+        }
+        awaitLastUpdateId(market, 4);
+        final String depth = "/api/v1/depth?limit=1&symbol=" + market;
+
+        final JsonNode page = ok(anybody.get(depth + "&bids_below=4&asks_above=13")).json();
+
+        assertEquals("[[\"3\",\"1\"]][[\"14\",\"2\"]]", page.path("bids").toString() + page.path("asks"));
+        assertEquals(0, ok(anybody.get(depth + "&bids_below=2")).json().path("bids").size());
+        refused(400, "INVALID_PRICE", anybody.get(depth + "&bids_below=2.001"));
+        final Answer ticker = ok(anybody.get("/api/v1/tickers?symbol=" + market));
+        assertEquals(List.of("4", "1", "12", "2"),
+            Stream.of("bidPrice", "bidQuantity", "askPrice", "askQuantity").map(ticker::text).toList());
     }
 
     private static long awaitLastUpdateId(final String market, final int bestBid) throws Exception {

@@ -19,6 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
+import java.util.stream.Gatherers;
 
 /**
  * Reads market data from Redis, for gateways. Thread-safe. Every call may block for up to about 3 s, so do not call it on
@@ -101,11 +102,17 @@ public final class MarketDataReader implements AutoCloseable {
      * @param limit 1 to {@link #DEPTH_LIMIT_MAX}; other values are clamped to this range
      */
     public String depth(final String symbol, final int limit) {
-        final int last = Math.clamp(limit, 1, DEPTH_LIMIT_MAX) - 1;
+        return depth(symbol, limit, Long.MAX_VALUE, 0);
+    }
+
+    /** The same for the bids below a price and the asks above one, in ticks. */
+    public String depth(final String symbol, final int limit, final long bidsBelow, final long asksAbove) {
+        final int count = Math.clamp(limit, 1, DEPTH_LIMIT_MAX);
         final List<?> answers = read(symbol, batch -> {
             batch.getBucket(RedisKeys.updateId(symbol), StringCodec.INSTANCE).getAsync();
-            batch.getScoredSortedSet(RedisKeys.bids(symbol), StringCodec.INSTANCE).valueRangeReversedAsync(0, last);
-            batch.getScoredSortedSet(RedisKeys.asks(symbol), StringCodec.INSTANCE).valueRangeAsync(0, last);
+            batch.getLexSortedSet(RedisKeys.bids(symbol)).rangeHeadReversedAsync(ViewWriter.sortable(bidsBelow), false, 0, count);
+            // A level has a blank after its price, which sorts before this.
+            batch.getLexSortedSet(RedisKeys.asks(symbol)).rangeTailAsync(ViewWriter.sortable(asksAbove) + "!", false, 0, count);
         });
         final Instrument instrument = instrument(symbol, answers);
         final StringBuilder json = new StringBuilder(256).append("{\"bids\":");
@@ -114,6 +121,21 @@ public final class MarketDataReader implements AutoCloseable {
         final Object updateId = answers.get(2);
         return json.append(",\"lastUpdateId\":")
             .append(updateId == null ? 0 : StoredNumbers.parse(updateId.toString(), 1)[0]).append('}').toString();
+    }
+
+    /** Of each instrument: price and quantity of its best bid, then of its best ask, in ticks and lots; 0 for an empty side. */
+    public List<long[]> bestPrices(final List<Instrument> instruments) {
+        final List<?> answers = instruments.isEmpty() ? List.of() : guarded(() -> {
+            final RBatch batch = redisson.createBatch(ATOMIC);
+            for (final Instrument each : instruments) {
+                batch.getScoredSortedSet(RedisKeys.bids(each.symbol()), StringCodec.INSTANCE).valueRangeReversedAsync(0, 0);
+                batch.getScoredSortedSet(RedisKeys.asks(each.symbol()), StringCodec.INSTANCE).valueRangeAsync(0, 0);
+            }
+            return batch.execute().getResponses();
+        });
+        return answers.stream().map(MarketDataReader::texts)
+            .map(best -> best.isEmpty() ? new long[2] : StoredNumbers.parse(best.getFirst(), 2)).gather(Gatherers.windowFixed(2))
+            .map(sides -> new long[] {sides.getFirst()[0], sides.getFirst()[1], sides.getLast()[0], sides.getLast()[1]}).toList();
     }
 
     /** All books with all levels, read atomically. */

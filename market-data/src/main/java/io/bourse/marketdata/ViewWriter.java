@@ -152,7 +152,7 @@ final class ViewWriter {
         batch.add("ZADD", key, "0", sortable(priceTicks) + " " + lots);
     }
 
-    private static String sortable(final long priceTicks) {
+    static String sortable(final long priceTicks) {
         final String digits = Long.toString(priceTicks);
         return "0000000000000000000".substring(digits.length()) + digits;
     }

@@ -126,6 +126,14 @@ final class ArchitectureTest {
     }
 
     @Test
+    void shouldKeepTheOrderProtocolsApart() {
+        for (final String door : List.of("io.bourse.gateway.binary", "io.bourse.gateway.fix")) {
+            check(noClasses().that().resideOutsideOfPackages(door, "io.bourse.gateway").should().dependOnClassesThat()
+                .resideInAPackage(door));
+        }
+    }
+
+    @Test
     void shouldTouchRedisOnlyInMarketData() {
         check(noClasses().that().resideOutsideOfPackage(MARKET_DATA).should().dependOnClassesThat()
             .resideInAnyPackage("org.redisson..", "redis.clients..", "io.lettuce..")

@@ -4,6 +4,10 @@ import io.bourse.client.Asset;
 import io.bourse.client.Instrument;
 import io.bourse.client.InstrumentRule;
 import io.bourse.client.cluster.ClusterRequests;
+import io.bourse.gateway.session.ClientSessions;
+import io.bourse.gateway.session.Frame;
+import io.bourse.gateway.session.OrderNumber;
+import io.bourse.gateway.session.Subscriptions;
 import io.bourse.trading.BalanceEncoder;
 import io.bourse.trading.BookBeginEncoder;
 import io.bourse.trading.HeartbeatEncoder;
@@ -25,13 +29,12 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 
 import java.util.Map;
-import java.util.concurrent.Executor;
 
 /**
  * The output of one connection: encodes the messages that the gateway itself creates, and collects all frames in batches. Runs on
  * the event loop of the connection.
  */
-final class AnswerPublisher implements Executor {
+final class AnswerPublisher implements Subscriptions.Output {
     private static final int BATCH_LENGTH = 4 * 1024;
     /** Unsent bytes at which a client counts as too slow. Only answers get there: reports and market data wait for room. */
     private static final int BACKLOG_MAX = 1024 * 1024;
@@ -70,7 +73,8 @@ final class AnswerPublisher implements Executor {
     }
 
     /** Whether reports and market data may be written now. */
-    boolean hasRoom() {
+    @Override
+    public boolean hasRoom() {
         return !isClosed && context.channel().isWritable();
     }
 
@@ -84,7 +88,8 @@ final class AnswerPublisher implements Executor {
     }
 
     /** Adds the first bytes of {@link #frame} to the batch. */
-    void write(final int length) {
+    @Override
+    public void write(final int length) {
         if (isClosed) {
             return;
         }
@@ -122,7 +127,8 @@ final class AnswerPublisher implements Executor {
     }
 
     /** A frame to write into, until the next message. */
-    Frame frame() {
+    @Override
+    public Frame frame() {
         return frame;
     }
 
@@ -176,7 +182,9 @@ final class AnswerPublisher implements Executor {
             .timeInForce(TimeInForce.get(order.terms().timeInForce().value()))
             .cancelOnDisconnect((short) (order.terms().cancelOnDisconnect() ? 1 : 0))
             .orderListId(order.orderListId())
-            .isPending((short) (order.isPending() ? 1 : 0));
+            .isPending((short) (order.isPending() ? 1 : 0))
+            .displayQuantity(order.terms().displayLots())
+            .quoteSetId(order.quoteSetId());
         write(frame.length());
     }
 
@@ -256,6 +264,11 @@ final class AnswerPublisher implements Executor {
         queryDone.wrapAndApplyHeader(frame.begin(QueryDoneEncoder.BLOCK_LENGTH), Frame.BODY, frame.header())
             .queryId(queryId).newestReport(newestReport).count(count).code(code);
         write(frame.length());
+    }
+
+    @Override
+    public void onBusy(final int instrumentId) {
+        noBook(instrumentId, SessionCode.BUSY.value());
     }
 
     void noBook(final int instrumentId, final int code) {

@@ -4,6 +4,7 @@ import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.gateway.http.Catalogue;
 import io.bourse.gateway.http.ListeningPort;
 import io.bourse.gateway.http.identity.Authenticator;
+import io.bourse.gateway.session.ClientSessions;
 import io.netty.channel.EventLoopGroup;
 import io.netty.handler.ssl.SslContext;
 import io.netty.util.concurrent.FastThreadLocal;

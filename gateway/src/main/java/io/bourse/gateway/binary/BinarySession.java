@@ -3,6 +3,11 @@ package io.bourse.gateway.binary;
 import io.bourse.client.Instrument;
 import io.bourse.gateway.http.ConnectionLimiter;
 import io.bourse.gateway.http.identity.Principal;
+import io.bourse.gateway.session.ClientConnection;
+import io.bourse.gateway.session.ClientSessions;
+import io.bourse.gateway.session.ReportReader;
+import io.bourse.gateway.session.RequestBudget;
+import io.bourse.gateway.session.Subscriptions;
 import io.bourse.schema.ResultCode;
 import io.bourse.trading.InstrumentState;
 import io.bourse.trading.LogonDecoder;
@@ -47,6 +52,7 @@ final class BinarySession extends SimpleChannelInboundHandler<ByteBuf> implement
     private State state = State.CONNECTED;
     private long accountId;
     private int sessionId;
+    private boolean mayTrade;
     private long wantedReport;
     private int heartbeatMs;
     private int graceMs;
@@ -70,6 +76,11 @@ final class BinarySession extends SimpleChannelInboundHandler<ByteBuf> implement
     @Override
     public int sessionId() {
         return sessionId;
+    }
+
+    @Override
+    public String protocol() {
+        return "binary";
     }
 
     boolean isLoggedOn() {
@@ -217,7 +228,7 @@ final class BinarySession extends SimpleChannelInboundHandler<ByteBuf> implement
         }
         if (failure != null) {
             reject((ClientSessions.isRefusal(failure) ? SessionCode.NOT_AUTHENTICATED : SessionCode.BUSY).value(), 0);
-        } else if (!ClientSessions.mayTrade(principal)) {
+        } else if (!ClientSessions.mayLogOn(principal)) {
             reject(SessionCode.SCOPE_MISSING.value(), 0);
         } else if (principal.accountId() == 0) {
             // Operators have no orders.
@@ -225,6 +236,10 @@ final class BinarySession extends SimpleChannelInboundHandler<ByteBuf> implement
         } else {
             state = State.OPENING;
             accountId = principal.accountId();
+            mayTrade = ClientSessions.mayTrade(principal);
+            if (!mayTrade) {
+                sessionId = ClientSessions.sessionId(ClientSessions.sessionOfReader(principal.apiKey(), protocol()));
+            }
             ClientSessions.watchKey(
                 context, server.authenticator(), principal.apiKey(), () -> logout(SessionCode.NOT_AUTHENTICATED));
             if (!server.clients().open(this)) {
@@ -253,9 +268,9 @@ final class BinarySession extends SimpleChannelInboundHandler<ByteBuf> implement
             return;
         }
         reports = server.clients().reports(accountId, nextReport, this::wake);
-        gate = new RequestGate(answers, sessionId, executedRequest, server.requestsPerSecond());
-        queries = new Queries(this, server, gate, answers);
-        subscriptions = new Subscriptions(this, server, gate, answers);
+        gate = new RequestGate(answers, sessionId, mayTrade, executedRequest, server.requestsPerSecond());
+        subscriptions = server.clients().subscriptions(this, answers);
+        queries = new Queries(this, server, gate, answers, subscriptions);
         // The client is silent while it waits for this answer.
         heardNs = System.nanoTime();
         state = State.ACTIVE;

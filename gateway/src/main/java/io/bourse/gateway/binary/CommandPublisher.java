@@ -1,6 +1,7 @@
 package io.bourse.gateway.binary;
 
 import io.bourse.client.cluster.ClusterRequests;
+import io.bourse.gateway.session.OrderNumber;
 import io.bourse.schema.AmendOrderEncoder;
 import io.bourse.schema.CancelAllEncoder;
 import io.bourse.schema.CancelOrderEncoder;

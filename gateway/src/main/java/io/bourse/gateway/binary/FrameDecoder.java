@@ -2,6 +2,7 @@ package io.bourse.gateway.binary;
 
 import io.bourse.client.trading.BatchReader;
 import io.bourse.client.trading.TradingClient;
+import io.bourse.gateway.session.Frame;
 import io.bourse.trading.AmendOrderDecoder;
 import io.bourse.trading.BalancesRequestDecoder;
 import io.bourse.trading.CancelOrderBatchDecoder;

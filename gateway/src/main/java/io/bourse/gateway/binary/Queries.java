@@ -1,8 +1,13 @@
 package io.bourse.gateway.binary;
 
+import io.bourse.gateway.session.ClientConnection;
+import io.bourse.gateway.session.ReportReader;
+import io.bourse.gateway.session.Subscriptions;
 import io.bourse.schema.ResultCode;
+import io.bourse.trading.BookDepth;
 import io.bourse.trading.RetransmitRequestDecoder;
 import io.bourse.trading.SessionCode;
+import io.bourse.trading.SubscribeDecoder;
 
 /** Answers the queries of one connection, one at a time. Runs on its event loop. */
 final class Queries {
@@ -16,11 +21,15 @@ final class Queries {
     private final BinaryServer server;
     private final RequestGate gate;
     private final AnswerPublisher answers;
+    private final Subscriptions subscriptions;
     private boolean isQuerying;
     private boolean wantsInstruments;
     private Retransmission retransmission;
 
-    Queries(final ClientConnection connection, final BinaryServer server, final RequestGate gate, final AnswerPublisher answers) {
+    Queries(
+        final ClientConnection connection, final BinaryServer server, final RequestGate gate, final AnswerPublisher answers,
+        final Subscriptions subscriptions) {
+        this.subscriptions = subscriptions;
         this.connection = connection;
         this.server = server;
         this.gate = gate;
@@ -75,6 +84,23 @@ final class Queries {
             final var instruments = server.catalogue().instruments();
             instruments.forEach(instrument -> answers.instrument(queryId, instrument));
             endQuery(queryId, 0, instruments.size(), ResultCode.OK.value());
+        }
+    }
+
+    void subscribe(final SubscribeDecoder request) {
+        final int instrumentId = request.instrumentId();
+        final boolean isOld = request.actingVersion() < SubscribeDecoder.depthSinceVersion();
+        final BookDepth depth = isOld ? BookDepth.LEVELS : request.depth();
+        final long nextUpdateId = isOld ? 0 : request.nextUpdateId();
+        subscriptions.unsubscribe(instrumentId);
+        if (server.catalogue().instrument(instrumentId) == null) {
+            answers.noBook(instrumentId, ResultCode.UNKNOWN_INSTRUMENT.value());
+        } else if (request.nextTrade() < 0 || nextUpdateId < 0 || depth == BookDepth.NULL_VAL || depth == BookDepth.SBE_UNKNOWN) {
+            answers.noBook(instrumentId, SessionCode.INVALID_FIELD.value());
+        } else if (!gate.mayQuery()) {
+            answers.noBook(instrumentId, SessionCode.THROTTLED.value());
+        } else {
+            subscriptions.subscribe(instrumentId, depth, nextUpdateId, request.nextTrade());
         }
     }
 

@@ -137,7 +137,7 @@ final class RequestAdapter {
             case RetransmitRequestDecoder.TEMPLATE_ID ->
                 session.queries().retransmit(retransmit.wrapAndApplyHeader(message, 0, header), session.nextReport());
             case SubscribeDecoder.TEMPLATE_ID ->
-                session.subscriptions().subscribe(subscribe.wrapAndApplyHeader(message, 0, header));
+                session.queries().subscribe(subscribe.wrapAndApplyHeader(message, 0, header));
             default -> session.subscriptions().unsubscribe(unsubscribe.wrapAndApplyHeader(message, 0, header).instrumentId());
         }
     }

@@ -1,5 +1,7 @@
 package io.bourse.gateway.binary;
 
+import io.bourse.gateway.session.Frame;
+import io.bourse.gateway.session.RequestBudget;
 import io.bourse.trading.RequestDoneDecoder;
 import io.bourse.trading.SessionCode;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -20,13 +22,17 @@ final class RequestGate {
 
     private final AnswerPublisher answers;
     private final int sessionId;
+    private final boolean mayTrade;
     private final RequestBudget budget;
     private final RequestBudget cancelBudget;
     private final RequestBudget queryBudget;
     private RequestTimes times;
     private long lastRequest;
 
-    RequestGate(final AnswerPublisher answers, final int sessionId, final long lastRequest, final int requestsPerSecond) {
+    RequestGate(
+        final AnswerPublisher answers, final int sessionId, final boolean mayTrade, final long lastRequest,
+        final int requestsPerSecond) {
+        this.mayTrade = mayTrade;
         this.answers = answers;
         this.sessionId = sessionId;
         this.lastRequest = lastRequest;
@@ -48,8 +54,8 @@ final class RequestGate {
 
     /** The same for a request that counts as several. */
     boolean mayRequest(final long request, final long sendTimeNs, final boolean isCancel, final int weight) {
-        if (request <= lastRequest) {
-            answers.refused(request, sendTimeNs, SessionCode.NUMBER_TOO_LOW, 0);
+        if (!mayTrade || request <= lastRequest) {
+            answers.refused(request, sendTimeNs, mayTrade ? SessionCode.NUMBER_TOO_LOW : SessionCode.SCOPE_MISSING, 0);
             return false;
         }
         final long waitNs = (isCancel ? cancelBudget : budget).take(System.nanoTime(), weight);

@@ -1,7 +1,6 @@
 /**
  * The binary protocol of market makers, docs/PROTOCOL.md. {@code BinaryServer} listens, {@code BinarySession} is one
- * connection. Requests go through {@code FrameDecoder} and {@code RequestAdapter} into the cluster. Events come back through
- * {@code SessionEvents} into {@code ReportLog} and {@code MarketFeed}, from which each connection reads at its own speed.
- * {@code ReportReplay} rebuilds older reports from the members' recordings.
+ * connection. Requests go through {@code FrameDecoder} and {@code RequestAdapter} into the cluster. Reports and market data
+ * come from the package {@code session}.
  */
 package io.bourse.gateway.binary;

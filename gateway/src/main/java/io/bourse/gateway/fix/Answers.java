@@ -1,12 +1,17 @@
 package io.bourse.gateway.fix;
 
+import io.bourse.client.Asset;
 import io.bourse.gateway.http.HttpError;
+import quickfix.FieldMap;
 import quickfix.Group;
 import quickfix.Message;
 import quickfix.field.AvgPx;
 import quickfix.field.BusinessRejectReason;
 import quickfix.field.BusinessRejectRefID;
 import quickfix.field.ClOrdID;
+import quickfix.field.CommCurrency;
+import quickfix.field.CommType;
+import quickfix.field.Commission;
 import quickfix.field.CumQty;
 import quickfix.field.CxlQty;
 import quickfix.field.CxlRejReason;
@@ -38,6 +43,7 @@ import quickfix.field.RefMsgType;
 import quickfix.field.RefSeqNum;
 import quickfix.field.RefTagID;
 import quickfix.field.RptSeq;
+import quickfix.field.SecondaryClOrdID;
 import quickfix.field.SendingTime;
 import quickfix.field.SessionRejectReason;
 import quickfix.field.Side;
@@ -48,6 +54,9 @@ import quickfix.field.TimeInForce;
 import quickfix.field.TotNoOrders;
 import quickfix.field.TotalAffectedOrders;
 
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
 import java.util.List;
 
 /** Creates the messages that clients receive about their orders and requests. */
@@ -58,8 +67,13 @@ final class Answers {
         HttpError.conflict("MAYBE_ENTERED",
             "This message was not executed. Whether an earlier one was is not known: ask for the status.");
 
+    static final HttpError READ_ONLY = HttpError.forbidden("SCOPE_MISSING", "The API key does not have the scope TRADE.");
     /** OrderID of answers without an order. */
-    private static final String NO_ORDER = "NONE";
+    static final String NO_ORDER = "NONE";
+
+    /** Values of QuoteStatus. */
+    private static final int CANCELED_FOR_SYMBOL = 1;
+    private static final int CANCELED_ALL = 4;
 
     private Answers() {
     }
@@ -69,10 +83,25 @@ final class Answers {
         return message.getHeader().getOptionalString(MsgType.FIELD).orElseThrow();
     }
 
-    private static Message of(final String type) {
+    static Message of(final String type) {
         final Message message = new Message();
         message.getHeader().setString(MsgType.FIELD, type);
         return message;
+    }
+
+    /** An entry of a repeating group, which may have these fields in this order. */
+    static Group entry(final int countTag, final int... tags) {
+        return new Group(countTag, tags[0], tags);
+    }
+
+    static LocalDateTime time(final long timeNs) {
+        return LocalDateTime.ofInstant(Instant.EPOCH.plusNanos(timeNs), ZoneOffset.UTC);
+    }
+
+    static void setFee(final FieldMap fields, final Asset asset, final long fee) {
+        fields.setString(Commission.FIELD, asset.amountText(fee));
+        fields.setChar(CommType.FIELD, CommType.ABSOLUTE);
+        fields.setString(CommCurrency.FIELD, asset.symbol());
     }
 
     /** An ExecutionReport about an order at the time when this quantity remained. */
@@ -82,6 +111,9 @@ final class Answers {
         report.setString(OrderID.FIELD, Long.toString(order.orderId));
         if (!order.clientOrderId.isEmpty()) {
             report.setString(ClOrdID.FIELD, order.clientOrderId);
+        }
+        if (order.quoteId != null) {
+            report.setString(SecondaryClOrdID.FIELD, order.quoteId);
         }
         report.setString(ExecID.FIELD, execId);
         report.setChar(ExecType.FIELD, execType);
@@ -117,6 +149,9 @@ final class Answers {
         if (reason == LATE) {
             return late(request);
         }
+        if (Queries.TYPES.contains(type)) {
+            return QueryAnswers.refusal(request, reason);
+        }
         if (reason == MAYBE_ENTERED) {
             return refusal(request.getHeader().getOptionalString(MsgSeqNum.FIELD).orElseThrow(), type,
                 request.getOptionalString(ClOrdID.FIELD).orElse(""), reason);
@@ -127,7 +162,8 @@ final class Answers {
         final Message answer = switch (type) {
             case MsgType.ORDER_CANCEL_REQUEST, MsgType.ORDER_CANCEL_REPLACE_REQUEST -> cancelReject(request, type, reason);
             case MsgType.ORDER_MASS_CANCEL_REQUEST -> massCancelReject(request, reason);
-            case MsgType.MASS_QUOTE -> quoteAnswer(request, QuoteStatus.REJECTED);
+            case MsgType.MASS_QUOTE, MsgType.QUOTE_CANCEL ->
+                quoteAnswer(request, "UNKNOWN_ORDER".equals(reason.code()) ? QuoteStatus.QUOTE_NOT_FOUND : QuoteStatus.REJECTED);
             default -> request.isSetField(ListID.FIELD) ? businessReject(request, reason) : rejected(request, execId, reason);
         };
         copy(request, answer, ClOrdID.FIELD);
@@ -162,8 +198,8 @@ final class Answers {
             Integer.toString(RequestNumber.msgSeqNum(number)), String.valueOf(RequestNumber.type(number)), clientOrderId, reason);
     }
 
-    private static Message refusal(final String msgSeqNum, final String type, final String clientOrderId,
-        final HttpError reason) {
+    /** A BusinessMessageReject. {@code clientOrderId} is the id of the request; empty for none. */
+    static Message refusal(final String msgSeqNum, final String type, final String clientOrderId, final HttpError reason) {
         final Message answer = of(MsgType.BUSINESS_MESSAGE_REJECT);
         answer.setString(RefSeqNum.FIELD, msgSeqNum);
         answer.setString(RefMsgType.FIELD, type);
@@ -210,12 +246,21 @@ final class Answers {
         return answer;
     }
 
-    /** An ExecutionReport about a rejected side of a quote. */
-    static Message quoteRejected(final String symbol, final boolean isBuy, final String execId, final HttpError reason) {
+    static Message quotesCancelled(final Message request) {
+        return quoteAnswer(request, RequestFields.cancelsAllQuotes(request) ? CANCELED_ALL : CANCELED_FOR_SYMBOL);
+    }
+
+    /** An ExecutionReport about a rejected side of a quote. {@code quoteId} is null if it is not known. */
+    static Message quoteRejected(
+        final String symbol, final boolean isBuy, final String quoteId, final String execId, final HttpError reason) {
         final Message order = of(MsgType.ORDER_SINGLE);
         order.setString(Symbol.FIELD, symbol);
         order.setChar(Side.FIELD, isBuy ? Side.BUY : Side.SELL);
-        return refusal(order, execId, reason);
+        final Message report = refusal(order, execId, reason);
+        if (quoteId != null) {
+            report.setString(SecondaryClOrdID.FIELD, quoteId);
+        }
+        return report;
     }
 
     private static Message listReject(final Message request, final HttpError reason) {
@@ -242,7 +287,7 @@ final class Answers {
     /** An order of a ListStatus whose quantities are 0. */
     private static Group listEntry(final String clientOrderId, final char status) {
         final int[] tags = {ClOrdID.FIELD, CumQty.FIELD, OrdStatus.FIELD, LeavesQty.FIELD, CxlQty.FIELD, AvgPx.FIELD};
-        final Group entry = new Group(NoOrders.FIELD, ClOrdID.FIELD, tags);
+        final Group entry = entry(NoOrders.FIELD, tags);
         for (final int tag : tags) {
             entry.setInt(tag, 0);
         }
@@ -310,11 +355,11 @@ final class Answers {
         return answer;
     }
 
-    private static void copy(final Message from, final Message to, final int tag) {
+    static void copy(final Message from, final Message to, final int tag) {
         from.getOptionalString(tag).ifPresent(value -> to.setString(tag, value));
     }
 
-    private static String text(final HttpError reason) {
+    static String text(final HttpError reason) {
         return reason.code() + ": " + reason.getMessage();
     }
 }

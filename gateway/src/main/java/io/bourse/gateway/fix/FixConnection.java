@@ -1,13 +1,14 @@
 package io.bourse.gateway.fix;
 
-import io.bourse.gateway.binary.ClientConnection;
-import io.bourse.gateway.binary.ClientSessions;
 import io.bourse.gateway.http.Catalogue;
 import io.bourse.gateway.http.ConnectionLimiter;
 import io.bourse.gateway.http.HttpError;
 import io.bourse.gateway.http.HttpErrors;
 import io.bourse.gateway.http.identity.Principal;
+import io.bourse.gateway.session.ClientConnection;
+import io.bourse.gateway.session.ClientSessions;
 import io.bourse.schema.ResultCode;
+import io.bourse.trading.InstrumentState;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
@@ -72,6 +73,11 @@ final class FixConnection extends SimpleChannelInboundHandler<String> implements
     @Override
     public int sessionId() {
         return sessionId;
+    }
+
+    @Override
+    public String protocol() {
+        return "FIX";
     }
 
     // ---- the connection
@@ -144,7 +150,6 @@ final class FixConnection extends SimpleChannelInboundHandler<String> implements
         compId = Logon.compId(message);
         try {
             logon = Logon.of(message);
-            sessionId = logon.sessionId();
         } catch (final HttpError wrong) {
             refuse(wrong.getMessage());
             return;
@@ -172,11 +177,13 @@ final class FixConnection extends SimpleChannelInboundHandler<String> implements
         if (failure != null) {
             refuse(HttpErrors.of(failure).status() == 401 ? "Username (553) or Password (554) is wrong"
                 : HttpErrors.of(failure).getMessage());
-        } else if (!ClientSessions.mayTrade(principal)) {
-            refuse("The API key does not have the scope TRADE");
+        } else if (!ClientSessions.mayLogOn(principal)) {
+            refuse("The API key does not have the scope TRADE or READ");
         } else if (principal.accountId() == 0) {
             refuse("An operator cannot place orders");
         } else {
+            logon = ClientSessions.mayTrade(principal) ? logon : logon.readOnly();
+            sessionId = logon.sessionId();
             accountId = principal.accountId();
             ClientSessions.watchKey(
                 context, server.services().authenticator(), principal.apiKey(), () -> end("The API key is no longer valid"));
@@ -249,6 +256,11 @@ final class FixConnection extends SimpleChannelInboundHandler<String> implements
         }
 
         @Override
+        public String protocol() {
+            return FixConnection.this.protocol();
+        }
+
+        @Override
         public void onOpened(final int code, final long executedRequest, final long newestReport) {
             context.executor().execute(() -> {
                 if (context.channel().isActive()) {
@@ -264,7 +276,7 @@ final class FixConnection extends SimpleChannelInboundHandler<String> implements
             refuse("The session was reset too often: use another SenderCompID (49)");
         } else {
             timeout.cancel(false);
-            session = new FixSession(server, context, received, accountId, logon, lastRequest, nextReport, newestReport);
+            session = new FixSession(server, context, received, this, logon, lastRequest, nextReport, newestReport);
             session.start(savedReport == 0, sentNumbers);
         }
     }
@@ -328,6 +340,14 @@ final class FixConnection extends SimpleChannelInboundHandler<String> implements
                 session.onNotSent(request);
             }
         });
+    }
+
+    @Override
+    public void onInstrumentStatus(final long timeNs, final int instrumentId, final InstrumentState state) {
+        final FixSession current = session;
+        if (current != null) {
+            current.execute(() -> current.onInstrumentStatus(instrumentId, state));
+        }
     }
 
     private void end(final String reason) {

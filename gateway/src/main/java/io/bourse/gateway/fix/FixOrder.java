@@ -21,7 +21,7 @@ final class FixOrder {
     final Instrument instrument;
     final Side side;
     final long stopPriceTicks;
-    /** Newest ClOrdID on this connection; empty for none. */
+    /** Newest ClOrdID; empty for none. */
     String clientOrderId;
     long priceTicks;
     /** Without the quantity removed by self-trade prevention; 0 for an order by amount. */
@@ -31,6 +31,10 @@ final class FixOrder {
     long displayLots;
     long expireTimeNs;
     boolean cancelsOnDisconnect;
+    /** 0 unless it is a side of a quote. */
+    int quoteSetId;
+    /** QuoteID of the MassQuote of this connection that has last changed it; null for none. */
+    String quoteId;
     /** OrdStatus of an order that has ended; 0 while it is open. */
     char endStatus;
     /** Its list, if that was entered on this connection; else null. */
@@ -68,6 +72,7 @@ final class FixOrder {
         order.displayLots = open.terms().displayLots();
         order.expireTimeNs = open.terms().expireTimeNs();
         order.cancelsOnDisconnect = open.terms().cancelOnDisconnect();
+        order.quoteSetId = open.quoteSetId();
         return order;
     }
 

@@ -1,10 +1,10 @@
 package io.bourse.gateway.fix;
 
-import io.bourse.gateway.binary.ClientSessions;
-import io.bourse.gateway.binary.ReportReader;
-import io.bourse.gateway.binary.RequestBudget;
 import io.bourse.gateway.http.HttpError;
-import io.bourse.trading.SessionCode;
+import io.bourse.gateway.session.ClientConnection;
+import io.bourse.gateway.session.ClientSessions;
+import io.bourse.gateway.session.RequestBudget;
+import io.bourse.trading.InstrumentState;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import org.slf4j.Logger;
@@ -31,7 +31,6 @@ import quickfix.UnsupportedMessageType;
 import quickfix.field.MsgSeqNum;
 import quickfix.field.MsgType;
 import quickfix.field.NewSeqNo;
-import quickfix.field.PossResend;
 import quickfix.field.SendingTime;
 import quickfix.field.TestReqID;
 
@@ -47,13 +46,10 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
-import java.util.function.Function;
 
 /**
- * The session of a connection that is logged on. QuickFIX/J handles the session layer and stores nothing. Missed messages are
- * created again from the reports of the account, starting with the first one that the client has not confirmed. A client
- * confirms reports by its answers to TestRequests, whose id is the number of the next report. Runs on the event loop of the
- * connection.
+ * The session of a connection that is logged on. QuickFIX/J handles the session layer and stores nothing: missed messages are
+ * created again from the reports of the account. Runs on the event loop of the connection.
  */
 final class FixSession extends ApplicationAdapter implements Responder {
     /** TargetCompID of clients. */
@@ -84,15 +80,14 @@ final class FixSession extends ApplicationAdapter implements Responder {
     private static final int UNREAD_BYTES_MAX = 1024 * 1024;
 
     private final AtomicBoolean isWoken = new AtomicBoolean();
-    private final byte[] frame = new byte[ReportReader.LENGTH_MAX];
     private final Deque<String> received;
     private final ChannelHandlerContext context;
-    private final ReportReader reader;
     private final Session session;
     private final RequestBudget budget;
     private final OrderPublisher publisher;
     private final Requests requests;
-    private final Reports reports;
+    private final ReportFlow reports;
+    private final Queries queries;
     private final Logon logon;
     private final int numbering;
     private final boolean isAnew;
@@ -110,17 +105,8 @@ final class FixSession extends ApplicationAdapter implements Responder {
     private boolean isThrottled;
     private boolean isEnding;
     private boolean isClosed;
-    /** Length of a report that was read and not sent yet; 0 for none. */
-    private int frameLength;
-    private boolean isLoading;
-    /** First report that the client has not confirmed; {@code savedReport} is the value stored at the exchange. */
-    private long unconfirmedReport;
+    /** The first unconfirmed report, as it is stored at the exchange. */
     private long savedReport;
-    /** Id of the pending TestRequest; 0 for none. */
-    private long testedReport;
-    private long lastSentReport;
-    /** Reports up to this one may have been received before. */
-    private long resentReport;
     private boolean needsMark;
     /** Whether a message has been received after the Logon. */
     private boolean isHeard;
@@ -134,8 +120,10 @@ final class FixSession extends ApplicationAdapter implements Responder {
      * @param newestReport of the account
      */
     FixSession(
-        final FixServer server, final ChannelHandlerContext context, final Deque<String> received, final long accountId,
-        final Logon logon, final long lastRequest, final long nextReport, final long newestReport) {
+        final FixServer server, final ChannelHandlerContext context, final Deque<String> received,
+        final ClientConnection connection, final Logon logon, final long lastRequest, final long nextReport,
+        final long newestReport) {
+        final long accountId = connection.accountId();
         this.context = context;
         this.received = received;
         this.logon = logon;
@@ -147,14 +135,13 @@ final class FixSession extends ApplicationAdapter implements Responder {
         budget = new RequestBudget(server.requestsPerSecond(), System.nanoTime());
         publisher = new OrderPublisher(server.services().cluster(), accountId, logon.sessionId());
         final Orders orders = new Orders(server.services(), accountId, context.executor());
+        queries = new Queries(this, server.services(), accountId, new MarketData(this, server, connection));
         requests = new Requests(
-            this, publisher, orders, server.services(), lastRequest, isAnew ? logon.msgSeqNum() : expected - 1);
-        reports = new Reports(frame, this, requests, orders, server.services().catalogue(), logon.sessionId());
-        reader = server.clients().reports(accountId, nextReport, this::wake);
-        unconfirmedReport = nextReport;
+            this, publisher, orders, queries, server.services(), lastRequest, isAnew ? logon.msgSeqNum() : expected - 1);
+        reports = new ReportFlow(this, server.clients().reports(accountId, nextReport, this::wake), newestReport,
+            logon.msgSeqNum() == 1,
+            (flow, frame) -> new Reports(frame, this, flow, requests, orders, server.services().catalogue(), logon.sessionId()));
         savedReport = nextReport;
-        resentReport = newestReport;
-        lastSentReport = nextReport - 1;
         session = newSession(this, logon.compId(), context.channel().id().asLongText(),
             logon.nextExpected() != 0 || logon.msgSeqNum() == 1);
         session.setResponder(this);
@@ -218,7 +205,8 @@ final class FixSession extends ApplicationAdapter implements Responder {
     void close() {
         isClosed = true;
         ticks.cancel(false);
-        reader.close();
+        reports.close();
+        queries.close();
         save();
         try {
             session.disconnect("connection closed", false);
@@ -258,9 +246,9 @@ final class FixSession extends ApplicationAdapter implements Responder {
     private void tick() {
         next();
         if (session.isLoggedOn() && !isEnding) {
-            if (testedReport == 0 && (needsMark || lastSentReport >= unconfirmedReport)) {
-                testedReport = reader.nextNumber() - (frameLength > 0 ? 1 : 0);
-                session.generateTestRequest(Long.toString(testedReport));
+            final long testId = reports.beginTest(needsMark);
+            if (testId != 0) {
+                session.generateTestRequest(Long.toString(testId));
             }
             tickCount++;
             if (tickCount % SAVE_TICKS == 0) {
@@ -287,8 +275,8 @@ final class FixSession extends ApplicationAdapter implements Responder {
      * receives some reports again.
      */
     private void save() {
-        if (unconfirmedReport > savedReport) {
-            savedReport = unconfirmedReport;
+        if (reports.unconfirmedReport() > savedReport) {
+            savedReport = reports.unconfirmedReport();
             publisher.skip(positionSession(logon.sessionId()), savedReport);
         }
     }
@@ -381,6 +369,21 @@ final class FixSession extends ApplicationAdapter implements Responder {
         }, context.executor());
     }
 
+    /** Runs an action on the event loop after a delay. */
+    void schedule(final Runnable action, final long delayMs) {
+        context.executor().schedule(action, delayMs, TimeUnit.MILLISECONDS);
+    }
+
+    /** Runs an action on the event loop, unless the connection is closed by then. For any thread. */
+    void execute(final Runnable action) {
+        whenComplete(CompletableFuture.completedFuture(null), (nothing, failure) -> action.run());
+    }
+
+    /** The client session that numbers the requests. */
+    int sessionId() {
+        return logon.sessionId();
+    }
+
     /** How often the client has restarted its sequence numbers. */
     int numbering() {
         return numbering;
@@ -400,6 +403,10 @@ final class FixSession extends ApplicationAdapter implements Responder {
         requests.onNotSent(request);
     }
 
+    void onInstrumentStatus(final int instrumentId, final InstrumentState state) {
+        queries.onInstrumentStatus(instrumentId, state);
+    }
+
     /**
      * QuickFIX/J would reject a late request without consuming its number, so that the next Logon asks for it again and it
      * is executed after all.
@@ -412,12 +419,13 @@ final class FixSession extends ApplicationAdapter implements Responder {
     @Override
     public void fromApp(final Message message, final SessionID sessionId) throws UnsupportedMessageType, FieldNotFound {
         final String type = Answers.type(message);
-        if (!RequestNumber.isNumbered(type) && !Requests.isQuery(message)) {
+        if (!RequestNumber.isNumbered(type) && !Queries.isQuery(message)) {
             throw new UnsupportedMessageType();
         }
         RequestFields.rejectUnknownFields(message);
         weight = RequestFields.weight(message);
-        requests.onMessage(message, isLate(message) ? Answers.LATE : null);
+        final boolean isForbidden = logon.isReadOnly() && RequestNumber.isNumbered(type);
+        requests.onMessage(message, isLate(message) ? Answers.LATE : isForbidden ? Answers.READ_ONLY : null);
     }
 
     @Override
@@ -427,19 +435,14 @@ final class FixSession extends ApplicationAdapter implements Responder {
             throw new RejectLogon(Answers.LATE.getMessage());
         } else if (isLate(message)) {
             refuse(message, NO_REPORT, Answers.LATE, 0);
-        } else if (MsgType.HEARTBEAT.equals(type) && testedReport != 0 && message.isSetField(TestReqID.FIELD) &&
-            message.getString(TestReqID.FIELD).equals(Long.toString(testedReport))) {
-            unconfirmedReport = testedReport;
-            testedReport = 0;
+        } else if (MsgType.HEARTBEAT.equals(type)) {
+            message.getOptionalString(TestReqID.FIELD).ifPresent(reports::onTestAnswered);
         } else if (MsgType.SEQUENCE_RESET.equals(type) && message.getInt(NewSeqNo.FIELD) > session.getExpectedTargetNum()) {
             skipTo(message.getInt(NewSeqNo.FIELD));
         } else if (MsgType.RESEND_REQUEST.equals(type)) {
-            // QuickFIX/J sends a gap fill, and the reports are sent again after it.
-            resentReport = Math.max(resentReport, lastSentReport);
-            testedReport = 0;
-            frameLength = 0;
-            reader.seek(unconfirmedReport);
-            wake();
+            // QuickFIX/J sends a gap fill. The reports and the books are sent again after it.
+            reports.repeat();
+            queries.repeatBooks();
         }
     }
 
@@ -456,72 +459,27 @@ final class FixSession extends ApplicationAdapter implements Responder {
 
     // ---- messages out
 
-    /** There is a new report. Called on any thread. */
+    /** There is something to send. Called on any thread. */
     void wake() {
         if (!isWoken.get() && isWoken.compareAndSet(false, true)) {
             context.executor().execute(this::pump);
         }
     }
 
-    /** Sends new reports as long as the client reads them. */
+    /** Whether the client is logged on and reads what it is sent. */
+    boolean hasRoom() {
+        return !isEnding && !isClosed && session.isLoggedOn() && context.channel().isWritable();
+    }
+
+    /** Sends new reports, then answers and market data, as long as the client reads them. */
     void pump() {
         isWoken.set(false);
-        while (!isLoading && !isEnding && !isClosed && session.isLoggedOn() && context.channel().isWritable()) {
-            if (frameLength == 0) {
-                frameLength = reader.read(frame);
-            }
-            if (frameLength == 0) {
-                break;
-            }
-            final CompletableFuture<?> missing = reports.onReport(frameLength, reader.textLength());
-            if (missing == null) {
-                frameLength = 0;
-            } else {
-                isLoading = true;
-                whenComplete(missing, (found, failure) -> onLoaded(found != null));
-            }
+        if (!isClosed) {
+            reports.send();
+            queries.send();
+            context.flush();
+            readOn();
         }
-        if (reader.failure() != null && !isClosed) {
-            onReportsMissing();
-        }
-        context.flush();
-        readOn();
-    }
-
-    private void onReportsMissing() {
-        if (reader.failure() == SessionCode.TOO_SLOW) {
-            end("The client does not keep up with its reports: log on again");
-        } else if (reader.failure() == SessionCode.BUSY) {
-            end("The gateway cannot read older reports now: log on again");
-        } else if (logon.msgSeqNum() == 1) {
-            unconfirmedReport = reader.oldestNumber();
-            testedReport = 0;
-            reader.seek(unconfirmedReport);
-            wake();
-        } else {
-            end("Reports " + reader.nextNumber() + " to " + (reader.oldestNumber() - 1) + " are not kept any more: log on with " +
-                "ResetSeqNumFlag (141), and fetch trades from REST");
-        }
-    }
-
-    private void onLoaded(final boolean isThere) {
-        if (isThere) {
-            isLoading = false;
-            pump();
-        } else {
-            context.executor().schedule(() -> onLoaded(true), TICK_MS, TimeUnit.MILLISECONDS);
-        }
-    }
-
-    /** Sends the result of a lookup, if it has one. Later reports wait, so that a client cannot pile up lookups. */
-    <T> void sendWhenFound(final CompletableFuture<T> lookup, final Function<T, Message> answer, final long report) {
-        isLoading = true;
-        whenComplete(lookup, (found, failure) -> {
-            if (found != null) {
-                send(answer.apply(found), report);
-            }
-            onLoaded(true);
-        });
     }
 
     /**
@@ -537,21 +495,12 @@ final class FixSession extends ApplicationAdapter implements Responder {
         } else if (report == 0) {
             send(answer);
         } else {
-            send(answer, report);
+            reports.send(answer, report);
         }
     }
 
     /** Sends a message that is not a report. */
     void send(final Message message) {
-        session.send(message);
-    }
-
-    /** Sends the message for a report. */
-    void send(final Message message, final long report) {
-        if (report <= resentReport) {
-            message.getHeader().setBoolean(PossResend.FIELD, true);
-        }
-        lastSentReport = Math.max(lastSentReport, report);
         session.send(message);
     }
 

@@ -1,6 +1,7 @@
 package io.bourse.gateway.fix;
 
 import io.bourse.gateway.http.HttpError;
+import io.bourse.gateway.session.ClientSessions;
 import quickfix.MessageUtils;
 import quickfix.field.HeartBtInt;
 import quickfix.field.MsgSeqNum;
@@ -11,9 +12,6 @@ import quickfix.field.SenderCompID;
 import quickfix.field.TargetCompID;
 import quickfix.field.Username;
 
-import java.nio.charset.StandardCharsets;
-import java.util.UUID;
-
 /**
  * The fields of a Logon message.
  *
@@ -23,9 +21,12 @@ import java.util.UUID;
  * @param heartbeatSeconds HeartBtInt (108)
  * @param username         API key
  * @param password         its secret
+ * @param sessionName      the SenderCompID, unless the key can only read
+ * @param sessionId        the client session that numbers the requests: the name if it is such a number, else a hash of it
  */
 record Logon(
-    String compId, int msgSeqNum, int nextExpected, int heartbeatSeconds, String username, String password) {
+    String compId, int msgSeqNum, int nextExpected, int heartbeatSeconds, String username, String password, String sessionName,
+    int sessionId) {
     /** Higher session numbers are reserved for the gateways, see {@link FixSession#positionSession}. */
     static final int SESSION_ID_MAX = (1 << 30) - 1;
 
@@ -41,12 +42,14 @@ record Logon(
         if (!compId(text).matches(COMP_ID)) {
             throw wrong("SenderCompID (49) must have 1 to 64 letters, digits or one of _.:/-");
         }
-        final Logon logon = new Logon(compId(text),
+        final String compId = compId(text);
+        final Logon logon = new Logon(compId,
             number(text, MsgSeqNum.FIELD, "MsgSeqNum", 1, Integer.MAX_VALUE),
             field(text, NextExpectedMsgSeqNum.FIELD) == null ? 0
                 : number(text, NextExpectedMsgSeqNum.FIELD, "NextExpectedMsgSeqNum", 1, Integer.MAX_VALUE),
             number(text, HeartBtInt.FIELD, "HeartBtInt", 1, HEARTBEAT_SECONDS_MAX),
-            field(text, Username.FIELD), field(text, Password.FIELD));
+            field(text, Username.FIELD), field(text, Password.FIELD), compId,
+            isNumber(compId) ? Integer.parseInt(compId) : ClientSessions.sessionId(compId));
         if (!FixSession.COMP_ID.equals(field(text, TargetCompID.FIELD))) {
             throw wrong("TargetCompID (56) must be " + FixSession.COMP_ID);
         }
@@ -65,29 +68,33 @@ record Logon(
         return compId == null || compId.isEmpty() ? "?" : compId;
     }
 
-    /** The client session that numbers the requests: the SenderCompID if it is such a number, else a hash of it. */
-    int sessionId() {
-        return isNumber() ? Integer.parseInt(compId) : hash(compId);
+    /** The same for a key that cannot trade. */
+    Logon readOnly() {
+        final String name = ClientSessions.sessionOfReader(username, "FIX");
+        return new Logon(
+            compId, msgSeqNum, nextExpected, heartbeatSeconds, username, password, name, ClientSessions.sessionId(name));
+    }
+
+    boolean isReadOnly() {
+        return !sessionName.equals(compId);
     }
 
     boolean isNumber() {
-        return compId.matches("[1-9][0-9]{0,9}") && Long.parseLong(compId) <= SESSION_ID_MAX;
+        return isNumber(sessionName);
+    }
+
+    private static boolean isNumber(final String name) {
+        return name.matches("[1-9][0-9]{0,9}") && Long.parseLong(name) <= SESSION_ID_MAX;
     }
 
     /** The client session that keeps the {@link SentNumbers}. */
     int numbersSessionId() {
-        return hash(compId + " numbers");
+        return ClientSessions.sessionId(sessionName + " numbers");
     }
 
     /** A client with a number takes that client session only when it resumes, so that an account can have eight of them. */
     boolean needsSentNumbers() {
         return nextExpected == 0 && (msgSeqNum != 1 || !isNumber());
-    }
-
-    /** A number in the upper half of the session ids. Stored sessions depend on it. */
-    private static int hash(final String name) {
-        final long bits = UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.US_ASCII)).getLeastSignificantBits();
-        return (int) bits & SESSION_ID_MAX | (SESSION_ID_MAX + 1) / 2;
     }
 
     /** Without the secret. */

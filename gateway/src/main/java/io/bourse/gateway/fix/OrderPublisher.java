@@ -5,7 +5,7 @@ import io.bourse.client.cluster.NewOrder;
 import io.bourse.client.cluster.NewOrderList;
 import io.bourse.client.cluster.QuoteRequests.Quote;
 import io.bourse.client.cluster.Text;
-import io.bourse.schema.AmendOrderEncoder;
+import io.bourse.schema.AmendAndRenameOrderEncoder;
 import io.bourse.schema.CancelAllEncoder;
 import io.bourse.schema.CancelOrderEncoder;
 import io.bourse.schema.CancelOrderListEncoder;
@@ -28,7 +28,7 @@ final class OrderPublisher {
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[BEGIN + LENGTH_MAX]);
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
     private final NewOrderEncoder newOrder = new NewOrderEncoder();
-    private final AmendOrderEncoder amendOrder = new AmendOrderEncoder();
+    private final AmendAndRenameOrderEncoder amendOrder = new AmendAndRenameOrderEncoder();
     private final CancelOrderEncoder cancelOrder = new CancelOrderEncoder();
     private final CancelAllEncoder cancelAll = new CancelAllEncoder();
     private final NewOrderListEncoder newOrderList = new NewOrderListEncoder();
@@ -52,12 +52,14 @@ final class OrderPublisher {
         return send(NewOrderEncoder.BLOCK_LENGTH);
     }
 
-    /** Sets the limit and the total quantity of an order. */
-    boolean amendOrder(final long number, final long orderId, final long priceTicks, final long quantityLots) {
+    /** Sets the limit, the total quantity and the client order id of an order. */
+    boolean amendOrder(
+        final long number, final long orderId, final long priceTicks, final long quantityLots, final String clientOrderId) {
         header(amendOrder.wrapAndApplyHeader(buffer, BEGIN, messageHeader).header(), number);
         Text.clientOrderId("").encode(amendOrder.clientOrderId());
         amendOrder.orderId(orderId).priceTicks(priceTicks).quantityLots(quantityLots);
-        return send(AmendOrderEncoder.BLOCK_LENGTH);
+        Text.clientOrderId(clientOrderId).encode(amendOrder.newClientOrderId());
+        return send(AmendAndRenameOrderEncoder.BLOCK_LENGTH);
     }
 
     /** Cancels an order by order id, or by client order id if that is 0. */

@@ -24,10 +24,7 @@ import quickfix.field.Price;
 import quickfix.field.StopPx;
 import quickfix.field.TimeInForce;
 
-import java.time.LocalDate;
 import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
-import java.time.format.DateTimeParseException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -118,12 +115,8 @@ final class OrderTerms {
         if (order.isSetField(ExpireTime.FIELD)) {
             throw HttpError.badRequest("INVALID_EXPIRY", "Send either ExpireTime (126) or ExpireDate (432).");
         }
-        try {
-            return Math.max(1, LocalDate.parse(order.getString(ExpireDate.FIELD), DateTimeFormatter.BASIC_ISO_DATE).plusDays(1)
-                .atStartOfDay(ZoneOffset.UTC).toInstant().toEpochMilli());
-        } catch (final DateTimeParseException wrong) {
-            throw HttpError.badRequest("INVALID_EXPIRY", "ExpireDate (432) must be a date such as 20301231.");
-        }
+        return Math.max(1,
+            RequestFields.date(order, ExpireDate.FIELD).plusDays(1).atStartOfDay(ZoneOffset.UTC).toInstant().toEpochMilli());
     }
 
     /** Converts the terms of an order to the fields of REST, which are validated there. */

@@ -1,14 +1,17 @@
 package io.bourse.gateway.fix;
 
 import io.bourse.client.cluster.ClusterRequests.OpenOrder;
+import io.bourse.gateway.http.HttpErrors;
 import io.bourse.gateway.http.v1.InstrumentLookup;
 import io.bourse.gateway.http.v1.ReadYourWrites;
 import io.bourse.gateway.http.v1.Services;
 import io.bourse.persistence.query.History.OrderRow;
 import io.bourse.wire.PackedAscii;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -26,7 +29,7 @@ final class Orders {
 
     private final Map<Long, FixOrder> known = new Newest<>();
     private final Map<Long, FixOrder> ended = new Newest<>();
-    /** The newest order that was entered with a ClOrdID. */
+    /** The newest order that has had a ClOrdID. */
     private final Map<String, Long> entered = new Newest<>();
     private final Map<String, Long> replacements = new Newest<>();
     private final Set<String> rejected = Collections.newSetFromMap(new Newest<>());
@@ -56,6 +59,11 @@ final class Orders {
     /** The ClOrdID belongs to a new order from now on. */
     void onEnter(final String clientOrderId) {
         replacements.remove(clientOrderId);
+    }
+
+    void onRenamed(final FixOrder order, final String clientOrderId) {
+        order.clientOrderId = clientOrderId;
+        entered.put(clientOrderId, order.orderId);
     }
 
     void onEnded(final FixOrder order) {
@@ -89,9 +97,13 @@ final class Orders {
         return ended.containsKey(id) ? CompletableFuture.completedFuture(ended.get(id)) : find(id, clientOrderId);
     }
 
-    /** Maps the ClOrdID of a replacement to its order. The engine only knows the ClOrdID with which the order was entered. */
+    /** Maps the ClOrdID of a replacement to its order. The engine knows only the first and the present one. */
     void onReplace(final String clientOrderId, final long orderId) {
         replacements.put(clientOrderId, orderId);
+    }
+
+    void onReplaceRefused(final String clientOrderId, final long orderId) {
+        replacements.remove(clientOrderId, orderId);
     }
 
     /** Order id of an order that was replaced, by any of its ClOrdIDs; 0 if there is none. */
@@ -99,7 +111,7 @@ final class Orders {
         return replacements.getOrDefault(clientOrderId, 0L);
     }
 
-    /** Finds an order by order id, or if that is 0 by the ClOrdID with which it was entered. Null if there is none. */
+    /** Finds an order by order id, or if that is 0 by its first or present ClOrdID. Null if there is none. */
     CompletableFuture<FixOrder> find(final long orderId, final String clientOrderId) {
         final FixOrder order = known.get(orderId);
         if (order != null) {
@@ -123,6 +135,20 @@ final class Orders {
             }
             return null;
         }, executor);
+    }
+
+    /** The open orders that are quotes of a client session. */
+    CompletableFuture<List<OpenOrder>> findQuotes(final int sessionId) {
+        return findQuotes(sessionId, 0, new ArrayList<>());
+    }
+
+    private CompletableFuture<List<OpenOrder>> findQuotes(final int sessionId, final long afterId, final List<OpenOrder> found) {
+        return services.cluster().openOrders(accountId, 0, afterId).thenCompose(page -> {
+            HttpErrors.requireOk(page.code());
+            page.orders().stream().filter(it -> it.quoteSetId() != 0 && it.terms().sessionId() == sessionId).forEach(found::add);
+            return page.more() ? findQuotes(sessionId, page.orders().getLast().orderId(), found)
+                : CompletableFuture.completedFuture(found);
+        });
     }
 
     /** Finds the newest list with a ListID; null if there is none. Only PostgreSQL has these ids. */

@@ -2,11 +2,11 @@ package io.bourse.gateway.fix;
 
 import io.bourse.client.Instrument;
 import io.bourse.client.cluster.NewOrderList;
-import io.bourse.gateway.binary.ReportReader;
 import io.bourse.gateway.http.Catalogue;
 import io.bourse.gateway.http.HttpError;
 import io.bourse.gateway.http.HttpErrors;
 import io.bourse.gateway.http.v1.InstrumentLookup;
+import io.bourse.gateway.session.ReportReader;
 import io.bourse.schema.CloseReason;
 import io.bourse.schema.OrderType;
 import io.bourse.schema.Packed4Decoder;
@@ -27,9 +27,6 @@ import io.bourse.wire.PackedAscii;
 import org.agrona.concurrent.UnsafeBuffer;
 import quickfix.Message;
 import quickfix.field.ClOrdID;
-import quickfix.field.CommCurrency;
-import quickfix.field.CommType;
-import quickfix.field.Commission;
 import quickfix.field.ExecRestatementReason;
 import quickfix.field.ExecType;
 import quickfix.field.LastLiquidityInd;
@@ -37,6 +34,7 @@ import quickfix.field.LastPx;
 import quickfix.field.LastQty;
 import quickfix.field.ListExecInst;
 import quickfix.field.ListID;
+import quickfix.field.MsgType;
 import quickfix.field.NoOrders;
 import quickfix.field.OrdStatus;
 import quickfix.field.OrigClOrdID;
@@ -45,8 +43,6 @@ import quickfix.field.SecondaryExecID;
 import quickfix.field.Text;
 import quickfix.field.TransactTime;
 
-import java.time.LocalDateTime;
-import java.time.ZoneOffset;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -55,7 +51,6 @@ import java.util.concurrent.CompletableFuture;
 /** Converts the reports of an account from the binary protocol to FIX messages. */
 final class Reports {
     private static final int BEGIN = ReportReader.MESSAGE_OFFSET;
-    private static final long SECOND_NS = 1_000_000_000L;
     static final HttpError NOT_SENT = HttpError.unavailable("NO_LEADER", "The exchange had no leader; nothing was done.");
     private static final HttpError SKIPPED =
         HttpError.conflict("NOT_EXECUTED", "The request was invalid, or the exchange had no leader; nothing was done.");
@@ -72,19 +67,30 @@ final class Reports {
     private final Packed4Decoder text = new Packed4Decoder();
     private final UnsafeBuffer buffer;
     private final FixSession session;
+    private final ReportFlow flow;
     private final Requests requests;
     private final Orders orders;
     private final Catalogue catalogue;
     private final int sessionId;
     /** The newest orders since the last answer, newest first. A request has entered them if its answer names the first. */
     private final Deque<FixOrder> entered = new ArrayDeque<>();
+    /** Null unless the flow is held. */
+    private Claim claim;
+
+    /**
+     * The report of a cancel while a request for it is unanswered. Somebody else may have been quicker, so it waits for the end
+     * of its command, whose reports have one time.
+     */
+    private record Claim(Requests.Request request, Message report, String original, long timeNs) {
+    }
 
     /** {@code frame} is the buffer that the reports are read into. */
     Reports(
-        final byte[] frame, final FixSession session, final Requests requests, final Orders orders, final Catalogue catalogue,
-        final int sessionId) {
+        final byte[] frame, final FixSession session, final ReportFlow flow, final Requests requests, final Orders orders,
+        final Catalogue catalogue, final int sessionId) {
         buffer = new UnsafeBuffer(frame);
         this.session = session;
+        this.flow = flow;
         this.requests = requests;
         this.orders = orders;
         this.catalogue = catalogue;
@@ -113,6 +119,12 @@ final class Reports {
             }
             case RequestDoneDecoder.TEMPLATE_ID -> {
                 done.wrapAndApplyHeader(buffer, BEGIN, header);
+                if (claim != null && done.sessionId() == sessionId && done.request() == claim.request.number() &&
+                    done.code() == ResultCode.OK.value()) {
+                    claim.report.setString(ClOrdID.FIELD, clientOrderId(claim.request));
+                    claim.report.setString(OrigClOrdID.FIELD, claim.original);
+                }
+                release();
                 if (done.sessionId() == sessionId) {
                     onDone(clientOrderId == null ? text(done.clientOrderId()) : clientOrderId);
                 }
@@ -124,7 +136,8 @@ final class Reports {
                 if (instrument == null) {
                     return InstrumentLookup.byId(catalogue, rejected.instrumentId());
                 }
-                send(Answers.quoteRejected(instrument.symbol(), rejected.sideRaw() == Side.BUY.value(), id(rejected.report()),
+                send(Answers.quoteRejected(instrument.symbol(), rejected.sideRaw() == Side.BUY.value(),
+                    requests.quoteId(rejected.quoteSetId()), id(rejected.report()),
                     HttpErrors.of(ResultCode.get(rejected.code()))), rejected.report(), rejected.timeNs());
                 return null;
             }
@@ -134,10 +147,16 @@ final class Reports {
                 if (order == null) {
                     return orders.find(orderId, "");
                 }
-                onOrder(order);
+                onOrder(order, clientOrderId);
                 return null;
             }
         }
+    }
+
+    /** Sends the messages that wait for the end of a command. */
+    void release() {
+        claim = null;
+        flow.release();
     }
 
     private long orderId() {
@@ -151,16 +170,17 @@ final class Reports {
         };
     }
 
-    private void onOrder(final FixOrder order) {
+    private void onOrder(final FixOrder order, final String clientOrderId) {
         switch (header.templateId()) {
             case FillDecoder.TEMPLATE_ID -> onFill(order);
             case MatchPreventedDecoder.TEMPLATE_ID -> onPrevented(order);
-            case OrderAmendedDecoder.TEMPLATE_ID -> onAmended(order);
+            case OrderAmendedDecoder.TEMPLATE_ID ->
+                onAmended(order, clientOrderId == null ? text(amended.clientOrderId()) : clientOrderId);
             case OrderTriggeredDecoder.TEMPLATE_ID -> onTriggered(order);
             default -> onClosed(order);
         }
         if (order.list != null && order.list.hasEnded()) {
-            session.send(Answers.status(order.list, false));
+            flow.send(Answers.status(order.list, false), 0);
         }
     }
 
@@ -171,6 +191,8 @@ final class Reports {
         order.displayLots = accepted.displayQuantity();
         order.expireTimeNs = accepted.expireTimeNs();
         order.cancelsOnDisconnect = accepted.cancelOnDisconnect() == 1;
+        order.quoteSetId = accepted.quoteSetId();
+        order.quoteId = requests.quoteId(order.quoteSetId);
         orders.add(order);
         if (entered.size() == NewOrderList.ORDERS_MAX) {
             entered.removeLast();
@@ -190,10 +212,7 @@ final class Reports {
         report.setString(SecondaryExecID.FIELD, Long.toString(fill.tradeId()));
         report.setInt(LastLiquidityInd.FIELD,
             fill.isMaker() == 1 ? LastLiquidityInd.ADDED_LIQUIDITY : LastLiquidityInd.REMOVED_LIQUIDITY);
-        final var feeAsset = order.instrument.feeAsset(fill.feeAssetId(), order.side == Side.BUY);
-        report.setString(Commission.FIELD, feeAsset.amountText(fill.fee()));
-        report.setChar(CommType.FIELD, CommType.ABSOLUTE);
-        report.setString(CommCurrency.FIELD, feeAsset.symbol());
+        Answers.setFee(report, order.instrument.feeAsset(fill.feeAssetId(), order.side == Side.BUY), fill.fee());
         if (isFilled) {
             order.endStatus = OrdStatus.FILLED;
             orders.onEnded(order);
@@ -210,18 +229,21 @@ final class Reports {
         send(report, prevented.report(), prevented.timeNs());
     }
 
-    private void onAmended(final FixOrder order) {
+    private void onAmended(final FixOrder order, final String clientOrderId) {
         order.priceTicks = amended.price();
         order.quantityLots = amended.executed() + amended.remaining();
+        order.quoteId = requests.quoteId(order.quoteSetId);
         final Requests.Request request = requests.about(order, 'G');
         final String original = order.clientOrderId;
-        if (request != null) {
-            order.clientOrderId = clientOrderId(request);
+        // The exchange keeps no ClOrdID for a quote.
+        final boolean isOwn = request != null && (order.quoteSetId != 0 || clientOrderId.equals(clientOrderId(request)));
+        if (isOwn || !clientOrderId.isEmpty()) {
+            orders.onRenamed(order, isOwn ? clientOrderId(request) : clientOrderId);
         }
         final Message report = Answers.report(
             order, id(amended.report()), ExecType.REPLACED, order.status(), amended.remaining());
-        if (request != null) {
-            report.setString(OrigClOrdID.FIELD, original);
+        if (isOwn || !original.isEmpty() && !original.equals(order.clientOrderId)) {
+            report.setString(OrigClOrdID.FIELD, original.isEmpty() ? original(request) : original);
         }
         send(report, amended.report(), amended.timeNs());
     }
@@ -241,14 +263,18 @@ final class Reports {
             isCancelled ? OrdStatus.CANCELED : OrdStatus.EXPIRED, closed.remaining());
         final Requests.Request request = reason == CloseReason.REQUESTED ? requests.about(order, 'F')
             : reason == CloseReason.AMENDED ? requests.about(order, 'G') : null;
-        if (request != null) {
-            report.setString(ClOrdID.FIELD, clientOrderId(request));
-            report.setString(OrigClOrdID.FIELD, order.clientOrderId);
-        }
         report.setString(Text.FIELD, reason.name());
         order.endStatus = isCancelled ? OrdStatus.CANCELED : OrdStatus.EXPIRED;
         orders.onEnded(order);
-        send(report, closed.report(), closed.timeNs());
+        if (request == null) {
+            send(report, closed.report(), closed.timeNs());
+        } else {
+            release();
+            report.setUtcTimeStamp(TransactTime.FIELD, Answers.time(closed.timeNs()), true);
+            claim = new Claim(
+                request, report, order.clientOrderId.isEmpty() ? original(request) : order.clientOrderId, closed.timeNs());
+            flow.hold(report, closed.report());
+        }
     }
 
     /** Answers a request. Requests with a lower number that are still unanswered were never executed and are rejected. */
@@ -259,12 +285,12 @@ final class Reports {
         boolean isKnown = RequestNumber.type(number) == RequestNumber.MARK;
         for (Requests.Request request = requests.answered(number); request != null; request = requests.answered(number)) {
             if (request.number() != number) {
-                session.send(Answers.refusal(request.message(), report + "-" + request.number(), NOT_SENT), report);
+                flow.send(Answers.refusal(request.message(), report + "-" + request.number(), NOT_SENT), report);
                 continue;
             }
             isKnown = true;
             if (request.refusal() == Requests.REPEATED) {
-                session.sendWhenFound(orders.findReported(request.orderId(), ""), order -> Answers.status(order, id(report)),
+                flow.sendWhenFound(orders.findReported(request.orderId(), ""), order -> Answers.status(order, id(report)),
                     report);
             } else if (request.refusal() != null || code != ResultCode.OK) {
                 onRefused(request, request.refusal() != null ? request.refusal() : HttpErrors.of(code), report);
@@ -275,7 +301,7 @@ final class Reports {
         if (!isKnown && code != ResultCode.OK) {
             // The engine rejects a skipped number as malformed.
             final HttpError reason = code == ResultCode.MALFORMED ? SKIPPED : HttpErrors.of(code);
-            session.send(Answers.refusal(number, clientOrderId, reason), report);
+            flow.send(Answers.refusal(number, clientOrderId, reason), report);
         }
         entered.clear();
         requests.sendWaiting();
@@ -284,7 +310,7 @@ final class Reports {
     /** The reject of a cancel or replace has the state of the order, unless that cannot be found. */
     private void onRefused(final Requests.Request request, final HttpError reason, final long report) {
         final Message message = request.message();
-        final String original = message.getOptionalString(OrigClOrdID.FIELD).orElse("");
+        final String original = original(request);
         if (RequestNumber.type(request.number()) == 'D' && !reason.code().matches(".*CLIENT_ORDER_ID|MAYBE_ENTERED")) {
             orders.onRejected(clientOrderId(request));
         }
@@ -293,10 +319,13 @@ final class Reports {
             session.refuse(message, id(report), reason, report);
             return;
         }
+        if (RequestNumber.type(request.number()) == 'G' && request.orderId() != 0 && !original.equals(clientOrderId(request))) {
+            orders.onReplaceRefused(clientOrderId(request), request.orderId());
+        }
         final long orderId = request.orderId() == 0 ? requests.orderId(message, original) : request.orderId();
         final CompletableFuture<Message> reject = orders.findForReject(orderId, original).thenApply(
             order -> order == null ? Answers.refusal(message, id(report), reason) : Answers.refusal(message, reason, order));
-        session.sendWhenFound(reject, answer -> answer, report);
+        flow.sendWhenFound(reject, answer -> answer, report);
     }
 
     /** Sends the answer to a request, unless the reports of its orders are the answer. */
@@ -305,19 +334,23 @@ final class Reports {
         final Message message = request.message();
         final boolean isEntered = !entered.isEmpty() && entered.getFirst().orderId == done.orderId();
         if (type == 'q') {
-            session.send(Answers.massCancelled(message, done.count()), report);
+            flow.send(Answers.massCancelled(message, done.count()), report);
+        } else if (MsgType.QUOTE_CANCEL.equals(Answers.type(message))) {
+            if (RequestNumber.isLastPart(request.number())) {
+                flow.send(Answers.quotesCancelled(message), report);
+            }
         } else if (type == 'i') {
-            session.send(Answers.quoteAnswer(message, QuoteStatus.ACCEPTED), report);
+            flow.send(Answers.quoteAnswer(message, QuoteStatus.ACCEPTED), report);
         } else if (message.isSetField(ListExecInst.FIELD) && isEntered) {
             final List<FixOrder> listed = entered.stream().limit(message.getGroupCount(NoOrders.FIELD)).toList();
             final FixList list = new FixList(listed.getLast().orderId, listId(message), listed);
             listed.forEach(order -> order.list = list);
-            session.send(Answers.status(list, true), report);
+            flow.send(Answers.status(list, true), report);
         } else if (message.isSetField(ListID.FIELD)) {
             // A list that was cancelled, or that existed already.
-            session.sendWhenFound(orders.findList(listId(message)), list -> Answers.status(list, type == 'E'), report);
+            flow.sendWhenFound(orders.findList(listId(message)), list -> Answers.status(list, type == 'E'), report);
         } else if ((type == 'D' || type == 'E') && !isEntered) {
-            session.sendWhenFound(orders.find(done.orderId(), ""), order -> Answers.status(order, id(report)), report);
+            flow.sendWhenFound(orders.find(done.orderId(), ""), order -> Answers.status(order, id(report)), report);
         }
     }
 
@@ -326,13 +359,19 @@ final class Reports {
     }
 
     private void send(final Message message, final long report, final long timeNs) {
-        message.setUtcTimeStamp(TransactTime.FIELD, LocalDateTime.ofEpochSecond(
-            timeNs / SECOND_NS, (int) (timeNs % SECOND_NS), ZoneOffset.UTC), true);
-        session.send(message, report);
+        if (claim != null && claim.timeNs != timeNs) {
+            release();
+        }
+        message.setUtcTimeStamp(TransactTime.FIELD, Answers.time(timeNs), true);
+        flow.send(message, report);
     }
 
     private static String clientOrderId(final Requests.Request request) {
         return request.message().getOptionalString(ClOrdID.FIELD).orElse("");
+    }
+
+    private static String original(final Requests.Request request) {
+        return request.message().getOptionalString(OrigClOrdID.FIELD).orElse("");
     }
 
     private static String id(final long report) {

@@ -24,14 +24,21 @@ import quickfix.field.MsgType;
 import quickfix.field.NoOrders;
 import quickfix.field.NoQuoteEntries;
 import quickfix.field.NoQuoteSets;
+import quickfix.field.NoRelatedSym;
 import quickfix.field.OfferPx;
 import quickfix.field.OfferSize;
+import quickfix.field.QuoteCancelType;
+import quickfix.field.QuoteID;
 import quickfix.field.QuoteSetID;
 import quickfix.field.SessionRejectReason;
 import quickfix.field.Symbol;
 import quickfix.field.TotNoOrders;
 
+import java.time.LocalDate;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -42,12 +49,16 @@ final class RequestFields {
     record Protection(long windowNs, long maxLots, int maxFills) {
     }
 
-    private static final int FIRST_USER_DEFINED = 5_000;
     /** User-defined fields of a MassQuote, because FIX 4.4 has none for the protection of market makers. */
-    private static final int WINDOW_MS = 20_001;
-    private static final int MAX_LOTS = 20_002;
-    private static final int MAX_FILLS = 20_003;
+    static final int WINDOW_MS = 20_001;
+    static final int MAX_LOTS = 20_002;
+    static final int MAX_FILLS = 20_003;
+
+    private static final int FIRST_USER_DEFINED = 5_000;
     private static final Set<Integer> PROTECTION = Set.of(WINDOW_MS, MAX_LOTS, MAX_FILLS);
+    /** Fields that only describe the account or the instrument. */
+    private static final Set<Integer> DESCRIPTIONS = Set.of(1, 22, 48, 58, 107, 167, 207, 354, 355, 453, 460, 461, 581, 660);
+    private static final int LIST_WEIGHT = 20;
 
     private final Catalogue catalogue;
 
@@ -74,8 +85,29 @@ final class RequestFields {
             tag -> fields.getGroups(tag).forEach(group -> rejectUnknownFields(group, Set.of())));
     }
 
-    /** How many requests a message counts as: one for each order or quote. */
+    /** Refuses the fields of a query that would be ignored. */
+    static void allowOnly(final FieldMap fields, final Integer... tags) {
+        fields.iterator().forEachRemaining(field -> {
+            if (!List.of(tags).contains(field.getTag()) && !DESCRIPTIONS.contains(field.getTag())) {
+                throw HttpError.badRequest("UNEXPECTED_FIELD", "The field " + field.getTag() + " is not supported here.");
+            }
+        });
+    }
+
+    /** A field that must have one of these values; the first one if it is missing. */
+    static String choice(final FieldMap fields, final int tag, final String... values) {
+        final String value = fields.getOptionalString(tag).orElse(values[0]);
+        if (!List.of(values).contains(value)) {
+            throw HttpError.badRequest("INVALID_SETTING", "The field " + tag + " must be " + String.join(" or ", values) + ".");
+        }
+        return value;
+    }
+
+    /** How many requests a message counts as: one for each order or quote, and more for each list or book. */
     static int weight(final Message message) {
+        if (Queries.TYPES.contains(Answers.type(message)) || MsgType.QUOTE_CANCEL.equals(Answers.type(message))) {
+            return LIST_WEIGHT * Math.max(1, message.getGroupCount(NoRelatedSym.FIELD));
+        }
         return Math.max(1, message.getGroupCount(NoOrders.FIELD) +
             message.getGroups(NoQuoteSets.FIELD).stream().mapToInt(set -> set.getGroupCount(NoQuoteEntries.FIELD)).sum());
     }
@@ -88,6 +120,14 @@ final class RequestFields {
     static String decimal(final FieldMap fields, final int tag) throws FieldNotFound {
         final String text = fields.getString(tag);
         return (text.startsWith(".") ? "0" : "") + text + (text.endsWith(".") ? "0" : "");
+    }
+
+    static LocalDate date(final FieldMap fields, final int tag) throws FieldNotFound {
+        try {
+            return LocalDate.parse(fields.getString(tag), DateTimeFormatter.BASIC_ISO_DATE);
+        } catch (final DateTimeParseException wrong) {
+            throw HttpError.badRequest("BAD_NUMBER", "The field " + tag + " must be a date such as 20261231.");
+        }
     }
 
     /** The orders of a NewOrderList. */
@@ -166,6 +206,25 @@ final class RequestFields {
         return quotes;
     }
 
+    static boolean cancelsAllQuotes(final Message quoteCancel) {
+        return "4".equals(choice(quoteCancel, QuoteCancelType.FIELD, "4", "1"));
+    }
+
+    /** The instruments of a QuoteCancel; empty for all. */
+    Set<Integer> quotedInstruments(final Message quoteCancel) throws FieldNotFound {
+        allowOnly(quoteCancel, QuoteID.FIELD, QuoteCancelType.FIELD, NoQuoteEntries.FIELD);
+        final Set<Integer> instrumentIds = new HashSet<>();
+        if (!cancelsAllQuotes(quoteCancel)) {
+            for (final Group entry : quoteCancel.getGroups(NoQuoteEntries.FIELD)) {
+                instrumentIds.add(instrument(entry).instrumentId());
+            }
+            if (instrumentIds.isEmpty()) {
+                throw new FieldNotFound(Symbol.FIELD);
+            }
+        }
+        return instrumentIds;
+    }
+
     /** The quantity of a side; 0 if it has neither of its fields. */
     private static long lots(final Group entry, final int priceTag, final int quantityTag, final Instrument instrument)
         throws FieldNotFound {
@@ -181,7 +240,7 @@ final class RequestFields {
     }
 
     /** A whole number; 0 if the field is missing. */
-    private static long number(final FieldMap fields, final int tag, final long max) {
+    static long number(final FieldMap fields, final int tag, final long max) {
         final String text = fields.getOptionalString(tag).orElse("0");
         if (!text.matches("[0-9]{1,18}") || Long.parseLong(text) > max) {
             throw HttpError.badRequest("OUT_OF_RANGE", "The field " + tag + " is not a whole number, or is too large.");

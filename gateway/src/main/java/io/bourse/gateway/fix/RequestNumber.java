@@ -9,6 +9,9 @@ final class RequestNumber {
     /** Kind of a number that is consumed without a request; the highest kind. */
     static final char MARK = '-';
 
+    /** How many requests a message may stand for. */
+    static final int PARTS_MAX = 128;
+
     /** MsgType of the requests, by kind. */
     private static final String KINDS = "DFGqEKi" + MARK;
     /** Kinds of the first layout, which had no parts. The exchange may still hold such numbers. */
@@ -17,7 +20,7 @@ final class RequestNumber {
     private static final long LAYOUT = 1L << 62;
     /** A message may stand for several requests, its parts. The last one has the highest value in these bits. */
     private static final int PART_BITS = 7;
-    private static final int LAST_PART = (1 << PART_BITS) - 1;
+    private static final int LAST_PART = PARTS_MAX - 1;
     private static final int KIND_BITS = 3;
     private static final int SEQUENCE_BITS = 31;
     /** How often a session can restart its sequence numbers. */
@@ -34,8 +37,12 @@ final class RequestNumber {
      * @param type      MsgType, or {@link #MARK}
      */
     static long of(final int numbering, final int msgSeqNum, final char type) {
-        return LAYOUT | (((long) numbering << SEQUENCE_BITS | msgSeqNum) << KIND_BITS | KINDS.indexOf(type)) << PART_BITS |
-            LAST_PART;
+        return LAYOUT | (((long) numbering << SEQUENCE_BITS | msgSeqNum) << KIND_BITS | kind(type)) << PART_BITS | LAST_PART;
+    }
+
+    /** A QuoteCancel is executed as quotes without a quantity. */
+    private static int kind(final char type) {
+        return KINDS.indexOf(type == 'Z' ? 'i' : type);
     }
 
     /** A number from the exchange in the present layout. */
@@ -46,8 +53,13 @@ final class RequestNumber {
 
     /** MsgSeqNum with which the client continues. It has to repeat a message of which parts are left. */
     static int nextMsgSeqNum(final long number) {
-        return msgSeqNum(number) + ((number & LAST_PART) == LAST_PART ? 1 : 0);
+        return msgSeqNum(number) + (isLastPart(number) ? 1 : 0);
     }
+
+    static boolean isLastPart(final long number) {
+        return (number & LAST_PART) == LAST_PART;
+    }
+
     /** MsgType, or {@link #MARK}. */
     static char type(final long number) {
         return KINDS.charAt((int) (number >>> PART_BITS) & (1 << KIND_BITS) - 1);
@@ -68,6 +80,6 @@ final class RequestNumber {
 
     /** Whether requests of this MsgType have a number. */
     static boolean isNumbered(final String type) {
-        return type.length() == 1 && type.charAt(0) != MARK && KINDS.contains(type);
+        return type.length() == 1 && type.charAt(0) != MARK && kind(type.charAt(0)) >= 0;
     }
 }

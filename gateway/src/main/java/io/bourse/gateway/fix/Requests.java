@@ -1,6 +1,8 @@
 package io.bourse.gateway.fix;
 
+import io.bourse.client.cluster.ClusterRequests.OpenOrder;
 import io.bourse.client.cluster.NewOrderList;
+import io.bourse.client.cluster.QuoteRequests;
 import io.bourse.client.cluster.QuoteRequests.Quote;
 import io.bourse.gateway.http.HttpError;
 import io.bourse.gateway.http.HttpErrors;
@@ -20,12 +22,15 @@ import quickfix.field.OrderQty;
 import quickfix.field.OrigClOrdID;
 import quickfix.field.PossResend;
 import quickfix.field.Price;
+import quickfix.field.QuoteID;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 
 /**
  * Sends the requests of a connection to the cluster, in order, and keeps them until they are answered. A request that is
@@ -57,6 +62,7 @@ final class Requests {
     private final FixSession session;
     private final OrderPublisher publisher;
     private final Orders orders;
+    private final Queries queries;
     private final RequestFields fields;
     private boolean isSearching;
     private long answeredNumber;
@@ -71,19 +77,15 @@ final class Requests {
      * @param lastMsgSeqNum  of the client, before any request
      */
     Requests(
-        final FixSession session, final OrderPublisher publisher, final Orders orders, final Services services,
-        final long answeredNumber, final int lastMsgSeqNum) {
+        final FixSession session, final OrderPublisher publisher, final Orders orders, final Queries queries,
+        final Services services, final long answeredNumber, final int lastMsgSeqNum) {
         this.answeredNumber = answeredNumber;
         this.lastMsgSeqNum = lastMsgSeqNum;
         this.session = session;
         this.publisher = publisher;
         this.orders = orders;
+        this.queries = queries;
         fields = new RequestFields(services.catalogue());
-    }
-
-    /** Whether a message changes nothing, and therefore has no request number. */
-    static boolean isQuery(final Message message) {
-        return Set.of(MsgType.ORDER_STATUS_REQUEST, MsgType.LIST_STATUS_REQUEST).contains(Answers.type(message));
     }
 
     /** Whether another message may be read. */
@@ -131,6 +133,14 @@ final class Requests {
         return null;
     }
 
+    /** The QuoteID of the request that is being answered, if that is a MassQuote for this quote set; else null. */
+    String quoteId(final int quoteSetId) {
+        final Request oldest = unanswered.peek();
+        return quoteSetId == 0 || oldest == null || oldest.refusal != null ||
+            !MsgType.MASS_QUOTE.equals(Answers.type(oldest.message)) || RequestFields.quoteSetId(oldest.message) != quoteSetId
+            ? null : oldest.message.getOptionalString(QuoteID.FIELD).orElse(null);
+    }
+
     /**
      * Sends the messages that may be sent. After a restart of the sequence numbers they wait until the exchange knows of it:
      * otherwise another gateway could take them for older requests and have them executed twice.
@@ -161,7 +171,7 @@ final class Requests {
     }
 
     private void refuse(final Message message, final HttpError refusal) {
-        if (isQuery(message)) {
+        if (Queries.isQuery(message)) {
             session.refuse(message, FixSession.NO_REPORT, refusal, 0);
         } else {
             onSent(publisher.skip(remember(message, 0, refusal)));
@@ -183,7 +193,7 @@ final class Requests {
     }
 
     private void send(final Message message, final HttpError refusal) throws FieldNotFound {
-        if (!isQuery(message) && session.number(message) <= answeredNumber) {
+        if (!Queries.isQuery(message) && session.number(message) <= answeredNumber) {
             // It has already been executed through another gateway.
             return;
         }
@@ -192,7 +202,9 @@ final class Requests {
             throw refusal;
         } else if (MsgType.ORDER_STATUS_REQUEST.equals(Answers.type(message))) {
             show(message);
-        } else if (isQuery(message)) {
+        } else if (Queries.TYPES.contains(Answers.type(message))) {
+            queries.answer(message);
+        } else if (MsgType.LIST_STATUS_REQUEST.equals(Answers.type(message))) {
             search(message, orders.findList(RequestFields.listId(message)), list -> session.send(Answers.status(list, false)));
         } else if (mayRepeat && MsgType.ORDER_SINGLE.equals(Answers.type(message))) {
             enterOnce(message);
@@ -207,6 +219,7 @@ final class Requests {
                 case MsgType.LIST_CANCEL_REQUEST -> search(message, orders.findList(RequestFields.listId(message)),
                     list -> onSent(publisher.cancelOrderList(remember(message, 0, null), list.orderListId())));
                 case MsgType.MASS_QUOTE -> quote(message);
+                case MsgType.QUOTE_CANCEL -> cancelQuotes(message);
                 default -> cancelAll(message);
             }
         }
@@ -267,6 +280,29 @@ final class Requests {
         }
     }
 
+    /** Withdraws the quotes of this session, with as few requests as can hold them. */
+    private void cancelQuotes(final Message message) throws FieldNotFound {
+        final Set<Integer> wanted = fields.quotedInstruments(message);
+        search(message, orders.findQuotes(session.sessionId()), open -> {
+            final List<List<OpenOrder>> parts = open.stream()
+                .filter(side -> wanted.isEmpty() || wanted.contains(side.instrumentId()))
+                .collect(Collectors.groupingBy(OpenOrder::quoteSetId)).values().stream()
+                .flatMap(set -> set.stream().gather(Gatherers.windowFixed(QuoteRequests.QUOTES_MAX))).toList();
+            if (parts.isEmpty() || parts.size() > RequestNumber.PARTS_MAX) {
+                throw parts.isEmpty() ? HttpError.notFound("UNKNOWN_ORDER", "This session has no such quote.")
+                    : HttpError.badRequest("OUT_OF_RANGE", "There are too many quotes: send an OrderMassCancelRequest.");
+            }
+            laterPartCount = parts.size();
+            for (final List<OpenOrder> part : parts) {
+                laterPartCount--;
+                if (!session.isEnding()) {
+                    onSent(publisher.massQuote(remember(message, 0, null), part.getFirst().quoteSetId(),
+                        part.stream().map(side -> new Quote(side.instrumentId(), 0, 0, 0, 0)).distinct().toList()));
+                }
+            }
+        });
+    }
+
     private void cancel(final Message message) throws FieldNotFound {
         final String clientOrderId = message.getString(OrigClOrdID.FIELD);
         final long orderId = orderId(message, clientOrderId);
@@ -288,7 +324,7 @@ final class Requests {
             final long number = remember(message, order.orderId, null);
             orders.onReplace(clientOrderId, order.orderId);
             orders.onReplace(message.getString(ClOrdID.FIELD), order.orderId);
-            onSent(publisher.amendOrder(number, order.orderId, priceTicks, quantityLots));
+            onSent(publisher.amendOrder(number, order.orderId, priceTicks, quantityLots, message.getString(ClOrdID.FIELD)));
         });
     }
 

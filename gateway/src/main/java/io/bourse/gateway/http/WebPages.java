@@ -38,7 +38,7 @@ public final class WebPages {
         "X-Frame-Options", "DENY");
     private static final Map<String, String> CONTENT_TYPES = Map.of(
         "html", "text/html; charset=utf-8", "js", "text/javascript; charset=utf-8", "css", "text/css; charset=utf-8",
-        "svg", "image/svg+xml", "txt", "text/plain; charset=utf-8");
+        "svg", "image/svg+xml", "txt", "text/plain; charset=utf-8", "xml", "application/xml");
     private static final String INDEX = "index.html";
     private static final int FOLDER_BYTES = 8;
 
@@ -57,6 +57,11 @@ public final class WebPages {
     /** The files of the operator's page by path. */
     public static Map<String, WebFile> loadForOperators() {
         return load("operator/" + INDEX, Stream.concat(FILES.stream(), OPERATOR_FILES.stream()).toList(), Identity.SIGNED);
+    }
+
+    /** A further file, whose type follows from its name. */
+    public static WebFile file(final String name, final byte[] content) {
+        return file(name, content, "no-cache");
     }
 
     private static Map<String, WebFile> load(final String indexName, final List<String> names, final Identity identity) {

@@ -24,6 +24,7 @@ import io.bourse.schema.OrderListType;
 import io.bourse.schema.OrderStatus;
 import io.bourse.schema.OrderTriggeredDecoder;
 import io.bourse.schema.OrderType;
+import io.bourse.schema.Packed4Decoder;
 import io.bourse.schema.PreventedMatchDecoder;
 import io.bourse.schema.SelfTradePrevention;
 import io.bourse.schema.Side;
@@ -126,8 +127,7 @@ final class AccountReports {
 
     void onListAccepted(final OrderListAcceptedDecoder event) {
         lists.putIfAbsent(event.orderListId(), new AccountOrderList(event.orderListId(), event.instrumentId(), event.listType(),
-            PackedAscii.unpack(event.clientListId().word0(), event.clientListId().word1(), event.clientListId().word2(),
-                event.clientListId().word3())));
+            text(event.clientListId())));
     }
 
     void onAccepted(final OrderAcceptedDecoder event) {
@@ -138,9 +138,7 @@ final class AccountReports {
         }
         final NewOrder terms = new NewOrder(event.orderType(), event.timeInForce(), event.priceTicks(), event.quantityLots(),
             event.quoteAmount(), event.stopPriceTicks(), event.trailingDeltaBasisPoints(), event.displayLots(),
-            event.expireTimeNs(), event.selfTradePrevention(), 0, false, PackedAscii.unpack(event.clientOrderId().word0(),
-            event.clientOrderId().word1(), event.clientOrderId().word2(), event.clientOrderId().word3()),
-            NewOrder.Entry.NONE);
+            event.expireTimeNs(), event.selfTradePrevention(), 0, false, text(event.clientOrderId()), NewOrder.Entry.NONE);
         final Order order = new Order(new OpenOrder(event.orderId(), event.instrumentId(), event.side(), terms, 0, 0, 0,
             event.quantityLots(), event.header().timestampNs(), event.orderListId(), event.isPending() == 1), sequence);
         orders.put(event.orderId(), order);
@@ -175,7 +173,13 @@ final class AccountReports {
             final String execution = order.isPending ? "NEW" : "REPLACED";
             order.isWaiting = order.isPending && order.terms.type().value() >= OrderType.STOP_LOSS.value();
             order.isPending = false;
-            publish(report(order, event.header(), execution, order.openStatus()));
+            final String original = Spelling.clientOrderId(order.clientOrderId, order.orderId);
+            order.clientOrderId = text(event.clientOrderId());
+            final Map<String, Object> report = report(order, event.header(), execution, order.openStatus());
+            if (report != null && !original.equals(report.get("c"))) {
+                report.put("C", original);
+            }
+            publish(report);
         }
     }
 
@@ -333,7 +337,7 @@ final class AccountReports {
         final NewOrder terms = order.terms;
         final long timeMs = timeMs(event);
         final long quantityLots = order.quantityLots == 0 ? order.executedLots : order.quantityLots;
-        final String clientOrderId = Spelling.clientOrderId(terms.clientOrderId(), order.orderId);
+        final String clientOrderId = Spelling.clientOrderId(order.clientOrderId, order.orderId);
         return Json.object(
             "e", "executionReport", "E", timeMs, "s", instrument.symbol().replace("_", ""), "c", clientOrderId,
             "S", order.side.name(), "o", OrderTypes.withLimit(terms.type(), order.priceTicks).name(),
@@ -352,6 +356,10 @@ final class AccountReports {
             "V", terms.selfTradePrevention().name());
     }
 
+    private static String text(final Packed4Decoder packed) {
+        return PackedAscii.unpack(packed.word0(), packed.word1(), packed.word2(), packed.word3());
+    }
+
     private static long timeMs(final EventHeaderDecoder event) {
         return TimeUnit.NANOSECONDS.toMillis(event.timestampNs());
     }
@@ -365,6 +373,7 @@ final class AccountReports {
         private final long timestampNs;
         private final long listId;
         private final long sequence;
+        private String clientOrderId;
         private long priceTicks;
         private long quantityLots;
         private long executedLots;
@@ -380,6 +389,7 @@ final class AccountReports {
             terms = order.terms();
             timestampNs = order.timestampNs();
             this.sequence = sequence;
+            clientOrderId = terms.clientOrderId();
             priceTicks = terms.priceTicks();
             quantityLots = terms.quantityLots();
             executedLots = order.executedLots();

@@ -26,6 +26,8 @@ import io.bourse.wire.EventFrame;
 import io.bourse.wire.PackedAscii;
 import org.agrona.DirectBuffer;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
@@ -44,6 +46,8 @@ final class PrivateEventAdapter {
     private final BalanceChangedDecoder balance = new BalanceChangedDecoder();
     private final CommandResultDecoder result = new CommandResultDecoder();
     private final QuoteRejectedDecoder quoteRejected = new QuoteRejectedDecoder();
+    /** Removes the ids of filled orders at the end of the command: an order by amount has no remaining quantity all along. */
+    private final List<Runnable> filled = new ArrayList<>();
     private final Catalogue catalogue;
     private final PrivateStreams streams;
 
@@ -81,7 +85,7 @@ final class PrivateEventAdapter {
             return;
         }
         final Map<String, Object> report = order("order", event.header(), event.orderId(), instrument, event.side());
-        report.put("client_order_id", text(event.clientOrderId()));
+        name(report, event.accountId(), event.orderId(), text(event.clientOrderId()));
         report.put("order_type", event.orderType().name());
         report.put("time_in_force", event.timeInForce().name());
         report.put("price", instrument.priceText(event.priceTicks()));
@@ -111,6 +115,7 @@ final class PrivateEventAdapter {
         if (instrument != null) {
             final Map<String, Object> report = order("order", event.header(), event.orderId(), instrument, event.side());
             report.put("client_order_id", text(event.clientOrderId()));
+            forget(event.accountId(), event.orderId());
             closed(report, instrument, "CANCELLED", event.reason(), event.executedLots(), event.remainingLots());
             streams.publish(event.accountId(), event.reportNumber(), report);
         }
@@ -121,6 +126,7 @@ final class PrivateEventAdapter {
         if (instrument != null) {
             final Map<String, Object> report = order("order", event.header(), event.orderId(), instrument, event.side());
             report.put("client_order_id", text(event.clientOrderId()));
+            forget(event.accountId(), event.orderId());
             closed(report, instrument, event.reason() == CloseReason.SELF_TRADE_PREVENTION ? "EXPIRED_IN_MATCH" : "EXPIRED",
                 event.reason(), event.executedLots(), event.remainingLots());
             streams.publish(event.accountId(), event.reportNumber(), report);
@@ -133,7 +139,7 @@ final class PrivateEventAdapter {
             return;
         }
         final Map<String, Object> report = order("amended", event.header(), event.orderId(), instrument, event.side());
-        report.put("client_order_id", text(event.clientOrderId()));
+        name(report, event.accountId(), event.orderId(), text(event.clientOrderId()));
         report.put("price", instrument.priceText(event.priceTicks()));
         report.put("quantity", instrument.quantityText(event.quantityLots()));
         report.put("executed_quantity", instrument.quantityText(event.executedLots()));
@@ -152,6 +158,15 @@ final class PrivateEventAdapter {
             report.put("last_price", instrument.priceText(event.lastTradePriceTicks()));
             streams.publish(event.accountId(), event.reportNumber(), report);
         }
+    }
+
+    private void name(final Map<String, Object> report, final long accountId, final long orderId, final String clientOrderId) {
+        report.put("client_order_id", clientOrderId);
+        streams.withClientOrderIds(accountId, ids -> ids.put(orderId, clientOrderId));
+    }
+
+    private void forget(final long accountId, final long orderId) {
+        streams.withClientOrderIds(accountId, ids -> ids.remove(orderId));
     }
 
     /** The instrument of an event; null if the account has no reader, or if the instrument is not known yet. */
@@ -197,6 +212,8 @@ final class PrivateEventAdapter {
     }
 
     private void onResult(final CommandResultDecoder event) {
+        filled.forEach(Runnable::run);
+        filled.clear();
         if (event.reportNumber() != 0 && event.commandTemplateId() != OpenSessionDecoder.TEMPLATE_ID) {
             onSessionReport(event.header(), event.accountId(), event.reportNumber());
         }
@@ -216,11 +233,24 @@ final class PrivateEventAdapter {
             return;
         }
         if (streams.hasReaders(event.makerAccountId())) {
-            streams.publish(event.makerAccountId(), event.makerReportNumber(), fill(event, instrument, true));
+            onFill(event.makerAccountId(), event.makerOrderId(), event.makerReportNumber(), event.makerRemainingLots(),
+                fill(event, instrument, true));
         }
         if (streams.hasReaders(event.takerAccountId())) {
-            streams.publish(event.takerAccountId(), event.takerReportNumber(), fill(event, instrument, false));
+            onFill(event.takerAccountId(), event.takerOrderId(), event.takerReportNumber(), event.takerRemainingLots(),
+                fill(event, instrument, false));
         }
+    }
+
+    private void onFill(
+        final long accountId, final long orderId, final long number, final long remainingLots, final Map<String, Object> report) {
+        streams.withClientOrderIds(accountId, ids -> {
+            ids.addTo(report, orderId);
+            if (remainingLots == 0) {
+                filled.add(() -> ids.remove(orderId));
+            }
+        });
+        streams.publish(accountId, number, report);
     }
 
     private void onBalance(final BalanceChangedDecoder event) {

@@ -1,6 +1,7 @@
 package io.bourse.gateway.websocket;
 
 import io.bourse.client.cluster.ClusterEventListener;
+import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.gateway.http.Catalogue;
 import io.bourse.gateway.http.Json;
 import io.bourse.wire.EventFrame;
@@ -10,18 +11,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 
 /** The stream {@code user}: reports about a user's orders and balances, from the events of the cluster. */
 public final class PrivateStreams implements ClusterEventListener {
     /** Name of the stream. */
     static final String STREAM = "user";
 
-    private final Map<Long, List<WebSocketSession>> sessionsByAccountId = new ConcurrentHashMap<>();
+    private static final Readers NOBODY = new Readers(List.of(), null);
+
+    private record Readers(List<WebSocketSession> sessions, ClientOrderIds clientOrderIds) {
+    }
+
+    private final Map<Long, Readers> readersByAccountId = new ConcurrentHashMap<>();
+    private final ClusterRequests cluster;
     private final PrivateEventAdapter adapter;
     private long lastEventSequence;
 
-    /** Takes the catalogue to format numbers. */
-    public PrivateStreams(final Catalogue catalogue) {
+    /** Takes the catalogue to format numbers, and the cluster to read the orders that are open before a subscription. */
+    public PrivateStreams(final Catalogue catalogue, final ClusterRequests cluster) {
+        this.cluster = cluster;
         adapter = new PrivateEventAdapter(catalogue, this);
     }
 
@@ -29,31 +38,43 @@ public final class PrivateStreams implements ClusterEventListener {
     public void onEvent(final DirectBuffer buffer, final int offset, final int length) {
         final long eventSequence = EventFrame.eventSequence(buffer, offset);
         if (lastEventSequence != 0 && eventSequence != lastEventSequence + 1) {
-            sessionsByAccountId.values().forEach(sessions -> sessions.forEach(WebSocketSession::onMissedEvents));
+            readersByAccountId.values().forEach(readers -> readers.sessions.forEach(WebSocketSession::onMissedEvents));
         }
         lastEventSequence = eventSequence;
-        if (!sessionsByAccountId.isEmpty()) {
+        if (!readersByAccountId.isEmpty()) {
             adapter.onEvent(buffer, offset);
         }
     }
 
     void subscribe(final long accountId, final WebSocketSession session) {
-        sessionsByAccountId.compute(accountId, (key, sessions) -> {
-            final List<WebSocketSession> all = sessions == null ? new CopyOnWriteArrayList<>() : sessions;
-            all.add(session);
+        final Readers first = new Readers(new CopyOnWriteArrayList<>(), new ClientOrderIds());
+        final Readers readers = readersByAccountId.compute(accountId, (key, known) -> {
+            final Readers all = known == null ? first : known;
+            all.sessions.add(session);
             return all;
         });
+        if (readers == first) {
+            first.clientOrderIds.load(cluster, accountId, 0);
+        }
     }
 
     void unsubscribe(final long accountId, final WebSocketSession session) {
-        sessionsByAccountId.computeIfPresent(accountId, (key, sessions) -> {
-            sessions.remove(session);
-            return sessions.isEmpty() ? null : sessions;
+        readersByAccountId.computeIfPresent(accountId, (key, readers) -> {
+            readers.sessions.remove(session);
+            return readers.sessions.isEmpty() ? null : readers;
         });
     }
 
+    /** Runs an action if the account has readers. */
+    void withClientOrderIds(final long accountId, final Consumer<ClientOrderIds> action) {
+        final Readers readers = readersByAccountId.get(accountId);
+        if (readers != null) {
+            action.accept(readers.clientOrderIds);
+        }
+    }
+
     boolean hasReaders(final long accountId) {
-        return sessionsByAccountId.containsKey(accountId);
+        return readersByAccountId.containsKey(accountId);
     }
 
     /** Publishes a report with its number among the reports of the account. */
@@ -64,6 +85,6 @@ public final class PrivateStreams implements ClusterEventListener {
 
     void publish(final long accountId, final Map<String, Object> report) {
         final Update update = new Update(STREAM, Json.text(report));
-        sessionsByAccountId.getOrDefault(accountId, List.of()).forEach(session -> session.onPrivate(update));
+        readersByAccountId.getOrDefault(accountId, NOBODY).sessions.forEach(session -> session.onPrivate(update));
     }
 }

@@ -1,13 +1,9 @@
 package io.bourse.gateway.binary;
 
 import io.bourse.gateway.testing.Fuzzer;
-import io.bourse.schema.MarketSnapshotBeginDecoder;
-import io.bourse.schema.MessageHeaderEncoder;
-import io.bourse.trading.BookDepth;
 import io.bourse.trading.MessageHeaderDecoder;
 import io.netty.buffer.Unpooled;
 import org.agrona.DirectBuffer;
-import org.agrona.ExpandableArrayBuffer;
 import org.junit.jupiter.api.Test;
 
 import java.nio.file.Files;
@@ -34,19 +30,6 @@ public final class FrameFuzzTest {
     void shouldSurviveAnyInput() throws Exception {
         Fuzzer.run(FrameFuzzTest.class,
             examples().stream().map(example -> HexFormat.of().parseHex(example.group(3).replaceAll("\\s", ""))).toList());
-    }
-
-    @Test
-    void shouldLoadNoBooksFromASnapshotWithoutOrders() {
-        final MarketFeed feed = new MarketFeed(() -> { });
-        feed.request(1, BookDepth.ORDERS, 0, snapshot -> { });
-        final ExpandableArrayBuffer event = new ExpandableArrayBuffer();
-
-        for (int version = 1; version <= 2; version++) {
-            new MessageHeaderEncoder().wrap(event, 0).templateId(MarketSnapshotBeginDecoder.TEMPLATE_ID).version(version);
-            feed.onEvent(event, 0);
-            assertEquals(version == 1, feed.wantsSnapshot(), "version " + version);
-        }
     }
 
     /** Called by Jazzer before its time starts. */

@@ -40,6 +40,10 @@ public final class FixClient extends ApplicationAdapter implements AutoCloseable
      */
     private static final Map<Path, UUID> NAMES = new ConcurrentHashMap<>();
 
+    /** The tags that count the entries of groups, by message type and the tag that begins an entry. */
+    private static final Map<String, Integer> GROUPS =
+        Map.of("E 11", 73, "i 302", 296, "i 299", 295, "Z 55", 295, "V 269", 267, "V 55", 146, "AD 75", 580);
+
     private final BlockingQueue<Message> messages = new LinkedBlockingQueue<>();
     private final Map<Long, String> reports;
     private final SocketInitiator initiator;
@@ -178,8 +182,7 @@ public final class FixClient extends ApplicationAdapter implements AutoCloseable
         for (final String field : fields.split(" (?=[0-9]+=)")) {
             final int equal = field.indexOf('=');
             final int tag = Integer.parseInt(field.substring(0, equal));
-            // The first field of an order of a list, of a quote set or of a quote begins an entry of a group.
-            final int countTag = tag == 11 && "E".equals(type) ? 73 : tag == 302 ? 296 : tag == 299 ? 295 : 0;
+            final int countTag = GROUPS.getOrDefault(type + " " + tag, 0);
             if (countTag != 0) {
                 final Group entry = new Group(countTag, tag);
                 (tag == 299 ? message.getGroups(296).getLast() : message).addGroupRef(entry);
@@ -198,7 +201,8 @@ public final class FixClient extends ApplicationAdapter implements AutoCloseable
         return await(message -> hasAll(message, fields), fields);
     }
 
-    private Message await(final Predicate<Message> wanted, final String name) throws Exception {
+    /** Skips to the next message that is wanted. */
+    public Message await(final Predicate<Message> wanted, final String name) throws Exception {
         final StringBuilder others = new StringBuilder();
         while (true) {
             final Message message = messages.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);

@@ -200,6 +200,12 @@ public final class TestExchange implements AutoCloseable {
         return anybody.withToken(ok(anybody.post("/api/v1/session", logIn)).text("token"));
     }
 
+    /** A new API key of the user of a session. */
+    public RestClient key(final RestClient session, final String scopes) {
+        final RestClient.Answer key = ok(session.post("/api/v1/keys", Map.of("scopes", scopes)));
+        return RestClient.signed("http://localhost:" + port(), null, key.text("api_key"), key.text("api_secret"));
+    }
+
     /** A new user with money of each asset. */
     public RestClient trader(final String... assets) throws Exception {
         final RestClient user = client(port()).newUser();

@@ -1,5 +1,7 @@
 package io.bourse.gateway.http.v1;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.bourse.client.Instrument;
 import io.bourse.gateway.http.AnswerSchema;
 import io.bourse.gateway.http.Field;
@@ -38,7 +40,8 @@ final class MarketResource {
 
     List<Route> routes() {
         return List.of(
-            Route.get("/api/v1/depth", PUBLIC, this::depth, Field.text("symbol"), Field.integer("limit"))
+            Route.get("/api/v1/depth", PUBLIC, this::depth, Field.text("symbol"), Field.integer("limit"),
+                Field.decimal("bids_below"), Field.decimal("asks_above"))
                 .answering(AnswerSchema.of("bids", "asks", "lastUpdateId")),
             Route.get("/api/v1/books", PUBLIC, this::books).answering(AnswerSchema.listOf("symbol", "tick_size", "step_size")
                 .with("depth", AnswerSchema.of("bids", "asks", "lastUpdateId"))),
@@ -51,13 +54,20 @@ final class MarketResource {
                     "trade_count", "start", "start_time", "end", "end_time")),
             Route.get("/api/v1/tickers", PUBLIC, this::tickers, Field.text("symbol")).answering(AnswerSchema.of("symbol",
                 "firstPrice", "lastPrice", "high", "low", "priceChange", "priceChangePercent", "volume", "quoteVolume",
-                "lastQuantity", "trades", "firstTradeId", "lastTradeId").as(AnswerSchema.Form.OBJECT_OR_LIST)));
+                "lastQuantity", "trades", "firstTradeId", "lastTradeId", "bidPrice", "bidQuantity", "askPrice", "askQuantity")
+                .as(AnswerSchema.Form.OBJECT_OR_LIST)));
     }
 
     private HttpAnswer depth(final HttpCall call) {
         final int limit = call.parameters().count("limit", DEPTH_LEVELS, DEPTH_LEVELS_MAX);
         final Instrument instrument = instrument(call);
-        return HttpAnswer.jsonText(services.reader().depth(instrument.symbol(), limit));
+        return HttpAnswer.jsonText(services.reader().depth(instrument.symbol(), limit,
+            price(call, "bids_below", instrument, Long.MAX_VALUE), price(call, "asks_above", instrument, 0)));
+    }
+
+    private static long price(final HttpCall call, final String name, final Instrument instrument, final long otherwise) {
+        return call.parameters().text(name) == null ? otherwise
+            : OrderForm.number("INVALID_PRICE", name, call.parameters(), instrument::parsePrice);
     }
 
     private HttpAnswer trades(final HttpCall call) {
@@ -88,8 +98,20 @@ final class MarketResource {
     }
 
     private HttpAnswer tickers(final HttpCall call) {
-        return HttpAnswer.jsonText(call.parameters().text("symbol") == null
-            ? services.reader().tickers() : services.reader().ticker(instrument(call).symbol()));
+        final boolean isAll = call.parameters().text("symbol") == null;
+        final JsonNode tickers =
+            Json.tree(isAll ? services.reader().tickers() : '[' + services.reader().ticker(instrument(call).symbol()) + ']');
+        final List<Instrument> instruments =
+            tickers.findValuesAsText("symbol").stream().map(symbol -> services.catalogue().instrument(symbol)).toList();
+        final List<long[]> best = services.reader().bestPrices(instruments);
+        for (int i = 0; i < instruments.size(); i++) {
+            final Instrument instrument = instruments.get(i);
+            final long[] prices = best.get(i);
+            ((ObjectNode) tickers.get(i))
+                .put("bidPrice", instrument.priceText(prices[0])).put("bidQuantity", instrument.quantityText(prices[1]))
+                .put("askPrice", instrument.priceText(prices[2])).put("askQuantity", instrument.quantityText(prices[3]));
+        }
+        return HttpAnswer.ok(isAll ? tickers : tickers.get(0));
     }
 
     private Instrument instrument(final HttpCall call) {

@@ -215,10 +215,7 @@ final class OrderEndpoints {
         return answer == null ? "NOT_ATTEMPTED" : answer.status() == 200 ? "SUCCESS" : "FAILURE";
     }
 
-    /**
-     * Reduces the quantity of an order, which keeps its place in the queue and its client order id. Some clients
-     * always send a new id, so that is not refused; the answer has the one that holds.
-     */
+    /** Reduces the quantity of an order, which keeps its place in the queue. */
     private HttpAnswer amend(final Call call) {
         final Name name = Name.of(call.form());
         call.form().required("newQty");
@@ -230,9 +227,13 @@ final class OrderEndpoints {
             throw HttpError.conflict("NOT_LOWER",
                 "The requested amendment does not reduce the quantity of the order.");
         }
+        final String newId = Objects.requireNonNullElse(call.form().text("newClientOrderId"), "");
+        OrderForm.checkClientOrderId(call.form().text("newClientOrderId"));
         final Outcome outcome = awaitOk(services.cluster()
-            .amendOrder(call.accountId(), order.orderId(), "", ClusterRequests.UNCHANGED, lots));
-        return HttpAnswer.ok(OrderTexts.amended(instrument, order, lots, outcome));
+            .amendAndRenameOrder(call.accountId(), order.orderId(), ClusterRequests.UNCHANGED, lots, newId));
+        // An amend that ends the order does not rename it.
+        final boolean isRenamed = !newId.isEmpty() && !outcome.change().orElseThrow().isCancelled();
+        return HttpAnswer.ok(OrderTexts.amended(instrument, order, lots, isRenamed ? newId : null, outcome));
     }
 
     private HttpAnswer open(final Call call) {

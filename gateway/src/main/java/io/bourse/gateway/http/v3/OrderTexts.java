@@ -53,23 +53,24 @@ final class OrderTexts {
         return answer;
     }
 
-    /** An order whose quantity was lowered. */
+    /** An order whose quantity was lowered. {@code newId} is null if it has kept its client order id. */
     static Map<String, Object> amended(
-        final Instrument instrument, final OpenOrder order, final long quantityLots, final Outcome outcome) {
+        final Instrument instrument, final OpenOrder order, final long quantityLots, final String newId, final Outcome outcome) {
         final NewOrder terms = order.terms();
         final String clientOrderId = Spelling.clientOrderId(terms.clientOrderId(), order.orderId());
         return Json.object("transactTime", TimeUnit.NANOSECONDS.toMillis(outcome.timestampNs()),
             "executionId", outcome.eventSequence(),
             "amendedOrder", Json.object(
                 "symbol", MarketEndpoints.symbol(instrument), "orderId", order.orderId(),
-                "orderListId", listId(order.orderListId()), "origClientOrderId", clientOrderId, "clientOrderId", clientOrderId,
+                "orderListId", listId(order.orderListId()), "origClientOrderId", clientOrderId,
+                "clientOrderId", newId == null ? clientOrderId : newId,
                 "price", Spelling.price(instrument, outcome.change().orElseThrow().priceTicks()), "qty",
                     Spelling.quantity(instrument, quantityLots),
                 "executedQty", Spelling.quantity(instrument, outcome.executedLots()),
                 "preventedQty", Spelling.quantity(instrument, order.preventedLots()), "quoteOrderQty", Spelling.ZERO,
                 "cumulativeQuoteQty", Spelling.quote(instrument, outcome.executedQuote()),
-                "status", outcome.status().name(), "timeInForce", Spelling.timeInForce(terms.timeInForce().name()), "type",
-                    terms.type().name(),
+                "status", status(outcome.status().name()),
+                "timeInForce", Spelling.timeInForce(terms.timeInForce().name()), "type", terms.type().name(),
                 "side", order.side().name(), "workingTime", TimeUnit.NANOSECONDS.toMillis(order.timestampNs()),
                 "selfTradePreventionMode", terms.selfTradePrevention().name()));
     }
@@ -124,6 +125,10 @@ final class OrderTexts {
         return answer;
     }
 
+    private static String status(final String status) {
+        return "CANCELLED".equals(status) ? "CANCELED" : status;
+    }
+
     private static long listId(final long orderListId) {
         return orderListId == 0 ? -1 : orderListId;
     }
@@ -136,7 +141,7 @@ final class OrderTexts {
             "executedQty", Spelling.quantity(instrument, row.executedLots()),
             "origQuoteOrderQty", Spelling.quote(instrument, row.quoteAmount()),
             "cummulativeQuoteQty", Spelling.quote(instrument, row.executedQuote()),
-            "status", "CANCELLED".equals(row.status()) ? "CANCELED" : row.status(),
+            "status", status(row.status()),
             "timeInForce", Spelling.timeInForce(row.timeInForce()), "type", row.orderType(), "side", row.side(),
             "selfTradePreventionMode", row.terms().selfTradePrevention());
         if (row.terms().stopPriceTicks() != 0) {

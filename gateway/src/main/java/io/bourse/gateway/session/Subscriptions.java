@@ -1,22 +1,34 @@
-package io.bourse.gateway.binary;
+package io.bourse.gateway.session;
 
-import io.bourse.gateway.http.Catalogue;
-import io.bourse.schema.ResultCode;
 import io.bourse.trading.BestPricesDecoder;
 import io.bourse.trading.BookChangeDecoder;
 import io.bourse.trading.BookDepth;
 import io.bourse.trading.BookOrderDecoder;
 import io.bourse.trading.MessageHeaderDecoder;
-import io.bourse.trading.SessionCode;
-import io.bourse.trading.SubscribeDecoder;
 import org.agrona.collections.Int2ObjectHashMap;
 
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayDeque;
+import java.util.concurrent.Executor;
 
 /** The market data of one connection. Runs on its event loop. */
-final class Subscriptions {
+public final class Subscriptions {
+    /** Takes the frames. As an executor it runs tasks on the event loop, unless the connection is closed. */
+    public interface Output extends Executor {
+        /** Whether it takes another frame now. */
+        boolean hasRoom();
+
+        /** The frame to write into. */
+        Frame frame();
+
+        /** Takes the first bytes of {@link #frame}. */
+        void write(int length);
+
+        /** A subscription has ended, because the gateway has no room to make its snapshot. */
+        void onBusy(int instrumentId);
+    }
+
     /** The position of the connection in the book and the trades of one instrument. */
     private static final class Subscription {
         private int instrumentId;
@@ -38,62 +50,53 @@ final class Subscriptions {
     private final BestPricesDecoder best = new BestPricesDecoder();
     private final ClientConnection connection;
     private final MarketFeed feed;
-    private final Catalogue catalogue;
-    private final RequestGate gate;
-    private final AnswerPublisher answers;
+    private final Output output;
     private int waitingCount;
 
-    Subscriptions(
-        final ClientConnection connection, final BinaryServer server, final RequestGate gate, final AnswerPublisher answers) {
+    Subscriptions(final ClientConnection connection, final MarketFeed feed, final Output output) {
         this.connection = connection;
-        feed = server.clients().markets();
-        catalogue = server.catalogue();
-        this.gate = gate;
-        this.answers = answers;
+        this.feed = feed;
+        this.output = output;
     }
 
-    boolean contains(final int instrumentId) {
+    /** Whether the instrument is subscribed. */
+    public boolean contains(final int instrumentId) {
         return byInstrument.containsKey(instrumentId);
     }
 
-    void subscribe(final SubscribeDecoder request) {
-        final int instrumentId = request.instrumentId();
-        final boolean isOld = request.actingVersion() < SubscribeDecoder.depthSinceVersion();
-        final BookDepth depth = isOld ? BookDepth.LEVELS : request.depth();
-        final long nextUpdateId = isOld ? 0 : request.nextUpdateId();
-        unsubscribe(instrumentId);
-        if (catalogue.instrument(instrumentId) == null) {
-            answers.noBook(instrumentId, ResultCode.UNKNOWN_INSTRUMENT.value());
-        } else if (request.nextTrade() < 0 || nextUpdateId < 0 || depth == BookDepth.NULL_VAL || depth == BookDepth.SBE_UNKNOWN) {
-            answers.noBook(instrumentId, SessionCode.INVALID_FIELD.value());
-        } else if (!gate.mayQuery()) {
-            answers.noBook(instrumentId, SessionCode.THROTTLED.value());
-        } else {
-            final Subscription subscription = new Subscription();
-            subscription.instrumentId = instrumentId;
-            subscription.depth = depth;
-            subscription.trades = new ReportLog.Cursor(
-                instrumentId, request.nextTrade() == 0 ? feed.trades.newestNumber(instrumentId) + 1 : request.nextTrade());
-            byInstrument.put(instrumentId, subscription);
-            turns.add(subscription);
-            feed.subscribers.add(instrumentId, connection);
-            start(subscription, nextUpdateId);
-        }
+    /**
+     * Subscribes to an instrument that is not subscribed.
+     *
+     * @param nextUpdateId 0 to begin with a snapshot
+     * @param nextTrade    0 for new trades only
+     */
+    public void subscribe(final int instrumentId, final BookDepth depth, final long nextUpdateId, final long nextTrade) {
+        final Subscription subscription = new Subscription();
+        subscription.instrumentId = instrumentId;
+        subscription.depth = depth;
+        subscription.trades =
+            new ReportLog.Cursor(instrumentId, nextTrade == 0 ? feed.trades.newestNumber(instrumentId) + 1 : nextTrade);
+        byInstrument.put(instrumentId, subscription);
+        turns.add(subscription);
+        feed.subscribers.add(instrumentId, connection);
+        start(subscription, nextUpdateId);
     }
 
-    void unsubscribe(final int instrumentId) {
+    /** Ends the subscription to an instrument, if there is one. */
+    public void unsubscribe(final int instrumentId) {
         if (turns.remove(byInstrument.remove(instrumentId))) {
             feed.subscribers.remove(instrumentId, connection);
         }
     }
 
-    void close() {
+    /** Ends all subscriptions. */
+    public void close() {
         turns.forEach(each -> feed.subscribers.remove(each.instrumentId, connection));
     }
 
     /** Sends market data as long as the connection has room. */
-    void send() {
-        for (int i = turns.size(); i > 0 && answers.hasRoom(); i--) {
+    public void send() {
+        for (int i = turns.size(); i > 0 && output.hasRoom(); i--) {
             final Subscription each = turns.remove();
             turns.add(each);
             if (each.updates != null) {
@@ -107,11 +110,11 @@ final class Subscriptions {
     private void start(final Subscription subscription, final long nextUpdateId) {
         subscription.updates = null;
         if (waitingCount < WAITING_MAX && feed.request(subscription.instrumentId, subscription.depth, nextUpdateId,
-            snapshot -> answers.execute(() -> onStarted(subscription, snapshot)))) {
+            snapshot -> output.execute(() -> onStarted(subscription, snapshot)))) {
             waitingCount++;
         } else {
             unsubscribe(subscription.instrumentId);
-            answers.noBook(subscription.instrumentId, SessionCode.BUSY.value());
+            output.onBusy(subscription.instrumentId);
         }
     }
 
@@ -123,35 +126,35 @@ final class Subscriptions {
     }
 
     private void sendSnapshot(final Subscription subscription) {
-        while (subscription.snapshot != null && answers.hasRoom()) {
+        while (subscription.snapshot != null && output.hasRoom()) {
             final ByteBuffer frames = subscription.snapshot;
             if (!frames.hasRemaining()) {
                 subscription.snapshot = null;
                 return;
             }
             final int length = Frame.BODY + frames.getShort(frames.position());
-            frames.get(answers.frame().bytes(), 0, length);
-            answers.write(length);
+            frames.get(output.frame().bytes(), 0, length);
+            output.write(length);
         }
     }
 
     private void sendTrades(final Subscription subscription) {
-        while (answers.hasRoom()) {
-            final int length = feed.trades.read(subscription.trades, answers.frame().bytes());
+        while (output.hasRoom()) {
+            final int length = feed.trades.read(subscription.trades, output.frame().bytes());
             if (length == ReportLog.NONE) {
                 return;
             } else if (length == ReportLog.GONE) {
                 subscription.trades =
                     new ReportLog.Cursor(subscription.instrumentId, feed.trades.oldestNumber(subscription.instrumentId));
             } else {
-                answers.write(length);
+                output.write(length);
             }
         }
     }
 
     private void sendUpdates(final Subscription subscription) {
-        while (answers.hasRoom()) {
-            final int length = feed.updates.read(subscription.updates, answers.frame().bytes());
+        while (output.hasRoom()) {
+            final int length = feed.updates.read(subscription.updates, output.frame().bytes());
             if (length == ReportLog.GONE) {
                 start(subscription, 0);
             }
@@ -160,17 +163,17 @@ final class Subscriptions {
             }
             // A reader that loses its place within an update needs a snapshot.
             subscription.updates.nextNumber = 0;
-            final boolean isWanted = switch (header.wrap(answers.frame().buffer(), Frame.BODY).templateId()) {
+            final boolean isWanted = switch (header.wrap(output.frame().buffer(), Frame.BODY).templateId()) {
                 case BookOrderDecoder.TEMPLATE_ID -> subscription.depth == BookDepth.ORDERS;
                 case BookChangeDecoder.TEMPLATE_ID -> subscription.depth == BookDepth.LEVELS;
                 default -> {
-                    best.wrapAndApplyHeader(answers.frame().buffer(), Frame.BODY, header);
+                    best.wrapAndApplyHeader(output.frame().buffer(), Frame.BODY, header);
                     subscription.updates.nextNumber = MarketFeed.numberAfter(best.updateId());
                     yield subscription.depth != BookDepth.BEST || best.isChanged() == 1;
                 }
             };
             if (isWanted) {
-                answers.write(length);
+                output.write(length);
             }
         }
     }

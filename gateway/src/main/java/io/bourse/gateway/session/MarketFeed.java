@@ -1,4 +1,4 @@
-package io.bourse.gateway.binary;
+package io.bourse.gateway.session;
 
 import io.bourse.schema.AuctionIndicatedDecoder;
 import io.bourse.schema.BookDeltaDecoder;

@@ -1,4 +1,4 @@
-package io.bourse.gateway.binary;
+package io.bourse.gateway.session;
 
 import io.bourse.trading.MessageHeaderEncoder;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -6,11 +6,11 @@ import org.agrona.concurrent.UnsafeBuffer;
 import java.nio.ByteOrder;
 
 /** One frame that is being written: its length (uint16), the message header, the block. One instance per thread. */
-final class Frame {
+public final class Frame {
     /** Offset of the message header. */
-    static final int BODY = 2;
+    public static final int BODY = 2;
     /** Longest frame in bytes, its length included. */
-    static final int MAX_LENGTH = 1_024;
+    public static final int MAX_LENGTH = 1_024;
 
     private final byte[] bytes = new byte[MAX_LENGTH];
     private final UnsafeBuffer buffer = new UnsafeBuffer(bytes);
@@ -18,27 +18,27 @@ final class Frame {
     private int length;
 
     /** Starts a message with a block of this length. */
-    UnsafeBuffer begin(final int blockLength) {
+    public UnsafeBuffer begin(final int blockLength) {
         final int messageLength = MessageHeaderEncoder.ENCODED_LENGTH + blockLength;
         buffer.putShort(0, (short) messageLength, ByteOrder.LITTLE_ENDIAN);
         length = BODY + messageLength;
         return buffer;
     }
 
-    MessageHeaderEncoder header() {
+    public MessageHeaderEncoder header() {
         return header;
     }
 
-    UnsafeBuffer buffer() {
+    public UnsafeBuffer buffer() {
         return buffer;
     }
 
-    byte[] bytes() {
+    public byte[] bytes() {
         return bytes;
     }
 
     /** Length of the frame in bytes. */
-    int length() {
+    public int length() {
         return length;
     }
 }

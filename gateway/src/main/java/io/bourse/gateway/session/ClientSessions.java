@@ -1,9 +1,8 @@
-package io.bourse.gateway.binary;
+package io.bourse.gateway.session;
 
 import io.bourse.client.cluster.ClusterAgent;
 import io.bourse.client.cluster.ClusterAgentConfiguration;
 import io.bourse.client.cluster.ClusterRequests;
-import io.bourse.gateway.binary.SessionRegistry.Disconnect;
 import io.bourse.gateway.http.ConnectionLimiter;
 import io.bourse.gateway.http.HttpError;
 import io.bourse.gateway.http.HttpErrors;
@@ -12,6 +11,7 @@ import io.bourse.gateway.http.ListeningPort;
 import io.bourse.gateway.http.Route;
 import io.bourse.gateway.http.identity.Authenticator;
 import io.bourse.gateway.http.identity.Principal;
+import io.bourse.gateway.session.SessionRegistry.Disconnect;
 import io.bourse.schema.MessageHeaderEncoder;
 import io.bourse.schema.OpenSessionEncoder;
 import io.netty.buffer.Unpooled;
@@ -24,10 +24,12 @@ import io.netty.handler.ssl.SslContext;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -35,6 +37,7 @@ import java.util.function.Consumer;
 
 /** Shared by FIX and the binary protocol: the connected client sessions and the reports of all accounts. */
 public final class ClientSessions implements AutoCloseable {
+    private static final int FIRST_NAMED_SESSION = 1 << 29;
     private static final long RETRY_MS = 500;
     private static final long LINGER_MS = 1_000;
     private static final long KEY_CHECK_MS = 5_000;
@@ -89,10 +92,34 @@ public final class ClientSessions implements AutoCloseable {
             registry.all().forEach(ClientConnection::onCutOff);
         }
     }
-    /** Whether a key may be used for a client session. */
+
+    /** Whether a key may send requests. */
     public static boolean mayTrade(final Principal principal) {
+        return has(principal, Route.Access.TRADE);
+    }
+
+    /** Whether a key may have a client session. */
+    public static boolean mayLogOn(final Principal principal) {
+        return mayTrade(principal) || has(principal, Route.Access.READ);
+    }
+
+    /**
+     * The name of the only session in a protocol of a key that cannot trade. If such a key could choose, it could end the
+     * sessions of traders, and use up those of the account.
+     */
+    public static String sessionOfReader(final String apiKey, final String protocol) {
+        return apiKey + " " + protocol;
+    }
+
+    /** The id of a session with a name: a number from 2^29 and below 2^30. Stored sessions depend on it. */
+    public static int sessionId(final String name) {
+        final long bits = UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.US_ASCII)).getLeastSignificantBits();
+        return (int) bits & FIRST_NAMED_SESSION - 1 | FIRST_NAMED_SESSION;
+    }
+
+    private static boolean has(final Principal principal, final Route.Access access) {
         try {
-            principal.check(Route.Access.TRADE);
+            principal.check(access);
             return true;
         } catch (final HttpError refusal) {
             return false;
@@ -100,7 +127,7 @@ public final class ClientSessions implements AutoCloseable {
     }
 
     /** Whether an authentication has failed because of the key, its address or a repeated signature, and not an outage. */
-    static boolean isRefusal(final Throwable failure) {
+    public static boolean isRefusal(final Throwable failure) {
         final int status = HttpErrors.of(failure).status();
         return status == 401 || status == 403 || status == 409;
     }
@@ -186,7 +213,7 @@ public final class ClientSessions implements AutoCloseable {
         registry.all().forEach(all::add);
         return all.stream().sorted(Comparator.comparingLong(ClientConnection::accountId)).limit(limit)
             .map(each -> Json.object("account_id", each.accountId(), "session_id", each.sessionId(),
-            "protocol", each instanceof BinarySession ? "binary" : "FIX")).toList();
+            "protocol", each.protocol())).toList();
     }
 
     /** Ends all connections. Clients continue at other gateways. */
@@ -197,12 +224,14 @@ public final class ClientSessions implements AutoCloseable {
         recordings.close();
     }
 
-    long retainedSinceNs() {
+    /** Time of the oldest event from which reports can be rebuilt, ns since the epoch. */
+    public long retainedSinceNs() {
         return recordings.retainedSinceNs();
     }
 
-    MarketFeed markets() {
-        return markets;
+    /** Opens the market data of a connection. */
+    public Subscriptions subscriptions(final ClientConnection connection, final Subscriptions.Output output) {
+        return new Subscriptions(connection, markets, output);
     }
 
     private boolean sendOpen(final ClientConnection connection, final long logonId) {

@@ -1,9 +1,9 @@
-package io.bourse.gateway.binary;
+package io.bourse.gateway.session;
 
 import io.bourse.trading.InstrumentState;
 
 /**
- * A connection of a client session, by FIX or the binary protocol. All methods except the first two are called on other
+ * A connection of a client session, by FIX or the binary protocol. All methods except the first three are called on other
  * threads than the connection's own and must not block.
  */
 public interface ClientConnection {
@@ -12,6 +12,9 @@ public interface ClientConnection {
 
     /** Number of the session; set before {@link ClientSessions#open}. */
     int sessionId();
+
+    /** Name of the protocol, for operators. */
+    String protocol();
 
     /**
      * The answer to {@link ClientSessions#open}.

@@ -1,11 +1,11 @@
-package io.bourse.gateway.binary;
+package io.bourse.gateway.session;
 
 import io.bourse.schema.Packed4Decoder;
 import io.bourse.schema.Packed4Encoder;
 import io.bourse.wire.PackedAscii;
 
 /** Converts client order ids, which are numbers in the binary protocol and texts everywhere else: 4711 is "4711" in REST. */
-final class OrderNumber {
+public final class OrderNumber {
     private static final int BITS = 7;
     private static final int CHARACTER = 0x7F;
     private static final int DIGITS_MAX = 19;
@@ -14,7 +14,7 @@ final class OrderNumber {
     }
 
     /** Writes a number as its decimal text; 0 and negative numbers as no id. */
-    static void encode(final long number, final Packed4Encoder encoder) {
+    public static void encode(final long number, final Packed4Encoder encoder) {
         long word0 = 0;
         long word1 = 0;
         long word2 = 0;
@@ -50,7 +50,7 @@ final class OrderNumber {
     }
 
     /** The number whose decimal text this is; 0 for any other text and for null. */
-    static long parse(final String text) {
+    public static long parse(final String text) {
         if (text == null || text.isEmpty() || text.length() > DIGITS_MAX || text.charAt(0) == '0' ||
             !text.chars().allMatch(character -> character >= '0' && character <= '9')) {
             return 0;

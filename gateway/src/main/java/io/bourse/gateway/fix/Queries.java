@@ -1,0 +1,259 @@
+package io.bourse.gateway.fix;
+
+import io.bourse.client.Instrument;
+import io.bourse.client.cluster.ClusterRequests.OpenOrder;
+import io.bourse.client.cluster.ClusterRequests.OrderPage;
+import io.bourse.gateway.http.HttpError;
+import io.bourse.gateway.http.HttpErrors;
+import io.bourse.gateway.http.Work;
+import io.bourse.gateway.http.v1.InstrumentLookup;
+import io.bourse.gateway.http.v1.ReadYourWrites;
+import io.bourse.gateway.http.v1.Services;
+import io.bourse.persistence.query.History.OwnTradeRow;
+import io.bourse.persistence.query.History.OwnTradesQuery;
+import io.bourse.schema.Side;
+import io.bourse.trading.InstrumentState;
+import quickfix.FieldNotFound;
+import quickfix.Group;
+import quickfix.Message;
+import quickfix.field.LastRptRequested;
+import quickfix.field.MassStatusReqID;
+import quickfix.field.MassStatusReqType;
+import quickfix.field.MsgType;
+import quickfix.field.NoDates;
+import quickfix.field.OrderID;
+import quickfix.field.SecurityListRequestType;
+import quickfix.field.SecurityReqID;
+import quickfix.field.SecurityStatusReqID;
+import quickfix.field.SubscriptionRequestType;
+import quickfix.field.Symbol;
+import quickfix.field.TotNumTradeReports;
+import quickfix.field.TradeDate;
+import quickfix.field.TradeRequestID;
+import quickfix.field.TradeRequestStatus;
+import quickfix.field.TradeRequestType;
+import quickfix.field.TransactTime;
+
+import java.time.LocalDateTime;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+
+/**
+ * Answers the messages that ask for lists and market data. A long answer is read page by page as the client takes it, and there
+ * is one at a time. Runs on the event loop of the connection; pages are read on other threads.
+ */
+final class Queries {
+    static final Set<String> TYPES = Set.of(MsgType.MARKET_DATA_REQUEST, MsgType.SECURITY_LIST_REQUEST,
+        MsgType.SECURITY_STATUS_REQUEST, MsgType.ORDER_MASS_STATUS_REQUEST, MsgType.TRADE_CAPTURE_REPORT_REQUEST);
+
+    private static final int SECURITIES_OF_MESSAGE = 100;
+    private static final int TRADES_OF_PAGE = 500;
+    private static final LocalDateTime FIRST_TIME = Answers.time(0);
+    private static final LocalDateTime LAST_TIME = Answers.time(Long.MAX_VALUE);
+
+    /** A part of an answer. {@code next} reads the one after it; null after the last. */
+    private record Page(List<Message> messages, Callable<Page> next) {
+    }
+
+    /** The criteria of a TradeCaptureReportRequest. */
+    private record Trades(Message request, List<Instrument> instruments, long orderId, long fromNs, long toNs) {
+    }
+
+    /** The SecurityStatusRequests that have subscribed, by instrument id. */
+    private final Map<Integer, Message> statusRequests = new HashMap<>();
+    private final FixSession session;
+    private final Services services;
+    private final RequestFields fields;
+    private final MarketData marketData;
+    private final long accountId;
+    /** The request whose answer is being sent; null for none. */
+    private Message answered;
+    /** Null while a page is being read. */
+    private Callable<Page> nextPage;
+
+    Queries(final FixSession session, final Services services, final long accountId, final MarketData marketData) {
+        this.session = session;
+        this.services = services;
+        this.accountId = accountId;
+        this.marketData = marketData;
+        fields = new RequestFields(services.catalogue());
+    }
+
+    /** Whether a message changes nothing, and therefore has no request number. */
+    static boolean isQuery(final Message message) {
+        final String type = Answers.type(message);
+        return TYPES.contains(type) || MsgType.ORDER_STATUS_REQUEST.equals(type) || MsgType.LIST_STATUS_REQUEST.equals(type);
+    }
+
+    /** Answers a message of one of the {@link #TYPES}. */
+    void answer(final Message request) throws FieldNotFound {
+        switch (Answers.type(request)) {
+            case MsgType.MARKET_DATA_REQUEST -> marketData.onRequest(request);
+            case MsgType.SECURITY_STATUS_REQUEST -> securityStatus(request);
+            case MsgType.SECURITY_LIST_REQUEST -> begin(request, securityList(request));
+            case MsgType.ORDER_MASS_STATUS_REQUEST -> begin(request, massStatus(request));
+            default -> begin(request, tradeCapture(request));
+        }
+    }
+
+    /** Sends as long as the client reads. */
+    void send() {
+        marketData.send();
+        if (nextPage != null && session.hasRoom()) {
+            session.whenComplete(services.workers().submit(Work.ACCOUNT, "account " + accountId, nextPage), this::onPage);
+            nextPage = null;
+        }
+    }
+
+    /** The client has missed messages. */
+    void repeatBooks() {
+        marketData.repeatBooks();
+    }
+
+    void close() {
+        marketData.close();
+    }
+
+    private void begin(final Message request, final Callable<Page> firstPage) {
+        if (answered != null) {
+            throw HttpError.unavailable("BUSY", "The answer to an earlier request is not complete yet.");
+        }
+        answered = request;
+        nextPage = firstPage;
+        send();
+    }
+
+    private void onPage(final Page page, final Throwable failure) {
+        if (failure == null) {
+            page.messages.forEach(session::send);
+            nextPage = page.next;
+        } else {
+            session.send(QueryAnswers.refusal(answered, HttpErrors.of(failure)));
+        }
+        answered = nextPage == null ? null : answered;
+        send();
+    }
+
+    private void securityStatus(final Message request) throws FieldNotFound {
+        RequestFields.allowOnly(request, SecurityStatusReqID.FIELD, Symbol.FIELD, SubscriptionRequestType.FIELD);
+        final Instrument instrument = fields.instrument(request);
+        final char type = request.getChar(SubscriptionRequestType.FIELD);
+        if (type == MarketData.UNSUBSCRIBE) {
+            statusRequests.remove(instrument.instrumentId());
+            return;
+        }
+        if (type == MarketData.SUBSCRIBE) {
+            statusRequests.put(instrument.instrumentId(), request);
+        }
+        session.send(QueryAnswers.securityStatus(request, InstrumentState.get(instrument.state().value())));
+    }
+
+    void onInstrumentStatus(final int instrumentId, final InstrumentState state) {
+        if (statusRequests.containsKey(instrumentId)) {
+            session.send(QueryAnswers.securityStatus(statusRequests.get(instrumentId), state));
+        }
+    }
+
+    private Callable<Page> securityList(final Message request) throws FieldNotFound {
+        RequestFields.allowOnly(
+            request, SecurityReqID.FIELD, SecurityListRequestType.FIELD, Symbol.FIELD, SubscriptionRequestType.FIELD);
+        RequestFields.choice(request, SubscriptionRequestType.FIELD, "0");
+        final boolean isAll = "4".equals(RequestFields.choice(request, SecurityListRequestType.FIELD, "4", "0"));
+        final List<Instrument> instruments = isAll ? services.catalogue().instruments() : instruments(request);
+        return () -> securities(request, instruments, 0);
+    }
+
+    private static Page securities(final Message request, final List<Instrument> all, final int from) {
+        final int to = Math.min(all.size(), from + SECURITIES_OF_MESSAGE);
+        return new Page(List.of(QueryAnswers.securityList(request, all, from, to)),
+            to == all.size() ? null : () -> securities(request, all, to));
+    }
+
+    /** The instrument of a request, or all if it names none. */
+    private List<Instrument> instruments(final Message request) throws FieldNotFound {
+        return request.isSetField(Symbol.FIELD) ? List.of(fields.instrument(request)) : services.catalogue().instruments();
+    }
+
+    private Callable<Page> massStatus(final Message request) throws FieldNotFound {
+        final int sideTag = quickfix.field.Side.FIELD;
+        RequestFields.allowOnly(request, MassStatusReqID.FIELD, MassStatusReqType.FIELD, Symbol.FIELD, sideTag);
+        final boolean isAll = "7".equals(RequestFields.choice(request, MassStatusReqType.FIELD, "7", "1"));
+        final int instrumentId = isAll ? 0 : fields.instrument(request).instrumentId();
+        final Side side = request.isSetField(sideTag) ? RequestFields.side(request) : null;
+        return () -> openOrders(request, instrumentId, side, 0, null);
+    }
+
+    /** The last report is marked, so each page holds one back. {@code held} is that of the page before, or null. */
+    private Page openOrders(
+        final Message request, final int instrumentId, final Side side, final long afterOrderId, final Message held) {
+        final OrderPage page = services.cluster().openOrders(accountId, instrumentId, afterOrderId).join();
+        HttpErrors.requireOk(page.code());
+        final List<Message> reports = new ArrayList<>(held == null ? List.of() : List.of(held));
+        for (final OpenOrder order : page.orders()) {
+            if (side == null || side == order.side()) {
+                reports.add(QueryAnswers.massStatus(request,
+                    FixOrder.of(order, InstrumentLookup.required(services.catalogue(), order.instrumentId()), 0)));
+            }
+        }
+        final Message last = reports.isEmpty() ? null : reports.removeLast();
+        if (page.more()) {
+            return new Page(reports, () -> openOrders(request, instrumentId, side, page.orders().getLast().orderId(), last));
+        }
+        reports.add(last == null ? QueryAnswers.noOrders(request) : last);
+        reports.getLast().setBoolean(LastRptRequested.FIELD, true);
+        return new Page(reports, null);
+    }
+
+    private Callable<Page> tradeCapture(final Message request) throws FieldNotFound {
+        RequestFields.allowOnly(request, TradeRequestID.FIELD, TradeRequestType.FIELD, SubscriptionRequestType.FIELD,
+            Symbol.FIELD, OrderID.FIELD, NoDates.FIELD);
+        RequestFields.choice(request, SubscriptionRequestType.FIELD, "0");
+        RequestFields.choice(request, TradeRequestType.FIELD, "0", "1");
+        final List<Group> dates = request.getGroups(NoDates.FIELD);
+        if (dates.size() > 2) {
+            throw HttpError.badRequest("OUT_OF_RANGE", "NoDates (580) must be 1 or 2.");
+        }
+        final Trades trades = new Trades(request, instruments(request),
+            RequestFields.number(request, OrderID.FIELD, Long.MAX_VALUE), dates.isEmpty() ? 0 : timeNs(dates.getFirst(), false),
+            dates.size() < 2 ? Long.MAX_VALUE : timeNs(dates.getLast(), true));
+        return () -> {
+            ReadYourWrites.awaitAccount(services, accountId);
+            return new Page(List.of(QueryAnswers.tradesAck(request, TradeRequestStatus.ACCEPTED)), () -> trades(trades, 0, 0, 0));
+        };
+    }
+
+    /** The first or last instant of a TransactTime, which has milliseconds, or else of a TradeDate. */
+    private static long timeNs(final Group date, final boolean isEnd) throws FieldNotFound {
+        final LocalDateTime time;
+        if (date.isSetField(TransactTime.FIELD)) {
+            time = date.getUtcTimeStamp(TransactTime.FIELD).truncatedTo(ChronoUnit.MILLIS).plusNanos(isEnd ? 999_999 : 0);
+        } else {
+            final LocalDateTime midnight = RequestFields.date(date, TradeDate.FIELD).atStartOfDay();
+            time = isEnd ? midnight.plusDays(1).minusNanos(1) : midnight;
+        }
+        return time.isBefore(FIRST_TIME) ? 0
+            : time.isAfter(LAST_TIME) ? Long.MAX_VALUE : ChronoUnit.NANOS.between(FIRST_TIME, time);
+    }
+
+    /** The trades of one instrument from an id on. {@code count} were sent before them. */
+    private Page trades(final Trades wanted, final int index, final long fromTradeId, final int count) {
+        if (index == wanted.instruments.size()) {
+            final Message end = QueryAnswers.tradesAck(wanted.request, TradeRequestStatus.COMPLETED);
+            end.setInt(TotNumTradeReports.FIELD, count);
+            return new Page(List.of(end), null);
+        }
+        final Instrument instrument = wanted.instruments.get(index);
+        final List<OwnTradeRow> rows = services.history().ownTrades(new OwnTradesQuery(accountId, instrument.instrumentId(),
+            wanted.orderId, fromTradeId, Long.MAX_VALUE, wanted.fromNs, wanted.toNs, true), TRADES_OF_PAGE);
+        // A trade of the account with itself has two rows, so a full page leaves its last trade to the next one.
+        final long nextId = rows.size() < TRADES_OF_PAGE ? 0 : rows.getLast().tradeId();
+        final List<Message> reports = rows.stream().filter(row -> row.tradeId() != nextId)
+            .map(row -> QueryAnswers.trade(wanted.request, instrument, row)).toList();
+        return new Page(reports, () -> trades(wanted, nextId == 0 ? index + 1 : index, nextId, count + reports.size()));
+    }
+}

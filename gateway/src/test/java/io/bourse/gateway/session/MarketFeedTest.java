@@ -1,0 +1,24 @@
+package io.bourse.gateway.session;
+
+import io.bourse.schema.MarketSnapshotBeginDecoder;
+import io.bourse.schema.MessageHeaderEncoder;
+import io.bourse.trading.BookDepth;
+import org.agrona.ExpandableArrayBuffer;
+import org.junit.jupiter.api.Test;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+class MarketFeedTest {
+    @Test
+    void shouldLoadNoBooksFromASnapshotWithoutOrders() {
+        final MarketFeed feed = new MarketFeed(() -> { });
+        feed.request(1, BookDepth.ORDERS, 0, snapshot -> { });
+        final ExpandableArrayBuffer event = new ExpandableArrayBuffer();
+
+        for (int version = 1; version <= 2; version++) {
+            new MessageHeaderEncoder().wrap(event, 0).templateId(MarketSnapshotBeginDecoder.TEMPLATE_ID).version(version);
+            feed.onEvent(event, 0);
+            assertEquals(version == 1, feed.wantsSnapshot(), "version " + version);
+        }
+    }
+}
