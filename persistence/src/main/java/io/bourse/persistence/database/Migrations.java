@@ -73,7 +73,9 @@ public final class Migrations {
                 LOGGER.info("applied {} migrations to {}", count, postgres);
             }
         } catch (final FlywayException failure) {
-            throw new IllegalStateException("cannot prepare the database " + postgres + ": " + failure.getMessage(), failure);
+            // Flyway lays its message out over many lines.
+            throw new IllegalStateException("cannot prepare the database " + postgres + ": " +
+                failure.getMessage().strip().replaceAll("\\s*\\R[-\\s]*", "; "), failure);
         }
     }
 
