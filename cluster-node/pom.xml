@@ -7,7 +7,7 @@
   <artifactId>bourse-cluster-node</artifactId>
   <name>Bourse: replicated service on Aeron Cluster</name>
   <!-- These tests mostly wait for elections and timeouts, so two JVMs share the classes. -->
-  <properties><forkCount>2</forkCount></properties>
+  <properties><forkCount>3</forkCount></properties>
 
   <dependencies>
     <dependency><groupId>io.bourse</groupId><artifactId>bourse-accounts</artifactId></dependency>

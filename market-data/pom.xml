@@ -7,7 +7,7 @@
   <artifactId>bourse-market-data</artifactId>
   <name>Bourse: event stream to Redis</name>
   <!-- These tests mostly wait for a server, so two JVMs share the classes. -->
-  <properties><forkCount>2</forkCount></properties>
+  <properties><forkCount>3</forkCount></properties>
 
   <dependencies>
     <dependency><groupId>io.bourse</groupId><artifactId>bourse-client</artifactId></dependency>

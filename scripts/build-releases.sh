@@ -5,8 +5,6 @@ set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 unset BOURSE_SKIP_BUILD
 mkdir -p target/releases
-exec 9> target/releases/lock
-! command -v flock > /dev/null || flock 9
 
 for release in 0.4.0=449f5015 0.8.0=ba5921f4 "clone=$(git rev-parse HEAD)"; do
   folder="target/releases/${release%=*}"
@@ -21,6 +19,6 @@ for release in 0.4.0=449f5015 0.8.0=ba5921f4 "clone=$(git rev-parse HEAD)"; do
     git archive "$commit" | tar -xC "$folder"
   fi
   # Any command of the script builds it.
-  "$folder/bourse" help up 9>&-
+  "$folder/bourse" help up
   echo "$commit" > "$folder.commit"
 done

@@ -13,7 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** A shell script that fills a folder for the tests. It runs once, at the lowest priority; see {@link BuildsAhead}. */
 final class Build {
     private static final Path ROOT = Path.of(System.getProperty("bourse.root", "..")).toAbsolutePath().normalize();
-    private static final long LIMIT_MINUTES = 14;
+    private static final long LIMIT_MINUTES = 30;
 
     private final FutureTask<Path> task;
 

@@ -10,7 +10,7 @@ import java.util.Map;
 /** Runs the builds of later tests while earlier tests leave processors idle. JUnit finds this class as a service. */
 public final class BuildsAhead implements TestExecutionListener {
     private static final Map<Class<?>, List<Build>> NEEDS = Map.of(
-        EarlierDataSystemTest.class, List.of(Release.BUILD),
+        ReleasedDataSystemTest.class, List.of(Release.BUILD),
         InstallationSystemTest.class, List.of(Packages.BUILD),
         PackageSystemTest.class, List.of(Release.BUILD));
 

@@ -25,7 +25,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** The folders and backups that earlier releases stored open in this one. */
 @Tag("slow")
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
-final class EarlierDataSystemTest {
+final class ReleasedDataSystemTest {
     private static final String MIGRATIONS = "select count(*) from flyway_schema_history";
     private static final int MIGRATIONS_OF_FORMAT_2 = 5;
 
