@@ -20,6 +20,8 @@
   <modules>
     <module>testing</module>
     <module>sbe-schema</module>
+    <module>runtime</module>
+    <module>trading-client</module>
     <module>client</module>
     <module>engine</module>
     <module>accounts</module>
@@ -37,6 +39,9 @@
     <project.build.outputTimestamp>2026-11-23T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
     <maven.compiler.release>25</maven.compiler.release>
+    <maven.compiler.testRelease>25</maven.compiler.testRelease>
+    <!-- Of what a trading program needs. -->
+    <library.release>17</library.release>
 
     <!-- Aeron 1.51.0 is built with exactly these Agrona and SBE versions. -->
     <aeron.version>1.51.0</aeron.version>
@@ -98,6 +103,8 @@
     <dependencies>
       <dependency><groupId>io.bourse</groupId><artifactId>bourse-testing</artifactId><version>${project.version}</version><scope>test</scope></dependency>
       <dependency><groupId>io.bourse</groupId><artifactId>bourse-sbe-schema</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.bourse</groupId><artifactId>bourse-runtime</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.bourse</groupId><artifactId>bourse-trading-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.bourse</groupId><artifactId>bourse-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.bourse</groupId><artifactId>bourse-accounts</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.bourse</groupId><artifactId>bourse-accounts</artifactId><version>${project.version}</version><type>test-jar</type></dependency>

@@ -5,11 +5,14 @@
   <modelVersion>4.0.0</modelVersion>
   <parent><groupId>io.bourse</groupId><artifactId>bourse</artifactId><version>0.9.0</version></parent>
   <artifactId>bourse-client</artifactId>
-  <name>Bourse: clients of the cluster and of the binary protocol</name>
+  <name>Bourse: clients of the cluster and of REST</name>
   <properties><is.internal>false</is.internal></properties>
 
   <dependencies>
     <dependency><groupId>io.bourse</groupId><artifactId>bourse-sbe-schema</artifactId></dependency>
+    <dependency><groupId>io.bourse</groupId><artifactId>bourse-runtime</artifactId></dependency>
+    <!-- Programs that depend on this artifact also get io.bourse.client.trading. -->
+    <dependency><groupId>io.bourse</groupId><artifactId>bourse-trading-client</artifactId></dependency>
     <dependency><groupId>io.aeron</groupId><artifactId>aeron-cluster</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <!-- Only for io.bourse.client.rest. -->

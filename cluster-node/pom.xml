@@ -12,6 +12,7 @@
   <dependencies>
     <dependency><groupId>io.bourse</groupId><artifactId>bourse-accounts</artifactId></dependency>
     <dependency><groupId>io.bourse</groupId><artifactId>bourse-engine</artifactId></dependency>
+    <dependency><groupId>io.bourse</groupId><artifactId>bourse-runtime</artifactId></dependency>
     <dependency><groupId>io.bourse</groupId><artifactId>bourse-sbe-schema</artifactId></dependency>
     <dependency><groupId>io.aeron</groupId><artifactId>aeron-cluster</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>

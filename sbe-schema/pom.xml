@@ -5,21 +5,18 @@
   <modelVersion>4.0.0</modelVersion>
   <parent><groupId>io.bourse</groupId><artifactId>bourse</artifactId><version>0.9.0</version></parent>
   <artifactId>bourse-sbe-schema</artifactId>
-  <name>Bourse: message schemas and shared configuration</name>
-  <properties><is.internal>false</is.internal></properties>
+  <name>Bourse: message schemas</name>
+  <properties>
+    <is.internal>false</is.internal>
+    <maven.compiler.release>${library.release}</maven.compiler.release>
+  </properties>
 
   <dependencies>
     <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId></dependency>
-    <dependency><groupId>io.aeron</groupId><artifactId>aeron-driver</artifactId></dependency>
-    <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>io.bourse</groupId><artifactId>bourse-testing</artifactId></dependency>
   </dependencies>
 
   <build>
-    <resources>
-      <resource><directory>src/main/resources</directory></resource>
-      <resource><directory>src/main/templates</directory><filtering>true</filtering></resource>
-    </resources>
     <plugins>
       <plugin>
         <groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId>

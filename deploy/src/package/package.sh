@@ -38,7 +38,7 @@ tar -C "$OUT" --owner=0 --group=0 --numeric-owner -I 'gzip -3' -cf "$OUT/$archiv
 cp "$tree/bom.cdx.json" "$OUT/$name.cdx.json"
 cp "$ROOT/pom.xml" "$OUT/$name.pom"
 made=("$archive" "$name.cdx.json" "$name.pom")
-for library in sbe-schema engine client; do
+for library in sbe-schema runtime trading-client client engine; do
   artifact="bourse-$library-$version"
   cp "$ROOT/$library/target/$artifact"{,-sources,-javadoc}.jar "$OUT"
   cp "$ROOT/$library/pom.xml" "$OUT/$artifact.pom"

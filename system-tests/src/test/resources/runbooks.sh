@@ -151,7 +151,7 @@ offer_next_version() { # builds a package whose application version has 99 as it
   dpkg-deb --raw-extract "$PACKAGE" "$next"
   mkdir -p "$WORK/classes/io/bourse/config"
   dpkg-deb --field "$PACKAGE" Version | sed 's/[0-9]*$/99/' > "$WORK/classes/io/bourse/config/version.txt"
-  "$JDK/bin/jar" --update --file "$next"/usr/lib/bourse/lib/bourse-sbe-schema-*.jar -C "$WORK/classes" io/bourse/config/version.txt
+  "$JDK/bin/jar" --update --file "$next"/usr/lib/bourse/lib/bourse-runtime-*.jar -C "$WORK/classes" io/bourse/config/version.txt
   sed -i 's/^Version: .*/&.99/' "$next/DEBIAN/control"
   mkdir "$WORK/new"
   dpkg-deb -Znone --build "$next" "$WORK/new"

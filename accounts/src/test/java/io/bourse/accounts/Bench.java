@@ -15,7 +15,6 @@ import io.bourse.engine.EngineListener;
 import io.bourse.engine.ExchangeKind;
 import io.bourse.engine.RejectReason;
 
-import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,8 +23,7 @@ import java.util.UUID;
 /** The rules of accounts on a real engine with the asset A, and a clock that the test sets. */
 public final class Bench {
     public static final int ASSET = 1;
-    private static final EngineListener DEAF = (EngineListener) Proxy.newProxyInstance(
-        EngineListener.class.getClassLoader(), new Class<?>[] {EngineListener.class}, (proxy, method, arguments) -> null);
+    private static final EngineListener DEAF = new EngineListener() { };
 
     public final Engine engine = new Engine(EngineLimits.defaults(), DEAF);
     /** The rows of all events, except removals. */

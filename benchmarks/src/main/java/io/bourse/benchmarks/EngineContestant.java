@@ -1,9 +1,6 @@
 package io.bourse.benchmarks;
 
 import io.bourse.client.orderflow.OrderFlow;
-import io.bourse.engine.Account;
-import io.bourse.engine.Asset;
-import io.bourse.engine.BalanceCause;
 import io.bourse.engine.ClientOrderId;
 import io.bourse.engine.CloseReason;
 import io.bourse.engine.CommandHeader;
@@ -12,16 +9,12 @@ import io.bourse.engine.Engine;
 import io.bourse.engine.EngineLimits;
 import io.bourse.engine.EngineListener;
 import io.bourse.engine.Instrument;
-import io.bourse.engine.InstrumentChange;
 import io.bourse.engine.InstrumentDefinition;
 import io.bourse.engine.InstrumentState;
 import io.bourse.engine.Order;
-import io.bourse.engine.OrderListType;
 import io.bourse.engine.OrderRequest;
 import io.bourse.engine.OrderType;
-import io.bourse.engine.RejectReason;
 import io.bourse.engine.TimeInForce;
-import io.bourse.engine.book.Side;
 
 import java.util.Arrays;
 import java.util.IdentityHashMap;
@@ -182,20 +175,6 @@ final class EngineContestant implements Contestant, EngineListener {
     }
 
     @Override
-    public void onOrderListAccepted(
-        final long listId, final long accountId, final int instrumentId, final OrderListType type,
-        final ClientOrderId clientListId) {
-        // Order flows contain no order lists.
-    }
-
-    @Override
-    public void onQuoteRejected(
-        final long accountId, final int quoteSetId, final int instrumentId, final Side side, final RejectReason reason,
-        final long reportNumber) {
-        // Order flows contain no quotes.
-    }
-
-    @Override
     public void onOrderAccepted(final Order order) {
         if (entries != null) {
             remember(order.orderId() << 1 | order.side().code());
@@ -243,114 +222,8 @@ final class EngineContestant implements Contestant, EngineListener {
     }
 
     @Override
-    public void onGatewayLoggedOn(final int gatewayId, final long gatewayEpoch, final long lastInSequence) {
-        // Not reported in order flows.
-    }
-
-    @Override
-    public void onAssetDefined(final Asset asset) {
-        // Not reported in order flows.
-    }
-
-    @Override
-    public void onInstrumentDefined(final Instrument instrument) {
-        // Not reported in order flows.
-    }
-
-    @Override
-    public void onInstrumentStateChanged(final Instrument instrument) {
-        // Not reported in order flows.
-    }
-
-    @Override
-    public void onInstrumentChanged(final InstrumentChange change, final boolean isEffective) {
-    }
-
-    @Override
-    public void onAuctionIndicated(
-        final Instrument instrument, final long priceTicks, final long quantityLots, final long surplusLots) {
-    }
-
-    @Override
-    public void onAccountCreated(final Account account) {
-        // Not reported in order flows.
-    }
-
-    @Override
-    public void onAccountChanged(final Account account) {
-        // Not reported in order flows.
-    }
-
-    @Override
-    public void onSessionBlocked(final long accountId, final long sessionId, final boolean blocked) {
-        // Not reported in order flows.
-    }
-
-    @Override
-    public void onDeadManTimerSet(final long accountId, final long deadlineNs) {
-        // Not reported in order flows.
-    }
-
-    @Override
-    public void onFeeRatesChanged(final int instrumentId, final int feeTier, final int makerFeePpm, final int takerFeePpm) {
-        // Not reported in order flows.
-    }
-
-    @Override
-    public void onPreventedMatch(
-        final Instrument instrument, final long preventedMatchId, final Order maker, final Order taker,
-        final long priceTicks, final long makerPreventedLots, final long takerPreventedLots) {
-        // Not reported in order flows.
-    }
-
-    @Override
     public void onOrderAmended(final Order order, final boolean keepsPriority) {
         found = true;
         foundSide = order.side().code();
-    }
-
-    @Override
-    public void onOrderTriggered(final Order order, final long lastTradePriceTicks) {
-        // Not reported in order flows.
-    }
-
-    @Override
-    public void onTransferApplied(
-        final long accountId, final long toAccountId, final int assetId, final long amount,
-        final long idempotencyHigh, final long idempotencyLow) {
-        // Not reported in order flows.
-    }
-
-    @Override
-    public void onBalanceChanged(
-        final long accountId, final int assetId, final long available, final long locked, final long availableDelta,
-        final long lockedDelta, final BalanceCause cause, final long referenceId, final int instrumentId) {
-        // Not reported in order flows.
-    }
-
-    @Override
-    public void onBookDelta(
-        final int instrumentId, final Side levelSide, final long priceTicks, final long quantityLots, final int orderCount,
-        final long updateId) {
-        // Not reported in order flows.
-    }
-
-    @Override
-    public void onDepositApplied(
-        final long accountId, final int assetId, final long amount, final long idempotencyHigh, final long idempotencyLow) {
-        // Not reported in order flows.
-    }
-
-    @Override
-    public void onWithdrawalRequested(
-        final long withdrawalId, final long accountId, final int assetId, final long amount,
-        final long idempotencyHigh, final long idempotencyLow) {
-        // Not reported in order flows.
-    }
-
-    @Override
-    public void onWithdrawalFinished(
-        final long withdrawalId, final long accountId, final int assetId, final long amount, final boolean settled) {
-        // Not reported in order flows.
     }
 }

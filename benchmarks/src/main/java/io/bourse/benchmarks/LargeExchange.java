@@ -11,15 +11,13 @@ import io.bourse.engine.OrderType;
 import io.bourse.engine.TimeInForce;
 import io.bourse.wire.PackedAscii;
 
-import java.lang.reflect.Proxy;
 import java.util.SplittableRandom;
 import java.util.UUID;
 
 /** An engine with many accounts and resting orders that do not trade. */
 final class LargeExchange {
     /** A listener that ignores all events. */
-    static final EngineListener DEAF = (EngineListener) Proxy.newProxyInstance(
-        EngineListener.class.getClassLoader(), new Class<?>[] {EngineListener.class}, (proxy, method, arguments) -> null);
+    static final EngineListener DEAF = new EngineListener() { };
 
     private static final int GATEWAY_ID = 1;
     private static final int PRICE_MAX = 100_000;

@@ -22,6 +22,8 @@ class VersionTest {
     @CsvSource(delimiter = '|', textBlock = """
         pom.xml                                     | (?m)^  <version>
         CHANGELOG.md                                | (?s)\\A.*?\\n##\\s
+        engine/README.md                            | <version>
+        trading-client/README.md                    | <version>
         deploy/src/package/chart/Chart.yaml         | (?m)^version:\\s
         deploy/src/package/chart/Chart.yaml         | appVersion:\\s
         deploy/src/package/chart/values.yaml        | image: bourse:

@@ -32,15 +32,6 @@ final class SilentListener implements EngineListener {
     }
 
     @Override
-    public void onInstrumentChanged(final InstrumentChange change, final boolean isEffective) {
-    }
-
-    @Override
-    public void onAuctionIndicated(
-        final Instrument instrument, final long priceTicks, final long quantityLots, final long surplusLots) {
-    }
-
-    @Override
     public void onAccountCreated(final Account account) {
         sum += account.accountId();
     }
@@ -66,27 +57,6 @@ final class SilentListener implements EngineListener {
     }
 
     @Override
-    public void onAccountChanged(final Account account) {
-        // nothing
-    }
-
-    @Override
-    public void onSessionBlocked(final long accountId, final long sessionId, final boolean blocked) {
-        // nothing
-    }
-
-    @Override
-    public void onDeadManTimerSet(final long accountId, final long deadlineNs) {
-        // nothing
-    }
-
-    @Override
-    public void onFeeRatesChanged(
-        final int instrumentId, final int feeTier, final int makerFeePpm, final int takerFeePpm) {
-        // nothing
-    }
-
-    @Override
     public void onPreventedMatch(
         final Instrument instrument, final long preventedMatchId, final Order maker, final Order taker,
         final long priceTicks, final long makerPreventedLots, final long takerPreventedLots) {
@@ -101,13 +71,6 @@ final class SilentListener implements EngineListener {
     @Override
     public void onOrderTriggered(final Order order, final long lastTradePriceTicks) {
         triggers++;
-    }
-
-    @Override
-    public void onTransferApplied(
-        final long accountId, final long toAccountId, final int assetId, final long amount,
-        final long idempotencyHigh, final long idempotencyLow) {
-        // nothing
     }
 
     @Override

@@ -21,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
+import java.lang.classfile.ClassFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -29,6 +30,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -154,6 +157,35 @@ final class ClientLibrariesTest {
         }
         serve(library, methodCount, Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp", jars + "/*",
             folder.resolve(library + ".java").toString());
+    }
+
+    @Test
+    void shouldTradeWithTheExampleOfTheTradingClient() throws IOException {
+        assumeThere(isOnPath("mvn"), "trading-client", "mvn is not there");
+        final ReadmeProject project = new ReadmeProject("trading-client", 17, folder.resolve("trading-example"));
+        assertEquals(List.of("agrona", "bourse-sbe-schema", "bourse-trading-client"),
+            project.jars().stream().map(jar -> jar.getFileName().toString().replaceAll("-[0-9.]+jar", "")).toList());
+        for (final Path file : project.jars()) {
+            try (ZipFile jar = new ZipFile(file.toFile())) {
+                final ZipEntry type = jar.stream().filter(entry -> entry.getName().endsWith(".class")).findFirst().orElseThrow();
+                final int version = ClassFile.of().parse(jar.getInputStream(type).readAllBytes()).majorVersion();
+                assertTrue(version <= ClassFile.JAVA_17_VERSION, file + " has class files of version " + version);
+            }
+        }
+        final JsonNode bob = exchange.credentials().path("bob");
+        final String[] arguments = {"127.0.0.1:" + BINARY_PORT, bob.path("api_key").asText(), bob.path("api_secret").asText()};
+        final List<String> option = List.of("--add-opens", "java.base/jdk.internal.misc=ALL-UNNAMED");
+        final String output = exchange.run(project.command(option, arguments)).output();
+        assertTrue(output.contains("done with code 0"), output);
+        final String without = exchange.run(project.command(List.of(), arguments)).output();
+        assertTrue(without.contains("start the JVM with " + String.join(" ", option)), without);
+    }
+
+    @Test
+    void shouldMatchWithTheExampleOfTheEngine() throws IOException {
+        assumeThere(isOnPath("mvn"), "engine", "mvn is not there");
+        final ReadmeProject project = new ReadmeProject("engine", 25, folder.resolve("engine-example"));
+        assertEquals("3 lots at 100 ticks", Shell.run(project.command(List.of()).toArray(String[]::new)));
     }
 
     /** This client was written from docs/PROTOCOL.md alone, which shows that the document is sufficient. */

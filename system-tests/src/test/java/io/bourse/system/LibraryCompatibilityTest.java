@@ -9,6 +9,7 @@ import japicmp.model.JApiChangeStatus;
 import japicmp.model.JApiClass;
 import japicmp.model.JApiCompatibility;
 import japicmp.model.JApiCompatibilityChange;
+import japicmp.model.JApiCompatibilityChangeType;
 import japicmp.model.JApiHasAccessModifier;
 import japicmp.model.JApiParameter;
 import javassist.ClassPool;
@@ -40,7 +41,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 final class LibraryCompatibilityTest {
     private static final Path ROOT = Path.of(System.getProperty("bourse.root", ".."));
     /** The libraries, and the types and codecs in their signatures. In release 0.4.0 the engine was a part of the node. */
-    private static final String JARS = "bourse-(engine|client|sbe-schema|cluster-node)-[0-9.]+\\.jar";
+    private static final String JARS = "bourse-(engine|client|trading-client|runtime|sbe-schema|cluster-node)-[0-9.]+\\.jar";
     private static final String CLASSES = "io\\.bourse\\.(engine|client|config|trading)\\..*";
     private static final Set<AccessModifier> HIDDEN = Set.of(AccessModifier.PRIVATE, AccessModifier.PACKAGE_PROTECTED);
 
@@ -114,7 +115,9 @@ final class LibraryCompatibilityTest {
             return;
         }
         for (final JApiCompatibilityChange change : part.getCompatibilityChanges()) {
-            if (!change.isBinaryCompatible() || !change.isSourceCompatible()) {
+            // A class that implements the interface has the method already.
+            final boolean isHarmless = change.getType() == JApiCompatibilityChangeType.METHOD_ABSTRACT_NOW_DEFAULT;
+            if (!isHarmless && !(change.isBinaryCompatible() && change.isSourceCompatible())) {
                 breaks.add(name + " " + change.getType());
             }
         }

@@ -76,7 +76,8 @@ final class PackageSystemTest {
     }
 
     private static void assertLibraries(final Path made) throws IOException {
-        for (final Map.Entry<String, String> library : Map.of("engine", "engine/Engine", "client", "client/trading/TradingClient",
+        for (final Map.Entry<String, String> library : Map.of("engine", "engine/Engine", "client", "client/Decimals",
+            "trading-client", "client/trading/TradingClient", "runtime", "config/Version",
             "sbe-schema", "trading/NewOrderEncoder").entrySet()) {
             final String artifact = "bourse-" + library.getKey() + "-" + Version.TEXT;
             assertTrue(Files.exists(made.resolve(artifact + ".pom")), artifact);

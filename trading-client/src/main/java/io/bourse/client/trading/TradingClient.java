@@ -75,6 +75,13 @@ public final class TradingClient implements AutoCloseable {
     /** Room for all unanswered requests and some other messages, in bytes. */
     private static final int SEND_CAPACITY = UNANSWERED_LENGTH_MAX + 64 * 128;
 
+    static {
+        // Agrona would fail with an IllegalAccessError that does not say what to do.
+        if (!Object.class.getModule().isExported("jdk.internal.misc", UnsafeBuffer.class.getModule())) {
+            throw new IllegalStateException("start the JVM with --add-opens java.base/jdk.internal.misc=ALL-UNNAMED");
+        }
+    }
+
     private final EpochNanoClock clock = new OffsetEpochNanoClock();
     private final UnansweredRequests unanswered = new UnansweredRequests(UNANSWERED_MAX, UNANSWERED_LENGTH_MAX);
     private final Subscriptions subscriptions = new Subscriptions();
