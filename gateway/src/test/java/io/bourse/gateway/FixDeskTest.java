@@ -201,6 +201,11 @@ class FixDeskTest {
             BinaryClient.assertFields("displayQuantity=1000 quoteSetId=0", reader.await("OpenOrder"));
             BinaryClient.assertFields("displayQuantity=0 quoteSetId=1", reader.await("OpenOrder"));
 
+            final String rename = "symbol=DESKQUO&newQty=0.5&newClientOrderId=named&timestamp=" + System.currentTimeMillis() +
+                "&orderId=" + ok(user.get("/api/v1/orders")).json().at("/2/order_id").asText();
+            assertEquals("-1106", user.send(user.request("PUT", "/api/v3/order/amend/keepPriority?" + rename + "&signature=" +
+                RestClient.sign(user.apiSecret(), rename), "").header("X-MBX-APIKEY", user.apiKey())).text("code"));
+
             maker.send("Z", "117=other 298=1 55=BOOK_QUO");
             maker.await("35=b 117=other 297=9");
             maker.send("Z", "117=end 298=4");

@@ -229,6 +229,9 @@ final class OrderEndpoints {
         }
         final String newId = Objects.requireNonNullElse(call.form().text("newClientOrderId"), "");
         OrderForm.checkClientOrderId(call.form().text("newClientOrderId"));
+        if (!newId.isEmpty() && order.quoteSetId() != 0) {
+            throw HttpError.badRequest("UNEXPECTED_FIELD", "A quote has no client order id: leave out 'newClientOrderId'.");
+        }
         final Outcome outcome = awaitOk(services.cluster()
             .amendAndRenameOrder(call.accountId(), order.orderId(), ClusterRequests.UNCHANGED, lots, newId));
         // An amend that ends the order does not rename it.
