@@ -1,2 +1,2 @@
-alter table restores add column last_event_sequence bigint not null default 0;
+alter table restores add column last_event_sequence bigint;
 comment on column restores.last_event_sequence is 'The newest event of the backup; the next one is skipped_id + 1';

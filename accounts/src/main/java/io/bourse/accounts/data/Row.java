@@ -49,8 +49,11 @@ public sealed interface Row extends Message {
         }
     }
 
-    /** A restore of the cluster from a backup. Later ids are higher than {@code skippedId}. */
-    record Restore(long skippedId, long lastEventSequence) implements Row {
+    /**
+     * A restore of the cluster from a backup. Later ids are higher than {@code skippedId}. Event sequences jump there from
+     * {@code lastEventSequence}, unless that is null.
+     */
+    record Restore(long skippedId, @Nullable Long lastEventSequence) implements Row {
         @Override
         public List<byte[]> paths() {
             return List.of(Index.RESTORE.path(skippedId));

@@ -71,8 +71,8 @@ public final class Registry {
         if (restores == null && isOpen) {
             restores = list(Row.Restore.class, Index.RESTORE.path());
         }
-        return restores != null &&
-            restores.stream().anyMatch(it -> eventSequence > it.lastEventSequence() && eventSequence <= it.skippedId());
+        return restores != null && restores.stream().anyMatch(it ->
+            it.lastEventSequence() != null && eventSequence > it.lastEventSequence() && eventSequence <= it.skippedId());
     }
 
     /** Executes a command. */
