@@ -6,7 +6,7 @@
   <parent><groupId>io.bourse</groupId><artifactId>bourse</artifactId><version>0.9.0</version></parent>
   <artifactId>bourse-gateway</artifactId>
   <name>Bourse: gateway for REST, WebSocket, FIX and the binary protocol</name>
-  <!-- These tests mostly wait for elections and timeouts, so two JVMs share the classes. -->
+  <!-- These tests mostly wait for elections and timeouts, so three JVMs share the classes. -->
   <properties><forkCount>3</forkCount></properties>
 
   <dependencies>

@@ -347,7 +347,7 @@ class MarketDataAgentTest {
         commands(300);
         awaitApplied();
         marketData.close();
-        redis.command("ZADD bourse:{md}:depth:SOL_USDC:bids 0 rubbish");
+        redis.command("ZADD bourse:{md}:depth:SOL_USDC:bids 0 1rubbish");
         assertTrue(messageOf(() -> reader.depth("SOL_USDC", 10)).contains("in Redis"));
         redis.command("HSET bourse:{md}:instruments SOL_USDC {}");
         assertTrue(messageOf(() -> reader.depth("SOL_USDC", 10)).contains("in what Redis holds"));
