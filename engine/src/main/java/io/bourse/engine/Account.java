@@ -49,8 +49,8 @@ public final class Account extends Keyed {
     long deadManDeadlineNs;
     /** Index of its timer in {@link DeadManTimers}; null before the first. */
     IndexedHeap.Entry<Account> deadManEntry;
-    private long[] available = NO_BALANCES;
-    private long[] locked = NO_BALANCES;
+    /** Available and locked balance of each asset, side by side because they change together. */
+    private long[] balances = NO_BALANCES;
 
     Account(final long accountId, final long externalIdHigh, final long externalIdLow) {
         this.accountId = accountId;
@@ -142,8 +142,8 @@ public final class Account extends Keyed {
 
     boolean familyHasMoney() {
         for (Account member = master; member != null; member = member.nextOfFamily) {
-            for (int assetId = 1; assetId < member.available.length; assetId++) {
-                if ((member.available[assetId] | member.locked[assetId]) != 0) {
+            for (final long balance : member.balances) {
+                if (balance != 0) {
                     return true;
                 }
             }
@@ -153,21 +153,19 @@ public final class Account extends Keyed {
 
     /** Available balance, minor units. */
     long available(final int assetId) {
-        return assetId < available.length ? available[assetId] : 0;
+        return assetId < balances.length / 2 ? balances[2 * assetId] : 0;
     }
 
     /** Balance reserved by orders and withdrawals, minor units. */
     long locked(final int assetId) {
-        return assetId < locked.length ? locked[assetId] : 0;
+        return assetId < balances.length / 2 ? balances[2 * assetId + 1] : 0;
     }
 
     void balance(final int assetId, final long newAvailable, final long newLocked) {
-        if (assetId >= available.length) {
-            final int length = Math.max(assetId + 1, Math.max(INITIAL_ASSETS, 2 * available.length));
-            available = Arrays.copyOf(available, length);
-            locked = Arrays.copyOf(locked, length);
+        if (assetId >= balances.length / 2) {
+            balances = Arrays.copyOf(balances, 2 * Math.max(assetId + 1, Math.max(INITIAL_ASSETS, balances.length)));
         }
-        available[assetId] = newAvailable;
-        locked[assetId] = newLocked;
+        balances[2 * assetId] = newAvailable;
+        balances[2 * assetId + 1] = newLocked;
     }
 }

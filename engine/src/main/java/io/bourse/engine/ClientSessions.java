@@ -111,14 +111,7 @@ final class ClientSessions {
 
     /** When clients of gateways that are gone are treated as disconnected, ns; Long.MAX_VALUE: never. */
     long nextDeadlineNs() {
-        long deadlineNs = Long.MAX_VALUE;
-        for (int i = 0; i < gateways.count(); i++) {
-            final long dueNs = gateways.orphansDueNs(i);
-            if (dueNs != Gateways.NO_ORPHANS && dueNs < deadlineNs) {
-                deadlineNs = dueNs;
-            }
-        }
-        return deadlineNs;
+        return gateways.firstOrphansDueNs();
     }
 
     /** Disconnects clients that have not reconnected in time, at most limit of them. Returns their number. */

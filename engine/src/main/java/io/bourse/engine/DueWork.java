@@ -34,6 +34,23 @@ final class DueWork {
 
     /** Processes the work that is due at engine time, up to the limit per command. The next command continues. */
     void run() {
+        final long nowNs = expiries.nowNs;
+        if (expiries.firstDue() != null || accountCommands.nextDeadManDeadlineNs() <= nowNs ||
+            clientSessions.nextDeadlineNs() <= nowNs) {
+            endOrders();
+        }
+        if (instruments.nextDeadlineNs() <= nowNs) {
+            instrumentCommands.runDue();
+        }
+        if (rules.since(RuleLevel.V0_9)) {
+            clientSessions.reclaim(nowNs - UNUSED_NS);
+            quoteSets.reclaim(nowNs - UNUSED_NS);
+        }
+        triggered.beginCommand();
+    }
+
+    /** Apart from {@link #run}, so that what every command executes has no loops. */
+    private void endOrders() {
         int left = limits.of(Limit.EXPIRIES_PER_COMMAND);
         Order order = expiries.firstDue();
         while (order != null && left > 0) {
@@ -45,14 +62,6 @@ final class DueWork {
             left--;
         }
         clientSessions.endOrphans(expiries.nowNs, left);
-        if (instruments.nextDeadlineNs() <= expiries.nowNs) {
-            instrumentCommands.runDue();
-        }
-        if (rules.since(RuleLevel.V0_9)) {
-            clientSessions.reclaim(expiries.nowNs - UNUSED_NS);
-            quoteSets.reclaim(expiries.nowNs - UNUSED_NS);
-        }
-        triggered.beginCommand();
     }
 
     /** When there is work again, ns; engine time if work was left over, Long.MAX_VALUE for never. */

@@ -19,6 +19,9 @@ final class Gateways {
     /** The gateway has no connection with the cluster. */
     private boolean[] closed = {};
     private int count;
+    /** Derived, because every command asks for them: the earliest of orphansDueNs, and the index that was found last. */
+    private long firstOrphansDueNs = Long.MAX_VALUE;
+    private int lastIndex;
 
     Gateways(final Limits limits) {
         this.limits = limits;
@@ -46,6 +49,15 @@ final class Gateways {
 
     void orphansDueNs(final int index, final long dueNs) {
         orphansDueNs[index] = dueNs;
+        firstOrphansDueNs = Long.MAX_VALUE;
+        for (final long eachNs : orphansDueNs) {
+            firstOrphansDueNs = eachNs == NO_ORPHANS ? firstOrphansDueNs : Math.min(firstOrphansDueNs, eachNs);
+        }
+    }
+
+    /** When clients of gateways that are gone are treated as disconnected, ns; Long.MAX_VALUE: never. */
+    long firstOrphansDueNs() {
+        return firstOrphansDueNs;
     }
 
     boolean isClosed(final int index) {
@@ -58,8 +70,12 @@ final class Gateways {
 
     /** Index of a gateway, or -1. */
     int indexOf(final int gatewayId) {
+        if (lastIndex < count && gatewayIds[lastIndex] == gatewayId) {
+            return lastIndex;
+        }
         for (int i = 0; i < count; i++) {
             if (gatewayIds[i] == gatewayId) {
+                lastIndex = i;
                 return i;
             }
         }

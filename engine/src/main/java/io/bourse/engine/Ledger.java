@@ -55,6 +55,11 @@ final class Ledger {
 
     /** The account of an id, or null. */
     Account account(final long accountId) {
+        final Account atIndex = accountId > 0 && accountId <= accountCount ? accounts[(int) accountId] : null;
+        return atIndex != null && atIndex.accountId == accountId ? atIndex : accountAfterJump(accountId);
+    }
+
+    private Account accountAfterJump(final long accountId) {
         long index = accountId;
         int last = accountCount;
         for (int i = jumps.length - 1; i >= 0; i--) {
