@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -82,6 +83,18 @@ class HostFileTest {
         Files.writeString(file, "[all]\nredis-url = redis://r\nbinary-tls = chain.pem /etc/key.pem\n[gateway]\nhttp-port=1\n");
         assertArrayEquals(new String[]{"--redis-url", "redis://r", "--binary-tls", temporary.resolve("chain.pem").toString(),
             "/etc/key.pem", "--http-port", "1"}, HostFile.read(file).arguments(HostRole.GATEWAY));
+    }
+
+    @Test
+    void shouldReadAFileAsPeopleSaveItOrNameTheCause() throws IOException {
+        final Path file = temporary.resolve("host.conf");
+        final String text = "\uFEFF# ours\r\n[gateway] # the first\r\nredis-url = redis://:a#b@r\t# fast\r\n"
+            + "http-tls = /a\t/b\r\n";
+        assertArrayEquals(new String[]{"--redis-url", "redis://:a#b@r", "--http-tls", "/a", "/b"},
+            HostFile.read(Files.writeString(file, text)).arguments(HostRole.GATEWAY));
+
+        Files.writeString(file, text, StandardCharsets.UTF_16LE);
+        assertTrue(assertThrows(IllegalArgumentException.class, () -> HostFile.read(file)).getMessage().contains("UTF-16"));
     }
 
     private void assertWrong(final String message, final String text) throws IOException {

@@ -4,6 +4,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,11 +13,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * The configuration of one host: one section per role, and {@code [all]} for options that several roles share. A line has
  * the form {@code option = value} and takes the documented options of the role. Relative paths are resolved against the
- * folder of the file.
+ * folder of the file. A {@code #} at the start of a line or after a blank begins a comment.
  *
  * @param path     of the file
  * @param sections option values by section name and option
@@ -45,6 +47,8 @@ public record HostFile(Path path, Map<String, Map<String, String>> sections) {
     /** Share of the commands that are traced, 0 to 1. */
     public static final String TRACES_RATIO = "traces-ratio";
 
+    /** A byte-order mark, and a comment. The start script removes the same from the lines that it reads. */
+    private static final Pattern NO_CONTENT = Pattern.compile("^\\uFEFF|(?<![^\\s\\uFEFF])#.*");
     private static final List<String> OUR_OPTIONS =
         List.of(JAVA_OPTIONS, CA_FILE, METRICS_HOST, METRICS_PORT, LOG_FORMAT, LOG_LEVEL, TRACES_URL, TRACES_RATIO);
 
@@ -60,19 +64,21 @@ public record HostFile(Path path, Map<String, Map<String, String>> sections) {
         final List<String> lines;
         try {
             lines = Files.readAllLines(file);
+        } catch (final CharacterCodingException e) {
+            throw new IllegalArgumentException(file + " is not UTF-8 text, but perhaps UTF-16 or Latin-1: save it as UTF-8", e);
         } catch (final IOException e) {
             throw new IllegalArgumentException("cannot read the configuration " + file + ": " + e
                 + "; ./bourse cluster init writes one for each host, --config FILE names it", e);
         }
         String section = "";
         for (int i = 0; i < lines.size(); i++) {
-            final String line = lines.get(i).strip();
+            final String line = NO_CONTENT.matcher(lines.get(i)).replaceAll("").strip();
             final String place = file + ", line " + (i + 1) + ": ";
             if (line.startsWith("[") && line.endsWith("]")) {
                 section = line.substring(1, line.length() - 1).strip();
                 requireSection(section, place);
                 sections.putIfAbsent(section, new LinkedHashMap<>());
-            } else if (!line.isEmpty() && !line.startsWith("#")) {
+            } else if (!line.isEmpty()) {
                 final int end = line.indexOf('=');
                 if (end < 1 || section.isEmpty()) {
                     throw new IllegalArgumentException(place + "must be option = value, below a [section], not: " + line);
@@ -106,7 +112,7 @@ public record HostFile(Path path, Map<String, Map<String, String>> sections) {
             if (known != null) {
                 final boolean isPath = known.auxiliaryTypes()[0] == Path.class;
                 // Options with several values, such as a certificate and its key.
-                final List<String> words = known.arity().min() > 1 ? List.of(value.split(" +")) : List.of(value);
+                final List<String> words = known.arity().min() > 1 ? List.of(value.split("\\s+")) : List.of(value);
                 arguments.add("--" + option);
                 words.forEach(word -> arguments.add(isPath ? resolve(word).toString() : word));
             }

@@ -38,6 +38,7 @@ public enum HostRole {
 
     private final Supplier<ClusterOptions> options;
     private final Main main;
+    private CommandSpec spec;
 
     HostRole(final Supplier<ClusterOptions> options, final Main main) {
         this.options = options;
@@ -59,9 +60,12 @@ public enum HostRole {
         return main != null;
     }
 
-    /** All options of the role. */
-    public CommandSpec spec() {
-        return new CommandLine(options.get()).getCommandSpec();
+    /** All options of the role, for look-ups only. Building them takes tens of milliseconds. */
+    public synchronized CommandSpec spec() {
+        if (spec == null) {
+            spec = new CommandLine(options.get()).getCommandSpec();
+        }
+        return spec;
     }
 
     /**
