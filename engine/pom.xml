@@ -6,7 +6,11 @@
   <parent><groupId>io.bourse</groupId><artifactId>bourse</artifactId><version>0.9.0</version></parent>
   <artifactId>bourse-engine</artifactId>
   <name>Bourse: matching engine</name>
-  <properties><is.internal>false</is.internal><test.short.flags>-XX:+UseSerialGC</test.short.flags></properties>
+  <properties>
+    <is.internal>false</is.internal>
+    <test.short.flags>-XX:+UseSerialGC</test.short.flags>
+    <forkCount>2</forkCount>
+  </properties>
 
   <dependencies>
     <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId></dependency>

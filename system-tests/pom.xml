@@ -21,7 +21,6 @@
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId></dependency>
     <dependency><groupId>org.apache.mina</groupId><artifactId>mina-core</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>
     <!-- Drives the Chromium of the machine; it downloads none. -->
     <dependency><groupId>com.microsoft.playwright</groupId><artifactId>playwright</artifactId><scope>test</scope></dependency>
@@ -42,6 +41,16 @@
           <!-- The exchanges under test run as separate processes; this timeout ends a run that hangs. -->
           <forkedProcessTimeoutInSeconds>4200</forkedProcessTimeoutInSeconds>
           <runOrder>alphabetical</runOrder>
+          <!-- Two classes at a time, one from each end of the alphabet: a single one leaves a core idle while it waits. -->
+          <properties>
+            <configurationParameters>
+              junit.jupiter.execution.parallel.enabled = true
+              junit.jupiter.execution.parallel.mode.classes.default = concurrent
+              junit.jupiter.execution.parallel.config.strategy = fixed
+              junit.jupiter.execution.parallel.config.fixed.parallelism = 2
+              junit.jupiter.execution.parallel.config.fixed.max-pool-size = 2
+            </configurationParameters>
+          </properties>
           <systemPropertyVariables>
             <bourse.root>${maven.multiModuleProjectDirectory}</bourse.root>
             <bourse.target>${project.build.directory}</bourse.target>

@@ -6,7 +6,10 @@ import java.util.concurrent.locks.LockSupport;
 
 /** Waits for conditions instead of fixed times. */
 final class Await {
-    private static final long PAUSE_NS = 20_000_000L;
+    private static final long PAUSE_MIN_NS = 20_000_000L;
+    private static final long PAUSE_MAX_NS = 250_000_000L;
+    /** A pause is this part of the time waited so far, so that asking takes little from the processes that must answer. */
+    private static final int PAUSE_DIVISOR = 20;
 
     private Await() {
     }
@@ -16,7 +19,7 @@ final class Await {
      * deadline.
      */
     static void until(final String what, final Duration deadline, final Callable<Boolean> condition) {
-        final long deadlineNs = System.nanoTime() + deadline.toNanos();
+        final long startNs = System.nanoTime();
         Throwable last = null;
         do {
             try {
@@ -27,8 +30,8 @@ final class Await {
             } catch (final Exception | AssertionError ex) {
                 last = ex;
             }
-            pause(PAUSE_NS);
-        } while (System.nanoTime() - deadlineNs < 0);
+            pause(Math.clamp((System.nanoTime() - startNs) / PAUSE_DIVISOR, PAUSE_MIN_NS, PAUSE_MAX_NS));
+        } while (System.nanoTime() - startNs < deadline.toNanos());
         throw new AssertionError("waited " + deadline + " in vain for: " + what, last);
     }
 

@@ -10,10 +10,10 @@ import java.util.concurrent.TimeUnit;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** A shell script that fills a folder for the tests. It runs once, at the lowest priority; see {@link BuildsAhead}. */
+/** A shell script that fills a folder for the tests. It runs once, for the first test that needs it. */
 final class Build {
     private static final Path ROOT = Path.of(System.getProperty("bourse.root", "..")).toAbsolutePath().normalize();
-    private static final long LIMIT_MINUTES = 30;
+    private static final long LIMIT_MINUTES = 14;
 
     private final FutureTask<Path> task;
 
@@ -27,14 +27,9 @@ final class Build {
         task = new FutureTask<>(() -> run(ROOT.resolve(folder), script));
     }
 
-    /** Builds, unless another thread has begun. A failure is kept for {@link #folder}. */
-    void run() {
-        task.run();
-    }
-
     /** The folder, when it is complete. */
     Path folder() {
-        run();
+        task.run();
         try {
             return task.get();
         } catch (final ExecutionException failure) {
@@ -47,9 +42,8 @@ final class Build {
 
     private static Path run(final Path folder, final String script) throws IOException, InterruptedException {
         final Path log = Files.createDirectories(folder.getParent()).resolve(folder.getFileName() + ".log");
-        final ProcessBuilder builder =
-            new ProcessBuilder("nice", "-n", "19", "bash", "-e", "-o", "pipefail", "-c", script, "-", folder.toString())
-                .directory(ROOT.toFile()).redirectErrorStream(true).redirectOutput(log.toFile());
+        final ProcessBuilder builder = new ProcessBuilder("bash", "-e", "-o", "pipefail", "-c", script, "-", folder.toString())
+            .directory(ROOT.toFile()).redirectErrorStream(true).redirectOutput(log.toFile());
         builder.environment().remove("BOURSE_SKIP_BUILD");
         builder.environment().put("MAVEN_OPTS", QuickStarts.OPTIONS + " -XX:ReservedCodeCacheSize=240m");
         builder.environment().put("BOURSE_JAVA_HOME", System.getProperty("java.home"));

@@ -15,9 +15,13 @@ import java.util.stream.Stream;
 /** Shortens the start of the JVMs that {@code ./bourse} runs. The tests start hundreds, and few live for a minute. */
 final class QuickStarts {
     static final String FIRST_COMPILER_ONLY = "-XX:TieredStopAtLevel=1";
-    /** Also trusts the classes, and maps the AOT cache at its own address, which saves rewriting all of its pages. */
+    /**
+     * Also trusts the classes, maps the AOT cache at its own address, which saves rewriting all of its pages, and compiles only
+     * what the process itself runs often.
+     */
     static final String OPTIONS =
-        FIRST_COMPILER_ONLY + " -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:ArchiveRelocationMode=0";
+        FIRST_COMPILER_ONLY + " -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:ArchiveRelocationMode=0"
+            + " -XX:-AOTReplayTraining";
 
     private static final Path ROOT = Path.of(System.getProperty("bourse.root", "..")).toAbsolutePath().normalize();
     private static final Path BUILD = ROOT.resolve("deploy/target");

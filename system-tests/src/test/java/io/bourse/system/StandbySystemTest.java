@@ -73,7 +73,7 @@ final class StandbySystemTest {
             exchange.up();
             ExchangeObserver.assertNothingWasLost(state, exchange.observer().state());
             assertStoredOnce(exchange);
-            assertComeBack(exchange, "persistence", "gateway", "member-0");
+            assertComesBack(exchange, "persistence");
             try (ExchangeProcess allInOne = ExchangeProcess.allInOne("standby-beside", "--no-demo")) {
                 allInOne.up();
                 ExchangeProcess.assertServeAfterPause(exchange, allInOne);
@@ -82,16 +82,14 @@ final class StandbySystemTest {
         }
     }
 
-    /** Checks that the supervisor of the exchange restarts these roles. */
-    private void assertComeBack(final ExchangeProcess exchange, final String... roles) {
-        for (final String role : roles) {
-            final long pid = exchange.process(role).orElseThrow().pid();
-            exchange.kill(role);
-            Await.until(role + " to run again", COMES_BACK_LIMIT,
-                () -> exchange.process(role).filter(process -> process.pid() != pid).isPresent());
-            exchange.awaitReady();
-            placeThroughBoth(exchange);
-        }
+    /** Checks that the supervisor of the exchange restarts a role. {@link MarketMakersSystemTest} kills all other roles. */
+    private void assertComesBack(final ExchangeProcess exchange, final String role) {
+        final long pid = exchange.process(role).orElseThrow().pid();
+        exchange.kill(role);
+        Await.until(role + " to run again", COMES_BACK_LIMIT,
+            () -> exchange.process(role).filter(process -> process.pid() != pid).isPresent());
+        exchange.awaitReady();
+        placeThroughBoth(exchange);
     }
 
     private void placeThroughBoth(final ExchangeProcess exchange) {
