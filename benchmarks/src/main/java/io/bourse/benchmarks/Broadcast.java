@@ -1,15 +1,16 @@
 package io.bourse.benchmarks;
 
 import io.bourse.client.Asset;
-import io.bourse.gateway.http.Catalogue;
+import io.bourse.gateway.core.Catalogue;
+import io.bourse.gateway.core.Services;
 import io.bourse.gateway.http.HttpServer;
-import io.bourse.gateway.http.ListeningPort;
 import io.bourse.gateway.http.Origins;
 import io.bourse.gateway.http.Proxies;
-import io.bourse.gateway.http.v1.Services;
-import io.bourse.gateway.http.v3.CompatibleStreams;
+import io.bourse.gateway.tcp.ListeningPort;
+import io.bourse.gateway.v1.NativeStreams;
 import io.bourse.gateway.websocket.SocketServices;
 import io.bourse.gateway.websocket.StreamHub;
+import io.bourse.gateway.websocket.Streams;
 import io.bourse.gateway.websocket.WebSocketServer;
 import io.bourse.schema.InstrumentDefinedEncoder;
 import io.bourse.schema.InstrumentState;
@@ -58,13 +59,12 @@ record Broadcast(int port, Consumer<String> publisher) {
             .symbol().word0(PackedAscii.pack("SOL_USDC", 0));
         catalogue.onEvent(event, 0, event.capacity());
         final StreamHub hub = new StreamHub(loops);
-        final CompatibleStreams streams = new CompatibleStreams(
+        final Streams streams = new NativeStreams(
             new Services(null, null, null, null, null, null, catalogue, null, null, null, null, null, null, false, false, null,
-                false, null),
-            hub::hasReaders, hub::onUpdate);
+                false, null), null, null);
         final Origins origins = new Origins(Set.of(), true);
         final WebSocketServer sockets =
-            new WebSocketServer(new SocketServices(hub, null, null, catalogue, null, streams, null), origins);
+            new WebSocketServer(new SocketServices(hub, catalogue, null, List.of(streams), null), origins);
         return new Broadcast(
             HttpServer.start(loops, LOOPBACK, null, origins, sockets, Integer.MAX_VALUE, Proxies.NONE, null).port(),
             data -> hub.onUpdate(STREAM, data));

@@ -1,7 +1,7 @@
 package io.bourse.benchmarks;
 
-import io.bourse.gateway.http.HttpLimits;
-import io.bourse.gateway.http.ListeningPort;
+import io.bourse.gateway.tcp.ConnectionLimiter;
+import io.bourse.gateway.tcp.ListeningPort;
 import io.netty.channel.EventLoopGroup;
 import org.HdrHistogram.Histogram;
 import picocli.CommandLine;
@@ -45,9 +45,10 @@ final class WebSocketCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        if (readerCount < 1 || readerCount > HttpLimits.CONNECTIONS_MAX || rate < 1 || runs < 1 || seconds < 1 ||
+        if (readerCount < 1 || readerCount > ConnectionLimiter.CONNECTIONS_MAX || rate < 1 || runs < 1 || seconds < 1 ||
             seconds > SECONDS_MAX) {
-            throw new BenchException("--readers must be 1 to " + HttpLimits.CONNECTIONS_MAX + ", --seconds 1 to " + SECONDS_MAX +
+            throw new BenchException(
+                "--readers must be 1 to " + ConnectionLimiter.CONNECTIONS_MAX + ", --seconds 1 to " + SECONDS_MAX +
                 ", --rate and --runs at least 1");
         }
         print("%-8s %12s %8s %8s %s", "server", "messages/s", "p50 ms", "p99 ms", " heap per reader, both ends");

@@ -6,38 +6,41 @@ import io.bourse.client.cluster.ClusterAgentConfiguration;
 import io.bourse.config.Principal;
 import io.bourse.config.PrincipalKey;
 import io.bourse.gateway.binary.BinaryServer;
+import io.bourse.gateway.core.Catalogue;
+import io.bourse.gateway.core.Freshness;
+import io.bourse.gateway.core.Services;
 import io.bourse.gateway.fix.Dictionary;
 import io.bourse.gateway.fix.FixServer;
-import io.bourse.gateway.http.Catalogue;
 import io.bourse.gateway.http.HttpServer;
-import io.bourse.gateway.http.ListeningPort;
 import io.bourse.gateway.http.Origins;
-import io.bourse.gateway.http.ReloadingTls;
 import io.bourse.gateway.http.Router;
 import io.bourse.gateway.http.WebFile;
 import io.bourse.gateway.http.WebPages;
-import io.bourse.gateway.http.Workers;
-import io.bourse.gateway.http.identity.Audit;
-import io.bourse.gateway.http.identity.Authenticator;
-import io.bourse.gateway.http.identity.Identity;
-import io.bourse.gateway.http.identity.LoginDelays;
-import io.bourse.gateway.http.identity.SignUpLimit;
-import io.bourse.gateway.http.identity.UserChanges;
-import io.bourse.gateway.http.v1.Api;
-import io.bourse.gateway.http.v1.CustodyWebhook;
-import io.bourse.gateway.http.v1.Freshness;
-import io.bourse.gateway.http.v1.KindOfExchange;
-import io.bourse.gateway.http.v1.OverviewResource;
-import io.bourse.gateway.http.v1.Services;
-import io.bourse.gateway.http.v3.CompatibleApi;
-import io.bourse.gateway.http.v3.CompatibleStreams;
+import io.bourse.gateway.identity.Audit;
+import io.bourse.gateway.identity.Authenticator;
+import io.bourse.gateway.identity.Identity;
+import io.bourse.gateway.identity.UserChanges;
+import io.bourse.gateway.limits.LoginDelays;
+import io.bourse.gateway.limits.SignUpLimit;
+import io.bourse.gateway.limits.Workers;
 import io.bourse.gateway.session.ClientSessions;
+import io.bourse.gateway.tcp.ListeningPort;
+import io.bourse.gateway.tcp.ReloadingTls;
 import io.bourse.gateway.users.AuditLog;
 import io.bourse.gateway.users.Registry;
 import io.bourse.gateway.users.UserImport;
 import io.bourse.gateway.users.Users;
-import io.bourse.gateway.websocket.AccountEvents;
-import io.bourse.gateway.websocket.PrivateStreams;
+import io.bourse.gateway.v1.Api;
+import io.bourse.gateway.v1.CustodyWebhook;
+import io.bourse.gateway.v1.KindOfExchange;
+import io.bourse.gateway.v1.NativeStreams;
+import io.bourse.gateway.v1.OverviewResource;
+import io.bourse.gateway.v1.PrivateStreams;
+import io.bourse.gateway.v3.AccountEvents;
+import io.bourse.gateway.v3.ApiCommands;
+import io.bourse.gateway.v3.CompatibleApi;
+import io.bourse.gateway.v3.CompatibleStreams;
+import io.bourse.gateway.websocket.PolledStreams;
 import io.bourse.gateway.websocket.SocketServices;
 import io.bourse.gateway.websocket.StreamHub;
 import io.bourse.gateway.websocket.WebSocketServer;
@@ -225,9 +228,11 @@ public final class Gateway implements AutoCloseable {
 
         final EventLoopGroup loops = openLoops(ListeningPort.newEventLoops(EVENT_LOOPS, "gateway-http"));
         final StreamHub hub = new StreamHub(loops);
-        final CompatibleStreams streams = open(new CompatibleStreams(services, hub::hasReaders, hub::onUpdate));
+        final PolledStreams polled = open(new PolledStreams(hub, history));
+        final CompatibleStreams streams = new CompatibleStreams(services, hub, polled, accountEvents);
         final WebSocketServer webSockets = open(new WebSocketServer(new SocketServices(
-            hub, privateStreams, accountEvents, catalogue, authenticator, streams, compatibleApi), origins));
+            hub, catalogue, authenticator, List.of(new NativeStreams(services, polled, privateStreams), streams),
+            (session, client) -> new ApiCommands(session, client, compatibleApi, accountEvents, authenticator)), origins));
         webSockets.watchCluster(loops, cluster.requests()::isConnected);
         final HttpServer server =
             open(HttpServer.start(loops, address, router, origins, webSockets, options.connectionsPerAddress(),
@@ -244,7 +249,7 @@ public final class Gateway implements AutoCloseable {
             openCustodyWebhook(options, services);
         }
         cluster.start();
-        streams.start();
+        polled.start();
         reader.subscribe((stream, data) -> {
             hub.onUpdate(stream, data);
             streams.onUpdate(stream, data);

@@ -1,7 +1,7 @@
 package io.bourse.gateway;
 
 import io.bourse.client.cluster.ClusterRequests;
-import io.bourse.gateway.http.v1.Freshness;
+import io.bourse.gateway.core.Freshness;
 import io.bourse.gateway.users.Registry;
 import io.bourse.marketdata.MarketDataReader;
 import io.bourse.persistence.query.History;

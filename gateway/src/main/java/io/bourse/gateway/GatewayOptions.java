@@ -3,7 +3,7 @@ package io.bourse.gateway;
 import io.bourse.client.ClientOptions;
 import io.bourse.gateway.http.Proxies;
 import io.bourse.gateway.http.RateLimits;
-import io.bourse.gateway.http.identity.Identity;
+import io.bourse.gateway.identity.Identity;
 import io.bourse.media.DedicatedCores;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;

@@ -4,12 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.bourse.client.rest.RestClient;
 import io.bourse.client.rest.RestClient.Answer;
+import io.bourse.gateway.core.Services;
 import io.bourse.gateway.http.Route;
-import io.bourse.gateway.http.v1.Api;
-import io.bourse.gateway.http.v1.Services;
+import io.bourse.gateway.identity.Access;
 import io.bourse.gateway.testing.TestExchange;
 import io.bourse.gateway.testing.WebSocketClient;
 import io.bourse.gateway.users.SecondFactors;
+import io.bourse.gateway.v1.Api;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -367,11 +368,11 @@ class AccountsTest {
         RestClient otherKey = null;
         for (final Route route : Api.routes(new Services(
             null, null, null, null, null, null, null, null, null, null, null, null, null, false, false, null, false, null))) {
-            if (route.access() == Route.Access.PUBLIC) {
+            if (route.access() == Access.PUBLIC) {
                 continue;
             }
             final boolean isOfOperators =
-                List.of(Route.Access.INSPECT, Route.Access.CUSTODY, Route.Access.OPERATE).contains(route.access());
+                List.of(Access.INSPECT, Access.CUSTODY, Access.OPERATE).contains(route.access());
             final String target = route.path().replace("{api_key}", owner.key.apiKey())
                 .replace("{id}", route.path().contains("sessions") ? sessionId : route.path().contains("admin/users") ?
                     owner.userId : addressId).replace("{symbol}", MARKET).replace("{name}", "nonces");
@@ -388,7 +389,7 @@ class AccountsTest {
             }
             final Map<String, String> expected = new LinkedHashMap<>();
             expected.put("nobody", "401");
-            expected.put("key", isOfOperators || route.access() == Route.Access.LOGIN ? "403" : isAnothers ? "404" : "own");
+            expected.put("key", isOfOperators || route.access() == Access.LOGIN ? "403" : isAnothers ? "404" : "own");
             expected.put("session", isOfOperators ? "403" : isAnothers ? "404" : "own");
             if (!isOfOperators && !("DELETE".equals(route.method()) && "/api/v1/order".equals(route.path()))) {
                 expected.put("operator", needsAccount(route) ? "403" : isAnothers ? "404" : "own");
@@ -424,7 +425,7 @@ class AccountsTest {
 
     /** Calls a route with only the values that it accepts. */
     private static boolean needsAccount(final Route route) {
-        return route.access() == Route.Access.LOGIN || route.path().endsWith("/withdraw");
+        return route.access() == Access.LOGIN || route.path().endsWith("/withdraw");
     }
 
     private static Answer ask(

@@ -5,7 +5,7 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.bourse.client.rest.RestClient;
 import io.bourse.client.rest.RestClient.Answer;
-import io.bourse.gateway.http.ListeningPort;
+import io.bourse.gateway.tcp.ListeningPort;
 import io.bourse.gateway.testing.BookReader;
 import io.bourse.gateway.testing.LeakWatch;
 import io.bourse.gateway.testing.RawClient;

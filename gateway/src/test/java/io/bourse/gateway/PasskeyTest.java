@@ -4,9 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.bourse.client.rest.RestClient;
 import io.bourse.client.rest.RestClient.Answer;
-import io.bourse.gateway.http.HttpError;
-import io.bourse.gateway.http.Json;
-import io.bourse.gateway.http.identity.PasskeyVerifier;
+import io.bourse.gateway.identity.PasskeyVerifier;
+import io.bourse.gateway.request.Json;
+import io.bourse.gateway.request.RequestError;
 import io.bourse.gateway.testing.SoftwarePasskey;
 import io.bourse.gateway.testing.TestExchange;
 import io.bourse.gateway.users.SecondFactors;
@@ -317,9 +317,9 @@ class PasskeyTest {
             clock.addAndGet(300_000);
             // The challenge is accepted. Only storing the passkey fails, because the user does not exist.
             assertFalse(assertThrows(RuntimeException.class, () ->
-                verifier.create(user, "", host, clientData, attestation)) instanceof HttpError);
+                verifier.create(user, "", host, clientData, attestation)) instanceof RequestError);
             clock.addAndGet(1);
-            assertEquals("CHALLENGE_EXPIRED", assertThrows(HttpError.class, () ->
+            assertEquals("CHALLENGE_EXPIRED", assertThrows(RequestError.class, () ->
                 verifier.create(user, "", host, clientData, attestation)).code());
             return users;
         }));

@@ -3,9 +3,9 @@ package io.bourse.gateway;
 import ch.qos.logback.classic.Level;
 import io.bourse.client.rest.RestClient;
 import io.bourse.client.rest.RestClient.Answer;
-import io.bourse.gateway.http.v1.KindOfExchange;
 import io.bourse.gateway.testing.LogRecorder;
 import io.bourse.gateway.testing.TestExchange;
+import io.bourse.gateway.v1.KindOfExchange;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;

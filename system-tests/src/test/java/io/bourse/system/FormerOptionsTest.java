@@ -9,7 +9,7 @@ import io.bourse.deploy.config.Settings;
 import io.bourse.deploy.roles.RoleConfiguration;
 import io.bourse.deploy.servers.ServerAddresses;
 import io.bourse.gateway.GatewayOptions;
-import io.bourse.gateway.http.identity.Identity;
+import io.bourse.gateway.identity.Identity;
 import io.bourse.marketdata.MarketDataOptions;
 import io.bourse.node.BackupOptions;
 import io.bourse.node.ClusterNode;

@@ -2,7 +2,7 @@ package io.bourse.deploy.config;
 
 import io.bourse.deploy.process.StartupException;
 import io.bourse.gateway.CompatibilityOptions;
-import io.bourse.gateway.http.identity.Identity;
+import io.bourse.gateway.identity.Identity;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 

@@ -12,7 +12,7 @@ import io.bourse.deploy.process.Progress;
 import io.bourse.deploy.process.StartupException;
 import io.bourse.deploy.servers.PostgresServer;
 import io.bourse.deploy.servers.ServerAddresses;
-import io.bourse.gateway.http.identity.Identity;
+import io.bourse.gateway.identity.Identity;
 import org.agrona.CloseHelper;
 
 import java.io.IOException;

@@ -1,10 +1,10 @@
 package io.bourse.gateway.binary;
 
 import io.bourse.client.cluster.ClusterRequests;
-import io.bourse.gateway.http.Catalogue;
-import io.bourse.gateway.http.ListeningPort;
-import io.bourse.gateway.http.identity.Authenticator;
+import io.bourse.gateway.core.Catalogue;
+import io.bourse.gateway.identity.Authenticator;
 import io.bourse.gateway.session.ClientSessions;
+import io.bourse.gateway.tcp.ListeningPort;
 import io.netty.channel.EventLoopGroup;
 import io.netty.handler.ssl.SslContext;
 import io.netty.util.concurrent.FastThreadLocal;

@@ -1,13 +1,13 @@
 package io.bourse.gateway.binary;
 
 import io.bourse.client.Instrument;
-import io.bourse.gateway.http.ConnectionLimiter;
-import io.bourse.gateway.http.identity.Principal;
+import io.bourse.gateway.identity.Principal;
+import io.bourse.gateway.limits.RequestBudget;
 import io.bourse.gateway.session.ClientConnection;
 import io.bourse.gateway.session.ClientSessions;
 import io.bourse.gateway.session.ReportReader;
-import io.bourse.gateway.session.RequestBudget;
 import io.bourse.gateway.session.Subscriptions;
+import io.bourse.gateway.tcp.ConnectionLimiter;
 import io.bourse.schema.ResultCode;
 import io.bourse.trading.InstrumentState;
 import io.bourse.trading.LogonDecoder;

@@ -1,7 +1,7 @@
 package io.bourse.gateway.binary;
 
+import io.bourse.gateway.limits.RequestBudget;
 import io.bourse.gateway.session.Frame;
-import io.bourse.gateway.session.RequestBudget;
 import io.bourse.trading.RequestDoneDecoder;
 import io.bourse.trading.SessionCode;
 import org.agrona.concurrent.UnsafeBuffer;

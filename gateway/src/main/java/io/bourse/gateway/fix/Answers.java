@@ -1,7 +1,7 @@
 package io.bourse.gateway.fix;
 
 import io.bourse.client.Asset;
-import io.bourse.gateway.http.HttpError;
+import io.bourse.gateway.request.RequestError;
 import quickfix.FieldMap;
 import quickfix.Group;
 import quickfix.Message;
@@ -61,13 +61,13 @@ import java.util.List;
 
 /** Creates the messages that clients receive about their orders and requests. */
 final class Answers {
-    static final HttpError LATE = HttpError.badRequest("BAD_TIMESTAMP", "SendingTime accuracy problem");
+    static final RequestError LATE = RequestError.badRequest("BAD_TIMESTAMP", "SendingTime accuracy problem");
     /** The order of a request with PossResend may have ended, which only PostgreSQL knows. It must not be called rejected. */
-    static final HttpError MAYBE_ENTERED =
-        HttpError.conflict("MAYBE_ENTERED",
+    static final RequestError MAYBE_ENTERED =
+        RequestError.conflict("MAYBE_ENTERED",
             "This message was not executed. Whether an earlier one was is not known: ask for the status.");
 
-    static final HttpError READ_ONLY = HttpError.forbidden("SCOPE_MISSING", "The API key does not have the scope TRADE.");
+    static final RequestError READ_ONLY = RequestError.forbidden("SCOPE_MISSING", "The API key does not have the scope TRADE.");
     /** OrderID of answers without an order. */
     static final String NO_ORDER = "NONE";
 
@@ -144,7 +144,7 @@ final class Answers {
     }
 
     /** The reject of a request. */
-    static Message refusal(final Message request, final String execId, final HttpError reason) {
+    static Message refusal(final Message request, final String execId, final RequestError reason) {
         final String type = type(request);
         if (reason == LATE) {
             return late(request);
@@ -172,7 +172,7 @@ final class Answers {
     }
 
     /** The reject of a cancel or replace of an order, in its present state. */
-    static Message refusal(final Message request, final HttpError reason, final FixOrder order) {
+    static Message refusal(final Message request, final RequestError reason, final FixOrder order) {
         final Message answer = refusal(request, "", reason);
         answer.setString(OrderID.FIELD, Long.toString(order.orderId));
         answer.setChar(OrdStatus.FIELD, order.status());
@@ -193,13 +193,13 @@ final class Answers {
     }
 
     /** The reject of a request of an earlier connection, of which only the number and the ClOrdID are known. */
-    static Message refusal(final long number, final String clientOrderId, final HttpError reason) {
+    static Message refusal(final long number, final String clientOrderId, final RequestError reason) {
         return refusal(
             Integer.toString(RequestNumber.msgSeqNum(number)), String.valueOf(RequestNumber.type(number)), clientOrderId, reason);
     }
 
     /** A BusinessMessageReject. {@code clientOrderId} is the id of the request; empty for none. */
-    static Message refusal(final String msgSeqNum, final String type, final String clientOrderId, final HttpError reason) {
+    static Message refusal(final String msgSeqNum, final String type, final String clientOrderId, final RequestError reason) {
         final Message answer = of(MsgType.BUSINESS_MESSAGE_REJECT);
         answer.setString(RefSeqNum.FIELD, msgSeqNum);
         answer.setString(RefMsgType.FIELD, type);
@@ -252,7 +252,7 @@ final class Answers {
 
     /** An ExecutionReport about a rejected side of a quote. {@code quoteId} is null if it is not known. */
     static Message quoteRejected(
-        final String symbol, final boolean isBuy, final String quoteId, final String execId, final HttpError reason) {
+        final String symbol, final boolean isBuy, final String quoteId, final String execId, final RequestError reason) {
         final Message order = of(MsgType.ORDER_SINGLE);
         order.setString(Symbol.FIELD, symbol);
         order.setChar(Side.FIELD, isBuy ? Side.BUY : Side.SELL);
@@ -263,7 +263,7 @@ final class Answers {
         return report;
     }
 
-    private static Message listReject(final Message request, final HttpError reason) {
+    private static Message listReject(final Message request, final RequestError reason) {
         final List<Group> orders = request.getGroups(NoOrders.FIELD);
         final Message answer = listStatus(
             request.getOptionalString(ListID.FIELD).orElseThrow(), orders.size(), ListStatusType.ACK, ListOrderStatus.REJECT);
@@ -297,7 +297,7 @@ final class Answers {
     }
 
     /** The reject of a request that names a list but no orders. A ListStatus must have orders. */
-    private static Message businessReject(final Message request, final HttpError reason) {
+    private static Message businessReject(final Message request, final RequestError reason) {
         final Message answer = of(MsgType.BUSINESS_MESSAGE_REJECT);
         answer.setString(RefMsgType.FIELD, type(request));
         answer.setString(BusinessRejectRefID.FIELD, request.getOptionalString(ListID.FIELD).orElseThrow());
@@ -306,7 +306,7 @@ final class Answers {
         return answer;
     }
 
-    private static Message rejected(final Message request, final String execId, final HttpError reason) {
+    private static Message rejected(final Message request, final String execId, final RequestError reason) {
         final Message answer = of(MsgType.EXECUTION_REPORT);
         final boolean isStatus = MsgType.ORDER_STATUS_REQUEST.equals(type(request));
         answer.setString(OrderID.FIELD, NO_ORDER);
@@ -332,7 +332,7 @@ final class Answers {
         return answer;
     }
 
-    private static Message cancelReject(final Message request, final String type, final HttpError reason) {
+    private static Message cancelReject(final Message request, final String type, final RequestError reason) {
         final Message answer = of(MsgType.ORDER_CANCEL_REJECT);
         answer.setString(OrderID.FIELD, request.getOptionalString(OrderID.FIELD).orElse(NO_ORDER));
         copy(request, answer, OrigClOrdID.FIELD);
@@ -345,7 +345,7 @@ final class Answers {
         return answer;
     }
 
-    private static Message massCancelReject(final Message request, final HttpError reason) {
+    private static Message massCancelReject(final Message request, final RequestError reason) {
         final Message answer = of(MsgType.ORDER_MASS_CANCEL_REPORT);
         answer.setString(OrderID.FIELD, NO_ORDER);
         copy(request, answer, MassCancelRequestType.FIELD);
@@ -359,7 +359,7 @@ final class Answers {
         from.getOptionalString(tag).ifPresent(value -> to.setString(tag, value));
     }
 
-    static String text(final HttpError reason) {
+    static String text(final RequestError reason) {
         return reason.code() + ": " + reason.getMessage();
     }
 }

@@ -1,12 +1,12 @@
 package io.bourse.gateway.fix;
 
-import io.bourse.gateway.http.Catalogue;
-import io.bourse.gateway.http.ConnectionLimiter;
-import io.bourse.gateway.http.HttpError;
-import io.bourse.gateway.http.HttpErrors;
-import io.bourse.gateway.http.identity.Principal;
+import io.bourse.gateway.core.Catalogue;
+import io.bourse.gateway.identity.Principal;
+import io.bourse.gateway.request.RequestError;
+import io.bourse.gateway.request.RequestErrors;
 import io.bourse.gateway.session.ClientConnection;
 import io.bourse.gateway.session.ClientSessions;
+import io.bourse.gateway.tcp.ConnectionLimiter;
 import io.bourse.schema.ResultCode;
 import io.bourse.trading.InstrumentState;
 import io.netty.channel.ChannelFutureListener;
@@ -150,7 +150,7 @@ final class FixConnection extends SimpleChannelInboundHandler<String> implements
         compId = Logon.compId(message);
         try {
             logon = Logon.of(message);
-        } catch (final HttpError wrong) {
+        } catch (final RequestError wrong) {
             refuse(wrong.getMessage());
             return;
         }
@@ -175,8 +175,8 @@ final class FixConnection extends SimpleChannelInboundHandler<String> implements
             return;
         }
         if (failure != null) {
-            refuse(HttpErrors.of(failure).status() == 401 ? "Username (553) or Password (554) is wrong"
-                : HttpErrors.of(failure).getMessage());
+            refuse(RequestErrors.of(failure).status() == 401 ? "Username (553) or Password (554) is wrong"
+                : RequestErrors.of(failure).getMessage());
         } else if (!ClientSessions.mayLogOn(principal)) {
             refuse("The API key does not have the scope TRADE or READ");
         } else if (principal.accountId() == 0) {
@@ -199,7 +199,7 @@ final class FixConnection extends SimpleChannelInboundHandler<String> implements
             lastRequest = RequestNumber.upgraded(executedRequest);
             reportAtOpen = newestReport;
             if (code != ResultCode.OK.value()) {
-                refuse(HttpErrors.of(ResultCode.get(code)).getMessage());
+                refuse(RequestErrors.of(ResultCode.get(code)).getMessage());
             } else if (context.channel().isActive()) {
                 open(FixSession.positionSession(sessionId), this::onPosition);
             }
@@ -208,7 +208,7 @@ final class FixConnection extends SimpleChannelInboundHandler<String> implements
 
     private void onPosition(final int code, final long savedReport, final long newestReport) {
         if (code != ResultCode.OK.value()) {
-            refuse(HttpErrors.of(ResultCode.get(code)).getMessage());
+            refuse(RequestErrors.of(ResultCode.get(code)).getMessage());
         } else if (!logon.needsSentNumbers()) {
             start(savedReport, newestReport, null);
         } else {

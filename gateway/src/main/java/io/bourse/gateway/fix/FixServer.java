@@ -1,8 +1,8 @@
 package io.bourse.gateway.fix;
 
-import io.bourse.gateway.http.ListeningPort;
-import io.bourse.gateway.http.v1.Services;
+import io.bourse.gateway.core.Services;
 import io.bourse.gateway.session.ClientSessions;
+import io.bourse.gateway.tcp.ListeningPort;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.ssl.SslContext;

@@ -1,9 +1,9 @@
 package io.bourse.gateway.fix;
 
-import io.bourse.gateway.http.HttpError;
+import io.bourse.gateway.limits.RequestBudget;
+import io.bourse.gateway.request.RequestError;
 import io.bourse.gateway.session.ClientConnection;
 import io.bourse.gateway.session.ClientSessions;
-import io.bourse.gateway.session.RequestBudget;
 import io.bourse.trading.InstrumentState;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
@@ -487,7 +487,7 @@ final class FixSession extends ApplicationAdapter implements Responder {
      *
      * @param report 0 if it is not the message for a report
      */
-    void refuse(final Message request, final String execId, final HttpError reason, final long report) {
+    void refuse(final Message request, final String execId, final RequestError reason, final long report) {
         final Message answer = Answers.refusal(request, execId, reason);
         if (reason == Answers.LATE) {
             send(answer);

@@ -1,6 +1,6 @@
 package io.bourse.gateway.fix;
 
-import io.bourse.gateway.http.HttpError;
+import io.bourse.gateway.request.RequestError;
 import io.bourse.gateway.session.ClientSessions;
 import quickfix.MessageUtils;
 import quickfix.field.HeartBtInt;
@@ -36,7 +36,7 @@ record Logon(
     /**
      * Parses a Logon.
      *
-     * @throws HttpError if a field is missing or out of range
+     * @throws RequestError if a field is missing or out of range
      */
     static Logon of(final String text) {
         if (!compId(text).matches(COMP_ID)) {
@@ -118,7 +118,7 @@ record Logon(
         throw wrong(name + " (" + tag + ") must be a number from " + least + " to " + most);
     }
 
-    private static HttpError wrong(final String text) {
-        return HttpError.badRequest("INVALID_LOGON", text);
+    private static RequestError wrong(final String text) {
+        return RequestError.badRequest("INVALID_LOGON", text);
     }
 }

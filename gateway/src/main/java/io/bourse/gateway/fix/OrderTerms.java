@@ -1,10 +1,10 @@
 package io.bourse.gateway.fix;
 
 import io.bourse.client.Instrument;
-import io.bourse.gateway.http.Field;
-import io.bourse.gateway.http.HttpError;
-import io.bourse.gateway.http.Parameters;
-import io.bourse.gateway.http.v1.OrderForm;
+import io.bourse.gateway.core.OrderForm;
+import io.bourse.gateway.request.Field;
+import io.bourse.gateway.request.Parameters;
+import io.bourse.gateway.request.RequestError;
 import io.bourse.schema.Side;
 import quickfix.FieldMap;
 import quickfix.FieldNotFound;
@@ -31,7 +31,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/** Reads the terms of an order. Each field is honoured, known to be only a description, or refused with an {@link HttpError}. */
+/**
+ * Reads the terms of an order. Each field is honoured, known to be only a description, or refused with a {@link RequestError}.
+ */
 final class OrderTerms {
     /** Of a NewOrderSingle; FIX 4.4 has none for self-trade prevention. */
     static final int PREVENTION_MODE = 20_004;
@@ -65,11 +67,11 @@ final class OrderTerms {
     private static void refuseOtherFields(final FieldMap order) {
         order.iterator().forEachRemaining(field -> {
             if (!ORDER_FIELDS.contains(field.getTag())) {
-                throw HttpError.badRequest("UNEXPECTED_FIELD", "The field " + field.getTag() + " is not supported.");
+                throw RequestError.badRequest("UNEXPECTED_FIELD", "The field " + field.getTag() + " is not supported.");
             }
         });
         if (order.getOptionalString(ExecInst.FIELD).orElse("").chars().anyMatch(each -> INSTRUCTIONS.indexOf(each) < 0)) {
-            throw HttpError.badRequest("UNEXPECTED_FIELD", "ExecInst (18) may have only 0, 6, 9, a, P, Q and R.");
+            throw RequestError.badRequest("UNEXPECTED_FIELD", "ExecInst (18) may have only 0, 6, 9, a, P, Q and R.");
         }
     }
 
@@ -102,7 +104,7 @@ final class OrderTerms {
 
     private static void requireSame(final boolean isSame, final String name) {
         if (!isSame) {
-            throw HttpError.badRequest("INVALID_REPLACE", "A replace cannot change or set " + name + ".");
+            throw RequestError.badRequest("INVALID_REPLACE", "A replace cannot change or set " + name + ".");
         }
     }
 
@@ -113,7 +115,7 @@ final class OrderTerms {
                 Math.max(1, order.getUtcTimeStamp(ExpireTime.FIELD).toInstant(ZoneOffset.UTC).toEpochMilli()) : 0;
         }
         if (order.isSetField(ExpireTime.FIELD)) {
-            throw HttpError.badRequest("INVALID_EXPIRY", "Send either ExpireTime (126) or ExpireDate (432).");
+            throw RequestError.badRequest("INVALID_EXPIRY", "Send either ExpireTime (126) or ExpireDate (432).");
         }
         return Math.max(1,
             RequestFields.date(order, ExpireDate.FIELD).plusDays(1).atStartOfDay(ZoneOffset.UTC).toInstant().toEpochMilli());
@@ -133,11 +135,12 @@ final class OrderTerms {
         terms.put(Field.text("type"), type(message, isTrailing));
         if (has(message, ExecInst.PARTICIPATE_DONT_INITIATE) && !"LIMIT_MAKER".equals(type(message, isTrailing)) ||
             (has(message, ExecInst.PRIMARY_PEG) || has(message, ExecInst.MARKET_PEG)) && (type != OrdType.PEGGED || isTrailing)) {
-            throw HttpError.badRequest("UNEXPECTED_FIELD", "ExecInst (18) 6 is for a limit order, and P and R for a pegged one.");
+            throw RequestError.badRequest("UNEXPECTED_FIELD",
+                "ExecInst (18) 6 is for a limit order, and P and R for a pegged one.");
         }
         if (isTrailing) {
             if (message.getInt(PegOffsetType.FIELD) != PegOffsetType.BASIS_POINTS) {
-                throw HttpError.badRequest("INVALID_TRAILING_DELTA", "PegOffsetType (836) of a trailing order must be 1.");
+                throw RequestError.badRequest("INVALID_TRAILING_DELTA", "PegOffsetType (836) of a trailing order must be 1.");
             }
             terms.put(Field.integer("trailing_delta"), message.getString(PegOffsetValue.FIELD));
         } else {
@@ -146,7 +149,7 @@ final class OrderTerms {
         if (has(message, STAY_ON_BID_SIDE) || has(message, STAY_ON_OFFER_SIDE)) {
             if (type != OrdType.LIMIT ||
                 has(message, RequestFields.side(message) == Side.BUY ? STAY_ON_OFFER_SIDE : STAY_ON_BID_SIDE)) {
-                throw HttpError.badRequest("INVALID_PRICING", "ExecInst (18) 9 is for a limit buy, and 0 for a limit sell.");
+                throw RequestError.badRequest("INVALID_PRICING", "ExecInst (18) 9 is for a limit buy, and 0 for a limit sell.");
             }
             terms.put(Field.text("pricing"), "SLIDE");
         } else if (type == OrdType.PEGGED && !isTrailing) {
@@ -162,7 +165,7 @@ final class OrderTerms {
                 case TimeInForce.IMMEDIATE_OR_CANCEL -> "IOC";
                 case TimeInForce.FILL_OR_KILL -> "FOK";
                 case TimeInForce.GOOD_TILL_DATE -> "GTD";
-                default -> throw HttpError.badRequest(
+                default -> throw RequestError.badRequest(
                     "INVALID_TIME_IN_FORCE", "TimeInForce (59) must be 0, 1, 3, 4 or 6.");
             });
         }
@@ -176,10 +179,10 @@ final class OrderTerms {
         final String instructions = message.getString(ExecInst.FIELD);
         final boolean isPrimary = instructions.indexOf(ExecInst.PRIMARY_PEG) >= 0;
         if (isPrimary == instructions.indexOf(ExecInst.MARKET_PEG) >= 0) {
-            throw HttpError.badRequest("INVALID_PRICING", "ExecInst (18) of a pegged order must have either R or P.");
+            throw RequestError.badRequest("INVALID_PRICING", "ExecInst (18) of a pegged order must have either R or P.");
         }
         if (message.isSetField(PegOffsetValue.FIELD) && message.getInt(PegOffsetType.FIELD) != PegOffsetType.PRICE_TIER_LEVEL) {
-            throw HttpError.badRequest("INVALID_PRICING", "PegOffsetType (836) must be 3.");
+            throw RequestError.badRequest("INVALID_PRICING", "PegOffsetType (836) must be 3.");
         }
         return isPrimary ? "PRIMARY_PEG" : "MARKET_PEG";
     }
@@ -194,7 +197,7 @@ final class OrderTerms {
             case OrdType.STOP_STOP_LOSS -> "STOP_LOSS";
             case OrdType.STOP_LIMIT -> "STOP_LOSS_LIMIT";
             case OrdType.MARKET_IF_TOUCHED -> "TAKE_PROFIT" + suffix;
-            default -> throw HttpError.badRequest("INVALID_ORDER_TYPE", "OrdType (40) must be 1, 2, 3, 4, J or P.");
+            default -> throw RequestError.badRequest("INVALID_ORDER_TYPE", "OrdType (40) must be 1, 2, 3, 4, J or P.");
         };
     }
 

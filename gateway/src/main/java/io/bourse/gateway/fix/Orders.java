@@ -1,10 +1,9 @@
 package io.bourse.gateway.fix;
 
 import io.bourse.client.cluster.ClusterRequests.OpenOrder;
-import io.bourse.gateway.http.HttpErrors;
-import io.bourse.gateway.http.v1.InstrumentLookup;
-import io.bourse.gateway.http.v1.ReadYourWrites;
-import io.bourse.gateway.http.v1.Services;
+import io.bourse.gateway.core.ReadYourWrites;
+import io.bourse.gateway.core.Services;
+import io.bourse.gateway.request.RequestErrors;
 import io.bourse.persistence.query.History.OrderRow;
 import io.bourse.wire.PackedAscii;
 
@@ -120,7 +119,7 @@ final class Orders {
         return services.cluster().openOrder(accountId, orderId, orderId == 0 ? clientOrderId : "").thenCompose(page -> {
             if (!page.orders().isEmpty()) {
                 final OpenOrder open = page.orders().getFirst();
-                return InstrumentLookup.byId(services.catalogue(), open.instrumentId())
+                return services.catalogue().awaited(open.instrumentId())
                     .thenApply(instrument -> FixOrder.of(open, instrument, page.reportNumber()));
             }
             return services.workers().submit(() -> {
@@ -144,7 +143,7 @@ final class Orders {
 
     private CompletableFuture<List<OpenOrder>> findQuotes(final int sessionId, final long afterId, final List<OpenOrder> found) {
         return services.cluster().openOrders(accountId, 0, afterId).thenCompose(page -> {
-            HttpErrors.requireOk(page.code());
+            RequestErrors.requireOk(page.code());
             page.orders().stream().filter(it -> it.quoteSetId() != 0 && it.terms().sessionId() == sessionId).forEach(found::add);
             return page.more() ? findQuotes(sessionId, page.orders().getLast().orderId(), found)
                 : CompletableFuture.completedFuture(found);
@@ -158,12 +157,12 @@ final class Orders {
             ReadYourWrites.await(services.history(), now.eventSequence());
             return services.history().orders().list(accountId, 0, listId).orElse(null);
         })).thenCompose(list -> list == null ? CompletableFuture.completedFuture(null)
-            : InstrumentLookup.byId(services.catalogue(), list.instrumentId()).thenApply(instrument -> new FixList(
+            : services.catalogue().awaited(list.instrumentId()).thenApply(instrument -> new FixList(
                 list.orderListId(), listId, list.orders().stream().map(row -> FixOrder.of(row, instrument)).toList())));
     }
 
     private CompletableFuture<FixOrder> past(final Optional<OrderRow> found) {
-        return found.map(row -> InstrumentLookup.byId(services.catalogue(), row.instrumentId())
+        return found.map(row -> services.catalogue().awaited(row.instrumentId())
             .thenApply(instrument -> FixOrder.of(row, instrument))).orElse(CompletableFuture.completedFuture(null));
     }
 

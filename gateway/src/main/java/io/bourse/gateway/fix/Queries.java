@@ -3,12 +3,11 @@ package io.bourse.gateway.fix;
 import io.bourse.client.Instrument;
 import io.bourse.client.cluster.ClusterRequests.OpenOrder;
 import io.bourse.client.cluster.ClusterRequests.OrderPage;
-import io.bourse.gateway.http.HttpError;
-import io.bourse.gateway.http.HttpErrors;
-import io.bourse.gateway.http.Work;
-import io.bourse.gateway.http.v1.InstrumentLookup;
-import io.bourse.gateway.http.v1.ReadYourWrites;
-import io.bourse.gateway.http.v1.Services;
+import io.bourse.gateway.core.ReadYourWrites;
+import io.bourse.gateway.core.Services;
+import io.bourse.gateway.limits.Work;
+import io.bourse.gateway.request.RequestError;
+import io.bourse.gateway.request.RequestErrors;
 import io.bourse.persistence.query.History.OwnTradeRow;
 import io.bourse.persistence.query.History.OwnTradesQuery;
 import io.bourse.schema.Side;
@@ -121,7 +120,7 @@ final class Queries {
 
     private void begin(final Message request, final Callable<Page> firstPage) {
         if (answered != null) {
-            throw HttpError.unavailable("BUSY", "The answer to an earlier request is not complete yet.");
+            throw RequestError.unavailable("BUSY", "The answer to an earlier request is not complete yet.");
         }
         answered = request;
         nextPage = firstPage;
@@ -133,7 +132,7 @@ final class Queries {
             page.messages.forEach(session::send);
             nextPage = page.next;
         } else {
-            session.send(QueryAnswers.refusal(answered, HttpErrors.of(failure)));
+            session.send(QueryAnswers.refusal(answered, RequestErrors.of(failure)));
         }
         answered = nextPage == null ? null : answered;
         send();
@@ -192,12 +191,12 @@ final class Queries {
     private Page openOrders(
         final Message request, final int instrumentId, final Side side, final long afterOrderId, final Message held) {
         final OrderPage page = services.cluster().openOrders(accountId, instrumentId, afterOrderId).join();
-        HttpErrors.requireOk(page.code());
+        RequestErrors.requireOk(page.code());
         final List<Message> reports = new ArrayList<>(held == null ? List.of() : List.of(held));
         for (final OpenOrder order : page.orders()) {
             if (side == null || side == order.side()) {
                 reports.add(QueryAnswers.massStatus(request,
-                    FixOrder.of(order, InstrumentLookup.required(services.catalogue(), order.instrumentId()), 0)));
+                    FixOrder.of(order, services.catalogue().requiredInstrument(order.instrumentId()), 0)));
             }
         }
         final Message last = reports.isEmpty() ? null : reports.removeLast();
@@ -216,7 +215,7 @@ final class Queries {
         RequestFields.choice(request, TradeRequestType.FIELD, "0", "1");
         final List<Group> dates = request.getGroups(NoDates.FIELD);
         if (dates.size() > 2) {
-            throw HttpError.badRequest("OUT_OF_RANGE", "NoDates (580) must be 1 or 2.");
+            throw RequestError.badRequest("OUT_OF_RANGE", "NoDates (580) must be 1 or 2.");
         }
         final Trades trades = new Trades(request, instruments(request),
             RequestFields.number(request, OrderID.FIELD, Long.MAX_VALUE), dates.isEmpty() ? 0 : timeNs(dates.getFirst(), false),

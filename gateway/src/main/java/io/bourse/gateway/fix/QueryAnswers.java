@@ -1,7 +1,7 @@
 package io.bourse.gateway.fix;
 
 import io.bourse.client.Instrument;
-import io.bourse.gateway.http.HttpError;
+import io.bourse.gateway.request.RequestError;
 import io.bourse.persistence.query.History.OwnTradeRow;
 import io.bourse.trading.InstrumentState;
 import quickfix.Group;
@@ -67,7 +67,7 @@ final class QueryAnswers {
     }
 
     /** The reject of a request, in the message that FIX has for it. */
-    static Message refusal(final Message request, final HttpError reason) {
+    static Message refusal(final Message request, final RequestError reason) {
         final boolean isUnknown = "UNKNOWN_SYMBOL".equals(reason.code());
         final Message answer;
         switch (Answers.type(request)) {

@@ -2,10 +2,9 @@ package io.bourse.gateway.fix;
 
 import io.bourse.client.Instrument;
 import io.bourse.client.cluster.NewOrderList;
-import io.bourse.gateway.http.Catalogue;
-import io.bourse.gateway.http.HttpError;
-import io.bourse.gateway.http.HttpErrors;
-import io.bourse.gateway.http.v1.InstrumentLookup;
+import io.bourse.gateway.core.Catalogue;
+import io.bourse.gateway.request.RequestError;
+import io.bourse.gateway.request.RequestErrors;
 import io.bourse.gateway.session.ReportReader;
 import io.bourse.schema.CloseReason;
 import io.bourse.schema.OrderType;
@@ -51,9 +50,9 @@ import java.util.concurrent.CompletableFuture;
 /** Converts the reports of an account from the binary protocol to FIX messages. */
 final class Reports {
     private static final int BEGIN = ReportReader.MESSAGE_OFFSET;
-    static final HttpError NOT_SENT = HttpError.unavailable("NO_LEADER", "The exchange had no leader; nothing was done.");
-    private static final HttpError SKIPPED =
-        HttpError.conflict("NOT_EXECUTED", "The request was invalid, or the exchange had no leader; nothing was done.");
+    static final RequestError NOT_SENT = RequestError.unavailable("NO_LEADER", "The exchange had no leader; nothing was done.");
+    private static final RequestError SKIPPED =
+        RequestError.conflict("NOT_EXECUTED", "The request was invalid, or the exchange had no leader; nothing was done.");
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final OrderAcceptedDecoder accepted = new OrderAcceptedDecoder();
@@ -112,7 +111,7 @@ final class Reports {
                 accepted.wrapAndApplyHeader(buffer, BEGIN, header);
                 final Instrument instrument = catalogue.instrument(accepted.instrumentId());
                 if (instrument == null) {
-                    return InstrumentLookup.byId(catalogue, accepted.instrumentId());
+                    return catalogue.awaited(accepted.instrumentId());
                 }
                 onAccepted(instrument, clientOrderId == null ? text(accepted.clientOrderId()) : clientOrderId);
                 return null;
@@ -134,11 +133,11 @@ final class Reports {
                 rejected.wrapAndApplyHeader(buffer, BEGIN, header);
                 final Instrument instrument = catalogue.instrument(rejected.instrumentId());
                 if (instrument == null) {
-                    return InstrumentLookup.byId(catalogue, rejected.instrumentId());
+                    return catalogue.awaited(rejected.instrumentId());
                 }
                 send(Answers.quoteRejected(instrument.symbol(), rejected.sideRaw() == Side.BUY.value(),
                     requests.quoteId(rejected.quoteSetId()), id(rejected.report()),
-                    HttpErrors.of(ResultCode.get(rejected.code()))), rejected.report(), rejected.timeNs());
+                    RequestErrors.of(ResultCode.get(rejected.code()))), rejected.report(), rejected.timeNs());
                 return null;
             }
             default -> {
@@ -293,14 +292,14 @@ final class Reports {
                 flow.sendWhenFound(orders.findReported(request.orderId(), ""), order -> Answers.status(order, id(report)),
                     report);
             } else if (request.refusal() != null || code != ResultCode.OK) {
-                onRefused(request, request.refusal() != null ? request.refusal() : HttpErrors.of(code), report);
+                onRefused(request, request.refusal() != null ? request.refusal() : RequestErrors.of(code), report);
             } else {
                 onExecuted(request, report);
             }
         }
         if (!isKnown && code != ResultCode.OK) {
             // The engine rejects a skipped number as malformed.
-            final HttpError reason = code == ResultCode.MALFORMED ? SKIPPED : HttpErrors.of(code);
+            final RequestError reason = code == ResultCode.MALFORMED ? SKIPPED : RequestErrors.of(code);
             flow.send(Answers.refusal(number, clientOrderId, reason), report);
         }
         entered.clear();
@@ -308,7 +307,7 @@ final class Reports {
     }
 
     /** The reject of a cancel or replace has the state of the order, unless that cannot be found. */
-    private void onRefused(final Requests.Request request, final HttpError reason, final long report) {
+    private void onRefused(final Requests.Request request, final RequestError reason, final long report) {
         final Message message = request.message();
         final String original = original(request);
         if (RequestNumber.type(request.number()) == 'D' && !reason.code().matches(".*CLIENT_ORDER_ID|MAYBE_ENTERED")) {

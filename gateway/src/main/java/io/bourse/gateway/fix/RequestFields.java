@@ -6,9 +6,9 @@ import io.bourse.client.cluster.NewOrderList;
 import io.bourse.client.cluster.QuoteRequests;
 import io.bourse.client.cluster.QuoteRequests.Quote;
 import io.bourse.client.trading.TradingClient;
-import io.bourse.gateway.http.Catalogue;
-import io.bourse.gateway.http.HttpError;
-import io.bourse.gateway.http.v1.OrderForm;
+import io.bourse.gateway.core.Catalogue;
+import io.bourse.gateway.core.OrderForm;
+import io.bourse.gateway.request.RequestError;
 import io.bourse.schema.OrderListType;
 import io.bourse.schema.Side;
 import quickfix.FieldException;
@@ -43,7 +43,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/** Reads the fields of requests in the units of the exchange. Methods throw an {@link HttpError} for an invalid value. */
+/** Reads the fields of requests in the units of the exchange. Methods throw a {@link RequestError} for an invalid value. */
 final class RequestFields {
     /** The limits of a quote set; 0: no limit. */
     record Protection(long windowNs, long maxLots, int maxFills) {
@@ -89,7 +89,7 @@ final class RequestFields {
     static void allowOnly(final FieldMap fields, final Integer... tags) {
         fields.iterator().forEachRemaining(field -> {
             if (!List.of(tags).contains(field.getTag()) && !DESCRIPTIONS.contains(field.getTag())) {
-                throw HttpError.badRequest("UNEXPECTED_FIELD", "The field " + field.getTag() + " is not supported here.");
+                throw RequestError.badRequest("UNEXPECTED_FIELD", "The field " + field.getTag() + " is not supported here.");
             }
         });
     }
@@ -98,7 +98,8 @@ final class RequestFields {
     static String choice(final FieldMap fields, final int tag, final String... values) {
         final String value = fields.getOptionalString(tag).orElse(values[0]);
         if (!List.of(values).contains(value)) {
-            throw HttpError.badRequest("INVALID_SETTING", "The field " + tag + " must be " + String.join(" or ", values) + ".");
+            throw RequestError.badRequest("INVALID_SETTING",
+                "The field " + tag + " must be " + String.join(" or ", values) + ".");
         }
         return value;
     }
@@ -126,7 +127,7 @@ final class RequestFields {
         try {
             return LocalDate.parse(fields.getString(tag), DateTimeFormatter.BASIC_ISO_DATE);
         } catch (final DateTimeParseException wrong) {
-            throw HttpError.badRequest("BAD_NUMBER", "The field " + tag + " must be a date such as 20261231.");
+            throw RequestError.badRequest("BAD_NUMBER", "The field " + tag + " must be a date such as 20261231.");
         }
     }
 
@@ -169,8 +170,8 @@ final class RequestFields {
         return message.getString(ListID.FIELD);
     }
 
-    private static HttpError invalidList(final String text) {
-        return HttpError.badRequest("INVALID_ORDER_LIST", text);
+    private static RequestError invalidList(final String text) {
+        return RequestError.badRequest("INVALID_ORDER_LIST", text);
     }
 
     static int quoteSetId(final Message massQuote) {
@@ -183,7 +184,7 @@ final class RequestFields {
             return null;
         }
         if (quoteSet(massQuote).getGroups(NoQuoteEntries.FIELD).stream().anyMatch(entry -> entry.isSetField(Symbol.FIELD))) {
-            throw HttpError.badRequest("UNEXPECTED_FIELD", "A MassQuote that sets the protection must have no Symbol (55).");
+            throw RequestError.badRequest("UNEXPECTED_FIELD", "A MassQuote that sets the protection must have no Symbol (55).");
         }
         return new Protection(TimeUnit.MILLISECONDS.toNanos(number(massQuote, WINDOW_MS, Integer.MAX_VALUE)),
             number(massQuote, MAX_LOTS, Long.MAX_VALUE), (int) number(massQuote, MAX_FILLS, Integer.MAX_VALUE));
@@ -192,7 +193,7 @@ final class RequestFields {
     List<Quote> quotes(final Message massQuote) throws FieldNotFound {
         final List<Group> entries = quoteSet(massQuote).getGroups(NoQuoteEntries.FIELD);
         if (entries.isEmpty() || entries.size() > QuoteRequests.QUOTES_MAX) {
-            throw HttpError.badRequest("OUT_OF_RANGE", "NoQuoteEntries (295) must be 1 to " + QuoteRequests.QUOTES_MAX + ".");
+            throw RequestError.badRequest("OUT_OF_RANGE", "NoQuoteEntries (295) must be 1 to " + QuoteRequests.QUOTES_MAX + ".");
         }
         final List<Quote> quotes = new ArrayList<>();
         for (final Group entry : entries) {
@@ -234,7 +235,7 @@ final class RequestFields {
 
     private static Group quoteSet(final Message massQuote) {
         if (massQuote.getGroupCount(NoQuoteSets.FIELD) != 1) {
-            throw HttpError.badRequest("OUT_OF_RANGE", "NoQuoteSets (296) must be 1.");
+            throw RequestError.badRequest("OUT_OF_RANGE", "NoQuoteSets (296) must be 1.");
         }
         return massQuote.getGroups(NoQuoteSets.FIELD).getFirst();
     }
@@ -243,7 +244,7 @@ final class RequestFields {
     static long number(final FieldMap fields, final int tag, final long max) {
         final String text = fields.getOptionalString(tag).orElse("0");
         if (!text.matches("[0-9]{1,18}") || Long.parseLong(text) > max) {
-            throw HttpError.badRequest("OUT_OF_RANGE", "The field " + tag + " is not a whole number, or is too large.");
+            throw RequestError.badRequest("OUT_OF_RANGE", "The field " + tag + " is not a whole number, or is too large.");
         }
         return Long.parseLong(text);
     }
@@ -257,7 +258,7 @@ final class RequestFields {
         return switch (message.getChar(quickfix.field.Side.FIELD)) {
             case quickfix.field.Side.BUY -> Side.BUY;
             case quickfix.field.Side.SELL -> Side.SELL;
-            default -> throw HttpError.badRequest("INVALID_SIDE", "Side (54) must be 1 or 2.");
+            default -> throw RequestError.badRequest("INVALID_SIDE", "Side (54) must be 1 or 2.");
         };
     }
 }

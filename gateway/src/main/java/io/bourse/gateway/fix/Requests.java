@@ -4,10 +4,10 @@ import io.bourse.client.cluster.ClusterRequests.OpenOrder;
 import io.bourse.client.cluster.NewOrderList;
 import io.bourse.client.cluster.QuoteRequests;
 import io.bourse.client.cluster.QuoteRequests.Quote;
-import io.bourse.gateway.http.HttpError;
-import io.bourse.gateway.http.HttpErrors;
-import io.bourse.gateway.http.v1.OrderForm;
-import io.bourse.gateway.http.v1.Services;
+import io.bourse.gateway.core.OrderForm;
+import io.bourse.gateway.core.Services;
+import io.bourse.gateway.request.RequestError;
+import io.bourse.gateway.request.RequestErrors;
 import io.bourse.schema.ResultCode;
 import io.bourse.schema.Side;
 import quickfix.FieldNotFound;
@@ -38,7 +38,7 @@ import java.util.stream.Gatherers;
  */
 final class Requests {
     /** In place of a refusal: the request is answered with the status of the order that it has entered before. */
-    static final HttpError REPEATED = HttpError.conflict("DUPLICATE_CLIENT_ORDER_ID", "The order was entered before.");
+    static final RequestError REPEATED = RequestError.conflict("DUPLICATE_CLIENT_ORDER_ID", "The order was entered before.");
 
     /** Maximum number of unanswered requests; at the limit no more are read. */
     private static final int UNANSWERED_MAX = 1_000;
@@ -50,7 +50,7 @@ final class Requests {
      * @param orderId order that it concerns; 0 if the engine finds it by OrigClOrdID
      * @param refusal error that was found here; null if the engine decides
      */
-    record Request(long number, Message message, long orderId, HttpError refusal) {
+    record Request(long number, Message message, long orderId, RequestError refusal) {
         boolean isAbout(final FixOrder order) {
             return orderId != 0 ? orderId == order.orderId
                 : order.clientOrderId.equals(message.getOptionalString(OrigClOrdID.FIELD).orElse(null));
@@ -98,7 +98,7 @@ final class Requests {
      *
      * @param refusal what the session has found wrong with it; null for nothing
      */
-    void onMessage(final Message message, final HttpError refusal) {
+    void onMessage(final Message message, final RequestError refusal) {
         waiting.add(() -> attempt(message, () -> send(message, refusal)));
         sendWaiting();
     }
@@ -161,16 +161,16 @@ final class Requests {
     private void attempt(final Message message, final Step step) {
         try {
             step.run();
-        } catch (final HttpError refusal) {
+        } catch (final RequestError refusal) {
             refuse(message, refusal);
         } catch (final FieldNotFound missing) {
-            refuse(message, HttpError.badRequest("MISSING_FIELD", "The field " + missing.field + " is missing."));
+            refuse(message, RequestError.badRequest("MISSING_FIELD", "The field " + missing.field + " is missing."));
         } catch (final NumberFormatException wrong) {
-            refuse(message, HttpError.badRequest("BAD_NUMBER", wrong.getMessage() + "."));
+            refuse(message, RequestError.badRequest("BAD_NUMBER", wrong.getMessage() + "."));
         }
     }
 
-    private void refuse(final Message message, final HttpError refusal) {
+    private void refuse(final Message message, final RequestError refusal) {
         if (Queries.isQuery(message)) {
             session.refuse(message, FixSession.NO_REPORT, refusal, 0);
         } else {
@@ -178,7 +178,7 @@ final class Requests {
         }
     }
 
-    private long remember(final Message message, final long orderId, final HttpError refusal) {
+    private long remember(final Message message, final long orderId, final RequestError refusal) {
         final long number = session.number(message) - laterPartCount;
         unanswered.add(new Request(number, message, orderId, refusal));
         lastMsgSeqNum = RequestNumber.msgSeqNum(number);
@@ -192,7 +192,7 @@ final class Requests {
         }
     }
 
-    private void send(final Message message, final HttpError refusal) throws FieldNotFound {
+    private void send(final Message message, final RequestError refusal) throws FieldNotFound {
         if (!Queries.isQuery(message) && session.number(message) <= answeredNumber) {
             // It has already been executed through another gateway.
             return;
@@ -289,8 +289,8 @@ final class Requests {
                 .collect(Collectors.groupingBy(OpenOrder::quoteSetId)).values().stream()
                 .flatMap(set -> set.stream().gather(Gatherers.windowFixed(QuoteRequests.QUOTES_MAX))).toList();
             if (parts.isEmpty() || parts.size() > RequestNumber.PARTS_MAX) {
-                throw parts.isEmpty() ? HttpError.notFound("UNKNOWN_ORDER", "This session has no such quote.")
-                    : HttpError.badRequest("OUT_OF_RANGE", "There are too many quotes: send an OrderMassCancelRequest.");
+                throw parts.isEmpty() ? RequestError.notFound("UNKNOWN_ORDER", "This session has no such quote.")
+                    : RequestError.badRequest("OUT_OF_RANGE", "There are too many quotes: send an OrderMassCancelRequest.");
             }
             laterPartCount = parts.size();
             for (final List<OpenOrder> part : parts) {
@@ -331,7 +331,7 @@ final class Requests {
     private void cancelAll(final Message message) throws FieldNotFound {
         final char type = message.getChar(MassCancelRequestType.FIELD);
         if (type != MassCancelRequestType.CANCEL_ALL_ORDERS && type != MassCancelRequestType.CANCEL_ORDERS_FOR_A_SECURITY) {
-            throw HttpError.badRequest("INVALID_SETTING", "MassCancelRequestType (530) must be 1 or 7.");
+            throw RequestError.badRequest("INVALID_SETTING", "MassCancelRequestType (530) must be 1 or 7.");
         }
         final int instrumentId =
             type == MassCancelRequestType.CANCEL_ALL_ORDERS ? 0 : fields.instrument(message).instrumentId();
@@ -364,7 +364,7 @@ final class Requests {
             isSearching = false;
             attempt(message, () -> {
                 if (failure != null || found == null) {
-                    throw failure != null ? HttpErrors.of(failure) : HttpErrors.of(ResultCode.UNKNOWN_ORDER);
+                    throw failure != null ? RequestErrors.of(failure) : RequestErrors.of(ResultCode.UNKNOWN_ORDER);
                 }
                 search.onFound(found);
             });

@@ -1,5 +1,7 @@
 package io.bourse.gateway.http;
 
+import io.bourse.gateway.request.Json;
+
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,6 +1,7 @@
 package io.bourse.gateway.http;
 
-import io.bourse.gateway.http.identity.Principal;
+import io.bourse.gateway.identity.Principal;
+import io.bourse.gateway.request.Parameters;
 
 import java.util.Map;
 

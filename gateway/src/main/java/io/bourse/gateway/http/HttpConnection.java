@@ -1,5 +1,7 @@
 package io.bourse.gateway.http;
 
+import io.bourse.gateway.request.RequestError;
+import io.bourse.gateway.tcp.ConnectionLimiter;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
@@ -77,7 +79,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         startWhatMay();
     }
 
-    void onRefused(final HttpError error) {
+    void onRefused(final RequestError error) {
         if (isLast) {
             return;
         }

@@ -1,5 +1,7 @@
 package io.bourse.gateway.http;
 
+import io.bourse.gateway.tcp.ConnectionLimiter;
+import io.bourse.gateway.tcp.ListeningPort;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelInitializer;
@@ -38,7 +40,7 @@ public final class HttpServer implements AutoCloseable {
         final EventLoopGroup group, final InetSocketAddress address, final Router router, final Origins origins,
         final WebSocketUpgrade upgrade, final int connectionsPerAddressMax, final Proxies proxies, final SslContext tls) {
         return start(group, address, new Connections(router, origins, upgrade, RequestDeadlines.Timing.DEFAULT,
-            new ConnectionLimiter(connectionsPerAddressMax, proxies), proxies, tls));
+            new ConnectionLimiter(connectionsPerAddressMax, proxies::isTrusted), proxies, tls));
     }
 
     /** Like {@link #start}, for the operator's port. It has no WebSockets, and traders cannot use up its connections. */
@@ -46,7 +48,7 @@ public final class HttpServer implements AutoCloseable {
         final EventLoopGroup group, final InetSocketAddress address, final Router router, final Origins origins,
         final int connectionsPerAddressMax, final Proxies proxies, final SslContext tls) {
         return new HttpServer(new ListeningPort(group, address, "--operator-port", new Connections(router, origins, null,
-            RequestDeadlines.Timing.DEFAULT, new ConnectionLimiter(connectionsPerAddressMax, proxies), proxies, tls)));
+            RequestDeadlines.Timing.DEFAULT, new ConnectionLimiter(connectionsPerAddressMax, proxies::isTrusted), proxies, tls)));
     }
 
     static HttpServer start(

@@ -1,6 +1,7 @@
 package io.bourse.gateway.http;
 
-import io.bourse.gateway.http.identity.Networks;
+import io.bourse.gateway.request.Networks;
+import io.bourse.gateway.request.RequestError;
 import io.netty.handler.codec.http.HttpHeaders;
 
 import java.util.List;
@@ -50,7 +51,7 @@ public final class Proxies {
      * The address of the client. Each proxy appends the address from which it has received the request, so the client is the
      * last one that is not a trusted proxy. Earlier entries may be forged by the client.
      *
-     * @throws HttpError if a trusted proxy sends something that is not an address
+     * @throws RequestError if a trusted proxy sends something that is not an address
      */
     String client(final String remoteAddress, final HttpHeaders headers) {
         if (isProxyProtocol()) {
@@ -61,7 +62,7 @@ public final class Proxies {
         for (int i = addresses.length - 1; i >= 0 && isTrusted(client) && !addresses[i].isBlank(); i--) {
             client = address(addresses[i].trim());
             if (!Networks.isAddress(client)) {
-                throw HttpError.badRequest("BAD_FORWARDED_FOR", "The header " + header + " does not name an IP address.");
+                throw RequestError.badRequest("BAD_FORWARDED_FOR", "The header " + header + " does not name an IP address.");
             }
         }
         return client;

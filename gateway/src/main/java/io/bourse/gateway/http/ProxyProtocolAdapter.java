@@ -1,10 +1,10 @@
 package io.bourse.gateway.http;
 
-import io.bourse.gateway.http.identity.Networks;
+import io.bourse.gateway.request.Networks;
+import io.bourse.gateway.tcp.ConnectionLimiter;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.haproxy.HAProxyMessage;
-import io.netty.util.AttributeKey;
 
 import java.util.concurrent.TimeUnit;
 
@@ -13,9 +13,6 @@ import java.util.concurrent.TimeUnit;
  * then, so that their limits apply to the client. A connection without a valid header is closed.
  */
 final class ProxyProtocolAdapter extends SimpleChannelInboundHandler<HAProxyMessage> {
-    /** The address of the client, if a proxy has named it. */
-    static final AttributeKey<String> CLIENT = AttributeKey.valueOf("client");
-
     @Override
     public void channelActive(final ChannelHandlerContext ctx) {
         ctx.executor().schedule(() -> {
@@ -29,7 +26,7 @@ final class ProxyProtocolAdapter extends SimpleChannelInboundHandler<HAProxyMess
     protected void channelRead0(final ChannelHandlerContext ctx, final HAProxyMessage header) {
         // A health check of the proxy itself names no client.
         if (header.sourceAddress() != null && Networks.isAddress(header.sourceAddress())) {
-            ctx.channel().attr(CLIENT).set(header.sourceAddress());
+            ctx.channel().attr(ConnectionLimiter.CLIENT).set(header.sourceAddress());
         }
         ctx.fireChannelActive();
         ctx.pipeline().remove(this);

@@ -1,8 +1,9 @@
 package io.bourse.gateway.http;
 
+import io.bourse.gateway.request.Networks;
+import io.bourse.gateway.request.RequestError;
 import io.netty.handler.codec.http.HttpHeaders;
 
-import java.net.InetAddress;
 import java.util.List;
 import java.util.Locale;
 
@@ -18,7 +19,6 @@ import java.util.Locale;
  */
 public record RawRequest(
     String method, String target, HttpHeaders headers, byte[] body, String remoteAddress, boolean keepAlive) {
-
     /** The path, not decoded. */
     public String path() {
         final int mark = target.indexOf('?');
@@ -34,29 +34,19 @@ public record RawRequest(
     /**
      * The value of a header, or null.
      *
-     * @throws HttpError if the request has several headers of this name
+     * @throws RequestError if the request has several headers of this name
      */
     public String header(final String name) {
         final List<String> all = headers.getAll(name);
         if (all.size() > 1) {
-            throw HttpError.badRequest("DUPLICATE_HEADER", "There is more than one header " + name + ".");
+            throw RequestError.badRequest("DUPLICATE_HEADER", "There is more than one header " + name + ".");
         }
         return all.isEmpty() ? null : all.getFirst();
     }
 
-    /** Key for limits per client: the address, or for IPv6 its network of 64 bits. */
+    /** Key for limits per client, see {@link Networks#keyOf}. */
     public String network() {
-        return network(remoteAddress);
-    }
-
-    /** Key for limits per client, for any address. */
-    public static String network(final String remoteAddress) {
-        if (remoteAddress.indexOf(':') < 0) {
-            return remoteAddress;
-        }
-        // Proxies abbreviate groups of zeros.
-        final String[] groups = InetAddress.ofLiteral(remoteAddress).getHostAddress().split(":");
-        return groups.length < 8 ? groups[0] : String.join(":", groups[0], groups[1], groups[2], groups[3]) + "::";
+        return Networks.keyOf(remoteAddress);
     }
 
     /** Whether the request has headers of a proxy. */

@@ -1,5 +1,7 @@
 package io.bourse.gateway.http;
 
+import io.bourse.gateway.request.RequestError;
+import io.bourse.gateway.tcp.ConnectionLimiter;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.http.HttpContent;
@@ -52,7 +54,7 @@ final class RequestAssembler extends SimpleChannelInboundHandler<HttpObject> {
             if (message instanceof final HttpContent content && head != null) {
                 onContent(ctx, content);
             }
-        } catch (final HttpError error) {
+        } catch (final RequestError error) {
             isRefused = true;
             head = null;
             body.reset();
@@ -68,16 +70,16 @@ final class RequestAssembler extends SimpleChannelInboundHandler<HttpObject> {
         checkHost(headers, request.protocolVersion());
         checkFraming(headers, request.protocolVersion());
         if (headers.contains(HttpHeaderNames.CONTENT_ENCODING)) {
-            throw HttpError.of(415, "UNSUPPORTED_ENCODING", "Content-Encoding is not supported for request bodies.");
+            throw RequestError.of(415, "UNSUPPORTED_ENCODING", "Content-Encoding is not supported for request bodies.");
         }
         if (!request.uri().startsWith("/") && !"*".equals(request.uri())) {
-            throw HttpError.badRequest("BAD_TARGET", "The request target must be a path.");
+            throw RequestError.badRequest("BAD_TARGET", "The request target must be a path.");
         }
         head = request;
         final String expect = headers.get(HttpHeaderNames.EXPECT);
         if (expect != null) {
             if (!HttpHeaderValues.CONTINUE.contentEqualsIgnoreCase(expect)) {
-                throw HttpError.of(417, "EXPECTATION_FAILED", "Only Expect: 100-continue is supported.");
+                throw RequestError.of(417, "EXPECTATION_FAILED", "Only Expect: 100-continue is supported.");
             }
             connection.onExpectContinue();
         }
@@ -112,29 +114,29 @@ final class RequestAssembler extends SimpleChannelInboundHandler<HttpObject> {
         }
         final Throwable cause = message.decoderResult().cause();
         if (cause instanceof TooLongHttpLineException) {
-            throw HttpError.of(414, "TARGET_TOO_LONG",
+            throw RequestError.of(414, "TARGET_TOO_LONG",
                 "The request line is longer than " + HttpLimits.REQUEST_LINE_BYTES_MAX + " bytes.");
         }
         if (cause instanceof TooLongHttpHeaderException) {
-            throw HttpError.of(431, "HEADERS_TOO_LONG",
+            throw RequestError.of(431, "HEADERS_TOO_LONG",
                 "The headers are longer than " + HttpLimits.HEADER_BYTES_MAX + " bytes.");
         }
-        throw HttpError.badRequest("BAD_REQUEST", "The request is not well-formed HTTP.");
+        throw RequestError.badRequest("BAD_REQUEST", "The request is not well-formed HTTP.");
     }
 
     private static void checkVersion(final HttpVersion version) {
         if (!HttpVersion.HTTP_1_1.equals(version) && !HttpVersion.HTTP_1_0.equals(version)) {
-            throw HttpError.of(505, "VERSION_NOT_SUPPORTED", "Only HTTP/1.1 and HTTP/1.0 are supported.");
+            throw RequestError.of(505, "VERSION_NOT_SUPPORTED", "Only HTTP/1.1 and HTTP/1.0 are supported.");
         }
     }
 
     private void checkHost(final HttpHeaders headers, final HttpVersion version) {
         final List<String> hosts = headers.getAll(HttpHeaderNames.HOST);
         if (hosts.size() > 1 || hosts.isEmpty() && HttpVersion.HTTP_1_1.equals(version)) {
-            throw HttpError.badRequest("BAD_HOST", "There must be exactly one header Host.");
+            throw RequestError.badRequest("BAD_HOST", "There must be exactly one header Host.");
         }
         if (!hosts.isEmpty() && !origins.isHost(hosts.getFirst())) {
-            throw HttpError.badRequest("BAD_HOST", "The header Host does not name this gateway.");
+            throw RequestError.badRequest("BAD_HOST", "The header Host does not name this gateway.");
         }
     }
 
@@ -143,18 +145,18 @@ final class RequestAssembler extends SimpleChannelInboundHandler<HttpObject> {
         final List<String> lengths = headers.getAll(HttpHeaderNames.CONTENT_LENGTH);
         if (!encodings.isEmpty()) {
             if (!lengths.isEmpty() || HttpVersion.HTTP_1_0.equals(version)) {
-                throw HttpError.badRequest("BAD_FRAMING", "The length of the body is given in two ways.");
+                throw RequestError.badRequest("BAD_FRAMING", "The length of the body is given in two ways.");
             }
             if (encodings.size() > 1 || !"chunked".equalsIgnoreCase(encodings.getFirst().trim())) {
-                throw HttpError.of(501, "ENCODING_NOT_IMPLEMENTED", "Only Transfer-Encoding: chunked is supported.");
+                throw RequestError.of(501, "ENCODING_NOT_IMPLEMENTED", "Only Transfer-Encoding: chunked is supported.");
             }
         }
         if (headers.contains("Sec-WebSocket-Key1")) {
             // Netty reads a body of 8 bytes, as an early draft of WebSocket says. A proxy would see the next request there.
-            throw HttpError.badRequest("BAD_FRAMING", "The header Sec-WebSocket-Key1 is not supported.");
+            throw RequestError.badRequest("BAD_FRAMING", "The header Sec-WebSocket-Key1 is not supported.");
         }
         if (lengths.size() > 1) {
-            throw HttpError.badRequest("BAD_FRAMING", "There is more than one header Content-Length.");
+            throw RequestError.badRequest("BAD_FRAMING", "There is more than one header Content-Length.");
         }
         if (!lengths.isEmpty()) {
             checkLength(lengths.getFirst());
@@ -163,14 +165,14 @@ final class RequestAssembler extends SimpleChannelInboundHandler<HttpObject> {
 
     private static void checkLength(final String length) {
         if (length.isEmpty() || !length.chars().allMatch(c -> c >= '0' && c <= '9')) {
-            throw HttpError.badRequest("BAD_FRAMING", "The header Content-Length is not a number.");
+            throw RequestError.badRequest("BAD_FRAMING", "The header Content-Length is not a number.");
         }
         if (length.length() > LENGTH_DIGITS_MAX || Long.parseLong(length) > HttpLimits.BODY_BYTES_MAX) {
             throw tooLarge();
         }
     }
 
-    private static HttpError tooLarge() {
-        return HttpError.of(413, "BODY_TOO_LARGE", "The body is longer than " + HttpLimits.BODY_BYTES_MAX + " bytes.");
+    private static RequestError tooLarge() {
+        return RequestError.of(413, "BODY_TOO_LARGE", "The body is longer than " + HttpLimits.BODY_BYTES_MAX + " bytes.");
     }
 }

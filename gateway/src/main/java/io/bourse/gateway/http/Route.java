@@ -1,5 +1,9 @@
 package io.bourse.gateway.http;
 
+import io.bourse.gateway.identity.Access;
+import io.bourse.gateway.limits.Work;
+import io.bourse.gateway.request.Field;
+
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,30 +29,10 @@ public record Route(
     /** Makes retries of a request for new orders safe, even after the orders have ended. */
     public static final Field FIRST_SENT = Field.integer("first_sent");
 
-    /** Who may call a route. */
-    public enum Access {
-        /** Everybody. */
-        PUBLIC,
-        /** A user, to read own data. */
-        READ,
-        /** A user, to trade. */
-        TRADE,
-        /** A user, to move money. */
-        WITHDRAW,
-        /** A user who has recently logged in. API keys are refused. */
-        LOGIN,
-        /** An operator of any role, to read. */
-        INSPECT,
-        /** An operator, or a custodian with a key that an operator has made. */
-        CUSTODY,
-        /** An operator. */
-        OPERATE
-    }
-
     /** Whether a JSON body is read. */
     public enum Body { NONE, OPTIONAL, REQUIRED }
 
-    /** Answers a call; may throw {@link HttpError}. */
+    /** Answers a call; may throw {@link RequestError}. */
     @FunctionalInterface
     public interface Handler {
         /** Returns the answer; may block. */

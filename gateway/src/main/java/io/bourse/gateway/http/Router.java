@@ -1,10 +1,17 @@
 package io.bourse.gateway.http;
 
-import io.bourse.gateway.http.identity.Authenticator;
-import io.bourse.gateway.http.identity.Principal;
+import io.bourse.gateway.identity.Access;
+import io.bourse.gateway.identity.Authenticator;
+import io.bourse.gateway.identity.Principal;
+import io.bourse.gateway.limits.Work;
+import io.bourse.gateway.limits.Workers;
+import io.bourse.gateway.request.Parameters;
+import io.bourse.gateway.request.RequestError;
+import io.bourse.gateway.request.RequestErrors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -81,7 +88,7 @@ public final class Router {
                     () -> route.changesOrders() ? authenticator.inOneTrip(handling) : handling.get())
                 .orTimeout(HttpLimits.ANSWER_DEADLINE_MS, TimeUnit.MILLISECONDS)
                 .handle((answer, ex) -> answered(request, route, startNs, ex == null ? answer : failed(ex, route))
-                    .with(RequestWeights.HEADER, Long.toString(usedWeight)));
+                    .with(RateLimits.WEIGHT_HEADER, Long.toString(usedWeight)));
         } catch (final RuntimeException ex) {
             final Route route = candidates.get(request.method());
             return CompletableFuture.completedFuture(answered(request, route, startNs, failed(ex, route)));
@@ -96,24 +103,27 @@ public final class Router {
 
     private HttpAnswer answer(final RawRequest request, final Route route, final Map<String, String> pathValues) {
         if (!request.isSafe() && origins.isForeign(request)) {
-            throw HttpError.forbidden("FOREIGN_ORIGIN", "Pages of this origin may not change anything here.");
+            throw RequestError.forbidden("FOREIGN_ORIGIN", "Pages of this origin may not change anything here.");
         }
         final Parameters parameters = parameters(request, route, pathValues);
-        if (route.access() == Route.Access.PUBLIC) {
+        if (route.access() == Access.PUBLIC) {
             return route.handler().handle(new HttpCall(request, parameters, null));
         }
-        final Principal principal = authenticator.authenticate(request, parameters.text(USER_ID), origins.isForeign(request));
+        final Principal principal =
+            HttpCredentials.authenticate(authenticator, request, parameters.text(USER_ID), origins.isForeign(request));
         principal.check(route.access());
         final HttpCall call =
             new HttpCall(request, parameters, authenticator.subAccount(principal, parameters.text(Route.SUB_ACCOUNT.name())));
         if (route.work() != Work.ORDER) {
             return route.handler().handle(call);
         }
-        limits.orders().add(principal.user().masterAccountId(), parameters.orderCount());
-        if (parameters.text(Route.FIRST_SENT.name()) != null) {
-            authenticator.admitOnce(principal, request, parameters.number(Route.FIRST_SENT.name(), 0));
-        }
-        return limits.orders().tell(route.handler().handle(call), principal.user().masterAccountId());
+        return limits.counting(principal, parameters.orderCount(), () -> {
+            if (parameters.text(Route.FIRST_SENT.name()) != null) {
+                authenticator.admitOnce(principal, parameters.number(Route.FIRST_SENT.name(), 0),
+                    request.target().getBytes(StandardCharsets.UTF_8), request.body());
+            }
+            return route.handler().handle(call);
+        });
     }
 
     private static Parameters parameters(final RawRequest request, final Route route, final Map<String, String> pathValues) {
@@ -121,12 +131,12 @@ public final class Router {
         parameters.addQuery(request.query(), route.fields());
         final boolean empty = request.body().length == 0;
         if (route.body() == Route.Body.NONE && !empty) {
-            throw HttpError.badRequest("UNEXPECTED_BODY", "This request takes no body.");
+            throw RequestError.badRequest("UNEXPECTED_BODY", "This request takes no body.");
         }
         if (!empty) {
             final String type = request.header("Content-Type");
             if (type == null || !JSON.equalsIgnoreCase(type.split(";", 2)[0].trim())) {
-                throw HttpError.of(415, "UNSUPPORTED_MEDIA_TYPE", "The body must be sent as Content-Type " + JSON + ".");
+                throw RequestError.of(415, "UNSUPPORTED_MEDIA_TYPE", "The body must be sent as Content-Type " + JSON + ".");
             }
         }
         if (route.body() == Route.Body.REQUIRED || !empty) {
@@ -185,7 +195,7 @@ public final class Router {
     }
 
     private static HttpAnswer failed(final Throwable ex, final Route route) {
-        final HttpError error = HttpErrors.of(ex);
+        final RequestError error = RequestErrors.of(ex);
         RequestMetrics.refused(error.code());
         if (error.status() == 500) {
             LOG.error("{} {} failed", route == null ? "" : route.method(), route == null ? "" : route.path(), ex);
@@ -203,10 +213,10 @@ public final class Router {
     static HttpAnswer error(
         final int status, final String code, final String reason, final String failureStatus,
         final Map<String, String> headers) {
-        return error(HttpError.of(status, code, reason), failureStatus, headers);
+        return error(RequestError.of(status, code, reason), failureStatus, headers);
     }
 
-    private static HttpAnswer error(final HttpError error, final String failureStatus, final Map<String, String> headers) {
+    private static HttpAnswer error(final RequestError error, final String failureStatus, final Map<String, String> headers) {
         final Map<String, Object> body = new LinkedHashMap<>();
         if (failureStatus != null) {
             body.put("status", failureStatus);

@@ -1,6 +1,6 @@
 package io.bourse.gateway.http;
 
-import io.bourse.gateway.http.identity.Identity;
+import io.bourse.gateway.identity.Identity;
 
 import java.io.IOException;
 import java.io.InputStream;

@@ -3,15 +3,15 @@ package io.bourse.gateway.session;
 import io.bourse.client.cluster.ClusterAgent;
 import io.bourse.client.cluster.ClusterAgentConfiguration;
 import io.bourse.client.cluster.ClusterRequests;
-import io.bourse.gateway.http.ConnectionLimiter;
-import io.bourse.gateway.http.HttpError;
-import io.bourse.gateway.http.HttpErrors;
-import io.bourse.gateway.http.Json;
-import io.bourse.gateway.http.ListeningPort;
-import io.bourse.gateway.http.Route;
-import io.bourse.gateway.http.identity.Authenticator;
-import io.bourse.gateway.http.identity.Principal;
+import io.bourse.gateway.identity.Access;
+import io.bourse.gateway.identity.Authenticator;
+import io.bourse.gateway.identity.Principal;
+import io.bourse.gateway.request.Json;
+import io.bourse.gateway.request.RequestError;
+import io.bourse.gateway.request.RequestErrors;
 import io.bourse.gateway.session.SessionRegistry.Disconnect;
+import io.bourse.gateway.tcp.ConnectionLimiter;
+import io.bourse.gateway.tcp.ListeningPort;
 import io.bourse.schema.MessageHeaderEncoder;
 import io.bourse.schema.OpenSessionEncoder;
 import io.netty.buffer.Unpooled;
@@ -95,12 +95,12 @@ public final class ClientSessions implements AutoCloseable {
 
     /** Whether a key may send requests. */
     public static boolean mayTrade(final Principal principal) {
-        return has(principal, Route.Access.TRADE);
+        return has(principal, Access.TRADE);
     }
 
     /** Whether a key may have a client session. */
     public static boolean mayLogOn(final Principal principal) {
-        return mayTrade(principal) || has(principal, Route.Access.READ);
+        return mayTrade(principal) || has(principal, Access.READ);
     }
 
     /**
@@ -117,18 +117,18 @@ public final class ClientSessions implements AutoCloseable {
         return (int) bits & FIRST_NAMED_SESSION - 1 | FIRST_NAMED_SESSION;
     }
 
-    private static boolean has(final Principal principal, final Route.Access access) {
+    private static boolean has(final Principal principal, final Access access) {
         try {
             principal.check(access);
             return true;
-        } catch (final HttpError refusal) {
+        } catch (final RequestError refusal) {
             return false;
         }
     }
 
     /** Whether an authentication has failed because of the key, its address or a repeated signature, and not an outage. */
     public static boolean isRefusal(final Throwable failure) {
-        final int status = HttpErrors.of(failure).status();
+        final int status = RequestErrors.of(failure).status();
         return status == 401 || status == 403 || status == 409;
     }
 

@@ -1,39 +1,41 @@
 package io.bourse.gateway.websocket;
 
-import io.bourse.gateway.http.HttpError;
-import io.bourse.gateway.http.Json;
-import io.bourse.gateway.http.StrictJson;
+import io.bourse.gateway.request.Json;
+import io.bourse.gateway.request.RequestError;
+import io.bourse.gateway.request.StrictJson;
 
 import java.util.ArrayDeque;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 
 /** Executes the messages of a client in order. A message waits until the one before it is complete. */
-abstract class SessionCommands {
+public abstract class SessionCommands {
     private final WebSocketSession session;
     private final ArrayDeque<String> waiting = new ArrayDeque<>();
     private boolean isBusy;
 
-    SessionCommands(final WebSocketSession session) {
+    /** Executes the messages of this connection. */
+    protected SessionCommands(final WebSocketSession session) {
         this.session = session;
     }
 
-    final WebSocketSession session() {
+    /** The connection. */
+    protected final WebSocketSession session() {
         return session;
     }
 
     /** Called when the connection is open, before the first message. */
-    void onOpen() {
+    protected void onOpen() {
         // Nothing to do by default.
     }
 
     /** Called before a planned stop of the gateway closes the connection. */
-    void onShutdown() {
+    protected void onShutdown() {
         // The close code is enough by default.
     }
 
     /** Executes one message and answers it, even if it is invalid. It may complete later, see {@link #await}. */
-    abstract void execute(String text);
+    protected abstract void execute(String text);
 
     final void onMessage(final String text) {
         if (isBusy) {
@@ -46,7 +48,7 @@ abstract class SessionCommands {
     }
 
     /** Passes the result of a future to an action, and only then continues with the next message. */
-    final <T> void await(final CompletableFuture<T> future, final BiConsumer<T, Throwable> action) {
+    protected final <T> void await(final CompletableFuture<T> future, final BiConsumer<T, Throwable> action) {
         isBusy = true;
         future.whenCompleteAsync((found, failure) -> {
             isBusy = false;
@@ -65,12 +67,12 @@ abstract class SessionCommands {
     }
 
     /** The id of a message, as it is sent back. */
-    static Object echo(final Object id) {
+    protected static Object echo(final Object id) {
         return switch (id) {
             case null -> null;
             case final String text -> text;
             case final StrictJson.NumberText number -> Json.raw(number.text());
-            default -> throw HttpError.badRequest("BAD_TYPE", "The field id must be a string or a number.");
+            default -> throw RequestError.badRequest("BAD_TYPE", "The field id must be a string or a number.");
         };
     }
 }

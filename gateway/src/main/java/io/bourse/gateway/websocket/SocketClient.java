@@ -7,5 +7,5 @@ package io.bourse.gateway.websocket;
  * @param network     key of the client for limits
  * @param isForwarded whether a proxy has forwarded the request
  */
-record SocketClient(String address, String network, boolean isForwarded) {
+public record SocketClient(String address, String network, boolean isForwarded) {
 }

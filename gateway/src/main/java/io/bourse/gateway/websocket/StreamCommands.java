@@ -1,23 +1,22 @@
 package io.bourse.gateway.websocket;
 
-import io.bourse.gateway.http.HttpError;
-import io.bourse.gateway.http.HttpErrors;
-import io.bourse.gateway.http.Json;
-import io.bourse.gateway.http.Route;
-import io.bourse.gateway.http.StrictJson;
-import io.bourse.gateway.http.identity.ListenKeys;
-import io.bourse.gateway.http.identity.Principal;
-import io.bourse.gateway.http.identity.RequestSignature;
-import io.bourse.gateway.http.v3.CompatibleStreams;
+import io.bourse.gateway.identity.Access;
+import io.bourse.gateway.identity.Principal;
+import io.bourse.gateway.identity.RequestSignature;
+import io.bourse.gateway.request.Json;
+import io.bourse.gateway.request.RequestError;
+import io.bourse.gateway.request.RequestErrors;
+import io.bourse.gateway.request.StrictJson;
 import io.netty.handler.codec.http.websocketx.WebSocketCloseStatus;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -27,8 +26,6 @@ import java.util.function.Supplier;
  * names of our API or those of published client libraries.
  */
 final class StreamCommands extends SessionCommands {
-    private static final Set<String> KINDS =
-        Set.of("depth", "depth_100ms", "depth_1s", "trade", "ticker", "bookTicker", "market");
     private static final String KNOWN =
         "Valid streams are depth, depth_100ms, depth_1s, trade, ticker, bookTicker, market and kline_<interval> of a market, " +
             "and user after AUTH.";
@@ -56,7 +53,7 @@ final class StreamCommands extends SessionCommands {
     }
 
     @Override
-    void onOpen() {
+    protected void onOpen() {
         if (firstNames.isEmpty()) {
             return;
         }
@@ -71,20 +68,20 @@ final class StreamCommands extends SessionCommands {
     }
 
     @Override
-    void execute(final String text) {
+    protected void execute(final String text) {
         Object id = null;
         try {
             final Map<String, Object> message = StrictJson.object(text);
             id = echo(message.get("id"));
             execute(message, id);
-        } catch (final HttpError error) {
+        } catch (final RequestError error) {
             fail(error, id);
         }
     }
 
     private void execute(final Map<String, Object> message, final Object id) {
         if (!(message.get("method") instanceof final String method)) {
-            throw HttpError.badRequest("MISSING_FIELD", "The field method must be a string.");
+            throw RequestError.badRequest("MISSING_FIELD", "The field method must be a string.");
         }
         switch (method) {
             case "SUBSCRIBE" -> subscribe(names(message), id);
@@ -96,29 +93,29 @@ final class StreamCommands extends SessionCommands {
             case "SET_PROPERTY" -> {
                 if (!(message.get("params") instanceof final List<?> params) || params.size() != 2 ||
                     !COMBINED.equals(params.getFirst()) || !(params.getLast() instanceof final Boolean isCombined)) {
-                    throw HttpError.badRequest("BAD_TYPE", "The field params must be [\"combined\", true or false].");
+                    throw RequestError.badRequest("BAD_TYPE", "The field params must be [\"combined\", true or false].");
                 }
                 session().isWrapped = isCombined;
                 succeed(null, id);
             }
             case "GET_PROPERTY" -> {
                 if (!List.of(COMBINED).equals(message.get("params"))) {
-                    throw HttpError.badRequest("BAD_TYPE", "The field params must be [\"combined\"].");
+                    throw RequestError.badRequest("BAD_TYPE", "The field params must be [\"combined\"].");
                 }
                 succeed(session().isWrapped, id);
             }
             case "AUTH" -> authenticate(message.get("params"), id);
-            default -> throw HttpError.badRequest("UNKNOWN_METHOD",
+            default -> throw RequestError.badRequest("UNKNOWN_METHOD",
                 "Known methods are SUBSCRIBE, UNSUBSCRIBE, LIST and AUTH.");
         }
     }
 
     private void subscribe(final List<String> names, final Object id) {
-        if (names.contains(PrivateStreams.STREAM) && principal == null) {
-            throw HttpError.notAuthenticated();
+        if (names.contains(WebSocketSession.USER_STREAM) && principal == null) {
+            throw RequestError.notAuthenticated();
         }
-        if (!names.stream().allMatch(this::mayBe)) {
-            throw HttpError.badRequest("UNKNOWN_STREAM", KNOWN);
+        if (names.stream().anyMatch(name -> door(name).isEmpty())) {
+            throw RequestError.badRequest("UNKNOWN_STREAM", KNOWN);
         }
         await(catalogueOf(names), (nothing, failure) -> answering(id, failure, () -> {
             final List<String> streams = names.stream().map(this::canonical).distinct().toList();
@@ -137,71 +134,41 @@ final class StreamCommands extends SessionCommands {
     }
 
     /** Adds subscriptions. After the client has received the answer, no update is missing. */
-    private void subscribeAll(final List<String> streams, final Runnable onDone, final Consumer<HttpError> onError) {
+    private void subscribeAll(final List<String> streams, final Runnable onDone, final Consumer<RequestError> onError) {
         final List<String> added = streams.stream().filter(stream -> !session().subscriptions().contains(stream)).toList();
         if (session().subscriptions().size() + added.size() > WebSocketLimits.SUBSCRIPTIONS_MAX) {
-            onError.accept(HttpError.badRequest("TOO_MANY_SUBSCRIPTIONS",
+            onError.accept(RequestError.badRequest("TOO_MANY_SUBSCRIPTIONS",
                 "One connection may have " + WebSocketLimits.SUBSCRIPTIONS_MAX + " subscriptions."));
             return;
         }
-        final List<CompletableFuture<Void>> listenings = new ArrayList<>();
-        for (final String stream : added) {
-            if (PrivateStreams.STREAM.equals(stream)) {
-                followUser();
-            } else if (ListenKeys.isOne(stream)) {
-                listenings.add(listen(stream));
-            } else {
-                session().subscribe(stream);
-                services.streams().onSubscribed(stream);
-            }
-        }
-        if (listenings.isEmpty()) {
+        final CompletableFuture<Void> all =
+            CompletableFuture.allOf(added.stream().map(this::subscribe).toArray(CompletableFuture<?>[]::new));
+        if (all.state() == Future.State.SUCCESS) {
             onDone.run();
             return;
         }
-        await(CompletableFuture.allOf(listenings.toArray(new CompletableFuture<?>[0])), (nothing, failure) -> {
+        await(all, (nothing, failure) -> {
             if (failure == null) {
                 onDone.run();
             } else {
-                onError.accept(HttpErrors.of(failure));
+                onError.accept(RequestErrors.of(failure));
             }
         });
     }
 
-    /** Whether a text has the form of a stream name. The market is not checked. */
-    private boolean mayBe(final String name) {
-        return PrivateStreams.STREAM.equals(name) || kind(name) != null || ListenKeys.isOne(name) ||
-            services.streams().isName(name);
+    private CompletableFuture<Void> subscribe(final String stream) {
+        return door(stream).orElseThrow()
+            .subscribe(stream, new Streams.Subscriber(session(), client, principal, principalRenewal));
     }
 
-    private static String kind(final String name) {
-        final String kind = name.substring(0, Math.max(0, name.indexOf('.')));
-        return KINDS.contains(kind) || CompatibleStreams.isBars(kind) ? kind : null;
+    /** The streams among which a text has the form of a name. */
+    private Optional<Streams> door(final String name) {
+        return services.streams().stream().filter(streams -> streams.isName(name)).findFirst();
     }
 
     /** The name of the stream as it is published, or null. */
     private String canonical(final String name) {
-        if (PrivateStreams.STREAM.equals(name) || ListenKeys.isOne(name)) {
-            return name;
-        }
-        final String kind = kind(name);
-        return kind == null ? services.streams().canonical(name) :
-            services.catalogue().find(name.substring(kind.length() + 1))
-                .map(instrument -> kind + '.' + instrument.symbol()).orElse(null);
-    }
-
-    private void followUser() {
-        final long accountId = principal.accountId();
-        services.privateStreams().subscribe(accountId, session());
-        session().subscribe(PrivateStreams.STREAM,
-            () -> services.privateStreams().unsubscribe(accountId, session()), principalRenewal);
-    }
-
-    private CompletableFuture<Void> listen(final String listenKey) {
-        final Supplier<CompletableFuture<Principal>> renewal =
-            () -> submit(() -> services.authenticator().listener(listenKey, client.address()));
-        return renewal.get().thenCompose(listener -> services.accountEvents().subscribe(listener.accountId(),
-            new AccountReader(session(), listenKey, event -> new Update(listenKey, event), renewal)));
+        return door(name).map(streams -> streams.canonical(name)).orElse(null);
     }
 
     private CompletableFuture<Principal> submit(final Callable<Principal> authentication) {
@@ -210,7 +177,7 @@ final class StreamCommands extends SessionCommands {
 
     private void authenticate(final Object params, final Object id) {
         if (!(params instanceof final Map<?, ?> fields)) {
-            throw HttpError.badRequest("BAD_TYPE", "The field params must be an object.");
+            throw RequestError.badRequest("BAD_TYPE", "The field params must be an object.");
         }
         final CompletableFuture<Principal> found;
         final Supplier<CompletableFuture<Principal>> renewal;
@@ -229,14 +196,14 @@ final class StreamCommands extends SessionCommands {
         await(found, (newPrincipal, failure) -> answering(id, failure, () -> {
             // Operators have no reports: their account id is that of the exchange's fees.
             if (newPrincipal.isOperator() || newPrincipal.user().blocked()) {
-                throw HttpError.notAuthenticated();
+                throw RequestError.notAuthenticated();
             }
-            newPrincipal.check(Route.Access.READ);
+            newPrincipal.check(Access.READ);
             principal = newPrincipal;
             principalRenewal = renewal;
-            if (session().subscriptions().contains(PrivateStreams.STREAM)) {
-                session().unsubscribe(List.of(PrivateStreams.STREAM));
-                followUser();
+            if (session().subscriptions().contains(WebSocketSession.USER_STREAM)) {
+                session().unsubscribe(List.of(WebSocketSession.USER_STREAM));
+                subscribe(WebSocketSession.USER_STREAM);
             }
             succeed(Json.object("user_id", newPrincipal.userId()), id);
         }));
@@ -245,10 +212,10 @@ final class StreamCommands extends SessionCommands {
     private void answering(final Object id, final Throwable failure, final Runnable action) {
         try {
             if (failure != null) {
-                throw HttpErrors.of(failure);
+                throw RequestErrors.of(failure);
             }
             action.run();
-        } catch (final HttpError error) {
+        } catch (final RequestError error) {
             fail(error, id);
         }
     }
@@ -258,19 +225,19 @@ final class StreamCommands extends SessionCommands {
     }
 
     /** Published client libraries display {@code msg}. */
-    private void fail(final HttpError error, final Object id) {
+    private void fail(final RequestError error, final Object id) {
         session().reply(Json.object("error",
             Json.object("code", error.code(), "reason", error.getMessage(), "msg", error.getMessage()), "id", id));
     }
 
     private static List<String> names(final Map<String, Object> message) {
         if (!(message.get("params") instanceof final List<?> params)) {
-            throw HttpError.badRequest("BAD_TYPE", "The field params must be an array of stream names.");
+            throw RequestError.badRequest("BAD_TYPE", "The field params must be an array of stream names.");
         }
         final List<String> names = new ArrayList<>();
         for (final Object param : params) {
             if (!(param instanceof final String name)) {
-                throw HttpError.badRequest("BAD_TYPE", "The field params must be an array of stream names.");
+                throw RequestError.badRequest("BAD_TYPE", "The field params must be an array of stream names.");
             }
             names.add(name);
         }

@@ -6,7 +6,7 @@ import io.netty.buffer.Unpooled;
 import java.nio.charset.StandardCharsets;
 
 /** An immutable frame of a stream, shared by all its readers. */
-final class Update {
+public final class Update {
     private final String stream;
     private final String data;
     private final byte[] frame;
@@ -18,7 +18,7 @@ final class Update {
      * @param stream such as {@code depth.SOL_USDC}
      * @param data   JSON of the frame's data
      */
-    Update(final String stream, final String data) {
+    public Update(final String stream, final String data) {
         this(stream, "{\"stream\":\"" + stream + "\",\"data\":", data);
     }
 
@@ -30,7 +30,7 @@ final class Update {
     }
 
     /** An event of a user, in the format of the WebSocket API for one of its subscriptions. */
-    static Update ofSubscription(final String subscriptionId, final String event) {
+    public static Update ofSubscription(final String subscriptionId, final String event) {
         return new Update(subscriptionId, "{\"subscriptionId\":" + subscriptionId + ",\"event\":", event);
     }
 

@@ -5,6 +5,7 @@ import io.bourse.gateway.http.HttpServer;
 import io.bourse.gateway.http.Origins;
 import io.bourse.gateway.http.RawRequest;
 import io.bourse.gateway.http.WebSocketUpgrade;
+import io.bourse.gateway.request.Json;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
@@ -117,7 +118,7 @@ public final class WebSocketServer implements WebSocketUpgrade, AutoCloseable {
             pipeline.remove(name);
         }
         channel.config().setAutoRead(true);
-        session.onOpen(API_PATH.equals(path) ? new ApiCommands(session, services, client) :
+        session.onOpen(API_PATH.equals(path) ? services.api().apply(session, client) :
             new StreamCommands(session, services, client, names(request)));
         // Last, because bytes that came with the request are decoded as frames at once.
         new WebSocketServerHandshaker13(null, null, CONFIG)
@@ -150,7 +151,7 @@ public final class WebSocketServer implements WebSocketUpgrade, AutoCloseable {
     private static HttpAnswer error(
         final int status, final String code, final String reason, final Map<String, String> headers) {
         final HttpAnswer answer =
-            HttpAnswer.json(status, io.bourse.gateway.http.Json.object("code", code, "reason", reason));
+            HttpAnswer.json(status, Json.object("code", code, "reason", reason));
         final Map<String, String> all = new LinkedHashMap<>(answer.headers());
         all.putAll(headers);
         return new HttpAnswer(status, answer.contentType(), answer.body(), all);

@@ -1,8 +1,8 @@
 package io.bourse.gateway.websocket;
 
-import io.bourse.gateway.http.HttpErrors;
-import io.bourse.gateway.http.Json;
-import io.bourse.gateway.http.identity.Principal;
+import io.bourse.gateway.identity.Principal;
+import io.bourse.gateway.request.Json;
+import io.bourse.gateway.request.RequestErrors;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -27,7 +27,10 @@ import java.util.function.Supplier;
  * One WebSocket with its subscriptions and waiting updates. A slow reader gets fewer updates (see {@link PendingUpdates}) and
  * is closed if it stays too slow; it never delays others. Runs on the event loop of the connection.
  */
-final class WebSocketSession {
+public final class WebSocketSession {
+    /** Name of the stream with the reports of the user who has sent AUTH. */
+    public static final String USER_STREAM = "user";
+
     private static final Logger LOG = LoggerFactory.getLogger(WebSocketSession.class);
 
     /** Whether updates of streams of published client libraries contain the name of the stream. */
@@ -99,7 +102,7 @@ final class WebSocketSession {
     }
 
     /** Called for events of the cluster, on any thread. */
-    void onPrivate(final Update update) {
+    public void onPrivate(final Update update) {
         channel.eventLoop().execute(() -> {
             if (subscriptions.contains(update.stream())) {
                 onUpdate(update);
@@ -109,7 +112,7 @@ final class WebSocketSession {
     }
 
     /** Closes the connection, because events were lost. Called on any thread. */
-    void onMissedEvents() {
+    public void onMissedEvents() {
         channel.eventLoop().execute(() -> close(StreamFanout.RESTART, "events were lost: reconnect and resynchronise"));
     }
 
@@ -169,11 +172,13 @@ final class WebSocketSession {
         pending.clear();
     }
 
-    Set<String> subscriptions() {
+    /** The names of the streams. */
+    public Set<String> subscriptions() {
         return subscriptions;
     }
 
-    void subscribe(final String stream) {
+    /** Adds a subscription to a public stream. */
+    public void subscribe(final String stream) {
         if (!isClosing && subscriptions.add(stream)) {
             fanout.subscribe(stream, this);
         }
@@ -185,7 +190,7 @@ final class WebSocketSession {
      * @param ending  ends the subscription
      * @param renewal authenticates the user again, and fails if the key or session is no longer valid
      */
-    void subscribe(final String stream, final Runnable ending, final Supplier<CompletableFuture<Principal>> renewal) {
+    public void subscribe(final String stream, final Runnable ending, final Supplier<CompletableFuture<Principal>> renewal) {
         unsubscribe(List.of(stream));
         if (isClosing) {
             ending.run();
@@ -199,7 +204,8 @@ final class WebSocketSession {
         }
     }
 
-    void unsubscribe(final Iterable<String> streams) {
+    /** Ends those of these subscriptions that exist. */
+    public void unsubscribe(final Iterable<String> streams) {
         for (final String stream : streams) {
             if (subscriptions.remove(stream)) {
                 renewals.remove(stream);
@@ -223,7 +229,7 @@ final class WebSocketSession {
             final List<CompletableFuture<Principal>> found = renewals.values().stream().map(Supplier::get).toList();
             CompletableFuture.allOf(found.toArray(new CompletableFuture<?>[0])).whenCompleteAsync((nothing, failure) -> {
                 if (failure == null ? found.stream().anyMatch(each -> each.join().user().blocked()) :
-                    HttpErrors.of(failure).status() < 500) {
+                    RequestErrors.of(failure).status() < 500) {
                     close(WebSocketCloseStatus.POLICY_VIOLATION, "the key or session is no longer valid");
                 } else {
                     scheduleRenewal();
@@ -233,7 +239,7 @@ final class WebSocketSession {
     }
 
     /** Answers a command. Answers are not conflated. */
-    void reply(final Map<String, Object> answer) {
+    public void reply(final Map<String, Object> answer) {
         if (channel.isActive() && channel.bytesBeforeWritable() > WebSocketLimits.PENDING_BYTES_MAX) {
             disconnectSlow("it does not read its answers");
         }
@@ -243,12 +249,13 @@ final class WebSocketSession {
         }
     }
 
-    Channel channel() {
+    /** The connection. */
+    public Channel channel() {
         return channel;
     }
 
     private boolean isWhole(final Update update) {
-        return isWrapped || update.stream().indexOf('.') >= 0 || PrivateStreams.STREAM.equals(update.stream());
+        return isWrapped || update.stream().indexOf('.') >= 0 || USER_STREAM.equals(update.stream());
     }
 
     private void write(final Update update) {

@@ -1,5 +1,5 @@
 /**
- * WebSockets: public streams and the private stream of a user. Begin with {@link
- * io.bourse.gateway.websocket.WebSocketSession}.
+ * WebSockets and their subscriptions. Doors add their {@link io.bourse.gateway.websocket.Streams}. Begin with
+ * {@link io.bourse.gateway.websocket.WebSocketSession}.
  */
 package io.bourse.gateway.websocket;

@@ -2,7 +2,7 @@ package io.bourse.gateway.fix;
 
 import io.bourse.client.Asset;
 import io.bourse.client.Instrument;
-import io.bourse.gateway.http.HttpError;
+import io.bourse.gateway.request.RequestError;
 import io.bourse.gateway.testing.Fuzzer;
 import io.bourse.schema.InstrumentState;
 import io.netty.buffer.Unpooled;
@@ -87,8 +87,8 @@ public final class FixFuzzTest {
                 RequestFields.protection(message);
             }
             OrderTerms.read(message, MARKET);
-        } catch (final HttpError | InvalidMessage | FieldNotFound | FieldException | NumberFormatException rejected) {
-            assertEquals(false, rejected instanceof final HttpError error && error.status() >= 500, rejected::toString);
+        } catch (final RequestError | InvalidMessage | FieldNotFound | FieldException | NumberFormatException rejected) {
+            assertEquals(false, rejected instanceof final RequestError error && error.status() >= 500, rejected::toString);
         }
     }
 }

@@ -2,16 +2,25 @@ package io.bourse.gateway.http;
 
 import ch.qos.logback.classic.Level;
 import io.bourse.client.cluster.NewOrder;
-import io.bourse.gateway.http.identity.Authenticator;
-import io.bourse.gateway.http.identity.Identity;
-import io.bourse.gateway.http.v1.Api;
-import io.bourse.gateway.http.v1.OrderForm;
-import io.bourse.gateway.http.v1.Services;
-import io.bourse.gateway.http.v3.CompatibleApi;
-import io.bourse.gateway.http.v3.CompatibleStreams;
+import io.bourse.gateway.core.Catalogue;
+import io.bourse.gateway.core.OrderForm;
+import io.bourse.gateway.core.Services;
+import io.bourse.gateway.identity.Authenticator;
+import io.bourse.gateway.identity.Identity;
+import io.bourse.gateway.limits.Workers;
+import io.bourse.gateway.request.Field;
+import io.bourse.gateway.request.Parameters;
+import io.bourse.gateway.request.RequestError;
+import io.bourse.gateway.tcp.ConnectionLimiter;
 import io.bourse.gateway.testing.Fuzzer;
 import io.bourse.gateway.testing.LogRecorder;
 import io.bourse.gateway.testing.WebSocketClient;
+import io.bourse.gateway.v1.Api;
+import io.bourse.gateway.v1.NativeStreams;
+import io.bourse.gateway.v3.ApiCommands;
+import io.bourse.gateway.v3.CompatibleApi;
+import io.bourse.gateway.v3.CompatibleStreams;
+import io.bourse.gateway.websocket.PolledStreams;
 import io.bourse.gateway.websocket.SocketServices;
 import io.bourse.gateway.websocket.StreamHub;
 import io.bourse.gateway.websocket.WebSocketServer;
@@ -108,8 +117,10 @@ public final class HttpFuzzTest {
         }, WORKERS, RateLimits.none());
         final EmbeddedChannel channel = new EmbeddedChannel();
         final StreamHub hub = new StreamHub(channel.eventLoop());
-        final WebSocketServer sockets = new WebSocketServer(new SocketServices(hub, null, null, CATALOGUE, AUTHENTICATOR,
-            new CompatibleStreams(SERVICES, hub::hasReaders, hub::onUpdate), API), ORIGINS);
+        final PolledStreams polled = new PolledStreams(hub, null);
+        final WebSocketServer sockets = new WebSocketServer(new SocketServices(hub, CATALOGUE, AUTHENTICATOR,
+            List.of(new NativeStreams(SERVICES, polled, null), new CompatibleStreams(SERVICES, hub, polled, null)),
+            (session, client) -> new ApiCommands(session, client, API, null, AUTHENTICATOR)), ORIGINS);
         channel.pipeline().addLast(new HttpServer.Connections(
             router, ORIGINS, sockets, RequestDeadlines.Timing.DEFAULT, new ConnectionLimiter(1), Proxies.NONE, null));
         channel.writeInbound(Unpooled.copiedBuffer(upgrade, StandardCharsets.US_ASCII));
@@ -136,7 +147,7 @@ public final class HttpFuzzTest {
             Map.of("price", order.priceTicks(), "quantity", order.quantityLots(), "stop_price", order.stopPriceTicks(),
                 "display_quantity", order.displayLots(), "quote_quantity", order.quoteAmount()).forEach((name, units) ->
                     assertEquals(new BigDecimal(fields.text(name, "0")).abs().movePointRight(2).longValueExact(), units, name));
-        } catch (final HttpError refused) {
+        } catch (final RequestError refused) {
             assertEquals(400, refused.status());
         }
     }

@@ -1,6 +1,11 @@
 package io.bourse.gateway.http;
 
-import io.bourse.gateway.http.Route.Access;
+import io.bourse.gateway.identity.Access;
+import io.bourse.gateway.limits.Workers;
+import io.bourse.gateway.request.Field;
+import io.bourse.gateway.request.Json;
+import io.bourse.gateway.tcp.ConnectionLimiter;
+import io.bourse.gateway.tcp.ListeningPort;
 import io.bourse.gateway.testing.LeakWatch;
 import io.bourse.gateway.testing.RawClient;
 import io.netty.channel.ChannelHandlerContext;

@@ -1,6 +1,12 @@
 package io.bourse.gateway.http;
 
-import io.bourse.gateway.http.Route.Access;
+import io.bourse.gateway.identity.Access;
+import io.bourse.gateway.limits.Workers;
+import io.bourse.gateway.request.Json;
+import io.bourse.gateway.request.Networks;
+import io.bourse.gateway.request.RequestError;
+import io.bourse.gateway.tcp.ListeningPort;
+import io.bourse.gateway.tcp.ReloadingTls;
 import io.bourse.gateway.testing.RawClient;
 import io.bourse.gateway.testing.TestExchange;
 import io.netty.channel.EventLoopGroup;
@@ -68,7 +74,7 @@ class ProxiesTest {
     @Test
     void shouldRefuseWhatIsNoAddress() {
         for (final String text : List.of("nonsense", "198.51.100.7:80", "198.51.100.0/24", "10.0.0")) {
-            assertThrows(HttpError.class, () -> PROXIES.client("10.0.0.9", forwarded(text)), text);
+            assertThrows(RequestError.class, () -> PROXIES.client("10.0.0.9", forwarded(text)), text);
         }
         assertThrows(IllegalArgumentException.class, () -> new Proxies(List.of("10.0.0"), "Forwarded"));
     }
@@ -91,7 +97,7 @@ class ProxiesTest {
 
     @Test
     void shouldCountAbbreviatedAddressesWithTheirNetwork() {
-        assertEquals(RawRequest.network("2001:db8:0:0:1:2:3:4"), RawRequest.network("2001:DB8::7"));
+        assertEquals(Networks.keyOf("2001:db8:0:0:1:2:3:4"), Networks.keyOf("2001:DB8::7"));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.bourse.gateway.http;
 
+import io.bourse.gateway.tcp.ListeningPort;
 import io.bourse.gateway.testing.RawClient;
 import io.bourse.gateway.testing.TestExchange;
 import io.bourse.testing.FreePorts;

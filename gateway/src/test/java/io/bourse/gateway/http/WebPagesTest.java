@@ -1,6 +1,6 @@
 package io.bourse.gateway.http;
 
-import io.bourse.gateway.http.identity.Identity;
+import io.bourse.gateway.identity.Identity;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
 import org.junit.jupiter.api.Assumptions;

@@ -2,19 +2,20 @@ package io.bourse.gateway.websocket;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.bourse.gateway.http.Catalogue;
+import io.bourse.gateway.core.Catalogue;
+import io.bourse.gateway.core.Services;
 import io.bourse.gateway.http.HttpServer;
-import io.bourse.gateway.http.ListeningPort;
 import io.bourse.gateway.http.Origins;
 import io.bourse.gateway.http.Proxies;
 import io.bourse.gateway.http.RateLimits;
 import io.bourse.gateway.http.Router;
-import io.bourse.gateway.http.Workers;
-import io.bourse.gateway.http.v1.Services;
-import io.bourse.gateway.http.v3.CompatibleStreams;
+import io.bourse.gateway.limits.Workers;
+import io.bourse.gateway.tcp.ListeningPort;
 import io.bourse.gateway.testing.LeakWatch;
 import io.bourse.gateway.testing.RawClient;
 import io.bourse.gateway.testing.WebSocketClient;
+import io.bourse.gateway.v1.NativeStreams;
+import io.bourse.gateway.v3.CompatibleStreams;
 import io.bourse.schema.AssetDefinedEncoder;
 import io.bourse.schema.InstrumentDefinedEncoder;
 import io.bourse.schema.InstrumentState;
@@ -69,8 +70,8 @@ public class WebSocketTest {
         final Origins origins = new Origins(Set.of(), true);
         server = HttpServer.start(loops, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
             new Router(List.of(), Map.of(), null, origins, request -> null, new Workers(), RateLimits.none()), origins,
-            new WebSocketServer(new SocketServices(hub, new PrivateStreams(catalogue, null), null, catalogue, null,
-                streams(catalogue), null), origins), 100, Proxies.NONE, null);
+            new WebSocketServer(new SocketServices(hub, catalogue, null, streams(catalogue), null), origins), 100, Proxies.NONE,
+            null);
     }
 
     @AfterEach
@@ -79,10 +80,11 @@ public class WebSocketTest {
         loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
     }
 
-    private CompatibleStreams streams(final Catalogue catalogue) {
-        return new CompatibleStreams(
-            new Services(null, null, null, null, null, null, catalogue, null, null, null, null, null, null,
-            false, false, null, false, null), hub::hasReaders, hub::onUpdate);
+    private List<Streams> streams(final Catalogue catalogue) {
+        final Services services = new Services(
+            null, null, null, null, null, null, catalogue, null, null, null, null, null, null, false, false, null, false, null);
+        final PolledStreams polled = new PolledStreams(hub, null);
+        return List.of(new NativeStreams(services, polled, null), new CompatibleStreams(services, hub, polled, null));
     }
 
     /** Defines the market A_Q. */

@@ -67,6 +67,10 @@ public final class History implements AutoCloseable {
         long orderId, String clientOrderId, long accountId, int instrumentId, String side, String orderType,
         String timeInForce, long priceTicks, long quantityLots, long quoteAmount, long executedLots, long executedQuote,
         String status, String closeReason, long timestampNs, long updatedNs, OrderTerms terms) {
+        /** Whether the order has not ended. */
+        public boolean isOpen() {
+            return "NEW".equals(status) || "PARTIALLY_FILLED".equals(status);
+        }
     }
 
     /**

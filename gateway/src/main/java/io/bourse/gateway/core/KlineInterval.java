@@ -1,0 +1,28 @@
+package io.bourse.gateway.core;
+
+import io.bourse.gateway.request.RequestError;
+import io.bourse.persistence.query.History;
+
+/** Names of the bar intervals. */
+public final class KlineInterval {
+    private KlineInterval() {
+    }
+
+    /**
+     * Converts the name of an interval in the API to its name in PostgreSQL; 400 if it is unknown.
+     *
+     * @param isMonth1m whether 1m is a month, as in the original API, and only 1min a minute
+     */
+    public static String parse(final String text, final boolean isMonth1m) {
+        final String name = switch (text) {
+            case "1min" -> "1m";
+            case "1m" -> isMonth1m ? "1M" : text;
+            default -> text;
+        };
+        if (!History.INTERVALS.contains(name)) {
+            throw RequestError.badRequest("UNKNOWN_INTERVAL", "Known intervals are " + String.join(" ", History.INTERVALS) +
+                "; 1m is a minute, 1M a month.");
+        }
+        return name;
+    }
+}

@@ -1,0 +1,193 @@
+package io.bourse.gateway.core;
+
+import io.bourse.client.OrderTypes;
+import io.bourse.client.cluster.ClusterRequests;
+import io.bourse.client.cluster.NewOrder;
+import io.bourse.client.cluster.Outcome;
+import io.bourse.gateway.request.RequestError;
+import io.bourse.persistence.query.ClientIdLocks;
+import io.bourse.persistence.query.History.OrderListRow;
+import io.bourse.persistence.query.History.OrderRow;
+import io.bourse.persistence.query.History.OrderTerms;
+import io.bourse.persistence.query.OrderHistory;
+import io.bourse.persistence.query.OrderHistory.Entry;
+import io.bourse.schema.OrderListType;
+import io.bourse.schema.OrderStatus;
+import io.bourse.schema.Pricing;
+import io.bourse.schema.ResultCode;
+import io.bourse.schema.Side;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Sends the new orders of both REST APIs to the engine. The engine knows the client order ids of open orders only. With
+ * {@code --client-order-ids once}, a request whose id PostgreSQL knows gets the first answer, without fills, and is not sent.
+ */
+public final class OrderEntry {
+    private static final long LOCK_WAIT_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final long LOCK_POLL_NS = TimeUnit.MILLISECONDS.toNanos(5);
+    private static final Comparator<ClientIdLocks.Key> LOCK_ORDER = Comparator.comparingInt(ClientIdLocks.Key::clientId);
+
+    private final Services services;
+    private final long accountId;
+
+    /** The outcome of a list, with the client's ids under which it was entered. */
+    public record EnteredList(Outcome outcome, String clientListId, List<OrderForm> forms) {
+    }
+
+    /** Enters orders for an account. */
+    public OrderEntry(final Services services, final long accountId) {
+        this.services = services;
+        this.accountId = accountId;
+    }
+
+    /** Enters an order. Blocks only if its id has to be looked up; the future holds every failure of that. */
+    public CompletableFuture<Outcome> order(final OrderForm form) {
+        final Supplier<CompletableFuture<Outcome>> send =
+            () -> services.cluster().newOrder(accountId, form.instrument().instrumentId(), form.side(), form.order());
+        final List<String> ids = idsToCheck(Stream.of(form.order().clientOrderId()));
+        if (ids.isEmpty()) {
+            return send.get();
+        }
+        return CompletableFuture.supplyAsync(() -> alone(ids, () -> earlier(form)
+            .map(entry -> entry.order().terms().orderListId() == 0 && isSame(form, entry, true) ? first(entry) : duplicate())
+            .orElseGet(() -> send.get().join())), Runnable::run);
+    }
+
+    /**
+     * Replaces an order, which may have ended. The engine gets the ids by which the client has named it.
+     *
+     * @param originalOrderId the order that these ids name now
+     */
+    public Outcome replace(
+        final long orderId, final String clientOrderId, final long originalOrderId, final int mode, final OrderForm form) {
+        final Supplier<Outcome> send =
+            () -> services.cluster().replaceOrder(accountId, orderId, clientOrderId, mode, form.order()).join();
+        final List<String> ids = idsToCheck(Stream.of(form.order().clientOrderId()));
+        if (ids.isEmpty()) {
+            return send.get();
+        }
+        return alone(ids, () -> earlier(form).map(entry -> {
+            // A replacement may keep the id of its original. The engine replaces only an open order, and knows its repeats.
+            final boolean isOriginal = entry.order().orderId() == originalOrderId;
+            final boolean isRepeat = !(isOriginal && entry.order().isOpen()) &&
+                isSame(form, entry, (mode & ClusterRequests.REPLACE_KEEP_TOTAL) == 0) &&
+                orders().hasReplaced(entry.order(), orderId, clientOrderId);
+            return isRepeat ? first(entry) : isOriginal ? send.get() : duplicate();
+        }).orElseGet(send));
+    }
+
+    /**
+     * Enters a list. It is a repeat if the id of the list or of one of its orders is known.
+     *
+     * @param clientListId null for none
+     */
+    public EnteredList list(final OrderListType type, final String clientListId, final List<OrderForm> forms) {
+        final List<ClusterRequests.ListedOrder> listed = forms.stream().map(OrderForm::listed).toList();
+        final Supplier<EnteredList> send = () -> new EnteredList(services.cluster()
+            .newOrderList(accountId, forms.getFirst().instrument().instrumentId(), type, clientListId, listed).join(),
+            clientListId, forms);
+        final List<String> ids =
+            idsToCheck(Stream.concat(Stream.ofNullable(clientListId), forms.stream().map(form -> form.order().clientOrderId())));
+        if (ids.isEmpty()) {
+            return send.get();
+        }
+        return alone(ids, () -> {
+            final Optional<OrderListRow> named = Optional.ofNullable(clientListId).flatMap(id -> orders().list(accountId, 0, id));
+            final Optional<Long> listId = named.map(OrderListRow::orderListId).or(() -> forms.stream()
+                .flatMap(form -> earlier(form).stream()).findFirst().map(entry -> entry.order().terms().orderListId()));
+            return listId.map(id -> orders().lists(accountId, List.of(id)).stream().findFirst()
+                .flatMap(list -> repeated(list, type, forms))
+                .orElseGet(() -> new EnteredList(duplicate(), clientListId, forms))).orElseGet(send);
+        });
+    }
+
+    private Optional<EnteredList> repeated(final OrderListRow list, final OrderListType type, final List<OrderForm> forms) {
+        final List<Entry> entries = list.orders().stream().map(orders()::entry).toList();
+        if (!list.type().equals(type.name()) || entries.size() != forms.size() ||
+            !IntStream.range(0, forms.size()).allMatch(i -> isSame(forms.get(i), entries.get(i), true))) {
+            return Optional.empty();
+        }
+        return Optional.of(new EnteredList(first(entries.getFirst()), list.clientListId().isEmpty() ? null : list.clientListId(),
+            IntStream.range(0, forms.size()).mapToObj(i -> forms.get(i).named(list.orders().get(i).clientOrderId())).toList()));
+    }
+
+    private List<String> idsToCheck(final Stream<String> ids) {
+        return services.clientIdLocks() == null ? List.of() : ids.filter(id -> !id.isEmpty()).toList();
+    }
+
+    /** Runs while no other request has one of the ids, and after PostgreSQL has all that the earlier ones have done. */
+    private <T> T alone(final List<String> ids, final Supplier<T> work) {
+        final ClientIdLocks locks = services.clientIdLocks();
+        final List<ClientIdLocks.Key> keys =
+            ids.stream().map(id -> ClientIdLocks.Key.of(accountId, id)).distinct().sorted(LOCK_ORDER).toList();
+        final List<ClientIdLocks.Key> taken = new ArrayList<>();
+        final long deadlineNs = System.nanoTime() + LOCK_WAIT_NS;
+        try {
+            for (final ClientIdLocks.Key key : keys) {
+                while (!locks.tryLock(key)) {
+                    if (System.nanoTime() - deadlineNs >= 0) {
+                        throw RequestError.unavailable("BUSY", "Another request with this client order id is being processed.");
+                    }
+                    LockSupport.parkNanos(LOCK_POLL_NS);
+                }
+                taken.add(key);
+            }
+            ReadYourWrites.awaitAccount(services, accountId);
+            return work.get();
+        } finally {
+            taken.forEach(locks::unlock);
+        }
+    }
+
+    private OrderHistory orders() {
+        return services.history().orders();
+    }
+
+    private Optional<Entry> earlier(final OrderForm form) {
+        return orders().find(accountId, 0, form.order().clientOrderId()).map(orders()::entry);
+    }
+
+    /** Compares the terms that are stored as they were sent. The engine calculates pegs, trails and sells by amount. */
+    private static boolean isSame(final OrderForm form, final Entry entry, final boolean isQuantityAsSent) {
+        final NewOrder order = form.order();
+        final OrderRow row = entry.order();
+        final OrderTerms terms = row.terms();
+        return form.instrument().instrumentId() == row.instrumentId() && form.side().name().equals(row.side()) &&
+            OrderTypes.withLimit(order.type(), row.priceTicks()).name().equals(row.orderType()) &&
+            order.timeInForce().name().equals(row.timeInForce()) &&
+            (order.entry().pricing() != Pricing.FIXED || order.priceTicks() == entry.priceTicks()) &&
+            (form.side() == Side.SELL && order.quoteAmount() != 0 || order.quoteAmount() == row.quoteAmount() &&
+            (!isQuantityAsSent || order.quantityLots() == entry.quantityLots())) &&
+            order.trailingDeltaBasisPoints() == terms.trailingDeltaBasisPoints() &&
+            (order.trailingDeltaBasisPoints() != 0 || order.stopPriceTicks() == terms.stopPriceTicks()) &&
+            order.displayLots() == terms.displayLots() && order.expireTimeNs() == terms.expireTimeNs() &&
+            order.selfTradePrevention().name().equals(terms.selfTradePrevention());
+    }
+
+    private static Outcome first(final Entry entry) {
+        final OrderRow order = entry.order();
+        final boolean hasEndedOnEntry = !order.isOpen() && order.updatedNs() == order.timestampNs() &&
+            order.executedLots() == entry.executedLots() && order.terms().triggeredNs() == 0;
+        final OrderStatus status = hasEndedOnEntry ? OrderStatus.valueOf(order.status()) :
+            entry.executedLots() == 0 ? OrderStatus.NEW : OrderStatus.PARTIALLY_FILLED;
+        return new Outcome(ResultCode.OK, order.orderId(), status, entry.executedLots(), entry.executedQuote(),
+            Math.max(0, entry.quantityLots() - entry.executedLots() - entry.preventedLots()), 0, 0, 0, order.timestampNs(), 0,
+            List.of(), entry.priceTicks(), List.of(), List.of());
+    }
+
+    private static Outcome duplicate() {
+        return new Outcome(
+            ResultCode.DUPLICATE_CLIENT_ORDER_ID, 0, OrderStatus.REJECTED, 0, 0, 0, 0, 0, 0, 0, 0, List.of(), 0, List.of(),
+                List.of());
+    }
+}

@@ -1,0 +1,31 @@
+package io.bourse.gateway.core;
+
+import io.bourse.client.Instrument;
+import io.bourse.gateway.request.RequestError;
+import io.bourse.persistence.query.History;
+import io.bourse.persistence.query.History.KlineRow;
+
+import java.util.List;
+
+/** Bars for both APIs. */
+public final class PublicBars {
+    private PublicBars() {
+    }
+
+    /**
+     * Returns bars like {@link History#klines}.
+     *
+     * @throws RequestError 503 if PostgreSQL is stale and may lack trades of these bars
+     */
+    public static List<KlineRow> klines(
+        final Services services, final Instrument instrument, final String interval, final long startMs, final long endMs,
+        final int limit) {
+        final History.Progress progress = services.history().progress();
+        final boolean isFresh = services.freshness().isFresh(progress.eventSequence());
+        final List<KlineRow> bars = services.history().klines(instrument.instrumentId(), interval, startMs, endMs, limit);
+        if (!isFresh && (bars.isEmpty() ? endMs : bars.getLast().endMs()) > progress.completeUntilMs()) {
+            throw ReadYourWrites.stale();
+        }
+        return bars;
+    }
+}

@@ -1,0 +1,51 @@
+package io.bourse.gateway.core;
+
+import io.bourse.client.cluster.ClusterRequests.OrderPage;
+import io.bourse.gateway.request.RequestError;
+import io.bourse.gateway.request.RequestErrors;
+import io.bourse.persistence.query.History;
+
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/** Waits until PostgreSQL contains what the engine has already confirmed. */
+public final class ReadYourWrites {
+    /** Maximum wait in ms; then 503. */
+    static final long WAIT_MS = 2_000;
+
+    private static final long POLL_NS_MIN = TimeUnit.MILLISECONDS.toNanos(5);
+    private static final long POLL_NS_MAX = TimeUnit.MILLISECONDS.toNanos(40);
+
+    private ReadYourWrites() {
+    }
+
+    /** Blocks until PostgreSQL contains everything that the engine has done for the account so far. */
+    public static void awaitAccount(final Services services, final long accountId) {
+        // This query only serves to get the event sequence of the engine.
+        final OrderPage page = services.cluster().openOrders(accountId, 0, Long.MAX_VALUE - 1).join();
+        RequestErrors.requireOk(page.code());
+        await(services.history(), page.eventSequence());
+    }
+
+    /** Blocks until PostgreSQL contains everything that the members have done so far. */
+    public static void awaitAll(final Services services) {
+        await(services.history(), services.registry().eventSequence());
+    }
+
+    /** Blocks until PostgreSQL contains an event. */
+    public static void await(final History history, final long eventSequence) {
+        final long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(WAIT_MS);
+        long pollNs = POLL_NS_MIN;
+        while (history.appliedEventSequence() < eventSequence) {
+            if (System.nanoTime() - deadlineNs >= 0) {
+                throw stale();
+            }
+            LockSupport.parkNanos(pollNs);
+            pollNs = Math.min(2 * pollNs, POLL_NS_MAX);
+        }
+    }
+
+    static RequestError stale() {
+        return RequestError.unavailable("STALE", "PostgreSQL is behind the engine at this moment.");
+    }
+}

@@ -1,0 +1,5 @@
+/**
+ * Orders, reports and markets, without any protocol. A door translates a request into an
+ * {@link io.bourse.gateway.core.OrderForm}, and a {@link io.bourse.gateway.core.Report} into its own messages.
+ */
+package io.bourse.gateway.core;

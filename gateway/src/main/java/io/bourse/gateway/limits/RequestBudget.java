@@ -1,0 +1,33 @@
+package io.bourse.gateway.limits;
+
+import java.util.concurrent.TimeUnit;
+
+/** Limits the rate of requests per second. Bursts of as many requests are allowed. Used by one thread. */
+public final class RequestBudget {
+    private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
+
+    private final long costNs;
+    /** Time at which the budget is full again, in ns. */
+    private long fullNs;
+
+    /** Creates a full budget. */
+    public RequestBudget(final int requestsPerSecond, final long nowNs) {
+        costNs = SECOND_NS / requestsPerSecond;
+        fullNs = nowNs;
+    }
+
+    /** Takes one request and returns 0, or returns the ns until there is room for it. */
+    public long take(final long nowNs) {
+        return take(nowNs, 1);
+    }
+
+    /** The same for a request that counts as several. A full budget has room for any request. */
+    public long take(final long nowNs, final int weight) {
+        final long nextNs = Math.max(fullNs - nowNs, 0) + Math.min(weight * costNs, SECOND_NS);
+        if (nextNs > SECOND_NS) {
+            return nextNs - SECOND_NS;
+        }
+        fullNs = nowNs + nextNs;
+        return 0;
+    }
+}

@@ -1,0 +1,51 @@
+package io.bourse.gateway.request;
+
+import io.bourse.accounts.data.Refusal;
+import io.bourse.gateway.users.RefusedException;
+
+import java.util.function.Supplier;
+
+/** The errors that clients receive for refusals of the rules of accounts. */
+public final class Refusals {
+    private Refusals() {
+    }
+
+    /** Runs a command for which one refusal has an error of its own. */
+    public static <T> T explain(final Refusal refusal, final Supplier<RequestError> error, final Supplier<T> command) {
+        try {
+            return command.get();
+        } catch (final RefusedException refused) {
+            throw refused.refusal() == refusal ? error.get() : refused;
+        }
+    }
+
+    /** The error that needs to know nothing about the request. */
+    public static RequestError of(final Refusal refusal) {
+        return switch (refusal) {
+            case NOT_OPEN -> RequestError.unavailable("STARTING", "The users are being brought into the log; try again shortly.");
+            case STORE_FULL -> RequestError.of(422, "LIMIT_REACHED",
+                "The exchange has little room for users, keys, passkeys and addresses; remove those that you do not use.");
+            case UNKNOWN_USER -> RequestError.notFound("UNKNOWN_USER", "There is no such user.");
+            case USERNAME_TAKEN -> RequestError.conflict("USERNAME_TAKEN", "Another user has this name.");
+            case NO_MASTER -> RequestError.forbidden("NOT_AUTHORISED", "Operators and sub-accounts cannot have sub-accounts.");
+            case UNKNOWN_ADDRESS ->
+                RequestError.notFound("UNKNOWN_ADDRESS", "There is no such address of this user for this asset.");
+            case ADDRESS_TOO_NEW ->
+                RequestError.conflict("ADDRESS_TOO_NEW", "Payments to this address are not allowed yet: see its field 'usable'.");
+            case DAILY_LIMIT ->
+                RequestError.of(422, "DAILY_LIMIT", "The quantity would exceed the user's limit for this asset in 24 hours.");
+            case APPROVAL_NEEDED ->
+                RequestError.conflict("APPROVAL_NEEDED", "This withdrawal needs the approval of two operators.");
+            case NO_APPROVAL_NEEDED -> RequestError.conflict("NO_APPROVAL_NEEDED", "This withdrawal needs no further approval.");
+            case NO_ADDRESS -> RequestError.conflict("NO_ADDRESS", "This withdrawal has no address: reject it.");
+            case FROZEN ->
+                RequestError.conflict("ACCOUNT_BLOCKED", "The user is blocked: lift the block, or reject the withdrawal.");
+            case OTHER_USER -> RequestError.conflict("IDEMPOTENCY_MISMATCH", "This reference was used for another user.");
+            case NOT_ERASABLE -> RequestError.conflict("NOT_ERASABLE",
+                "Block the user first, and pay out all balances, also of sub-accounts. A sub-account is erased with its master.");
+            case OFF_STEP -> RequestError.badRequest("INVALID_AMOUNT", "The quantity must be a multiple of the transfer_step.");
+            case ALREADY_KNOWN, TOO_MANY, UNKNOWN, USED, NOT_DUE, OTHER_SPELLING ->
+                RequestError.conflict("INVALID_STATE", "That is not possible in the present state: " + refusal + ".");
+        };
+    }
+}

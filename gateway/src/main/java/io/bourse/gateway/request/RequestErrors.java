@@ -1,0 +1,170 @@
+package io.bourse.gateway.request;
+
+import io.bourse.client.cluster.ClusterUnavailableException;
+import io.bourse.client.cluster.Outcome;
+import io.bourse.gateway.users.RefusedException;
+import io.bourse.marketdata.MarketDataException;
+import io.bourse.schema.ResultCode;
+
+import java.sql.SQLException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
+
+/** Converts exceptions and result codes of the engine to the errors that clients receive. */
+public final class RequestErrors {
+    private RequestErrors() {
+    }
+
+    /** Converts an exception; an unexpected one becomes 500 without details. */
+    public static RequestError of(final Throwable thrown) {
+        Throwable cause = thrown;
+        while ((cause instanceof CompletionException || cause instanceof ExecutionException) && cause.getCause() != null) {
+            cause = cause.getCause();
+        }
+        return switch (cause) {
+            case final RequestError error -> error;
+            case final ClusterUnavailableException unavailable -> of(unavailable);
+            case final RefusedException refused -> refused.refusal() == null ? of(refused.code())
+                : Refusals.of(refused.refusal());
+            case final TimeoutException ignored -> RequestError.unavailable("OUTCOME_UNKNOWN",
+                "There was no answer in time; the request may have been carried out.");
+            case final MarketDataException ignored -> RequestError.unavailable("MARKET_DATA_UNAVAILABLE",
+                "The public data cannot be read at this moment.");
+            default -> unexpected(cause);
+        };
+    }
+
+    /** Converts a reject of the engine. */
+    public static RequestError of(final ResultCode code) {
+        return code == ResultCode.STORAGE_LOW ? RequestError.unavailable(code.name(), reason(code))
+            : RequestError.of(status(code), code.name(), reason(code));
+    }
+
+    private static RequestError unexpected(final Throwable cause) {
+        return isOfDatabase(cause) ?
+            RequestError.unavailable("DATABASE_UNAVAILABLE", "PostgreSQL cannot be read at this moment.") :
+            RequestError.of(500, "INTERNAL", "Internal error; see the gateway log.");
+    }
+
+    private static boolean isOfDatabase(final Throwable thrown) {
+        for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
+            if (cause instanceof SQLException) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Checks that the cluster has executed a command.
+     *
+     * @throws RequestError if the command was rejected
+     */
+    public static void requireOk(final ResultCode code) {
+        if (code != ResultCode.OK) {
+            throw of(code);
+        }
+    }
+
+    /**
+     * Waits for the outcome of a command, at most until its deadline.
+     *
+     * @throws RequestError if the command was rejected
+     * @throws CompletionException if there is no outcome
+     */
+    public static Outcome awaitOk(final CompletableFuture<Outcome> command) {
+        final Outcome outcome = command.join();
+        requireOk(outcome.code());
+        return outcome;
+    }
+
+    private static RequestError of(final ClusterUnavailableException unavailable) {
+        return switch (unavailable.reason()) {
+            case BUSY -> RequestError.unavailable("BUSY", "The gateway is busy; nothing was sent.");
+            case NO_LEADER -> RequestError.unavailable("NO_LEADER", "The cluster has no leader now; nothing was sent.");
+            case OUTCOME_UNKNOWN -> RequestError.unavailable("OUTCOME_UNKNOWN",
+                "The outcome did not arrive in time; the request may have been carried out.");
+        };
+    }
+
+    private static int status(final ResultCode code) {
+        return switch (code) {
+            case NOT_AUTHORISED, UNKNOWN_ACCOUNT, ACCOUNT_BLOCKED, SESSION_BLOCKED -> 403;
+            case UNKNOWN_ORDER, UNKNOWN_WITHDRAWAL -> 404;
+            case INSTRUMENT_NOT_TRADING, DUPLICATE_CLIENT_ORDER_ID, IDEMPOTENCY_MISMATCH, ALREADY_EXECUTED, DUPLICATE_SYMBOL,
+                INVALID_STATE, ORDER_NOT_AMENDABLE, NOT_ALLOWED_IN_AUCTION, ORDER_ALREADY_TRADED, QUOTE_SET_DISABLED,
+                WRONG_EXCHANGE_KIND -> 409;
+            case INSUFFICIENT_BALANCE, TOO_MANY_OPEN_ORDERS, LIMIT_REACHED, NO_REFERENCE_PRICE, WOULD_TRIGGER_IMMEDIATELY,
+                POST_ONLY_WOULD_CROSS, PRICE_OUTSIDE_BAND, OPEN_NOTIONAL_ABOVE_LIMIT -> 422;
+            default -> 400;
+        };
+    }
+
+    private static String reason(final ResultCode code) {
+        return switch (code) {
+            case NOT_AUTHORISED -> "This account may not do that.";
+            case UNKNOWN_INSTRUMENT -> "There is no such market.";
+            case INSTRUMENT_NOT_TRADING -> "The market does not accept this order in its current state.";
+            case UNKNOWN_ACCOUNT -> "The account does not exist.";
+            case ACCOUNT_BLOCKED -> "The account is blocked.";
+            case INVALID_PRICE -> "The price is invalid for this kind of order.";
+            case INVALID_QUANTITY -> "The quantity is invalid.";
+            case QUANTITY_BELOW_MINIMUM -> "The quantity is below the market's minimum.";
+            case QUANTITY_ABOVE_MAXIMUM -> "The quantity is above the market's maximum.";
+            case PRICE_ABOVE_MAXIMUM -> "The price is above the market's maximum.";
+            case NOTIONAL_BELOW_MINIMUM -> "Price times quantity is below the market's minimum.";
+            case NOTIONAL_ABOVE_MAXIMUM -> "Price times quantity is above the market's maximum.";
+            case DUPLICATE_CLIENT_ORDER_ID -> "Another open order of the account has this client order id.";
+            case TOO_MANY_OPEN_ORDERS -> "The account has reached its limit of open orders.";
+            case INSUFFICIENT_BALANCE -> "The available balance is too small.";
+            case UNKNOWN_ORDER -> "There is no such open order.";
+            case OVERFLOW -> "The numbers are too large.";
+            case NO_REFERENCE_PRICE -> "The market has no last trade or price level from which this order could take its price.";
+            case UNKNOWN_ASSET -> "There is no such asset.";
+            case INVALID_AMOUNT -> "The amount is invalid.";
+            case IDEMPOTENCY_MISMATCH -> "This id was already used for a different request.";
+            case ALREADY_EXECUTED -> "The request with this id was carried out long ago. Nothing was done now.";
+            case UNKNOWN_WITHDRAWAL -> "There is no such open withdrawal.";
+            case DUPLICATE_SYMBOL -> "The symbol is taken.";
+            case INVALID_DEFINITION -> "The definition is inconsistent.";
+            case LIMIT_REACHED -> "A limit of the exchange is reached.";
+            case INVALID_STATE -> "That is not possible in the present state.";
+            default -> reasonOfRules(code);
+        };
+    }
+
+    private static String reasonOfRules(final ResultCode code) {
+        return switch (code) {
+            case INVALID_STOP_PRICE -> "The stop price is invalid.";
+            case WOULD_TRIGGER_IMMEDIATELY -> "The stop order would trigger immediately.";
+            case INVALID_TRAILING_DELTA -> "The trailing delta is invalid.";
+            case INVALID_DISPLAY_QUANTITY -> "The display quantity is invalid.";
+            case INVALID_EXPIRY -> "The expiry is not in the future.";
+            case INVALID_SELF_TRADE_PREVENTION -> "The self-trade prevention mode is invalid for this order.";
+            case POST_ONLY_WOULD_CROSS -> "The order would trade at once, which a LIMIT_MAKER must not.";
+            case PRICE_OUTSIDE_BAND -> "The price is too far from the reference price.";
+            case SESSION_BLOCKED -> "The session is blocked.";
+            case OPEN_NOTIONAL_ABOVE_LIMIT -> "The open orders of the account in this market would exceed its notional limit.";
+            case ORDER_NOT_AMENDABLE ->
+                "A stop that has not triggered, or an order that depends on others, cannot be amended.";
+            case INVALID_ORDER_LIST -> "This combination of orders is invalid for the list type.";
+            case NOT_ALLOWED_IN_AUCTION -> "An auction does not accept this type, time_in_force or pricing.";
+            case INVALID_PRICING -> "The pricing or the peg_offset is invalid for this order.";
+            case INVALID_MINIMUM_QUANTITY -> "A minimum_quantity needs a LIMIT IOC order of at least that quantity.";
+            case ORDER_ALREADY_TRADED -> "The original order has already traded.";
+            case PRICE_OFF_STEP -> "A price is not a multiple of the tick_size.";
+            case QUANTITY_OFF_STEP -> "A quantity is not a multiple of the step_size.";
+            case QUOTE_SET_DISABLED -> "The quote_set is disabled: set its protection first.";
+            case WRONG_EXCHANGE_KIND -> "This exchange holds real money: only an operator can credit a deposit.";
+            case UNFUNDED_REBATE ->
+                "A rebate (negative maker_fee_ppm) must not exceed the lowest taker_fee_ppm of any fee tier of the market.";
+            case QUOTE_CROSSED -> "The bid_price is not below the ask_price.";
+            case INVALID_SETTING -> "A setting is out of its range.";
+            case STORAGE_LOW -> "The exchange is short of storage and takes no new orders now; cancels go on.";
+            case INVALID_TIMEOUT -> "The timeout is invalid.";
+            default -> "The engine refused: " + code.name() + ".";
+        };
+    }
+}

@@ -1,0 +1,120 @@
+package io.bourse.gateway.tcp;
+
+import io.bourse.media.Core;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Metrics;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.SelectStrategyFactory;
+import io.netty.channel.WriteBufferWaterMark;
+import io.netty.channel.epoll.Epoll;
+import io.netty.channel.epoll.EpollIoHandler;
+import io.netty.channel.epoll.EpollServerSocketChannel;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.util.concurrent.DefaultThreadFactory;
+
+import java.net.InetSocketAddress;
+import java.nio.channels.spi.SelectorProvider;
+import java.util.Iterator;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** A TCP port that clients connect to. */
+public final class ListeningPort implements AutoCloseable {
+    /** Connections of a port that are not yet accepted. */
+    private static final int ACCEPT_BACKLOG = 1_024;
+    private static final WriteBufferWaterMark WATER_MARK = new WriteBufferWaterMark(32 * 1024, 64 * 1024);
+
+    private final Channel channel;
+
+    /**
+     * Starts to listen.
+     *
+     * @param group       from {@link #newEventLoops}
+     * @param address     port 0 for any
+     * @param option      that sets the port, for the error message
+     * @param connections sets up each new connection
+     * @throws PortInUseException if the port is in use
+     */
+    public ListeningPort(
+        final EventLoopGroup group, final InetSocketAddress address, final String option, final ChannelHandler connections) {
+        final ChannelFuture bound = new ServerBootstrap()
+            .group(group)
+            .channel(Epoll.isAvailable() ? EpollServerSocketChannel.class : NioServerSocketChannel.class)
+            .option(ChannelOption.SO_BACKLOG, ACCEPT_BACKLOG)
+            .option(ChannelOption.SO_REUSEADDR, true)
+            .childOption(ChannelOption.TCP_NODELAY, true)
+            .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, WATER_MARK)
+            .handler(countConnections(option))
+            .childHandler(connections)
+            .bind(address)
+            .awaitUninterruptibly();
+        if (!bound.isSuccess()) {
+            throw new PortInUseException("cannot listen at " + address.getHostString() + ":" + address.getPort() + " (" +
+                bound.cause().getMessage() + "): end the process that uses the port, or choose another with " + option,
+                bound.cause());
+        }
+        channel = bound.channel();
+    }
+
+    /** Creates event loops for ports. They use epoll where possible, because NIO allocates for each read and write. */
+    public static EventLoopGroup newEventLoops(final int count, final String name) {
+        return new MultiThreadIoEventLoopGroup(count, new DefaultThreadFactory(name, true),
+            Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
+    }
+
+    /** Creates an event loop for each core, which polls its sockets without ever sleeping. */
+    public static EventLoopGroup newSpinningEventLoops(final List<Core> cores, final String name) {
+        final Iterator<Core> next = cores.iterator();
+        final SelectStrategyFactory spinning = () -> {
+            final Core core = next.next();
+            return (selectNow, hasTasks) -> {
+                core.spin();
+                return selectNow.get();
+            };
+        };
+        return new MultiThreadIoEventLoopGroup(cores.size(), new DefaultThreadFactory(name, true), Epoll.isAvailable() ?
+            EpollIoHandler.newFactory(0, spinning) : NioIoHandler.newFactory(SelectorProvider.provider(), spinning));
+    }
+
+    private static ChannelHandler countConnections(final String option) {
+        final AtomicInteger count = new AtomicInteger();
+        Gauge.builder("bourse.gateway.connections", count, AtomicInteger::get).tag("port", option.replaceAll("^--|-port$", ""))
+            .description("Open client connections").register(Metrics.globalRegistry);
+        return new ChannelInboundHandlerAdapter() {
+            @Override
+            public void channelRead(final ChannelHandlerContext ctx, final Object accepted) {
+                count.incrementAndGet();
+                ((Channel)accepted).closeFuture().addListener(closed -> count.decrementAndGet());
+                ctx.fireChannelRead(accepted);
+            }
+        };
+    }
+
+    /** The port number. */
+    public int number() {
+        return ((InetSocketAddress)channel.localAddress()).getPort();
+    }
+
+    @Override
+    public void close() {
+        channel.close().awaitUninterruptibly();
+    }
+
+    /** Thrown when the gateway cannot listen; the message is for the operator. */
+    public static final class PortInUseException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        private PortInUseException(final String message, final Throwable cause) {
+            super(message, cause);
+        }
+    }
+}

@@ -1,0 +1,122 @@
+package io.bourse.gateway.v1;
+
+import io.bourse.accounts.data.Command;
+import io.bourse.client.Asset;
+import io.bourse.gateway.core.Services;
+import io.bourse.gateway.http.AnswerSchema;
+import io.bourse.gateway.http.HttpAnswer;
+import io.bourse.gateway.http.HttpCall;
+import io.bourse.gateway.http.Route;
+import io.bourse.gateway.request.Field;
+import io.bourse.gateway.request.Json;
+import io.bourse.gateway.request.Parameters;
+import io.bourse.gateway.request.RequestError;
+import io.bourse.gateway.users.RefusedException;
+import io.bourse.schema.ResultCode;
+import io.bourse.wire.PackedAscii;
+
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Map;
+
+import static io.bourse.gateway.identity.Access.OPERATE;
+import static io.bourse.gateway.identity.Access.PUBLIC;
+
+/** Defines and removes assets, and says what can be held and moved of one. */
+final class AssetResource {
+    private static final int DECIMALS_MAX = 18;
+    /** Enough for tick x step of all markets of large venues. */
+    private static final int FINE_DECIMALS = 10;
+    /** Enough for most markets, and for a supply of 46 billion coins. */
+    private static final int USUAL_DECIMALS = 8;
+    private static final AnswerSchema TERMS =
+        AnswerSchema.of("symbol", "asset_id", "decimals", "transfer_step", "max_user_holding", "max_exchange_holding");
+
+    private final Services services;
+
+    AssetResource(final Services services) {
+        this.services = services;
+    }
+
+    List<Route> routes() {
+        return List.of(
+            Route.get("/api/v1/assets/{symbol}", PUBLIC, call -> HttpAnswer.ok(terms(named(call)))).answering(TERMS),
+            Route.post("/api/v1/admin/assets", OPERATE, this::define, Field.text("symbol"), Field.integer("decimals"),
+                Field.integer("chain_decimals"), Field.decimal("expected_supply")).answering(TERMS.and("status")),
+            Route.delete("/api/v1/admin/assets/{symbol}", OPERATE, this::remove)
+                .answering(AnswerSchema.of("status", "symbol", "asset_id")));
+    }
+
+    private HttpAnswer define(final HttpCall call) {
+        final Parameters parameters = call.parameters();
+        final String symbol = AdminResource.symbol(parameters, "[A-Z0-9]{1,12}");
+        final int chainDecimals = decimals(parameters, parameters.text("chain_decimals") == null ? "decimals" : "chain_decimals");
+        final int decimals = ledgerDecimals(parameters, symbol);
+        final long step = BigDecimal.ONE.movePointRight(Math.max(0, decimals - chainDecimals)).longValueExact();
+        final long assetId = services.registry()
+            .execute(new Command.DefineAsset(PackedAscii.pack(symbol, 0), PackedAscii.pack(symbol, 1), decimals, step))
+            .subjectId();
+        final Asset asset = new Asset((int) assetId, symbol, decimals);
+        services.catalogue().add(asset);
+        final Map<String, Object> answer = Json.object("status", "Defined Asset");
+        answer.putAll(terms(asset));
+        return HttpAnswer.ok(answer);
+    }
+
+    /** Those that are given, or the most with which the exchange can hold the expected supply. */
+    private static int ledgerDecimals(final Parameters parameters, final String symbol) {
+        final String text = parameters.text("expected_supply", "0");
+        if (!text.matches("[0-9]{1,40}([.][0-9]{1,18})?")) {
+            throw RequestError.badRequest("INVALID_DEFINITION", "The field expected_supply must be a number of coins.");
+        }
+        final BigDecimal supply = new BigDecimal(text);
+        final boolean isGiven = parameters.text("decimals") != null;
+        int decimals = isGiven ? decimals(parameters, "decimals") : supply.signum() > 0 ? FINE_DECIMALS : USUAL_DECIMALS;
+        while (supply.compareTo(BigDecimal.valueOf(AssetTerms.EXCHANGE_HOLDING_MAX, decimals)) > 0) {
+            if (isGiven || decimals == 0) {
+                throw RequestError.badRequest("INVALID_DEFINITION", "The expected_supply is too large for " + decimals +
+                    " decimals. " + AssetTerms.exchangeHolding(new Asset(0, symbol, decimals)) +
+                    (isGiven ? " Give chain_decimals in place of decimals." : " List a multiple of the coin."));
+            }
+            decimals--;
+        }
+        return decimals;
+    }
+
+    private static int decimals(final Parameters parameters, final String name) {
+        parameters.required(name);
+        final long decimals = parameters.number(name, 0);
+        if (decimals > DECIMALS_MAX) {
+            throw RequestError.badRequest("OUT_OF_RANGE", "The field " + name + " must be 0 to " + DECIMALS_MAX + ".");
+        }
+        return (int) decimals;
+    }
+
+    private HttpAnswer remove(final HttpCall call) {
+        final Asset asset = named(call);
+        call.was("decimals", asset.decimals());
+        try {
+            services.registry().execute(new Command.RemoveAsset(asset.assetId()));
+        } catch (final RefusedException refused) {
+            throw refused.code() != ResultCode.INVALID_STATE ? refused : RequestError.conflict("INVALID_STATE",
+                "Only an asset that was never deposited, and that no market names, can be removed.");
+        }
+        services.catalogue().removeAsset(asset.assetId());
+        return HttpAnswer.ok(Json.object("status", "Removed Asset", "symbol", asset.symbol(), "asset_id", asset.assetId()));
+    }
+
+    private Asset named(final HttpCall call) {
+        return services.catalogue().asset(call.parameters().required("symbol"));
+    }
+
+    private Map<String, Object> terms(final Asset asset) {
+        final AssetTerms terms = new AssetTerms(services, asset);
+        return Json.object(
+            "symbol", asset.symbol(),
+            "asset_id", asset.assetId(),
+            "decimals", asset.decimals(),
+            "transfer_step", asset.amountText(terms.limit().step()),
+            "max_user_holding", asset.amountText(terms.userHoldingMax()),
+            "max_exchange_holding", asset.amountText(AssetTerms.EXCHANGE_HOLDING_MAX));
+    }
+}

@@ -1,0 +1,65 @@
+package io.bourse.gateway.v1;
+
+import io.bourse.accounts.data.Index;
+import io.bourse.accounts.data.Row;
+import io.bourse.client.Asset;
+import io.bourse.client.cluster.Outcome;
+import io.bourse.gateway.core.Services;
+import io.bourse.gateway.request.RequestError;
+import io.bourse.gateway.users.RefusedException;
+import io.bourse.schema.Limit;
+import io.bourse.schema.ResultCode;
+
+import java.util.function.Supplier;
+
+/** The limits of an asset, and the errors that name them in coins. Its methods ask the cluster. */
+record AssetTerms(Services services, Asset asset) {
+    /** The most that the engine holds of an asset, in minor units. */
+    static final long EXCHANGE_HOLDING_MAX = Long.MAX_VALUE / 2;
+
+    Row.Limit limit() {
+        return services.registry().get(Row.Limit.class, Index.LIMIT.path(asset.symbol())).orElse(Row.Limit.none(asset.symbol()));
+    }
+
+    /** The holding up to which a user can deposit, in minor units. */
+    long userHoldingMax() {
+        return EXCHANGE_HOLDING_MAX / services.cluster().limit(Limit.SUPPLY_SHARES).join().value();
+    }
+
+    String coins(final long amount) {
+        return asset.amountText(amount) + " " + asset.symbol();
+    }
+
+    /** Sends a command that takes money from a user. */
+    Outcome debit(final Supplier<Outcome> command) {
+        try {
+            return command.get();
+        } catch (final RefusedException refused) {
+            throw switch (refused.refusal()) {
+                case OFF_STEP -> offStep();
+                case DAILY_LIMIT -> RequestError.of(422, "DAILY_LIMIT",
+                    "The quantity would exceed the user's limit of " + coins(limit().perDay()) + " in 24 hours.");
+                case null, default -> refused;
+            };
+        }
+    }
+
+    /** Sends a command that brings money into the exchange. */
+    Outcome credit(final Supplier<Outcome> command) {
+        try {
+            return debit(command);
+        } catch (final RefusedException refused) {
+            throw refused.code() == ResultCode.LIMIT_REACHED ? RequestError.of(422, "LIMIT_REACHED",
+                "A user can deposit up to a holding of " + coins(userHoldingMax()) + ", together with its sub-accounts.")
+                : refused.code() == ResultCode.OVERFLOW ? RequestError.badRequest("OVERFLOW", exchangeHolding(asset)) : refused;
+        }
+    }
+
+    RequestError offStep() {
+        return RequestError.badRequest("INVALID_AMOUNT", "The quantity must be a multiple of " + coins(limit().step()) + ".");
+    }
+
+    static String exchangeHolding(final Asset asset) {
+        return "The exchange can hold at most " + asset.amountText(EXCHANGE_HOLDING_MAX) + " " + asset.symbol() + ".";
+    }
+}

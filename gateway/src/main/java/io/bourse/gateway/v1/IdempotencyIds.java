@@ -1,0 +1,50 @@
+package io.bourse.gateway.v1;
+
+import io.bourse.gateway.request.RequestError;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.text.Normalizer;
+import java.util.Locale;
+import java.util.UUID;
+import java.util.regex.Pattern;
+
+/** Derives exchange-wide ids from the idempotency keys of clients, so that two accounts never share one. */
+final class IdempotencyIds {
+    private static final int LENGTH_MAX = 128;
+    private static final Pattern INVISIBLE = Pattern.compile("[\\x01-\\x20\\x7f-\\xa0\\xad\\u034f\\u061c\\u1680\\u180e" +
+        "\\u2000-\\u200f\\u2028-\\u202f\\u205f-\\u206f\\u3000\\ufe00-\\ufe0f\\ufeff]");
+    private static final Pattern DASH = Pattern.compile("[\\u2010-\\u2015\\u2212]");
+    private static final Pattern CAPITAL = Pattern.compile("[A-Z]");
+
+    private IdempotencyIds() {
+    }
+
+    /** Checks an idempotency key of a client; 400 if it is too long. */
+    static String checked(final String name, final String key) {
+        if (key.length() > LENGTH_MAX) {
+            throw RequestError.badRequest("BAD_IDEMPOTENCY_KEY",
+                "The " + name + " has more than " + LENGTH_MAX + " characters.");
+        }
+        return key;
+    }
+
+    /** A reference without blanks and invisible characters, with one width, one dash, and a to z for A to Z. */
+    static String plain(final String reference) {
+        final String visible = INVISIBLE.matcher(Normalizer.normalize(reference, Normalizer.Form.NFKC)).replaceAll("");
+        return CAPITAL.matcher(DASH.matcher(visible).replaceAll("-")).replaceAll(match -> match.group().toLowerCase(Locale.ROOT));
+    }
+
+    static UUID of(final String kind, final String owner, final String key) {
+        try {
+            final byte[] digest = MessageDigest.getInstance("SHA-256")
+                .digest((kind + '\n' + owner + '\n' + key).getBytes(StandardCharsets.UTF_8));
+            final ByteBuffer bytes = ByteBuffer.wrap(digest);
+            return new UUID(bytes.getLong(), bytes.getLong());
+        } catch (final NoSuchAlgorithmException ex) {
+            throw new IllegalStateException("this JDK has no SHA-256", ex);
+        }
+    }
+}

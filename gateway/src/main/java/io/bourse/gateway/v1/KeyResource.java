@@ -1,0 +1,176 @@
+package io.bourse.gateway.v1;
+
+import io.bourse.accounts.data.Refusal;
+import io.bourse.accounts.data.Row;
+import io.bourse.gateway.core.Services;
+import io.bourse.gateway.http.AnswerSchema;
+import io.bourse.gateway.http.HttpAnswer;
+import io.bourse.gateway.http.HttpCall;
+import io.bourse.gateway.http.Route;
+import io.bourse.gateway.identity.KeySignatures;
+import io.bourse.gateway.request.Field;
+import io.bourse.gateway.request.Json;
+import io.bourse.gateway.request.Networks;
+import io.bourse.gateway.request.Parameters;
+import io.bourse.gateway.request.Refusals;
+import io.bourse.gateway.request.RequestError;
+import io.bourse.gateway.users.Users;
+import io.bourse.gateway.users.Users.KeyTerms;
+import io.bourse.gateway.users.Users.Scope;
+
+import java.time.Instant;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+
+import static io.bourse.gateway.identity.Access.LOGIN;
+import static io.bourse.gateway.identity.Access.OPERATE;
+
+/** Lists, creates and revokes API keys. Requires a recent log-in; API keys are refused. */
+final class KeyResource {
+    private static final String PATH = "/api/v1/keys";
+    private static final long DAYS_MAX = 3_650;
+    private static final int NETWORKS_MAX = 10;
+
+    private static final AnswerSchema TERMS =
+        AnswerSchema.of("name", "scopes[]", "addresses[]").optional("expires");
+
+    private final Services services;
+
+    KeyResource(final Services services) {
+        this.services = services;
+    }
+
+    List<Route> routes() {
+        return List.of(
+            Route.get(PATH, LOGIN, this::list, Route.SUB_ACCOUNT)
+                .answering(TERMS.and("api_key", "algorithm", "created").as(AnswerSchema.Form.LIST)),
+            Route.post(PATH, LOGIN, this::create, Field.text("name"), Field.text("scopes"), Field.integer("days"),
+                Field.text("addresses"), Field.text("public_key"), Route.SUB_ACCOUNT).optionalBody()
+                .answering(TERMS.and("status", "api_key").optional("api_secret")),
+            Route.delete(PATH, LOGIN, this::revokeAll, Route.SUB_ACCOUNT)
+                .answering(AnswerSchema.of("status", "count")),
+            Route.delete(PATH + "/{api_key}", LOGIN, this::revoke, Route.SUB_ACCOUNT)
+                .answering(AnswerSchema.of("status", "api_key")),
+            Route.delete("/api/v1/admin/users/{id}/keys", OPERATE, this::lockOut)
+                .answering(AnswerSchema.of("status", "user_id", "count")));
+    }
+
+    private HttpAnswer list(final HttpCall call) {
+        return HttpAnswer.ok(services.users().apiKeys().keys(userId(call)).stream().map(KeyResource::entry).toList());
+    }
+
+    private HttpAnswer create(final HttpCall call) {
+        final KeyTerms terms = terms(call.parameters(), call.principal().user().role());
+        final byte[] publicKey = publicKey(call.parameters().text("public_key"));
+        final Users.NewKey key = Refusals.explain(Refusal.TOO_MANY,
+            () -> RequestError.conflict("TOO_MANY_KEYS",
+                "A user can have at most " + Row.Key.PER_USER_MAX + " keys; revoke one first."),
+            () -> services.users().apiKeys().createKey(userId(call), terms, publicKey));
+        final Map<String, Object> answer = Json.object("status", "Created Key", "api_key", key.apiKey());
+        if (publicKey == null) {
+            answer.put("api_secret", key.apiSecret());
+        }
+        answer.putAll(texts(terms));
+        return HttpAnswer.ok(answer);
+    }
+
+    private HttpAnswer revoke(final HttpCall call) {
+        final String apiKey = call.parameters().required("api_key");
+        if (!services.users().apiKeys().revokeKey(userId(call), apiKey)) {
+            throw RequestError.notFound("UNKNOWN_KEY", "There is no such key of this user.");
+        }
+        services.authenticator().forgetKey(apiKey);
+        return HttpAnswer.ok(Json.object("status", "Revoked Key", "api_key", apiKey));
+    }
+
+    private HttpAnswer revokeAll(final HttpCall call) {
+        return HttpAnswer.ok(Json.object("status", "Revoked All Keys", "count", revokeAll(call.principal().user())));
+    }
+
+    /** Revokes all keys and sessions of a user whose keys or password are compromised. Only another log-in gives access then. */
+    private HttpAnswer lockOut(final HttpCall call) {
+        final UUID userId = UserLookup.id(call.parameters().required("id"));
+        final Users.User user = UserLookup.byId(services, userId);
+        services.users().sessions().endAll(userId);
+        return HttpAnswer.ok(Json.object(
+            "status", "Revoked All Keys", "user_id", userId.toString(), "count", revokeAll(user)));
+    }
+
+    private int revokeAll(final Users.User user) {
+        final int count = services.users().apiKeys().revokeKeys(user.userId());
+        services.authenticator().forgetFamily(user);
+        return count;
+    }
+
+    private static UUID userId(final HttpCall call) {
+        return call.principal().user().userId();
+    }
+
+    private static byte[] publicKey(final String text) {
+        final byte[] publicKey = text == null ? null : KeySignatures.publicKey(text);
+        if (text != null && publicKey == null) {
+            throw RequestError.badRequest("BAD_PUBLIC_KEY", "The public_key must be an Ed25519 key in PEM format.");
+        }
+        return publicKey;
+    }
+
+    private static List<String> addresses(final String text) {
+        final List<String> networks = text == null ? List.of() : List.of(text.replace(" ", "").split(",", -1));
+        if (networks.size() > NETWORKS_MAX || !networks.stream().allMatch(Networks::isNetwork)) {
+            throw RequestError.badRequest("BAD_ADDRESS", "The addresses must be up to " + NETWORKS_MAX +
+                " of the form 192.0.2.7 or 192.0.2.0/24, separated by commas.");
+        }
+        return networks;
+    }
+
+    /** Checks the name that a user gives to a key or passkey. */
+    static String checkedName(final String name) {
+        if (!name.matches("[ -~]{0,64}")) {
+            throw RequestError.badRequest("BAD_NAME", "The name of a key must have at most 64 ASCII characters.");
+        }
+        return name;
+    }
+
+    private static KeyTerms terms(final Parameters parameters, final Users.Role role) {
+        final String name = checkedName(parameters.text("name", ""));
+        final long days = parameters.number("days", 0);
+        if (days > DAYS_MAX || parameters.text("days") != null && days == 0) {
+            throw RequestError.badRequest("OUT_OF_RANGE", "The field days must be 1 to " + DAYS_MAX + ".");
+        }
+        final Instant expires = days == 0 ? null :
+            Instant.ofEpochMilli(System.currentTimeMillis() + TimeUnit.DAYS.toMillis(days));
+        return new KeyTerms(name, scopes(parameters.text("scopes", "READ,TRADE"), role), expires,
+            addresses(parameters.text("addresses")));
+    }
+
+    private static Set<Scope> scopes(final String text, final Users.Role role) {
+        final Set<Scope> possible = role.scopes();
+        final Set<Scope> scopes = EnumSet.noneOf(Scope.class);
+        for (final String name : text.toUpperCase(Locale.ROOT).split(",", -1)) {
+            scopes.add(possible.stream().filter(scope -> scope.name().equals(name.trim())).findFirst().orElseThrow(() ->
+                RequestError.badRequest("UNKNOWN_SCOPE",
+                    "The scopes must be a subset of " + possible + ", separated by commas.")));
+        }
+        return scopes;
+    }
+
+    static Map<String, Object> entry(final Users.KeyEntry key) {
+        final Map<String, Object> entry = Json.object(
+            "api_key", key.apiKey(), "algorithm", key.algorithm().name(), "created", key.created().toEpochMilli());
+        entry.putAll(texts(key.terms()));
+        return entry;
+    }
+
+    private static Map<String, Object> texts(final KeyTerms terms) {
+        return Json.object(
+            "name", terms.name(),
+            "scopes", terms.scopes().stream().map(Scope::name).toList(),
+            "expires", terms.expires() == null ? null : terms.expires().toEpochMilli(),
+            "addresses", terms.addresses());
+    }
+}

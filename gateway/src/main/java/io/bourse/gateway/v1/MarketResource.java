@@ -1,0 +1,168 @@
+package io.bourse.gateway.v1;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.bourse.client.Instrument;
+import io.bourse.gateway.core.KlineInterval;
+import io.bourse.gateway.core.OrderForm;
+import io.bourse.gateway.core.PublicBars;
+import io.bourse.gateway.core.ReadYourWrites;
+import io.bourse.gateway.core.Services;
+import io.bourse.gateway.http.AnswerSchema;
+import io.bourse.gateway.http.HttpAnswer;
+import io.bourse.gateway.http.HttpCall;
+import io.bourse.gateway.http.Route;
+import io.bourse.gateway.request.Field;
+import io.bourse.gateway.request.Json;
+import io.bourse.gateway.request.Parameters;
+import io.bourse.gateway.request.RequestError;
+import io.bourse.persistence.query.History;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+import static io.bourse.gateway.identity.Access.PUBLIC;
+
+/** Public market data, from Redis, or from PostgreSQL if it is older. */
+final class MarketResource {
+    private static final int DEPTH_LEVELS = 100;
+    private static final int DEPTH_LEVELS_MAX = 1_000;
+    private static final int BOOKS_MAX = 5;
+    private static final int BOOK_LEVELS = 15;
+    private static final int TRADES = 100;
+    private static final int TRADES_MAX = 1_000;
+    private static final int KLINES = 1_000;
+    private static final int KLINES_MAX = 1_500;
+    /** Smaller times are in seconds, not in milliseconds. */
+    private static final long SECONDS_BELOW = 100_000_000_000L;
+
+    private final Services services;
+
+    MarketResource(final Services services) {
+        this.services = services;
+    }
+
+    List<Route> routes() {
+        return List.of(
+            Route.get("/api/v1/depth", PUBLIC, this::depth, Field.text("symbol"), Field.integer("limit"),
+                Field.decimal("bids_below"), Field.decimal("asks_above"))
+                .answering(AnswerSchema.of("bids", "asks", "lastUpdateId")),
+            Route.get("/api/v1/books", PUBLIC, this::books).answering(AnswerSchema.listOf("symbol", "tick_size", "step_size")
+                .with("depth", AnswerSchema.of("bids", "asks", "lastUpdateId"))),
+            Route.get("/api/v1/trades", PUBLIC, this::trades, Field.text("symbol"), Field.integer("limit"),
+                Field.integer("before")).answering(AnswerSchema.listOf("trade_id", "id", "symbol", "price", "quantity", "qty",
+                "quote_quantity", "quoteQuantity", "quoteQty", "isBuyerMaker", "is_buyer_maker", "timestamp", "time")),
+            Route.get("/api/v1/klines", PUBLIC, this::klines, Field.text("symbol"), Field.text("interval"),
+                Field.integer("startTime"), Field.integer("endTime"), Field.integer("limit"))
+                .answering(AnswerSchema.listOf("open", "high", "low", "close", "volume", "quote_volume", "quoteVolume", "trades",
+                    "trade_count", "start", "start_time", "end", "end_time")),
+            Route.get("/api/v1/tickers", PUBLIC, this::tickers, Field.text("symbol")).answering(AnswerSchema.of("symbol",
+                "firstPrice", "lastPrice", "high", "low", "priceChange", "priceChangePercent", "volume", "quoteVolume",
+                "lastQuantity", "trades", "firstTradeId", "lastTradeId", "bidPrice", "bidQuantity", "askPrice", "askQuantity")
+                .as(AnswerSchema.Form.OBJECT_OR_LIST)));
+    }
+
+    private HttpAnswer depth(final HttpCall call) {
+        final int limit = call.parameters().count("limit", DEPTH_LEVELS, DEPTH_LEVELS_MAX);
+        final Instrument instrument = instrument(call);
+        return HttpAnswer.jsonText(services.reader().depth(instrument.symbol(), limit,
+            price(call, "bids_below", instrument, Long.MAX_VALUE), price(call, "asks_above", instrument, 0)));
+    }
+
+    private static long price(final HttpCall call, final String name, final Instrument instrument, final long otherwise) {
+        return call.parameters().text(name) == null ? otherwise
+            : OrderForm.number("INVALID_PRICE", name, call.parameters(), instrument::parsePrice);
+    }
+
+    private HttpAnswer trades(final HttpCall call) {
+        final int limit = call.parameters().count("limit", TRADES, TRADES_MAX);
+        final long before = call.parameters().number("before", Long.MAX_VALUE);
+        final boolean isNewest = call.parameters().text("before") == null;
+        final Instrument instrument = instrument(call);
+        if (isNewest) {
+            return HttpAnswer.jsonText(services.reader().trades(instrument.symbol(), limit, before));
+        }
+        // PostgreSQL may be some ms behind Redis. Waiting avoids a gap after a page that came from Redis.
+        ReadYourWrites.await(services.history(), services.reader().appliedEventSequence());
+        return HttpAnswer.ok(services.history().trades(instrument.instrumentId(), before, limit).stream()
+            .map(trade -> trade(instrument, trade)).toList());
+    }
+
+    private HttpAnswer klines(final HttpCall call) {
+        final Parameters parameters = call.parameters();
+        final String interval = KlineInterval.parse(parameters.text("interval", "1min"), services.isMonth1m());
+        final int limit = parameters.count("limit", KLINES, KLINES_MAX);
+        final long nowMs = System.currentTimeMillis();
+        final long endMs = Math.min(timeMs(parameters.number("endTime", nowMs)), nowMs);
+        // Bars from the start time on, or without one the newest.
+        final long startMs = parameters.text("startTime") == null ? 0 : Math.max(1, timeMs(parameters.number("startTime", 0)));
+        final Instrument instrument = instrument(call);
+        return HttpAnswer.ok(PublicBars.klines(services, instrument, interval, startMs, endMs, limit)
+            .stream().map(bar -> kline(instrument, bar)).toList());
+    }
+
+    private HttpAnswer tickers(final HttpCall call) {
+        final boolean isAll = call.parameters().text("symbol") == null;
+        final JsonNode tickers =
+            Json.tree(isAll ? services.reader().tickers() : '[' + services.reader().ticker(instrument(call).symbol()) + ']');
+        final List<Instrument> instruments =
+            tickers.findValuesAsText("symbol").stream().map(symbol -> services.catalogue().instrument(symbol)).toList();
+        final List<long[]> best = services.reader().bestPrices(instruments);
+        for (int i = 0; i < instruments.size(); i++) {
+            final Instrument instrument = instruments.get(i);
+            final long[] prices = best.get(i);
+            ((ObjectNode) tickers.get(i))
+                .put("bidPrice", instrument.priceText(prices[0])).put("bidQuantity", instrument.quantityText(prices[1]))
+                .put("askPrice", instrument.priceText(prices[2])).put("askQuantity", instrument.quantityText(prices[3]));
+        }
+        return HttpAnswer.ok(isAll ? tickers : tickers.get(0));
+    }
+
+    private Instrument instrument(final HttpCall call) {
+        return services.catalogue().instrument(call.parameters().required("symbol"));
+    }
+
+    private static long timeMs(final long time) {
+        if (time < 0) {
+            throw RequestError.badRequest("OUT_OF_RANGE", "Times must not be negative.");
+        }
+        return time < SECONDS_BELOW ? TimeUnit.SECONDS.toMillis(time) : time;
+    }
+
+    /** Needs no parameter, so that a browser can request it before any script runs. */
+    private HttpAnswer books(final HttpCall call) {
+        return HttpAnswer.ok(services.catalogue().instruments().stream().limit(BOOKS_MAX).map(instrument -> Json.object(
+            "symbol", instrument.symbol(), "tick_size", instrument.tickSizeText(), "step_size", instrument.stepSizeText(),
+            "depth", Json.raw(services.reader().depth(instrument.symbol(), BOOK_LEVELS)))).toList());
+    }
+
+    /** The same fields in the same order as market-data writes them. */
+    private static Map<String, Object> trade(final Instrument instrument, final History.TradeRow trade) {
+        final String quantity = instrument.quantityText(trade.quantityLots());
+        final long timestampMs = TimeUnit.NANOSECONDS.toMillis(trade.timestampNs());
+        final String quote = instrument.quoteText(trade.quoteAmount());
+        return Json.object(
+            "trade_id", trade.tradeId(), "id", trade.tradeId(),
+            "symbol", instrument.symbol(),
+            "price", instrument.priceText(trade.priceTicks()),
+            "quantity", quantity, "qty", quantity,
+            "quote_quantity", quote, "quoteQuantity", quote, "quoteQty", quote,
+            "isBuyerMaker", trade.buyerIsMaker(), "is_buyer_maker", trade.buyerIsMaker(),
+            "timestamp", timestampMs, "time", timestampMs);
+    }
+
+    private static Map<String, Object> kline(final Instrument instrument, final History.KlineRow bar) {
+        final String quoteVolume = instrument.quoteText(bar.quoteVolume());
+        return Json.object(
+            "open", instrument.priceText(bar.openTicks()),
+            "high", instrument.priceText(bar.highTicks()),
+            "low", instrument.priceText(bar.lowTicks()),
+            "close", instrument.priceText(bar.closeTicks()),
+            "volume", instrument.quantityText(bar.volumeLots()),
+            "quote_volume", quoteVolume, "quoteVolume", quoteVolume,
+            "trades", bar.tradeCount(), "trade_count", bar.tradeCount(),
+            "start", bar.startMs(), "start_time", bar.startMs(),
+            "end", bar.endMs(), "end_time", bar.endMs());
+    }
+}

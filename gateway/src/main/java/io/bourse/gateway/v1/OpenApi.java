@@ -1,0 +1,244 @@
+package io.bourse.gateway.v1;
+
+import io.bourse.gateway.http.AnswerSchema;
+import io.bourse.gateway.http.HttpAnswer;
+import io.bourse.gateway.http.Route;
+import io.bourse.gateway.identity.Access;
+import io.bourse.gateway.request.Field;
+import io.bourse.gateway.request.Json;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Properties;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The route table as an OpenAPI 3.1 document and as an HTML page. The descriptions of fields and routes are in
+ * {@code openapi.properties}. A gateway does not start if one is missing.
+ */
+final class OpenApi {
+    private static final Pattern PATH_PARAMETER = Pattern.compile("\\{([a-z_]+)}");
+    private static final String TEXTS = "openapi.properties";
+    private static final Map<String, Object> ERROR = Json.object("type", "object", "required", List.of("code", "reason"),
+        "properties", Json.object(
+            "code", Json.object("type", "string", "description", "Stable, for programs"),
+            "reason", Json.object("type", "string", "description", "A sentence for people"),
+            "status", Json.object("type", "string", "description", "The operation that failed, for requests on orders or funds"),
+            "server_time", Json.object("type", "integer", "description", "With BAD_TIMESTAMP: ms since 1970")));
+
+    private final Properties texts = texts();
+    private final List<Route> routes;
+
+    /** Creates the document from all routes except its own. */
+    OpenApi(final List<Route> routes) {
+        this.routes = routes;
+    }
+
+    List<Route> routes() {
+        final HttpAnswer document = HttpAnswer.ok(document());
+        final HttpAnswer page = new HttpAnswer(200, "text/html; charset=utf-8", page().getBytes(StandardCharsets.UTF_8),
+            Map.of("Content-Security-Policy", "default-src 'none'; frame-ancestors 'none'; base-uri 'none'"));
+        return List.of(
+            Route.get("/openapi.json", Access.PUBLIC, call -> document),
+            Route.get("/docs", Access.PUBLIC, call -> page));
+    }
+
+    private Map<String, Object> document() {
+        final Map<String, Object> paths = new LinkedHashMap<>();
+        for (final Route route : routes) {
+            @SuppressWarnings("unchecked")
+            final Map<String, Object> path =
+                (Map<String, Object>) paths.computeIfAbsent(route.path(), key -> new LinkedHashMap<String, Object>());
+            path.put(route.method().toLowerCase(Locale.ROOT), operation(route));
+        }
+        return Json.object("openapi", "3.1.0",
+            "info", Json.object("title", "Bourse", "version", "1", "license",
+                Json.object("name", "Apache 2.0", "identifier", "Apache-2.0"),
+                "description", "Numbers in answers are decimal texts, times are milliseconds since 1970."),
+            "servers", List.of(Json.object("url", "/")),
+            "paths", paths,
+            "components", Json.object(
+                "schemas", Json.object("Error", ERROR),
+                "securitySchemes", Json.object(
+                    "signature", Json.object("type", "apiKey", "in", "header", "name", "X-API-KEY", "description",
+                        "With X-TIMESTAMP and X-SIGNATURE: HMAC-SHA256 in hex, or Ed25519 in Base64, of " +
+                        "timestamp \\n METHOD \\n path?query \\n body"),
+                    "session", Json.object("type", "http", "scheme", "bearer", "description",
+                        "The token of POST /api/v1/session"))));
+    }
+
+    private Map<String, Object> operation(final Route route) {
+        final List<Object> parameters = new ArrayList<>();
+        final Map<String, Object> properties = new LinkedHashMap<>();
+        final Matcher inPath = PATH_PARAMETER.matcher(route.path());
+        while (inPath.find()) {
+            parameters.add(Json.object("name", inPath.group(1), "in", "path", "required", true,
+                "description", text(inPath.group(1)), "schema", Json.object("type", "string")));
+        }
+        for (final Field field : route.fields().values()) {
+            if (route.body() == Route.Body.NONE || "GET".equals(route.method()) || "DELETE".equals(route.method())) {
+                parameters.add(Json.object("name", field.name(), "in", "query",
+                    "description", text(field.name()), "schema", Json.object("type", "string")));
+            } else {
+                properties.put(field.name(), schema(field));
+            }
+        }
+        final Map<String, Object> operation = Json.object(
+            "operationId", (route.method().toLowerCase(Locale.ROOT) + route.path()).replaceAll("[^A-Za-z0-9]+", "_"),
+            "summary", text(route.method() + route.path()), "parameters", parameters);
+        if (!properties.isEmpty()) {
+            operation.put("requestBody", Json.object("required", route.body() == Route.Body.REQUIRED, "content",
+                Json.object("application/json", Json.object("schema",
+                    Json.object("type", "object", "additionalProperties", false, "properties", properties)))));
+        }
+        operation.put("security", route.access() == Access.PUBLIC ? List.of() : route.access() == Access.LOGIN ?
+            List.of(Json.object("session", List.of())) :
+            List.of(Json.object("signature", List.of()), Json.object("session", List.of())));
+        final Map<String, Object> error = Json.object("application/json",
+            Json.object("schema", Json.object("$ref", "#/components/schemas/Error")));
+        operation.put("responses", Json.object(
+            "200", Json.object("description", "Done", "content", Json.object("application/json",
+                route.answer() == null ? Json.object() : Json.object("schema", schema(route.answer())))),
+            "4XX", Json.object("description", "Refused", "content", error),
+            "5XX", Json.object("description", "Temporarily unavailable", "content", error)));
+        return operation;
+    }
+
+    private Map<String, Object> schema(final Field field) {
+        final Object type = switch (field.kind()) {
+            case TEXT, SECRET, DATA -> "string";
+            case DECIMAL -> List.of("string", "number");
+            case INTEGER, ID -> List.of("string", "integer");
+            case FLAG -> "boolean";
+            case OBJECTS -> "array";
+        };
+        final Map<String, Object> schema = Json.object("type", type, "description", text(field.name()));
+        if (field.kind() == Field.Kind.OBJECTS) {
+            schema.put("items", schema(field.parts()));
+        }
+        return schema;
+    }
+
+    private Map<String, Object> schema(final Map<String, Field> fields) {
+        final Map<String, Object> properties = new LinkedHashMap<>();
+        fields.forEach((name, field) -> properties.put(name, schema(field)));
+        return Json.object("type", "object", "additionalProperties", false, "properties", properties);
+    }
+
+    private Map<String, Object> schema(final AnswerSchema answer) {
+        final Map<String, Object> properties = new LinkedHashMap<>();
+        answer.required().forEach(name -> properties.put(plain(name), schema(answer, name, false)));
+        answer.optional().forEach(name -> properties.put(plain(name), schema(answer, name, true)));
+        final Map<String, Object> object = Json.object("type", "object",
+            "required", answer.required().stream().map(OpenApi::plain).toList(), "properties", properties);
+        final Map<String, Object> list = Json.object("type", "array", "items", object);
+        return switch (answer.form()) {
+            case OBJECT -> object;
+            case LIST -> list;
+            case OBJECT_OR_LIST -> Json.object("oneOf", List.of(object, list));
+        };
+    }
+
+    private Map<String, Object> schema(final AnswerSchema answer, final String name, final boolean isNullable) {
+        final AnswerField field = answerField(name);
+        if (answer.parts().containsKey(name)) {
+            final Map<String, Object> part = schema(answer.parts().get(name));
+            part.put("description", field.description());
+            return part;
+        }
+        return name.equals(plain(name)) ? field.schema(isNullable) : Json.object("type", "array", "items", field.schema(false));
+    }
+
+    /** The name of a field without the mark of a list. */
+    private static String plain(final String name) {
+        return name.replace("[]", "");
+    }
+
+    private AnswerField answerField(final String name) {
+        return AnswerField.parse(text("answer." + plain(name)));
+    }
+
+    private void appendAnswer(final StringBuilder page, final String prefix, final AnswerSchema answer) {
+        Stream.concat(answer.required().stream(), answer.optional().stream()).forEach(name -> {
+            final AnswerField field = answerField(name);
+            page.append("<dt><code>").append(prefix).append(name).append("</code> ").append(field.type())
+                .append(answer.optional().contains(name) ? ", may be missing or null" : "").append("</dt><dd>")
+                .append(escaped(field.description()));
+            if (!field.example().isEmpty()) {
+                page.append(" Example: <code>").append(escaped(field.example())).append("</code>");
+            }
+            page.append("</dd>");
+            if (answer.parts().containsKey(name)) {
+                appendAnswer(page, prefix + name + '.', answer.parts().get(name));
+            }
+        });
+    }
+
+    private String page() {
+        final StringBuilder page = new StringBuilder("<!doctype html><html lang=\"en\"><meta charset=\"utf-8\">" +
+            "<title>Bourse API</title><h1>Bourse API</h1><p>As a document for programs: <a href=\"/openapi.json\">" +
+            "openapi.json</a>.</p>");
+        for (final Route route : routes) {
+            page.append("<h2>").append(route.method()).append(' ').append(escaped(route.path())).append("</h2><p>")
+                .append(escaped(text(route.method() + route.path()))).append(" (").append(access(route.access()))
+                .append(")</p><dl>");
+            for (final Field field : route.fields().values()) {
+                page.append("<dt><code>").append(field.name()).append("</code> ")
+                    .append(field.kind().name().toLowerCase(Locale.ROOT)).append("</dt><dd>")
+                    .append(escaped(text(field.name()))).append("</dd>");
+            }
+            page.append("</dl>");
+            if (route.answer() != null) {
+                page.append("<p>Answer").append(route.answer().form() == AnswerSchema.Form.LIST ? ", a list" : "")
+                    .append(":</p><dl>");
+                appendAnswer(page, "", route.answer());
+                page.append("</dl>");
+            }
+        }
+        return page.append("</html>").toString();
+    }
+
+    private static String access(final Access access) {
+        return switch (access) {
+            case PUBLIC -> "everybody";
+            case READ -> "key with scope READ, or session";
+            case TRADE -> "key with scope TRADE, or session";
+            case WITHDRAW -> "key with scope WITHDRAW, or session";
+            case LOGIN -> "session opened in the last 10 minutes";
+            case INSPECT -> "operator's key with scope READ or OPERATE";
+            case CUSTODY -> "operator's key with scope CUSTODY";
+            case OPERATE -> "operator's key with scope OPERATE";
+        };
+    }
+
+    private String text(final String name) {
+        final String text = texts.getProperty(name);
+        if (text == null) {
+            throw new IllegalStateException(TEXTS + " does not describe " + name);
+        }
+        return text;
+    }
+
+    private static String escaped(final String text) {
+        return text.replace("&", "&amp;").replace("<", "&lt;");
+    }
+
+    private static Properties texts() {
+        final Properties texts = new Properties();
+        try (InputStream resource = OpenApi.class.getResourceAsStream(TEXTS)) {
+            texts.load(resource);
+        } catch (final IOException ex) {
+            throw new UncheckedIOException("cannot read resource " + TEXTS, ex);
+        }
+        return texts;
+    }
+}

@@ -1,0 +1,109 @@
+package io.bourse.gateway.v1;
+
+import io.bourse.client.Instrument;
+import io.bourse.client.cluster.Outcome;
+import io.bourse.gateway.core.OrderEntry;
+import io.bourse.gateway.core.OrderForm;
+import io.bourse.gateway.core.Services;
+import io.bourse.gateway.http.AnswerSchema;
+import io.bourse.gateway.http.HttpAnswer;
+import io.bourse.gateway.http.HttpCall;
+import io.bourse.gateway.http.Route;
+import io.bourse.gateway.request.Field;
+import io.bourse.gateway.request.Json;
+import io.bourse.gateway.request.Parameters;
+import io.bourse.gateway.request.RequestError;
+import io.bourse.gateway.request.RequestErrors;
+import io.bourse.schema.OrderListType;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+import static io.bourse.gateway.identity.Access.TRADE;
+import static io.bourse.gateway.request.RequestErrors.awaitOk;
+
+/** Orders that depend on each other, entered by one request. */
+final class OrderListResource {
+    private static final String PATH = "/api/v1/order/list";
+    private static final AnswerSchema ENTERED =
+        AnswerSchema.of("status", "order_list_id", "list_type", "market", "timestamp").optional("client_list_id").with("orders",
+            AnswerSchema.listOf("order_id", "side", "order_type", "order_status").optional("client_order_id"));
+
+    private final Services services;
+
+    OrderListResource(final Services services) {
+        this.services = services;
+    }
+
+    List<Route> routes() {
+        return List.of(
+            Route.post(PATH, TRADE, this::create, Field.text("market"), Field.text("list_type"), Field.text("client_list_id"),
+                OrderForm.LIST, Route.FIRST_SENT)
+                .failing("Failed to Create Order List").answering(ENTERED),
+            Route.delete(PATH, TRADE, this::cancel, Field.id("order_list_id")).optionalBody()
+                .failing("Failed to Cancel Order List").answering(AnswerSchema.of("status", "order_list_id", "count")));
+    }
+
+    private HttpAnswer create(final HttpCall call) {
+        final Parameters parameters = call.parameters();
+        final OrderListType type = type(parameters.required("list_type"));
+        final String clientListId = parameters.text("client_list_id");
+        OrderForm.checkClientOrderId(clientListId);
+        final List<Parameters> orders = parameters.objects("orders");
+        final int count = type == OrderListType.OTOCO ? 3 : 2;
+        if (orders.size() != count) {
+            throw RequestError.badRequest("INVALID_ORDER_LIST", "The list_type " + type + " requires " + count + " orders.");
+        }
+        final Instrument instrument = services.catalogue().instrument(parameters.required("market"));
+        final List<OrderForm> forms = orders.stream().map(order -> OrderForm.of(order, instrument)).toList();
+        final OrderEntry.EnteredList list =
+            new OrderEntry(services, call.principal().accountId()).list(type, clientListId, forms);
+        RequestErrors.requireOk(list.outcome().code());
+        return HttpAnswer.ok(entered(type, list.clientListId(), list.forms(), list.outcome()));
+    }
+
+    private static OrderListType type(final String text) {
+        return switch (text) {
+            case "OCO" -> OrderListType.OCO;
+            case "OTO" -> OrderListType.OTO;
+            case "OTOCO" -> OrderListType.OTOCO;
+            default -> throw RequestError.badRequest("INVALID_ORDER_LIST", "The list_type must be OCO, OTO or OTOCO.");
+        };
+    }
+
+    /** The orders have consecutive ids; the first order has the highest. */
+    private static Map<String, Object> entered(
+        final OrderListType type, final String clientListId, final List<OrderForm> forms, final Outcome outcome) {
+        final List<Object> orders = new ArrayList<>();
+        for (int i = 0; i < forms.size(); i++) {
+            final OrderForm form = forms.get(i);
+            final String clientOrderId = form.order().clientOrderId();
+            orders.add(Json.object(
+                "order_id", Long.toString(outcome.subjectId() - i),
+                "client_order_id", clientOrderId.isEmpty() ? null : clientOrderId,
+                "side", form.side().name(),
+                "order_type", form.order().type().name(),
+                "order_status", i == 0 ? outcome.status().name() : "NEW"));
+        }
+        return Json.object(
+            "status", "Created Order List",
+            "order_list_id", Long.toString(outcome.subjectId() - forms.size() + 1),
+            "client_list_id", clientListId,
+            "list_type", type.name(),
+            "market", forms.getFirst().instrument().symbol(),
+            "orders", orders,
+            "timestamp", TimeUnit.NANOSECONDS.toMillis(outcome.timestampNs()));
+    }
+
+    private HttpAnswer cancel(final HttpCall call) {
+        call.parameters().required("order_list_id");
+        final long orderListId = OrdersResource.id(call, "order_list_id", 0);
+        final Outcome outcome = awaitOk(services.cluster().cancelOrderList(call.principal().accountId(), orderListId));
+        return HttpAnswer.ok(Json.object(
+            "status", "Cancelled Order List",
+            "order_list_id", Long.toString(orderListId),
+            "count", outcome.count()));
+    }
+}

@@ -1,0 +1,125 @@
+package io.bourse.gateway.v1;
+
+import io.bourse.client.Instrument;
+import io.bourse.client.cluster.ClusterRequests.OpenOrder;
+import io.bourse.client.cluster.ClusterRequests.OrderPage;
+import io.bourse.client.cluster.Outcome;
+import io.bourse.gateway.core.OrderForm;
+import io.bourse.gateway.core.ReadYourWrites;
+import io.bourse.gateway.core.Services;
+import io.bourse.gateway.http.AnswerSchema;
+import io.bourse.gateway.http.HttpAnswer;
+import io.bourse.gateway.http.HttpCall;
+import io.bourse.gateway.http.Route;
+import io.bourse.gateway.request.Field;
+import io.bourse.gateway.request.Json;
+import io.bourse.gateway.request.RequestError;
+import io.bourse.gateway.request.RequestErrors;
+import io.bourse.persistence.query.History;
+import io.bourse.schema.Side;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import static io.bourse.gateway.identity.Access.READ;
+import static io.bourse.gateway.identity.Access.TRADE;
+import static io.bourse.gateway.request.RequestErrors.awaitOk;
+
+/** The caller's orders: open ones from the engine, all orders from PostgreSQL. */
+final class OrdersResource {
+    private static final String PATH = "/api/v1/orders";
+    private static final int ORDERS = 500;
+    private static final int ORDERS_MAX = 1_000;
+
+    private final Services services;
+
+    OrdersResource(final Services services) {
+        this.services = services;
+    }
+
+    List<Route> routes() {
+        final Field market = Field.text("market");
+        return List.of(
+            Route.get(PATH, READ, this::list, market, Field.text("status"), Field.integer("limit"), Field.id("after"),
+                Field.id("before")).optionalBody().answering(OrderTexts.ORDER.as(AnswerSchema.Form.LIST)),
+            Route.delete(PATH, TRADE, this::cancelAll, market, Field.text("side")).optionalBody()
+                .failing("Failed to Cancel Orders").answering(AnswerSchema.of("status", "user_id", "count")),
+            Route.get("/api/v1/user/trades", READ, this::trades, market, Field.id("before"), Field.integer("limit"))
+                .answering(OrderTexts.TRADE.as(AnswerSchema.Form.LIST)));
+    }
+
+    private HttpAnswer list(final HttpCall call) {
+        final String status = call.parameters().text("status", "open");
+        final int limit = call.parameters().count("limit", ORDERS, ORDERS_MAX);
+        final long after = id(call, "after", 0);
+        final long before = id(call, "before", Long.MAX_VALUE);
+        return switch (status) {
+            case "open" -> open(call, instrumentId(call), after, limit);
+            case "all" -> all(call, instrumentId(call), before, limit);
+            default -> throw RequestError.badRequest("INVALID_STATUS", "The status must be open or all.");
+        };
+    }
+
+    /** Reads pages in order of id until the limit is reached. */
+    private HttpAnswer open(final HttpCall call, final int instrumentId, final long after, final int limit) {
+        final List<OpenOrder> orders = new ArrayList<>();
+        long reportNumber = Long.MAX_VALUE;
+        OrderPage page;
+        do {
+            page = services.cluster().openOrders(
+                call.principal().accountId(), instrumentId, orders.isEmpty() ? after : orders.getLast().orderId()).join();
+            RequestErrors.requireOk(page.code());
+            orders.addAll(page.orders());
+            reportNumber = Math.min(reportNumber, page.reportNumber());
+        } while (page.more() && orders.size() < limit);
+        return HttpAnswer.ok(orders.stream().limit(limit).map(order -> OrderTexts.open(call.principal(),
+            services.catalogue().requiredInstrument(order.instrumentId()), order)).toList())
+            .with("X-Report-Number", Long.toString(reportNumber));
+    }
+
+    private HttpAnswer all(final HttpCall call, final int instrumentId, final long before, final int limit) {
+        final long accountId = call.principal().accountId();
+        ReadYourWrites.awaitAccount(services, accountId);
+        final List<History.OrderRow> rows = services.history().orders().newest(accountId, instrumentId, before, limit);
+        return HttpAnswer.ok(rows.stream().map(row -> OrderTexts.past(call.principal(),
+            services.catalogue().requiredInstrument(row.instrumentId()), row)).toList());
+    }
+
+    private HttpAnswer trades(final HttpCall call) {
+        final int limit = call.parameters().count("limit", ORDERS, ORDERS_MAX);
+        final long before = id(call, "before", Long.MAX_VALUE);
+        final long accountId = call.principal().accountId();
+        final Instrument instrument = services.catalogue().instrument(call.parameters().required("market"));
+        ReadYourWrites.awaitAccount(services, accountId);
+        return HttpAnswer.ok(services.history()
+            .ownTrades(History.OwnTradesQuery.before(accountId, instrument.instrumentId(), before), limit).stream()
+            .map(trade -> OrderTexts.trade(instrument, trade)).toList());
+    }
+
+    private HttpAnswer cancelAll(final HttpCall call) {
+        final String sideText = call.parameters().text("side");
+        final Side side = sideText == null ? null : OrderForm.side(sideText);
+        final int instrumentId = instrumentId(call);
+        final Outcome outcome = awaitOk(services.cluster().cancelAll(call.principal().accountId(), instrumentId, side, 0));
+        return HttpAnswer.ok(Json.object(
+            "status", "Cancelled All Orders",
+            "user_id", call.principal().userId(),
+            "count", outcome.count()));
+    }
+
+    private int instrumentId(final HttpCall call) {
+        final String market = call.parameters().text("market");
+        return market == null ? 0 : services.catalogue().instrument(market).instrumentId();
+    }
+
+    static long id(final HttpCall call, final String name, final long otherwise) {
+        final String text = call.parameters().text(name);
+        if (text == null) {
+            return otherwise;
+        }
+        if (!text.matches("[0-9]{1,18}")) {
+            throw RequestError.badRequest("BAD_NUMBER", "The field " + name + " must be an id.");
+        }
+        return Long.parseLong(text);
+    }
+}

@@ -1,0 +1,84 @@
+package io.bourse.gateway.v1;
+
+import io.bourse.client.Instrument;
+import io.bourse.client.cluster.Outcome;
+import io.bourse.client.cluster.QuoteRequests;
+import io.bourse.gateway.core.OrderForm;
+import io.bourse.gateway.core.Services;
+import io.bourse.gateway.http.AnswerSchema;
+import io.bourse.gateway.http.HttpAnswer;
+import io.bourse.gateway.http.HttpCall;
+import io.bourse.gateway.http.Route;
+import io.bourse.gateway.request.Field;
+import io.bourse.gateway.request.Json;
+import io.bourse.gateway.request.Parameters;
+import io.bourse.gateway.request.RequestError;
+import io.bourse.gateway.request.RequestErrors;
+
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+import static io.bourse.gateway.identity.Access.TRADE;
+import static io.bourse.gateway.request.RequestErrors.awaitOk;
+
+/** Mass quotes and market-maker protection. */
+final class QuoteResource {
+    private static final int WINDOW_MS_MAX = 3_600_000;
+
+    private final Services services;
+    private final QuoteRequests requests;
+
+    QuoteResource(final Services services) {
+        this.services = services;
+        requests = new QuoteRequests(services.cluster());
+    }
+
+    List<Route> routes() {
+        final Field quoteSet = Field.integer("quote_set");
+        return List.of(
+            Route.post("/api/v1/quotes", TRADE, this::quote, quoteSet, Field.objects("quotes", Field.text("market"),
+                Field.decimal("bid_price"), Field.decimal("bid_quantity"), Field.decimal("ask_price"),
+                Field.decimal("ask_quantity"))).failing("Failed to Quote")
+                .answering(AnswerSchema.of("status").with("rejected", AnswerSchema.listOf("market", "side", "code", "reason"))),
+            Route.post("/api/v1/quotes/protection", TRADE, this::protect, quoteSet, Field.integer("window_ms"),
+                Field.integer("max_lots"), Field.integer("max_fills")).answering(AnswerSchema.of("status")));
+    }
+
+    private HttpAnswer quote(final HttpCall call) {
+        final List<Parameters> quotes = call.parameters().objects("quotes");
+        if (quotes.isEmpty() || quotes.size() > QuoteRequests.QUOTES_MAX) {
+            throw RequestError.badRequest(
+                "OUT_OF_RANGE", "The field quotes must have 1 to " + QuoteRequests.QUOTES_MAX + " entries.");
+        }
+        final Outcome outcome =
+            awaitOk(requests.massQuote(call.principal().accountId(), quoteSet(call), quotes.stream().map(this::read).toList()));
+        return HttpAnswer.ok(Json.object("status", "Quoted", "rejected", outcome.rejectedQuotes().stream().map(side ->
+            Json.object("market", services.catalogue().instrument(side.instrumentId()).symbol(), "side", side.side().name(),
+                "code", side.reason().name(), "reason", RequestErrors.of(side.reason()).getMessage())).toList()));
+    }
+
+    /** A side without fields is withdrawn. */
+    private QuoteRequests.Quote read(final Parameters quote) {
+        final Instrument instrument = services.catalogue().instrument(quote.required("market"));
+        final boolean hasBid = quote.text("bid_price") != null || quote.text("bid_quantity") != null;
+        final boolean hasAsk = quote.text("ask_price") != null || quote.text("ask_quantity") != null;
+        return new QuoteRequests.Quote(instrument.instrumentId(),
+            hasBid ? OrderForm.number("INVALID_PRICE", "bid_price", quote, instrument::parsePrice) : 0,
+            hasBid ? OrderForm.number("INVALID_QUANTITY", "bid_quantity", quote, instrument::parseQuantity) : 0,
+            hasAsk ? OrderForm.number("INVALID_PRICE", "ask_price", quote, instrument::parsePrice) : 0,
+            hasAsk ? OrderForm.number("INVALID_QUANTITY", "ask_quantity", quote, instrument::parseQuantity) : 0);
+    }
+
+    private HttpAnswer protect(final HttpCall call) {
+        final Parameters parameters = call.parameters();
+        final long windowNs = TimeUnit.MILLISECONDS.toNanos(parameters.count("window_ms", 0, WINDOW_MS_MAX));
+        final int maxFills = parameters.number("max_fills", 0) == 0 ? 0 : parameters.count("max_fills", 0, Integer.MAX_VALUE);
+        awaitOk(requests.resetProtection(
+            call.principal().accountId(), quoteSet(call), windowNs, parameters.number("max_lots", 0), maxFills));
+        return HttpAnswer.ok(Json.object("status", "Set Protection"));
+    }
+
+    private static int quoteSet(final HttpCall call) {
+        return call.parameters().count("quote_set", 1, Integer.MAX_VALUE);
+    }
+}

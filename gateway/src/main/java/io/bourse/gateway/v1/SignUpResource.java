@@ -1,0 +1,101 @@
+package io.bourse.gateway.v1;
+
+import io.bourse.accounts.data.Refusal;
+import io.bourse.client.Asset;
+import io.bourse.gateway.core.Services;
+import io.bourse.gateway.http.AnswerSchema;
+import io.bourse.gateway.http.HttpAnswer;
+import io.bourse.gateway.http.HttpCall;
+import io.bourse.gateway.http.Route;
+import io.bourse.gateway.identity.Audit;
+import io.bourse.gateway.identity.Authenticator;
+import io.bourse.gateway.request.Field;
+import io.bourse.gateway.request.Json;
+import io.bourse.gateway.request.Refusals;
+import io.bourse.gateway.request.RequestError;
+import io.bourse.gateway.users.AuditLog;
+import io.bourse.gateway.users.Users;
+
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+import static io.bourse.gateway.identity.Access.PUBLIC;
+
+/** Creates users. A user, its account and its first key are one command. */
+final class SignUpResource {
+    private static final int PASSWORD_LENGTH_MIN = 8;
+
+    private final Services services;
+
+    SignUpResource(final Services services) {
+        this.services = services;
+    }
+
+    List<Route> routes() {
+        return List.of(Route.post("/api/v1/users", PUBLIC, this::create, Field.text("username"), Field.secret("password"))
+            .optionalBody().answering(AnswerSchema.of("status", "user_id", "api_key", "api_secret")));
+    }
+
+    /** Checks the length of a new password. */
+    static String checkedPassword(final String password) {
+        if (password.length() < PASSWORD_LENGTH_MIN || password.length() > Users.PASSWORD_LENGTH_MAX) {
+            throw RequestError.badRequest("BAD_PASSWORD", "A password must have " + PASSWORD_LENGTH_MIN + " to " +
+                Users.PASSWORD_LENGTH_MAX + " characters.");
+        }
+        return password;
+    }
+
+    private HttpAnswer create(final HttpCall call) {
+        final String username = call.parameters().text("username");
+        final String password = call.parameters().text("password");
+        if ((username == null) != (password == null)) {
+            throw RequestError.badRequest("MISSING_FIELD", "Give both username and password, or neither.");
+        }
+        if (services.isDemo() && call.request().isForwarded()) {
+            throw Authenticator.notThroughProxy();
+        }
+        final String network = call.request().network();
+        if (username == null) {
+            services.signUpLimit().onSignUp(network);
+            return signUp(call, null, null);
+        }
+        if (!username.matches("[A-Za-z0-9_.@+-]{3,64}")) {
+            throw RequestError.badRequest("BAD_USERNAME", "A username must have 3 to 64 letters, digits or one of _.@+-.");
+        }
+        checkedPassword(password);
+        services.signUpLimit().onSignUp(network);
+        if (services.users().isTaken(username)) {
+            throw Refusals.of(Refusal.USERNAME_TAKEN);
+        }
+        return signUp(call, username, services.workers().hashPassword(network, () -> services.users().hash(password)));
+    }
+
+    private HttpAnswer signUp(final HttpCall call, final String username, final String passwordHash) {
+        final UUID userId = UUID.randomUUID();
+        return services.audit().around(new Audit.Demand(new AuditLog.Actor(null, null, call.request().remoteAddress()),
+            "POST /api/v1/users", userId.toString(), username == null ? Map.of() : Map.of("username", username)),
+            Map.of(), () -> createUser(userId, username, passwordHash));
+    }
+
+    private HttpAnswer createUser(final UUID userId, final String username, final String passwordHash) {
+        final Users.NewKey key = services.users().signUp(userId, username, passwordHash, services.isDemo());
+        if (services.isDemo()) {
+            depositPlayMoney(userId, UserLookup.byId(services, userId).accountId());
+        }
+        return HttpAnswer.ok(Json.object("status", "Created User", "user_id", userId.toString(),
+            "api_key", key.apiKey(), "api_secret", key.apiSecret()));
+    }
+
+    /** Rejects are ignored: a user can be created even if the engine accepts no more of an asset. */
+    private void depositPlayMoney(final UUID userId, final long accountId) {
+        if (services.catalogue().instruments().isEmpty()) {
+            services.catalogue().refresh();
+        }
+        final List<Asset> quotes = services.catalogue().instruments().stream().map(i -> i.quote()).toList();
+        for (final Asset asset : services.catalogue().assets()) {
+            services.cluster().depositPlayMoney(accountId, asset.assetId(), PlayMoney.ofNewUser(asset, quotes.contains(asset)),
+                IdempotencyIds.of("demo", userId.toString(), asset.symbol())).join();
+        }
+    }
+}

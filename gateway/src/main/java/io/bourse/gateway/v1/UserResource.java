@@ -1,0 +1,188 @@
+package io.bourse.gateway.v1;
+
+import io.bourse.accounts.data.Row;
+import io.bourse.client.cluster.Outcome;
+import io.bourse.gateway.core.Services;
+import io.bourse.gateway.http.AnswerSchema;
+import io.bourse.gateway.http.HttpAnswer;
+import io.bourse.gateway.http.HttpCall;
+import io.bourse.gateway.http.Route;
+import io.bourse.gateway.identity.Audit;
+import io.bourse.gateway.identity.PasskeyVerifier;
+import io.bourse.gateway.request.Field;
+import io.bourse.gateway.request.Json;
+import io.bourse.gateway.request.RequestError;
+import io.bourse.gateway.request.RequestErrors;
+import io.bourse.gateway.users.AuditLog;
+import io.bourse.gateway.users.Operators;
+import io.bourse.gateway.users.Passkeys;
+import io.bourse.gateway.users.UserSessions;
+import io.bourse.gateway.users.Users;
+import io.bourse.schema.ResultCode;
+
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+import static io.bourse.gateway.identity.Access.PUBLIC;
+import static io.bourse.gateway.identity.Access.READ;
+import static io.bourse.gateway.identity.Access.TRADE;
+import static io.bourse.gateway.request.RequestErrors.awaitOk;
+
+/** Log-in, log-out and the countdown of users. */
+final class UserResource {
+    private static final String SESSION = "/api/v1/session";
+    private static final long COUNTDOWN_MS_MAX = TimeUnit.DAYS.toMillis(1);
+
+    private final Services services;
+    private final PasskeyVerifier passkeys;
+    private final boolean isForOperators;
+
+    /** @param isForOperators whether only operators log in here, or only traders */
+    UserResource(final Services services, final boolean isForOperators) {
+        this.isForOperators = isForOperators;
+        this.services = services;
+        this.passkeys = new PasskeyVerifier(services.users(), System::currentTimeMillis);
+    }
+
+    List<Route> routes() {
+        return List.of(
+            Route.post(SESSION, PUBLIC, this::logIn, Field.text("username"), Field.secret("password"), Field.secret("code"),
+                Field.data("credential_id"), Field.data("client_data"), Field.data("authenticator_data"),
+                Field.data("signature"), Field.data("user_handle"))
+                .answering(AnswerSchema.of("token", "user_id", "username", "idle_ms", "life_ms", "fresh_ms")),
+            Route.get(SESSION + "/options", PUBLIC, call ->
+                HttpAnswer.ok(passkeys.logInOptions()))
+                .answering(AnswerSchema.of("challenge", "timeout", "userVerification")),
+            Route.delete(SESSION, READ, this::logOut).answering(AnswerSchema.of("status")),
+            Route.post("/api/v1/user/countdown", TRADE, this::countDown, Field.integer("timeout_ms"))
+                .answering(AnswerSchema.of("status", "user_id", "timeout_ms").optional("cancel_time")));
+    }
+
+    private HttpAnswer logIn(final HttpCall call) {
+        final PasskeyVerifier.Assertion passkey = call.parameters().text("credential_id") == null ? null :
+            new PasskeyVerifier.Assertion(call.parameters().data("credential_id"), call.parameters().data("client_data"),
+                call.parameters().data("authenticator_data"), call.parameters().data("signature"),
+                call.parameters().text("user_handle") == null ? null : call.parameters().data("user_handle"));
+        return !isForOperators && passkey != null && call.parameters().text("username") == null ?
+            logInWithPasskey(call, passkey) : logInWithPassword(call, passkey);
+    }
+
+    private HttpAnswer logInWithPassword(final HttpCall call, final PasskeyVerifier.Assertion passkey) {
+        final String username = (isForOperators ? Operators.PREFIX : "") + call.parameters().required("username");
+        final String password = call.parameters().required("password");
+        final String network = call.request().network();
+        services.loginDelays().onAttempt(username, network);
+        final Map<String, Object> user = new LinkedHashMap<>();
+        return services.audit().around(demand(call, Row.User.keyOf(username), Map.of("username", username)), user, () -> {
+            final Users.User found = services.workers().hashPassword(
+                network, () -> services.users().authenticate(username, password))
+                .filter(each -> isForOperators || each.role() == Users.Role.USER).orElseThrow(RequestError::notAuthenticated);
+            user.put("user_id", found.userId().toString());
+            // The attempt counts as wrong until the second factor is right, so that guessing codes is slowed down, too.
+            checkSecondFactor(call.parameters().text("code"), passkey, found);
+            return open(call, found, username);
+        });
+    }
+
+    private HttpAnswer logInWithPasskey(final HttpCall call, final PasskeyVerifier.Assertion passkey) {
+        // A short name for the passkey: attempts are kept in memory.
+        final String name = "passkey " + Arrays.hashCode(passkey.credentialId());
+        services.loginDelays().onAttempt(name, call.request().network());
+        final Map<String, Object> user = new LinkedHashMap<>();
+        final Optional<Passkeys.Passkey> found = services.users().passkeys().find(passkey.credentialId());
+        final Audit.Demand demand = demand(call, found.map(each -> Row.User.keyOf(each.user().username())).orElse(null),
+            Map.of("passkey", found.map(each -> each.passkeyId().toString()).orElse("unknown")));
+        return services.audit().around(demand, user, () -> {
+            final Users.User owner = passkeys.logIn(passkey, found);
+            user.put("user_id", owner.userId().toString());
+            return open(call, owner, name);
+        });
+    }
+
+    private static Audit.Demand demand(final HttpCall call, final String subject, final Map<String, String> request) {
+        return new Audit.Demand(new AuditLog.Actor(null, null, call.request().remoteAddress()), "POST " + SESSION, subject,
+            request);
+    }
+
+    /** Requires a code or a passkey from users who have an authenticator app or a passkey. */
+    private void checkSecondFactor(final String code, final PasskeyVerifier.Assertion passkey, final Users.User user) {
+        if (passkey != null) {
+            passkeys.confirm(passkey, user);
+            return;
+        }
+        final boolean hasApp = services.users().secondFactors().isSet(user.userId());
+        if (hasApp && code != null) {
+            // Six digits could be guessed from many addresses. Only somebody with the password can cause this delay.
+            final String everywhere = "codes of " + user.userId();
+            services.loginDelays().onAttempt(user.username(), everywhere);
+            if (!services.users().secondFactors().use(user.userId(), code, System.currentTimeMillis())) {
+                throw RequestError.of(401, "WRONG_CODE", "The code is not the present one, or it was used before.");
+            }
+            services.loginDelays().onSuccess(user.username(), everywhere);
+            return;
+        }
+        final List<Passkeys.Passkey> own = services.users().passkeys().list(user);
+        final Map<String, Object> options =
+            own.isEmpty() ? Map.of() : Map.of("passkey_options", passkeys.secondFactorOptions(user, own));
+        if (hasApp) {
+            throw RequestError.of(401, "CODE_NEEDED", "The current code of the second factor is required.", options);
+        }
+        if (!own.isEmpty()) {
+            throw RequestError.of(401, "PASSKEY_NEEDED", "Confirm the log-in with a passkey.", options);
+        }
+    }
+
+    private HttpAnswer open(final HttpCall call, final Users.User user, final String attempt) {
+        services.loginDelays().onSuccess(attempt, call.request().network());
+        if (user.blocked()) {
+            throw RequestErrors.of(ResultCode.ACCOUNT_BLOCKED);
+        }
+        final String client = call.request().headers().get("User-Agent", "");
+        return HttpAnswer.ok(Json.object(
+            "token", services.users().sessions().open(user, call.request().remoteAddress(), client)
+                .orElseThrow(RequestError::notAuthenticated),
+            "user_id", user.userId().toString(), "username", user.username(), "idle_ms", Row.Session.IDLE.toMillis(),
+            "life_ms", Row.Session.LIFE.toMillis(), "fresh_ms", UserSessions.FRESH.toMillis()));
+    }
+
+    private HttpAnswer logOut(final HttpCall call) {
+        final String authorization = call.request().header("Authorization");
+        final HttpAnswer closed = HttpAnswer.ok(Json.object("status", "Closed Session"));
+        if (authorization == null) {
+            return closed;
+        }
+        final UUID userId = call.principal().user().userId();
+        final Supplier<HttpAnswer> work = () -> {
+            services.users().sessions().end(authorization.substring(authorization.indexOf(' ') + 1));
+            services.authenticator().forgetUser(userId);
+            return closed;
+        };
+        // Every request of an operator is audited already.
+        return call.principal().isOperator() ? work.get() : services.audit().around(new Audit.Demand(
+            new AuditLog.Actor(userId, null, call.request().remoteAddress()), "DELETE " + SESSION, userId.toString(), Map.of()),
+            Map.of(), work);
+    }
+
+    /** Sets the dead man's timer: it cancels all orders of the user unless the client restarts it in time. */
+    private HttpAnswer countDown(final HttpCall call) {
+        call.parameters().required("timeout_ms");
+        final long timeoutMs = call.parameters().number("timeout_ms", 0);
+        if (timeoutMs > COUNTDOWN_MS_MAX) {
+            throw RequestError.badRequest("INVALID_TIMEOUT", "The timeout_ms must be 0 to " + COUNTDOWN_MS_MAX + ".");
+        }
+        final Outcome outcome = awaitOk(services.cluster()
+            .setDeadManTimer(call.principal().accountId(), TimeUnit.MILLISECONDS.toNanos(timeoutMs)));
+        final long nowMs = TimeUnit.NANOSECONDS.toMillis(outcome.timestampNs());
+        return HttpAnswer.ok(Json.object(
+            "status", timeoutMs == 0 ? "Stopped Countdown" : "Started Countdown",
+            "user_id", call.principal().userId(),
+            "timeout_ms", timeoutMs,
+            "cancel_time", timeoutMs == 0 ? null : nowMs + timeoutMs));
+    }
+}

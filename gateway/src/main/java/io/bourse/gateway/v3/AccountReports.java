@@ -1,0 +1,405 @@
+package io.bourse.gateway.v3;
+
+import io.bourse.client.Asset;
+import io.bourse.client.Instrument;
+import io.bourse.client.OrderTypes;
+import io.bourse.client.cluster.ClusterRequests.OpenOrder;
+import io.bourse.client.cluster.NewOrder;
+import io.bourse.gateway.core.Catalogue;
+import io.bourse.gateway.request.Json;
+import io.bourse.gateway.request.RequestError;
+import io.bourse.persistence.query.History.OrderListRow;
+import io.bourse.schema.BalanceCause;
+import io.bourse.schema.BalanceChangedDecoder;
+import io.bourse.schema.CloseReason;
+import io.bourse.schema.CommandResultDecoder;
+import io.bourse.schema.EventHeaderDecoder;
+import io.bourse.schema.OrderAcceptedDecoder;
+import io.bourse.schema.OrderAmendedDecoder;
+import io.bourse.schema.OrderCancelledDecoder;
+import io.bourse.schema.OrderExpiredDecoder;
+import io.bourse.schema.OrderListAcceptedDecoder;
+import io.bourse.schema.OrderListType;
+import io.bourse.schema.OrderStatus;
+import io.bourse.schema.OrderTriggeredDecoder;
+import io.bourse.schema.OrderType;
+import io.bourse.schema.Packed4Decoder;
+import io.bourse.schema.PreventedMatchDecoder;
+import io.bourse.schema.SelfTradePrevention;
+import io.bourse.schema.Side;
+import io.bourse.schema.TradeDecoder;
+import io.bourse.wire.PackedAscii;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** The open orders and order lists of one account, and the reports for its readers. Callers hold the lock. */
+final class AccountReports {
+    /** Maximum number of events that are queued until the open orders are known; beyond it the subscription fails. */
+    static final int EARLY_EVENTS_MAX = 100_000;
+
+    private static final Set<BalanceCause> MOVED = EnumSet.of(BalanceCause.DEPOSIT, BalanceCause.WITHDRAWAL_REQUESTED,
+        BalanceCause.WITHDRAWAL_REJECTED, BalanceCause.TRANSFER_OUT, BalanceCause.TRANSFER_IN);
+
+    final long accountId;
+    final List<AccountReader> readers = new ArrayList<>();
+    /** Includes readers that wait until the open orders are known. */
+    int userCount;
+    /** Completes when the open orders are known. */
+    CompletableFuture<Void> loading;
+
+    private final Catalogue catalogue;
+    private final Map<Long, Order> orders = new HashMap<>();
+    private final Map<Long, AccountOrderList> lists = new HashMap<>();
+    private final Map<Integer, Object> balances = new LinkedHashMap<>();
+    /** Events that are queued until the open orders are known; null after that. */
+    private List<byte[]> early = new ArrayList<>();
+    private boolean hasMissedEarly;
+    /** An order by amount with an unreported fill: only the end of the command shows whether it was the last one. */
+    private Order undecided;
+    private Map<String, Object> undecidedFill;
+
+    AccountReports(final long accountId, final Catalogue catalogue) {
+        this.accountId = accountId;
+        this.catalogue = catalogue;
+    }
+
+    /** Passes an event to the method that handles it. */
+    @FunctionalInterface
+    interface Dispatcher {
+        void dispatch(AccountReports reports, DirectBuffer buffer, int offset);
+    }
+
+    boolean keepUntilLoaded(final DirectBuffer buffer, final int offset, final int length) {
+        if (early == null) {
+            return false;
+        }
+        if (early.size() < EARLY_EVENTS_MAX) {
+            final byte[] event = new byte[length];
+            buffer.getBytes(offset, event);
+            early.add(event);
+        } else {
+            hasMissedEarly = true;
+        }
+        return true;
+    }
+
+    void onOpenOrder(final OpenOrder order, final long eventSequence) {
+        orders.put(order.orderId(), new Order(order, eventSequence));
+    }
+
+    /** Ids of the lists of the open orders. */
+    List<Long> listIds() {
+        return orders.values().stream().map(order -> order.listId).filter(id -> id != 0).distinct().toList();
+    }
+
+    void onOpenList(final OrderListRow row) {
+        final AccountOrderList list = new AccountOrderList(
+            row.orderListId(), row.instrumentId(), OrderListType.valueOf(row.type()), row.clientListId());
+        row.orders().forEach(order -> list.add(order.orderId(), order.clientOrderId()));
+        lists.put(row.orderListId(), list);
+    }
+
+    void onLoaded(final Dispatcher dispatcher) {
+        if (hasMissedEarly) {
+            throw RequestError.unavailable("BUSY", "There are too many events at this moment; subscribe again.");
+        }
+        final List<byte[]> events = early;
+        early = null;
+        events.forEach(event -> dispatcher.dispatch(this, new UnsafeBuffer(event), 0));
+        balances.clear();
+    }
+
+    void onMissedEvents() {
+        hasMissedEarly = true;
+        readers.forEach(reader -> reader.session().onMissedEvents());
+    }
+
+    void onListAccepted(final OrderListAcceptedDecoder event) {
+        lists.putIfAbsent(event.orderListId(), new AccountOrderList(event.orderListId(), event.instrumentId(), event.listType(),
+            text(event.clientListId())));
+    }
+
+    void onAccepted(final OrderAcceptedDecoder event) {
+        final long sequence = event.header().eventSequence();
+        final Order known = orders.get(event.orderId());
+        if (known != null && known.sequence >= sequence) {
+            return;
+        }
+        final NewOrder terms = new NewOrder(event.orderType(), event.timeInForce(), event.priceTicks(), event.quantityLots(),
+            event.quoteAmount(), event.stopPriceTicks(), event.trailingDeltaBasisPoints(), event.displayLots(),
+            event.expireTimeNs(), event.selfTradePrevention(), 0, false, text(event.clientOrderId()), NewOrder.Entry.NONE);
+        final Order order = new Order(new OpenOrder(event.orderId(), event.instrumentId(), event.side(), terms, 0, 0, 0,
+            event.quantityLots(), event.header().timestampNs(), event.orderListId(), event.isPending() == 1), sequence);
+        orders.put(event.orderId(), order);
+        publish(report(order, event.header(), "NEW", "NEW"));
+        final AccountOrderList list = lists.get(event.orderListId());
+        if (list != null) {
+            list.add(event.orderId(), terms.clientOrderId());
+            if (list.isComplete()) {
+                publish(list, event.header(), true);
+            }
+        }
+    }
+
+    void onCancelled(final OrderCancelledDecoder event) {
+        close(event.orderId(), event.header(), "CANCELED", "CANCELED");
+    }
+
+    void onExpired(final OrderExpiredDecoder event) {
+        if (event.reason() == CloseReason.SELF_TRADE_PREVENTION) {
+            close(event.orderId(), event.header(), "TRADE_PREVENTION", "EXPIRED_IN_MATCH");
+        } else {
+            close(event.orderId(), event.header(), "EXPIRED", "EXPIRED");
+        }
+    }
+
+    void onAmended(final OrderAmendedDecoder event) {
+        final Order order = changed(event.orderId(), event.header());
+        if (order != null) {
+            order.priceTicks = event.priceTicks();
+            order.quantityLots = event.quantityLots();
+            // A pending order of a list enters the market, with this quantity.
+            final String execution = order.isPending ? "NEW" : "REPLACED";
+            order.isWaiting = order.isPending && order.terms.type().value() >= OrderType.STOP_LOSS.value();
+            order.isPending = false;
+            final String original = Spelling.clientOrderId(order.clientOrderId, order.orderId);
+            order.clientOrderId = text(event.clientOrderId());
+            final Map<String, Object> report = report(order, event.header(), execution, order.openStatus());
+            if (report != null && !original.equals(report.get("c"))) {
+                report.put("C", original);
+            }
+            publish(report);
+        }
+    }
+
+    void onTriggered(final OrderTriggeredDecoder event) {
+        final Order order = changed(event.orderId(), event.header());
+        if (order != null) {
+            order.isWaiting = false;
+            publish(report(order, event.header(), "NEW", "NEW"));
+        }
+    }
+
+    void onPrevented(final PreventedMatchDecoder event) {
+        if (event.selfTradePrevention() != SelfTradePrevention.DECREMENT) {
+            // The other modes expire an order, which is reported by its own event.
+            return;
+        }
+        if (event.makerAccountId() == accountId && event.makerRemainingLots() > 0) {
+            decrement(event.makerOrderId(), event);
+        }
+        if (event.takerAccountId() == accountId && event.takerRemainingLots() > 0) {
+            decrement(event.takerOrderId(), event);
+        }
+    }
+
+    private void decrement(final long orderId, final PreventedMatchDecoder event) {
+        final Order order = changed(orderId, event.header());
+        if (order != null) {
+            publish(report(order, event.header(), "TRADE_PREVENTION", order.openStatus()));
+        }
+    }
+
+    void onTrade(final TradeDecoder event) {
+        if (event.makerAccountId() == accountId) {
+            onFill(event, true, event.makerOrderId(), event.makerRemainingLots(), event.makerFee());
+        }
+        if (event.takerAccountId() == accountId) {
+            onFill(event, false, event.takerOrderId(), event.takerRemainingLots(), event.takerFee());
+        }
+    }
+
+    private void onFill(
+        final TradeDecoder event, final boolean isMaker, final long orderId, final long remainingLots, final long fee) {
+        final Order order = changed(orderId, event.header());
+        final Instrument instrument = order == null ? null : catalogue.instrument(order.instrumentId);
+        if (instrument == null) {
+            return;
+        }
+        order.executedLots += event.quantityLots();
+        order.executedQuote += event.quoteAmount();
+        final boolean isFilled = remainingLots == 0 && order.terms.quoteAmount() == 0;
+        final Map<String, Object> report = report(order, event.header(), "TRADE", isFilled ? "FILLED" : "PARTIALLY_FILLED");
+        final Asset feeAsset = instrument.feeAsset(
+            isMaker ? event.makerFeeAssetId() : event.takerFeeAssetId(), order.side == Side.BUY);
+        report.put("l", Spelling.quantity(instrument, event.quantityLots()));
+        report.put("L", Spelling.price(instrument, event.priceTicks()));
+        report.put("Y", Spelling.quote(instrument, event.quoteAmount()));
+        report.put("n", Spelling.amount(feeAsset, fee));
+        report.put("N", feeAsset.symbol());
+        report.put("t", event.tradeId());
+        report.put("m", isMaker);
+        if (order.terms.quoteAmount() > 0) {
+            publishUndecided();
+            undecided = order;
+            undecidedFill = report;
+        } else {
+            publish(report);
+        }
+        if (isFilled) {
+            remove(order, event.header());
+        }
+    }
+
+    void onBalance(final BalanceChangedDecoder event) {
+        final Asset asset = catalogue.asset(event.assetId());
+        if (asset == null) {
+            return;
+        }
+        balances.put(event.assetId(), Json.object("a", asset.symbol(), "f", Spelling.amount(asset, event.available()),
+            "l", Spelling.amount(asset, event.locked())));
+        if (MOVED.contains(event.cause())) {
+            final long timeMs = timeMs(event.header());
+            publish(Json.object("e", "balanceUpdate", "E", timeMs, "a", asset.symbol(),
+                "d", Spelling.amount(asset, event.availableDelta()), "T", timeMs));
+        }
+    }
+
+    /** All events of a command have arrived: reports what depends on them together. */
+    void onCommandEnd(final CommandResultDecoder event) {
+        if (undecided != null && event.subjectId() == undecided.orderId && event.orderStatus() == OrderStatus.FILLED) {
+            final Order filled = undecided;
+            undecidedFill.put("X", "FILLED");
+            publishUndecided();
+            remove(filled, event.header());
+        }
+        publishUndecided();
+        if (!balances.isEmpty()) {
+            final long timeMs = timeMs(event.header());
+            publish(Json.object("e", "outboundAccountPosition", "E", timeMs, "u", timeMs, "B", List.copyOf(balances.values())));
+            balances.clear();
+        }
+    }
+
+    private void publishUndecided() {
+        if (undecided != null) {
+            publish(undecidedFill);
+            undecided = null;
+        }
+    }
+
+    private void close(final long orderId, final EventHeaderDecoder event, final String execution, final String status) {
+        final Order order = changed(orderId, event);
+        if (order != null) {
+            publishUndecided();
+            publish(report(order, event, execution, status));
+            remove(order, event);
+        }
+    }
+
+    /** Removes an order that has ended, and its list if this was its last open order. */
+    private void remove(final Order order, final EventHeaderDecoder event) {
+        orders.remove(order.orderId);
+        final AccountOrderList list = lists.get(order.listId);
+        if (list != null && list.isComplete() && !list.isOpen(orders)) {
+            lists.remove(order.listId);
+            publish(list, event, false);
+        }
+    }
+
+    /** The order that an event changes; null if it is unknown, or was loaded after this change. */
+    private Order changed(final long orderId, final EventHeaderDecoder event) {
+        final Order order = orders.get(orderId);
+        return order == null || order.sequence >= event.eventSequence() ? null : order;
+    }
+
+    private void publish(final AccountOrderList list, final EventHeaderDecoder event, final boolean isOpen) {
+        final Instrument instrument = catalogue.instrument(list.instrumentId());
+        if (instrument != null) {
+            publish(list.report(instrument.symbol().replace("_", ""), timeMs(event), isOpen));
+        }
+    }
+
+    private void publish(final Map<String, Object> event) {
+        if (event != null && !readers.isEmpty()) {
+            final String text = Json.text(event);
+            readers.forEach(reader -> reader.onEvent(text));
+        }
+    }
+
+    private Map<String, Object> report(
+        final Order order, final EventHeaderDecoder event, final String execution, final String status) {
+        final Instrument instrument = catalogue.instrument(order.instrumentId);
+        if (instrument == null) {
+            return null;
+        }
+        final NewOrder terms = order.terms;
+        final long timeMs = timeMs(event);
+        final long quantityLots = order.quantityLots == 0 ? order.executedLots : order.quantityLots;
+        final String clientOrderId = Spelling.clientOrderId(order.clientOrderId, order.orderId);
+        return Json.object(
+            "e", "executionReport", "E", timeMs, "s", instrument.symbol().replace("_", ""), "c", clientOrderId,
+            "S", order.side.name(), "o", OrderTypes.withLimit(terms.type(), order.priceTicks).name(),
+            "f", Spelling.timeInForce(terms.timeInForce().name()),
+            "q", Spelling.quantity(instrument, quantityLots), "p", Spelling.price(instrument, order.priceTicks),
+            "P", Spelling.price(instrument, terms.stopPriceTicks()), "F", Spelling.quantity(instrument, terms.displayLots()),
+            "g", order.listId == 0 ? -1 : order.listId, "C", "CANCELED".equals(execution) ? clientOrderId : "",
+            "x", execution, "X", status, "r", "NONE",
+            "i", order.orderId, "l", Spelling.ZERO, "z", Spelling.quantity(instrument, order.executedLots), "L", Spelling.ZERO,
+                "n", "0", "N", null,
+            "T", timeMs, "t", -1, "I", event.eventSequence(), "m", false,
+            "w", !order.isWaiting && order.openStatus().equals(status),
+            "M", false, "O", TimeUnit.NANOSECONDS.toMillis(order.timestampNs),
+            "Z", Spelling.quote(instrument, order.executedQuote), "Y", Spelling.ZERO, "Q",
+                Spelling.quote(instrument, terms.quoteAmount()),
+            "V", terms.selfTradePrevention().name());
+    }
+
+    private static String text(final Packed4Decoder packed) {
+        return PackedAscii.unpack(packed.word0(), packed.word1(), packed.word2(), packed.word3());
+    }
+
+    private static long timeMs(final EventHeaderDecoder event) {
+        return TimeUnit.NANOSECONDS.toMillis(event.timestampNs());
+    }
+
+    /** An open order, as it was at an event and with the changes since. */
+    private static final class Order {
+        private final long orderId;
+        private final int instrumentId;
+        private final Side side;
+        private final NewOrder terms;
+        private final long timestampNs;
+        private final long listId;
+        private final long sequence;
+        private String clientOrderId;
+        private long priceTicks;
+        private long quantityLots;
+        private long executedLots;
+        private long executedQuote;
+        /** Whether it is pending or a stop that has not been triggered. */
+        private boolean isWaiting;
+        private boolean isPending;
+
+        private Order(final OpenOrder order, final long sequence) {
+            orderId = order.orderId();
+            instrumentId = order.instrumentId();
+            side = order.side();
+            terms = order.terms();
+            timestampNs = order.timestampNs();
+            this.sequence = sequence;
+            clientOrderId = terms.clientOrderId();
+            priceTicks = terms.priceTicks();
+            quantityLots = terms.quantityLots();
+            executedLots = order.executedLots();
+            executedQuote = order.executedQuote();
+            listId = order.orderListId();
+            isPending = order.isPending();
+            isWaiting = !order.isWorking();
+        }
+
+        private String openStatus() {
+            return executedLots == 0 ? "NEW" : "PARTIALLY_FILLED";
+        }
+    }
+}

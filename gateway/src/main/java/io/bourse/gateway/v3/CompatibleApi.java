@@ -1,0 +1,243 @@
+package io.bourse.gateway.v3;
+
+import io.bourse.gateway.core.Services;
+import io.bourse.gateway.http.HttpAnswer;
+import io.bourse.gateway.http.HttpLimits;
+import io.bourse.gateway.http.RateLimits;
+import io.bourse.gateway.http.RawRequest;
+import io.bourse.gateway.http.RequestMetrics;
+import io.bourse.gateway.identity.Principal;
+import io.bourse.gateway.identity.Replays.Policy;
+import io.bourse.gateway.limits.OrderCounts;
+import io.bourse.gateway.limits.RequestWeights;
+import io.bourse.gateway.limits.Work;
+import io.bourse.gateway.request.RequestError;
+import io.bourse.gateway.request.RequestErrors;
+import io.bourse.gateway.users.Users.Scope;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/**
+ * {@code /api/v3}: the spot API of published client libraries, with the same commands, queries and rules as {@code /api/v1}.
+ * Parameters are form-encoded in query and body, or sent as WebSocket messages. A request that changes orders
+ * refuses those that it does not know.
+ */
+public final class CompatibleApi {
+    private static final Logger LOG = LoggerFactory.getLogger(CompatibleApi.class);
+    private static final Pattern PATHS = Pattern.compile("/(api/v3|[sfd]api/v1)/.*");
+    /** Methods of the WebSocket API and the equivalent requests. Methods that concern the connection are handled there. */
+    static final Map<String, String> MESSAGES = Map.ofEntries(
+        Map.entry("ping", "GET /api/v3/ping"), Map.entry("time", "GET /api/v3/time"),
+        Map.entry("exchangeInfo", "GET /api/v3/exchangeInfo"), Map.entry("depth", "GET /api/v3/depth"),
+        Map.entry("trades.recent", "GET /api/v3/trades"), Map.entry("trades.historical", "GET /api/v3/historicalTrades"),
+        Map.entry("trades.aggregate", "GET /api/v3/aggTrades"), Map.entry("klines", "GET /api/v3/klines"),
+        Map.entry("uiKlines", "GET /api/v3/uiKlines"), Map.entry("avgPrice", "GET /api/v3/avgPrice"),
+        Map.entry("ticker.24hr", "GET /api/v3/ticker/24hr"),
+        Map.entry("ticker.tradingDay", "GET /api/v3/ticker/tradingDay"), Map.entry("ticker", "GET /api/v3/ticker"),
+        Map.entry("ticker.price", "GET /api/v3/ticker/price"), Map.entry("ticker.book", "GET /api/v3/ticker/bookTicker"),
+        Map.entry("order.place", "POST /api/v3/order"), Map.entry("order.test", "POST /api/v3/order/test"),
+        Map.entry("order.status", "GET /api/v3/order"), Map.entry("order.cancel", "DELETE /api/v3/order"),
+        Map.entry("order.cancelReplace", "POST /api/v3/order/cancelReplace"),
+        Map.entry("order.amend.keepPriority", "PUT /api/v3/order/amend/keepPriority"),
+        Map.entry("orderList.place", "POST /api/v3/order/oco"), Map.entry("orderList.place.oco", "POST /api/v3/orderList/oco"),
+        Map.entry("orderList.place.oto", "POST /api/v3/orderList/oto"),
+        Map.entry("orderList.place.otoco", "POST /api/v3/orderList/otoco"),
+        Map.entry("orderList.status", "GET /api/v3/orderList"), Map.entry("orderList.cancel", "DELETE /api/v3/orderList"),
+        Map.entry("openOrders.status", "GET /api/v3/openOrders"),
+        Map.entry("openOrders.cancelAll", "DELETE /api/v3/openOrders"),
+        Map.entry("openOrderLists.status", "GET /api/v3/openOrderList"), Map.entry("allOrders", "GET /api/v3/allOrders"),
+        Map.entry("allOrderLists", "GET /api/v3/allOrderList"), Map.entry("myTrades", "GET /api/v3/myTrades"),
+        Map.entry("myAllocations", "GET /api/v3/myAllocations"),
+        Map.entry("myPreventedMatches", "GET /api/v3/myPreventedMatches"),
+        Map.entry("myFilters", "GET /api/v3/myFilters"),
+        Map.entry("account.status", "GET /api/v3/account"), Map.entry("account.commission", "GET /api/v3/account/commission"),
+        Map.entry("account.rateLimits.orders", "GET /api/v3/rateLimit/order"),
+        Map.entry("userDataStream.start", "POST /api/v3/userDataStream"),
+        Map.entry("userDataStream.ping", "PUT /api/v3/userDataStream"),
+        Map.entry("userDataStream.stop", "DELETE /api/v3/userDataStream"));
+
+    private static final int LOG_IN_WEIGHT = 2;
+
+    private final Map<String, Endpoint> endpoints = new LinkedHashMap<>();
+    private final Services services;
+    private final SignedForms signedForms;
+    private final RateLimits limits = new RateLimits(RequestWeights.WEIGHT_MAX, OrderCounts.MAX_10S);
+
+    /** Answers a call; may throw {@link RequestError}. */
+    @FunctionalInterface
+    interface Handler {
+        HttpAnswer handle(Call call);
+    }
+
+    /**
+     * One method and path.
+     *
+     * @param weight   request weight, limited per minute
+     * @param scope    required scope of the key; null for public data
+     * @param isSigned whether the request is signed, or only names the key
+     * @param handler  called on a virtual thread
+     */
+    record Endpoint(int weight, Scope scope, boolean isSigned, Handler handler) {
+        Endpoint(final int weight, final Scope scope, final Handler handler) {
+            this(weight, scope, scope != null, handler);
+        }
+
+        /** A request that changes orders, with all its parameters. */
+        static Endpoint trading(final int weight, final Set<String> parameters, final Handler handler) {
+            return new Endpoint(weight, Scope.TRADE, call -> {
+                call.form().allowOnly(parameters);
+                call.form().choice("newOrderRespType", "ACK", "RESULT", "FULL");
+                return handler.handle(call);
+            });
+        }
+    }
+
+    /** A login for a connection: the key, its owner, and the time in ms since the epoch. */
+    record Login(String apiKey, Principal principal, long sinceMs) {
+    }
+
+    /** Creates the API on the services of the gateway. */
+    public CompatibleApi(final Services services) {
+        this.services = services;
+        signedForms = new SignedForms(services.authenticator(), System::currentTimeMillis);
+        new MarketEndpoints(services).addTo(endpoints);
+        new TickerEndpoints(services).addTo(endpoints);
+        new AccountEndpoints(services).addTo(endpoints);
+        new OrderEndpoints(services, limits).addTo(endpoints);
+        new OrderListEndpoints(services, limits).addTo(endpoints);
+        new PastEndpoints(services).addTo(endpoints);
+    }
+
+    /** The route table, by method and path. */
+    Map<String, Endpoint> endpoints() {
+        return endpoints;
+    }
+
+    /** Answers a request within a deadline; null if the path does not belong to this API. Never completes exceptionally. */
+    public CompletableFuture<HttpAnswer> answer(final RawRequest request) {
+        return PATHS.matcher(request.path()).matches() ? answer(request.method() + ' ' + request.path(), request.network(),
+            endpoint -> handle(request, endpoint)) : null;
+    }
+
+    /** Answers a request that was received as a message. Never completes exceptionally. */
+    CompletableFuture<HttpAnswer> answer(final SocketRequest request) {
+        final String name = MESSAGES.getOrDefault(request.method(), "");
+        return answer(name, request.network(), endpoint -> handle(request, endpoint, name.startsWith("GET ")));
+    }
+
+    /**
+     * Authenticates a message by its signature, or by the login of its connection, and checks the scope.
+     *
+     * @throws RequestError 429 or 418 if the address has used up its request weight
+     */
+    CompletableFuture<Login> logIn(final SocketRequest request, final Scope scope) {
+        limits.weights().use(Work.ACCOUNT, request.network(), LOG_IN_WEIGHT);
+        // A captured log-on would let another connection trade.
+        final boolean isSafe = !"session.logon".equals(request.method());
+        return services.authenticator().submit(request.address(), () -> logIn(request, scope, isSafe));
+    }
+
+    private Login logIn(final SocketRequest request, final Scope scope, final boolean isSafe) {
+        final Login login = request.login();
+        if (login != null && request.text("signature") == null) {
+            // Checked again, because the key may have been revoked.
+            final Principal principal = services.authenticator().key(login.apiKey(), request.address());
+            return new Login(login.apiKey(), SignedForms.checked(principal, scope), login.sinceMs());
+        }
+        final String apiKey = request.form().required("apiKey");
+        final Principal principal = signedForms.authenticate(apiKey, request.form(), request.form().sorted(),
+            isSafe ? Policy.QUERIES_ONLY : Policy.ONCE, request.address(), scope);
+        return new Login(apiKey, principal, System.currentTimeMillis());
+    }
+
+    /** The error answer for a failure. */
+    static HttpAnswer errorAnswer(final Throwable failure) {
+        return ErrorCodes.answer(RequestErrors.of(failure), false);
+    }
+
+    private HttpAnswer handle(final RawRequest request, final Endpoint endpoint) {
+        final Form form = Form.of(request);
+        if (endpoint.scope == null) {
+            return endpoint.handler.handle(new Call(form, null, null, request.remoteAddress()));
+        }
+        final String apiKey = request.header("X-MBX-APIKEY");
+        final Principal principal = endpoint.isSigned ?
+            signedForms.authenticate(apiKey, form, SignedForms.payload(request),
+                "GET".equals(request.method()) ? Policy.REPEATABLE : Policy.ONCE, request.remoteAddress(), endpoint.scope) :
+            SignedForms.checked(
+                services.authenticator().key(SignedForms.checked(apiKey), request.remoteAddress()), endpoint.scope);
+        return endpoint.handler.handle(new Call(form, apiKey, principal, request.remoteAddress()));
+    }
+
+    private HttpAnswer handle(final SocketRequest request, final Endpoint endpoint, final boolean isSafe) {
+        final Form form = request.form();
+        if (endpoint.scope == null) {
+            return endpoint.handler.handle(new Call(form, null, null, request.address()));
+        }
+        if (!endpoint.isSigned) {
+            final String apiKey = SignedForms.checked(form.required("apiKey"));
+            final Principal owner = SignedForms.checked(services.authenticator().key(apiKey, request.address()), endpoint.scope);
+            return endpoint.handler.handle(new Call(form, apiKey, owner, request.address()));
+        }
+        final Login login = logIn(request, endpoint.scope, isSafe);
+        return endpoint.handler.handle(new Call(form, login.apiKey(), login.principal(), request.address()));
+    }
+
+    private CompletableFuture<HttpAnswer> answer(
+        final String name, final String network,
+        final Function<Endpoint, HttpAnswer> handling) {
+        final long startNs = System.nanoTime();
+        final Endpoint endpoint = endpoints.get(name);
+        final String[] words = endpoint == null ? new String[]{"", ""} : name.split(" ");
+        return answer(name, endpoint, network, handling).thenApply(answer -> {
+            RequestMetrics.answered(words[0], words[1], answer.status(), startNs);
+            return answer;
+        });
+    }
+
+    private CompletableFuture<HttpAnswer> answer(
+        final String name, final Endpoint endpoint, final String network,
+        final Function<Endpoint, HttpAnswer> handling) {
+        final boolean isQuery = name.startsWith("GET ");
+        try {
+            final long usedWeight = limits.weights().use(work(name, endpoint), network, endpoint == null ? 1 : endpoint.weight);
+            if (endpoint == null) {
+                throw RequestError.notFound("NOT_FOUND",
+                    name.isEmpty() ? "There is no such method." : "There is no " + name + ".");
+            }
+            return services.workers().submit(work(name, endpoint), network, () -> endpoint.scope == Scope.TRADE ?
+                    services.authenticator().inOneTrip(() -> handling.apply(endpoint)) : handling.apply(endpoint))
+                .orTimeout(HttpLimits.ANSWER_DEADLINE_MS, TimeUnit.MILLISECONDS)
+                .handle((answer, failure) -> failure == null ? answer : failed(name, failure, isQuery))
+                .thenApply(answer -> answer.with(RateLimits.WEIGHT_HEADER, Long.toString(usedWeight)));
+        } catch (final RuntimeException failure) {
+            return CompletableFuture.completedFuture(failed(name, failure, isQuery));
+        }
+    }
+
+    private static Work work(final String name, final Endpoint endpoint) {
+        if (endpoint == null || endpoint.scope == null) {
+            return Work.PUBLIC;
+        }
+        return endpoint.scope != Scope.TRADE ? Work.ACCOUNT : name.startsWith("DELETE ") ? Work.CANCEL : Work.ORDER;
+    }
+
+    private static HttpAnswer failed(final String name, final Throwable failure, final boolean isQuery) {
+        final RequestError error = RequestErrors.of(failure);
+        if (error.status() == 500) {
+            LOG.error("{} failed", name, failure);
+        }
+        RequestMetrics.refused(error.code());
+        final HttpAnswer answer = ErrorCodes.answer(error, isQuery);
+        return error.retryAfterSeconds() == 0 ? answer :
+            answer.with("Retry-After", Long.toString(error.retryAfterSeconds()));
+    }
+}

@@ -1,0 +1,143 @@
+package io.bourse.gateway.v3;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.bourse.client.Instrument;
+import io.bourse.gateway.core.Services;
+import io.bourse.gateway.identity.ListenKeys;
+import io.bourse.gateway.identity.Principal;
+import io.bourse.gateway.request.Json;
+import io.bourse.gateway.websocket.BarFormat;
+import io.bourse.gateway.websocket.PolledStreams;
+import io.bourse.gateway.websocket.StreamHub;
+import io.bourse.gateway.websocket.Streams;
+import io.bourse.gateway.websocket.Update;
+
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+
+/**
+ * The streams of published client libraries, such as {@code solusdc@trade}, and listen keys. Trades and depth are translated from
+ * market-data's updates, once for all readers. The other public streams are polled.
+ */
+public final class CompatibleStreams implements Streams {
+    private static final Pattern TRANSLATED = Pattern.compile("trade|aggTrade|depth(@100ms|@1000ms)?");
+    private static final Pattern BOOKS = Pattern.compile("bookTicker|depth(5|10|20)(@100ms|@1000ms)?");
+    private static final Pattern STATISTICS = Pattern.compile("ticker|miniTicker|avgPrice|ticker_(1h|4h|1d)");
+    private static final Pattern ALL_MARKETS =
+        Pattern.compile("!(ticker|miniTicker|ticker_1h|ticker_4h|ticker_1d)@arr(@1000ms)?");
+
+    private final Map<String, Set<String>> namesBySource = new ConcurrentHashMap<>();
+    private final Services services;
+    private final StreamHub hub;
+    private final PolledStreams polled;
+    private final AccountEvents accountEvents;
+    private final Samples samples;
+
+    /** Publishes to the hub. */
+    public CompatibleStreams(
+        final Services services, final StreamHub hub, final PolledStreams polled, final AccountEvents accountEvents) {
+        this.services = services;
+        this.hub = hub;
+        this.polled = polled;
+        this.accountEvents = accountEvents;
+        samples = new Samples(services);
+    }
+
+    @Override
+    public boolean isName(final String name) {
+        final int at = name.indexOf('@');
+        return ListenKeys.isOne(name) || ALL_MARKETS.matcher(name).matches() || at > 0 && isKind(name.substring(at + 1));
+    }
+
+    @Override
+    public String canonical(final String name) {
+        if (ListenKeys.isOne(name) || ALL_MARKETS.matcher(name).matches()) {
+            return name;
+        }
+        final int at = name.indexOf('@');
+        return services.catalogue().find(name.substring(0, at)).map(instrument ->
+            MarketEndpoints.symbol(instrument).toLowerCase(Locale.ROOT) + name.substring(at)).orElse(null);
+    }
+
+    @Override
+    public CompletableFuture<Void> subscribe(final String name, final Subscriber subscriber) {
+        if (ListenKeys.isOne(name)) {
+            return listen(name, subscriber);
+        }
+        subscriber.session().subscribe(name);
+        if (ALL_MARKETS.matcher(name).matches()) {
+            polled.followStatistics(name, () -> samples.ofAllMarkets(name.substring(1, name.indexOf('@'))));
+        } else {
+            follow(name, instrument(name), name.substring(name.indexOf('@') + 1));
+        }
+        return CompletableFuture.completedFuture(null);
+    }
+
+    /** Translates an update of market-data; never blocks. */
+    public void onUpdate(final String source, final String data) {
+        for (final String name : namesBySource.getOrDefault(source, Set.of())) {
+            if (hub.hasReaders(name)) {
+                hub.onUpdate(name, translated(name, data));
+            }
+        }
+    }
+
+    private void follow(final String name, final Instrument instrument, final String kind) {
+        if (TRANSLATED.matcher(kind).matches()) {
+            final String source = (kind.startsWith("depth") ? "depth." : "trade.") + instrument.symbol();
+            namesBySource.computeIfAbsent(source, key -> ConcurrentHashMap.newKeySet()).add(name);
+        } else if (PolledStreams.isBars(kind)) {
+            polled.followBars(name, instrument, kind, new BarFormat(MarketEndpoints.symbol(instrument),
+                ticks -> Spelling.price(instrument, ticks), lots -> Spelling.quantity(instrument, lots),
+                units -> Spelling.quote(instrument, units), -1, Map.of("B", "0")));
+        } else if (BOOKS.matcher(kind).matches()) {
+            polled.followBook(name, () -> samples.of(instrument, kind));
+        } else {
+            polled.followStatistics(name, () -> samples.of(instrument, kind));
+        }
+    }
+
+    private CompletableFuture<Void> listen(final String listenKey, final Subscriber subscriber) {
+        final String address = subscriber.client().address();
+        final Supplier<CompletableFuture<Principal>> renewal =
+            () -> services.authenticator().submit(address, () -> services.authenticator().listener(listenKey, address));
+        return renewal.get().thenCompose(listener -> accountEvents.subscribe(listener.accountId(),
+            new AccountReader(subscriber.session(), listenKey, event -> new Update(listenKey, event), renewal)));
+    }
+
+    private static boolean isKind(final String kind) {
+        return PolledStreams.isBars(kind) || TRANSLATED.matcher(kind).matches() || BOOKS.matcher(kind).matches() ||
+            STATISTICS.matcher(kind).matches();
+    }
+
+    private Instrument instrument(final String name) {
+        return services.catalogue().find(name.substring(0, name.indexOf('@'))).orElseThrow();
+    }
+
+    private String translated(final String name, final String data) {
+        final Instrument instrument = instrument(name);
+        final ObjectNode event = (ObjectNode) Json.tree(data);
+        event.put("s", event.path("s").asText().replace("_", ""));
+        if (name.contains("@depth")) {
+            // Strict client libraries refuse members that they do not know.
+            event.remove("c");
+            Spelling.levels(instrument, event.path("b"));
+            Spelling.levels(instrument, event.path("a"));
+            return event.put("e", "depthUpdate").toString();
+        }
+        event.put("M", true).put("p", Spelling.price(instrument, event.path("p").asText()))
+            .put("q", Spelling.quantity(instrument, event.path("q").asText()));
+        if (name.endsWith("@aggTrade")) {
+            // Trades are not aggregated: each one is published separately.
+            event.put("e", "aggTrade").set("a", event.path("t"));
+            event.set("f", event.path("t"));
+            event.set("l", event.remove("t"));
+        }
+        return event.toString();
+    }
+}

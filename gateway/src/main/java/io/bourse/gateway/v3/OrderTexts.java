@@ -1,0 +1,167 @@
+package io.bourse.gateway.v3;
+
+import io.bourse.client.Asset;
+import io.bourse.client.Instrument;
+import io.bourse.client.cluster.ClusterRequests.OpenOrder;
+import io.bourse.client.cluster.NewOrder;
+import io.bourse.client.cluster.Outcome;
+import io.bourse.gateway.core.OrderForm;
+import io.bourse.gateway.request.Json;
+import io.bourse.persistence.query.History;
+import io.bourse.persistence.query.History.OrderRow;
+import io.bourse.schema.Pricing;
+import io.bourse.schema.Side;
+
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/** Formats orders and trades for published client libraries. */
+final class OrderTexts {
+    private OrderTexts() {
+    }
+
+    /** A new order in the requested kind of answer: ACK, RESULT, or FULL for null. */
+    static Map<String, Object> created(final String kind, final OrderForm form, final Outcome outcome) {
+        final NewOrder order = form.order();
+        final Instrument instrument = form.instrument();
+        final long timeMs = TimeUnit.NANOSECONDS.toMillis(outcome.timestampNs());
+        final Map<String, Object> answer = Json.object(
+            "symbol", MarketEndpoints.symbol(instrument), "orderId", outcome.subjectId(), "orderListId", -1,
+            "clientOrderId", order.clientOrderId(), "transactTime", timeMs);
+        if ("ACK".equals(kind)) {
+            return answer;
+        }
+        final OrderRow row = row(new OpenOrder(outcome.subjectId(), instrument.instrumentId(), form.side(), order,
+            outcome.executedLots(), outcome.executedQuote(), 0, outcome.remainingLots(), outcome.timestampNs(), 0, false),
+            outcome.status().name());
+        answer.putAll(state(instrument, row));
+        answer.put("workingTime", order.stopPriceTicks() == 0 && order.trailingDeltaBasisPoints() == 0 ? timeMs : -1);
+        if (order.entry().pricing() != Pricing.FIXED && outcome.priceTicks() != 0) {
+            final String price = Spelling.price(instrument, outcome.priceTicks());
+            answer.putAll(Json.object("price", price, "pegPriceType", order.entry().pricing().name(), "peggedPrice", price));
+        }
+        if (!"RESULT".equals(kind)) {
+            answer.put("fills", outcome.fills().stream().map(fill -> {
+                final Asset feeAsset = instrument.feeAsset(fill.feeAssetId(), form.side() == Side.BUY);
+                return Json.object(
+                    "price", Spelling.price(instrument, fill.priceTicks()), "qty",
+                        Spelling.quantity(instrument, fill.quantityLots()),
+                    "commission", Spelling.amount(feeAsset, fill.fee()), "commissionAsset", feeAsset.symbol(),
+                    "tradeId", fill.tradeId());
+            }).toList());
+        }
+        return answer;
+    }
+
+    /** An order whose quantity was lowered. {@code newId} is null if it has kept its client order id. */
+    static Map<String, Object> amended(
+        final Instrument instrument, final OpenOrder order, final long quantityLots, final String newId, final Outcome outcome) {
+        final NewOrder terms = order.terms();
+        final String clientOrderId = Spelling.clientOrderId(terms.clientOrderId(), order.orderId());
+        return Json.object("transactTime", TimeUnit.NANOSECONDS.toMillis(outcome.timestampNs()),
+            "executionId", outcome.eventSequence(),
+            "amendedOrder", Json.object(
+                "symbol", MarketEndpoints.symbol(instrument), "orderId", order.orderId(),
+                "orderListId", listId(order.orderListId()), "origClientOrderId", clientOrderId,
+                "clientOrderId", newId == null ? clientOrderId : newId,
+                "price", Spelling.price(instrument, outcome.change().orElseThrow().priceTicks()), "qty",
+                    Spelling.quantity(instrument, quantityLots),
+                "executedQty", Spelling.quantity(instrument, outcome.executedLots()),
+                "preventedQty", Spelling.quantity(instrument, order.preventedLots()), "quoteOrderQty", Spelling.ZERO,
+                "cumulativeQuoteQty", Spelling.quote(instrument, outcome.executedQuote()),
+                "status", status(outcome.status().name()),
+                "timeInForce", Spelling.timeInForce(terms.timeInForce().name()), "type", terms.type().name(),
+                "side", order.side().name(), "workingTime", TimeUnit.NANOSECONDS.toMillis(order.timestampNs()),
+                "selfTradePreventionMode", terms.selfTradePrevention().name()));
+    }
+
+    /** An order that was just cancelled. */
+    static Map<String, Object> cancelled(
+        final Instrument instrument, final OpenOrder order, final long executedLots, final long executedQuote) {
+        return cancelled(instrument, row(new OpenOrder(order.orderId(), order.instrumentId(), order.side(), order.terms(),
+            executedLots, executedQuote, order.preventedLots(), 0, order.timestampNs(), order.orderListId(), false),
+                "CANCELLED"));
+    }
+
+    static Map<String, Object> cancelled(final Instrument instrument, final OrderRow row) {
+        final String clientOrderId = Spelling.clientOrderId(row.clientOrderId(), row.orderId());
+        final Map<String, Object> answer = Json.object("symbol", MarketEndpoints.symbol(instrument),
+            "origClientOrderId", clientOrderId, "orderId", row.orderId(), "orderListId", listId(row.terms().orderListId()),
+            "clientOrderId", clientOrderId, "transactTime", System.currentTimeMillis());
+        answer.putAll(state(instrument, row));
+        return answer;
+    }
+
+    static Map<String, Object> trade(final Instrument instrument, final History.OwnTradeRow trade) {
+        final Asset feeAsset = instrument.feeAsset(trade.feeAssetId(), trade.isBuyer());
+        return Json.object(
+            "symbol", MarketEndpoints.symbol(instrument), "id", trade.tradeId(), "orderId", trade.orderId(),
+            "orderListId", listId(trade.orderListId()), "price", Spelling.price(instrument, trade.priceTicks()),
+            "qty", Spelling.quantity(instrument, trade.quantityLots()), "quoteQty",
+                Spelling.quote(instrument, trade.quoteAmount()),
+            "commission", Spelling.amount(feeAsset, trade.fee()), "commissionAsset", feeAsset.symbol(),
+            "time", TimeUnit.NANOSECONDS.toMillis(trade.timestampNs()), "isBuyer", trade.isBuyer(),
+            "isMaker", trade.isMaker(), "isBestMatch", true);
+    }
+
+    static Map<String, Object> order(final Instrument instrument, final OpenOrder order) {
+        return order(instrument, row(order, order.executedLots() == 0 ? "NEW" : "PARTIALLY_FILLED"), order.isWorking());
+    }
+
+    static Map<String, Object> order(final Instrument instrument, final OrderRow row) {
+        return order(instrument, row, row.terms().stopPriceTicks() == 0 || row.terms().triggeredNs() != 0);
+    }
+
+    private static Map<String, Object> order(final Instrument instrument, final OrderRow row, final boolean isWorking) {
+        final long timeMs = TimeUnit.NANOSECONDS.toMillis(row.timestampNs());
+        final Map<String, Object> answer = Json.object("symbol", MarketEndpoints.symbol(instrument),
+            "orderId", row.orderId(), "orderListId", listId(row.terms().orderListId()),
+            "clientOrderId", Spelling.clientOrderId(row.clientOrderId(), row.orderId()));
+        answer.putAll(state(instrument, row));
+        answer.putAll(Json.object("stopPrice", Spelling.price(instrument, row.terms().stopPriceTicks()),
+            "icebergQty", Spelling.quantity(instrument, row.terms().displayLots()), "time", timeMs,
+            "updateTime", TimeUnit.NANOSECONDS.toMillis(row.updatedNs()), "isWorking", isWorking,
+            "workingTime", isWorking ? Math.max(timeMs, TimeUnit.NANOSECONDS.toMillis(row.terms().triggeredNs())) : -1));
+        return answer;
+    }
+
+    private static String status(final String status) {
+        return "CANCELLED".equals(status) ? "CANCELED" : status;
+    }
+
+    private static long listId(final long orderListId) {
+        return orderListId == 0 ? -1 : orderListId;
+    }
+
+    static Map<String, Object> state(final Instrument instrument, final OrderRow row) {
+        final Map<String, Object> state = Json.object(
+            "price", Spelling.price(instrument, row.priceTicks()),
+            // An order by amount has no quantity except the executed one.
+            "origQty", Spelling.quantity(instrument, row.quantityLots() == 0 ? row.executedLots() : row.quantityLots()),
+            "executedQty", Spelling.quantity(instrument, row.executedLots()),
+            "origQuoteOrderQty", Spelling.quote(instrument, row.quoteAmount()),
+            "cummulativeQuoteQty", Spelling.quote(instrument, row.executedQuote()),
+            "status", status(row.status()),
+            "timeInForce", Spelling.timeInForce(row.timeInForce()), "type", row.orderType(), "side", row.side(),
+            "selfTradePreventionMode", row.terms().selfTradePrevention());
+        if (row.terms().stopPriceTicks() != 0) {
+            state.put("stopPrice", Spelling.price(instrument, row.terms().stopPriceTicks()));
+        }
+        if (row.terms().trailingDeltaBasisPoints() != 0) {
+            state.put("trailingDelta", row.terms().trailingDeltaBasisPoints());
+        }
+        if (row.terms().displayLots() != 0) {
+            state.put("icebergQty", Spelling.quantity(instrument, row.terms().displayLots()));
+        }
+        return state;
+    }
+
+    private static OrderRow row(final OpenOrder order, final String status) {
+        final NewOrder terms = order.terms();
+        return new OrderRow(order.orderId(), terms.clientOrderId(), 0, order.instrumentId(), order.side().name(),
+            terms.type().name(), terms.timeInForce().name(), terms.priceTicks(), terms.quantityLots(), terms.quoteAmount(),
+            order.executedLots(), order.executedQuote(), status, null, order.timestampNs(), order.timestampNs(),
+            new History.OrderTerms(terms.stopPriceTicks(), terms.trailingDeltaBasisPoints(), 0, terms.displayLots(),
+                terms.expireTimeNs(), terms.selfTradePrevention().name(), order.preventedLots(), order.orderListId()));
+    }
+}

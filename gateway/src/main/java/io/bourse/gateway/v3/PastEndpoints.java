@@ -1,0 +1,106 @@
+package io.bourse.gateway.v3;
+
+import io.bourse.client.Instrument;
+import io.bourse.gateway.core.ReadYourWrites;
+import io.bourse.gateway.core.Services;
+import io.bourse.gateway.http.HttpAnswer;
+import io.bourse.gateway.request.Json;
+import io.bourse.gateway.users.Users.Scope;
+import io.bourse.gateway.v3.CompatibleApi.Endpoint;
+import io.bourse.persistence.query.History;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/** Orders, trades and prevented matches of an account, from PostgreSQL. */
+final class PastEndpoints {
+    private static final int ROWS = 500;
+    private static final int ROWS_MAX = 1_000;
+    private static final long TO_MS_MAX = Long.MAX_VALUE / TimeUnit.MILLISECONDS.toNanos(1);
+
+    private final Services services;
+
+    PastEndpoints(final Services services) {
+        this.services = services;
+    }
+
+    void addTo(final Map<String, Endpoint> endpoints) {
+        endpoints.put("GET /api/v3/allOrders", new Endpoint(20, Scope.READ, this::all));
+        endpoints.put("GET /api/v3/myTrades", new Endpoint(20, Scope.READ, this::trades));
+        endpoints.put("GET /api/v3/myPreventedMatches", new Endpoint(20, Scope.READ, this::preventedMatches));
+        // Allocations come from other venues; there are none.
+        endpoints.put("GET /api/v3/myAllocations", new Endpoint(4, Scope.READ, call -> HttpAnswer.ok(List.of())));
+    }
+
+    private Instrument instrument(final Call call) {
+        return services.catalogue().instrument(call.form().required("symbol"));
+    }
+
+    /** Orders from an id or a time on, else the newest; always oldest first. */
+    private HttpAnswer all(final Call call) {
+        final int limit = call.form().limit(ROWS, ROWS_MAX);
+        final boolean isFromStart = call.form().text("orderId") != null || call.form().text("startTime") != null;
+        final long fromNs = fromNs(call);
+        final long toNs = toNs(call);
+        final long orderId = call.form().number("orderId", 0);
+        final Instrument instrument = instrument(call);
+        ReadYourWrites.awaitAccount(services, call.accountId());
+        return HttpAnswer.ok(services.history().orders().inOrder(
+            call.accountId(), instrument.instrumentId(), orderId, fromNs, toNs, isFromStart, limit).stream()
+            .map(row -> OrderTexts.order(instrument, row)).toList());
+    }
+
+    private HttpAnswer trades(final Call call) {
+        final int limit = call.form().limit(ROWS, ROWS_MAX);
+        final boolean isFromStart = call.form().text("fromId") != null || call.form().text("startTime") != null;
+        final long fromNs = fromNs(call);
+        final long toNs = toNs(call);
+        final long orderId = call.form().number("orderId", 0);
+        final long fromId = call.form().number("fromId", 0);
+        final Instrument instrument = instrument(call);
+        ReadYourWrites.awaitAccount(services, call.accountId());
+        final List<Map<String, Object>> trades = new ArrayList<>();
+        for (final History.OwnTradeRow row : services.history().ownTrades(new History.OwnTradesQuery(call.accountId(),
+            instrument.instrumentId(), orderId, fromId, Long.MAX_VALUE, fromNs, toNs, isFromStart), limit)) {
+            if (isFromStart) {
+                trades.addLast(OrderTexts.trade(instrument, row));
+            } else {
+                trades.addFirst(OrderTexts.trade(instrument, row));
+            }
+        }
+        return HttpAnswer.ok(trades);
+    }
+
+    /** Prevented matches by id, by order, or from an id on; oldest first. */
+    private HttpAnswer preventedMatches(final Call call) {
+        final int limit = call.form().limit(ROWS, ROWS_MAX);
+        final long one = call.form().number("preventedMatchId", 0);
+        final long orderId = call.form().number("orderId", 0);
+        final long fromId = one == 0 ? call.form().number("fromPreventedMatchId", 0) : one;
+        final Instrument instrument = instrument(call);
+        ReadYourWrites.awaitAccount(services, call.accountId());
+        return HttpAnswer.ok(services.history().preventedMatches(
+            call.accountId(), instrument.instrumentId(), orderId, fromId, one == 0 ? limit : 1).stream()
+            .filter(row -> one == 0 || row.preventedMatchId() == one)
+            .map(row -> Json.object(
+                "symbol", MarketEndpoints.symbol(instrument), "preventedMatchId", row.preventedMatchId(),
+                "takerOrderId", row.takerOrderId(), "makerSymbol", MarketEndpoints.symbol(instrument),
+                "makerOrderId", row.makerOrderId(), "selfTradePreventionMode", row.selfTradePrevention(),
+                "price", Spelling.price(instrument, row.priceTicks()),
+                "makerPreventedQuantity", Spelling.quantity(instrument, row.makerPreventedLots()),
+                "takerPreventedQuantity", Spelling.quantity(instrument, row.takerPreventedLots()),
+                "transactTime", TimeUnit.NANOSECONDS.toMillis(row.timestampNs()))).toList());
+    }
+
+    static long fromNs(final Call call) {
+        return TimeUnit.MILLISECONDS.toNanos(Math.min(call.form().timeMs("startTime", 0), TO_MS_MAX));
+    }
+
+    /** End of the time range, including its last millisecond. */
+    static long toNs(final Call call) {
+        final long toMs = call.form().timeMs("endTime", TO_MS_MAX);
+        return toMs >= TO_MS_MAX ? Long.MAX_VALUE : TimeUnit.MILLISECONDS.toNanos(toMs + 1) - 1;
+    }
+}

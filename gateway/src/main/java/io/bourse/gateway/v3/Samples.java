@@ -1,0 +1,84 @@
+package io.bourse.gateway.v3;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.bourse.client.Instrument;
+import io.bourse.gateway.core.Services;
+import io.bourse.gateway.request.Json;
+import io.bourse.gateway.websocket.Sample;
+
+import java.util.Map;
+
+/** Creates the polled streams, see {@link CompatibleStreams}. */
+final class Samples {
+    private final Services services;
+    private final Tickers tickers;
+
+    Samples(final Services services) {
+        this.services = services;
+        this.tickers = new Tickers(services);
+    }
+
+    Sample of(final Instrument instrument, final String kind) {
+        if (kind.startsWith("depth")) {
+            final int levels = Integer.parseInt(kind.split("@")[0].substring("depth".length()));
+            return Sample.of(() -> top(instrument, levels));
+        }
+        return Sample.of(switch (kind) {
+            case "bookTicker" -> () -> best(instrument);
+            case "avgPrice" -> () -> average(instrument);
+            default -> () -> ticker(instrument, kind);
+        });
+    }
+
+    Sample ofAllMarkets(final String kind) {
+        return Sample.ofList(() -> services.catalogue().instruments().stream().map(each -> ticker(each, kind)).toList());
+    }
+
+    private Map<String, Object> top(final Instrument instrument, final int levels) {
+        final JsonNode depth = MarketEndpoints.depth(services, instrument, levels);
+        return Json.object("lastUpdateId", depth.path("lastUpdateId"), "bids", depth.path("bids"), "asks", depth.path("asks"));
+    }
+
+    private Map<String, Object> best(final Instrument instrument) {
+        final JsonNode depth = MarketEndpoints.depth(services, instrument, 1);
+        final JsonNode bid = depth.path("bids").path(0);
+        final JsonNode ask = depth.path("asks").path(0);
+        return Json.object("u", depth.path("lastUpdateId"), "s", MarketEndpoints.symbol(instrument),
+            "b", bid.path(0).asText(Spelling.ZERO), "B", bid.path(1).asText(Spelling.ZERO),
+            "a", ask.path(0).asText(Spelling.ZERO), "A", ask.path(1).asText(Spelling.ZERO));
+    }
+
+    private Map<String, Object> average(final Instrument instrument) {
+        final Map<String, Object> average = tickers.average(instrument);
+        return Json.object("e", "avgPrice", "E", System.currentTimeMillis(), "s", MarketEndpoints.symbol(instrument),
+            "i", Tickers.AVERAGE_MINUTES + "m", "w", average.get("price"), "T", average.get("closeTime"));
+    }
+
+    /** @param kind ticker, miniTicker, or ticker_ and the length of a window */
+    private Map<String, Object> ticker(final Instrument instrument, final String kind) {
+        final int window = kind.indexOf('_');
+        final Map<String, Object> from = window < 0 ? tickers.day(instrument) : tickers.since(instrument,
+            System.currentTimeMillis() / Tickers.MINUTE_MS * Tickers.MINUTE_MS - switch (kind.substring(window + 1)) {
+                case "1h" -> 59 * Tickers.MINUTE_MS;
+                case "4h" -> 239 * Tickers.MINUTE_MS;
+                default -> Tickers.DAY_MS - Tickers.MINUTE_MS;
+            }, "1m");
+        final boolean isMini = "miniTicker".equals(kind);
+        final String name = window >= 0 ? kind.substring(window + 1) + "Ticker" : isMini ? "24hrMiniTicker" : "24hrTicker";
+        final Map<String, Object> event = Json.object(
+            "e", name, "E", System.currentTimeMillis(), "s", MarketEndpoints.symbol(instrument),
+            "c", from.get("lastPrice"), "o", from.get("openPrice"), "h", from.get("highPrice"), "l", from.get("lowPrice"),
+            "v", from.get("volume"), "q", from.get("quoteVolume"));
+        if (!isMini) {
+            event.putAll(Json.object(
+                "p", from.get("priceChange"), "P", from.get("priceChangePercent"), "w", from.get("weightedAvgPrice"),
+                "O", from.get("openTime"), "C", from.get("closeTime"), "F", from.get("firstId"), "L", from.get("lastId"),
+                "n", from.get("count")));
+        }
+        if (window < 0 && !isMini) {
+            event.putAll(Json.object("x", from.get("prevClosePrice"), "Q", from.get("lastQty"), "b", from.get("bidPrice"),
+                "B", from.get("bidQty"), "a", from.get("askPrice"), "A", from.get("askQty")));
+        }
+        return event;
+    }
+}

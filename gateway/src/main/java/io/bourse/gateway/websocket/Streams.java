@@ -1,0 +1,28 @@
+package io.bourse.gateway.websocket;
+
+import io.bourse.gateway.identity.Principal;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/** The streams of one door. A connection may subscribe to those of several doors. */
+public interface Streams {
+    /** Whether a text has the form of a name. The market is not checked. */
+    boolean isName(String name);
+
+    /** The name as it is published, for a text of that form; null if its market is unknown. */
+    String canonical(String name);
+
+    /** Subscribes by the canonical name. After the result is complete no update is missing. */
+    CompletableFuture<Void> subscribe(String name, Subscriber subscriber);
+
+    /**
+     * A connection that subscribes.
+     *
+     * @param principal of its AUTH; null without one
+     * @param renewal   authenticates that principal again
+     */
+    record Subscriber(
+        WebSocketSession session, SocketClient client, Principal principal, Supplier<CompletableFuture<Principal>> renewal) {
+    }
+}

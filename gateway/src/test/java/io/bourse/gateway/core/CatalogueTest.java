@@ -1,0 +1,27 @@
+package io.bourse.gateway.core;
+
+import io.bourse.client.Asset;
+import io.bourse.gateway.limits.Workers;
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertSame;
+
+/** Tests catalogue entries that are available before they arrive from Redis or the event stream. */
+class CatalogueTest {
+    /** These tests do not use Redis. */
+    private final Catalogue catalogue = new Catalogue(null, new Workers());
+
+    @Test
+    void shouldKnowAnAssetAsSoonAsItsDefinitionIsAnswered() {
+        final Asset asset = new Asset(1, "SOL", 9);
+        catalogue.add(asset);
+        catalogue.add(new Asset(1, "SOL", 9));
+        assertSame(asset, catalogue.asset("sol"));
+        assertEquals(List.of(asset), catalogue.assets());
+        assertFalse(catalogue.isRead(), "one asset is not the catalogue");
+    }
+}
