@@ -1,5 +1,7 @@
 package io.bourse.wire;
 
+import io.bourse.schema.Packed4Decoder;
+
 /**
  * Packs short texts into int64 words: nine 7-bit characters per word, first character in the lowest bits, padded with zeros.
  * The engine compares and stores the words without creating strings.
@@ -45,6 +47,11 @@ public final class PackedAscii {
         append(word0, text);
         append(word1, text);
         return text.toString();
+    }
+
+    /** Unpacks a client order id or another text of a message. */
+    public static String unpack(final Packed4Decoder text) {
+        return unpack(text.word0(), text.word1(), text.word2(), text.word3());
     }
 
     /** Unpacks a text of four words. */

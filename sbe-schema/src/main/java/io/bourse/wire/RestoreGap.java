@@ -7,6 +7,8 @@ package io.bourse.wire;
 public final class RestoreGap {
     private static final long NS_PER_MS = 1_000_000;
     private static final long IDS_PER_MS = 1_000;
+    /** No counter gets this far by steps, and the time in microseconds has been above it since 2001. */
+    private static final long LOWEST_ID_AFTER_GAP = 1_000_000_000_000_000L;
 
     private RestoreGap() {
     }
@@ -18,6 +20,6 @@ public final class RestoreGap {
 
     /** Whether a counter can go from one id to the other: by a step, or to the first id after a gap. */
     public static boolean isNext(final long previous, final long id) {
-        return id == previous + 1 || id > previous && id % IDS_PER_MS == 1;
+        return id == previous + 1 || id > Math.max(previous, LOWEST_ID_AFTER_GAP) && id % IDS_PER_MS == 1;
     }
 }

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 
 import java.sql.SQLException;
 import java.util.List;
+import java.util.stream.Stream;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -126,11 +127,18 @@ final class ArchitectureTest {
     }
 
     @Test
-    void shouldKeepTheOrderProtocolsApart() {
-        for (final String door : List.of("io.bourse.gateway.binary", "io.bourse.gateway.fix")) {
-            check(noClasses().that().resideOutsideOfPackages(door, "io.bourse.gateway").should().dependOnClassesThat()
-                .resideInAPackage(door));
+    void shouldLetOnlyTheGatewayItselfKnowADoor() {
+        for (final String door : gateway("v1", "v3", "binary", "fix")) {
+            check(noClasses().that().resideOutsideOfPackages(door, "io.bourse.gateway").and().resideInAPackage(GATEWAY).should()
+                .dependOnClassesThat().resideInAPackage(door));
         }
+    }
+
+    @Test
+    void shouldLetTheCoreOfTheGatewayKnowNoProtocol() {
+        check(noClasses().that().resideInAnyPackage(gateway("core", "request", "limits", "identity", "users")).should()
+            .dependOnClassesThat(JavaClass.Predicates.resideInAnyPackage(gateway("tcp", "http", "websocket", "session"))
+                .or(JavaClass.Predicates.resideInAnyPackage(TRADING, "quickfix..", "io.netty.handler.codec.."))));
     }
 
     @Test
@@ -180,13 +188,11 @@ final class ArchitectureTest {
     @Test
     void shouldHaveNoCyclesBetweenPackages() {
         check(slices().matching("io.bourse.(*)..").should().beFreeOfCycles());
-        check(noClasses().that().resideInAPackage("io.bourse.node.*").should().dependOnClassesThat()
-            .resideInAPackage("io.bourse.node"));
-        check(slices().matching("io.bourse.gateway.(*)..").should().beFreeOfCycles());
-        check(noClasses().that().resideInAPackage("io.bourse.deploy.*").should().dependOnClassesThat()
-            .resideInAPackage("io.bourse.deploy"));
-        check(slices().matching("io.bourse.persistence.(*)..").should().beFreeOfCycles());
-        check(slices().matching("io.bourse.deploy.(*)..").should().beFreeOfCycles());
+        check(slices().matching("io.bourse.(**)").should().beFreeOfCycles());
+    }
+
+    private static String[] gateway(final String... packages) {
+        return Stream.of(packages).map(name -> "io.bourse.gateway." + name + "..").toArray(String[]::new);
     }
 
     private static void check(final ArchRule rule) {

@@ -15,7 +15,6 @@ import io.bourse.schema.GatewayLogonReplyDecoder;
 import io.bourse.schema.LimitReplyDecoder;
 import io.bourse.schema.MessageHeaderDecoder;
 import io.bourse.schema.OrdersReplyDecoder;
-import io.bourse.schema.Packed4Decoder;
 import io.bourse.schema.SequenceReplyDecoder;
 import io.bourse.schema.StateHashReplyDecoder;
 import io.bourse.wire.PackedAscii;
@@ -116,7 +115,7 @@ final class ReplyAdapter {
         final NewOrder terms = new NewOrder(
             group.orderType(), group.timeInForce(), group.priceTicks(), group.quantityLots(), 0, group.stopPriceTicks(),
             group.trailingDeltaBasisPoints(), group.displayLots(), group.expireTimeNs(), group.selfTradePrevention(),
-            group.sessionId(), group.cancelOnDisconnect() == 1, text(group.clientOrderId()),
+            group.sessionId(), group.cancelOnDisconnect() == 1, PackedAscii.unpack(group.clientOrderId()),
             NewOrder.Entry.NONE);
         return new OpenOrder(
             group.orderId(), group.instrumentId(), group.side(), terms, group.executedLots(), group.executedQuote(),
@@ -132,9 +131,5 @@ final class ReplyAdapter {
     private void onStateHash(final StateHashReplyDecoder reply) {
         listener.onAnswer(reply.correlationId(), new StateHash(reply.stateHash(), reply.eventSequence(),
             reply.logPosition(), reply.openOrderCount(), reply.accountCount()));
-    }
-
-    private static String text(final Packed4Decoder packed) {
-        return PackedAscii.unpack(packed.word0(), packed.word1(), packed.word2(), packed.word3());
     }
 }

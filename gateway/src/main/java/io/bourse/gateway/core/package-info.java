@@ -1,5 +1,6 @@
 /**
  * Orders, reports and markets, without any protocol. A door translates a request into an
- * {@link io.bourse.gateway.core.OrderForm}, and a {@link io.bourse.gateway.core.Report} into its own messages.
+ * {@link io.bourse.gateway.core.OrderForm}, and what a {@link io.bourse.gateway.core.ReportListener} hears into its own
+ * messages.
  */
 package io.bourse.gateway.core;

@@ -1,13 +1,12 @@
 package io.bourse.gateway.fix;
 
 import io.bourse.client.cluster.ClusterRequests.OpenOrder;
+import io.bourse.gateway.core.OpenOrders;
 import io.bourse.gateway.core.ReadYourWrites;
 import io.bourse.gateway.core.Services;
-import io.bourse.gateway.request.RequestErrors;
 import io.bourse.persistence.query.History.OrderRow;
 import io.bourse.wire.PackedAscii;
 
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -138,16 +137,8 @@ final class Orders {
 
     /** The open orders that are quotes of a client session. */
     CompletableFuture<List<OpenOrder>> findQuotes(final int sessionId) {
-        return findQuotes(sessionId, 0, new ArrayList<>());
-    }
-
-    private CompletableFuture<List<OpenOrder>> findQuotes(final int sessionId, final long afterId, final List<OpenOrder> found) {
-        return services.cluster().openOrders(accountId, 0, afterId).thenCompose(page -> {
-            RequestErrors.requireOk(page.code());
-            page.orders().stream().filter(it -> it.quoteSetId() != 0 && it.terms().sessionId() == sessionId).forEach(found::add);
-            return page.more() ? findQuotes(sessionId, page.orders().getLast().orderId(), found)
-                : CompletableFuture.completedFuture(found);
-        });
+        return OpenOrders.all(services.cluster(), accountId, 0).thenApply(orders ->
+            orders.stream().filter(it -> it.quoteSetId() != 0 && it.terms().sessionId() == sessionId).toList());
     }
 
     /** Finds the newest list with a ListID; null if there is none. Only PostgreSQL has these ids. */

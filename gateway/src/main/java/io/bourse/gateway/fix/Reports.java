@@ -383,6 +383,6 @@ final class Reports {
 
     private String text(final int offset) {
         text.wrap(buffer, offset);
-        return PackedAscii.unpack(text.word0(), text.word1(), text.word2(), text.word3());
+        return PackedAscii.unpack(text);
     }
 }

@@ -1,9 +1,11 @@
 package io.bourse.gateway.v1;
 
 import io.bourse.client.cluster.ClusterRequests;
+import io.bourse.gateway.core.OpenOrders;
 
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -15,22 +17,14 @@ final class ClientOrderIds {
     private Set<Long> ended = new HashSet<>();
 
     /** Reads the orders that are open already. If the cluster does not answer, their ids stay unknown. */
-    void load(final ClusterRequests cluster, final long accountId, final long afterOrderId) {
-        cluster.openOrders(accountId, 0, afterOrderId).whenComplete((page, failure) -> {
-            if (onPage(page)) {
-                load(cluster, accountId, page.orders().getLast().orderId());
-            }
-        });
+    void load(final ClusterRequests cluster, final long accountId) {
+        OpenOrders.all(cluster, accountId, 0).whenComplete((orders, failure) -> onLoaded(failure == null ? orders : List.of()));
     }
 
-    private synchronized boolean onPage(final ClusterRequests.OrderPage page) {
-        if (page != null) {
-            page.orders().stream().filter(order -> !ended.contains(order.orderId())).forEach(order -> byOrderId
-                .putIfAbsent(order.orderId(), order.terms().clientOrderId().isEmpty() ? null : order.terms().clientOrderId()));
-        }
-        final boolean isMore = page != null && page.more();
-        ended = isMore ? ended : null;
-        return isMore;
+    private synchronized void onLoaded(final List<ClusterRequests.OpenOrder> orders) {
+        orders.stream().filter(order -> !ended.contains(order.orderId())).forEach(order -> byOrderId
+            .putIfAbsent(order.orderId(), order.terms().clientOrderId().isEmpty() ? null : order.terms().clientOrderId()));
+        ended = null;
     }
 
     synchronized void put(final long orderId, final String clientOrderId) {

@@ -2,8 +2,8 @@ package io.bourse.gateway.v1;
 
 import io.bourse.client.Instrument;
 import io.bourse.client.cluster.ClusterRequests.OpenOrder;
-import io.bourse.client.cluster.ClusterRequests.OrderPage;
 import io.bourse.client.cluster.Outcome;
+import io.bourse.gateway.core.OpenOrders;
 import io.bourse.gateway.core.OrderForm;
 import io.bourse.gateway.core.ReadYourWrites;
 import io.bourse.gateway.core.Services;
@@ -14,12 +14,12 @@ import io.bourse.gateway.http.Route;
 import io.bourse.gateway.request.Field;
 import io.bourse.gateway.request.Json;
 import io.bourse.gateway.request.RequestError;
-import io.bourse.gateway.request.RequestErrors;
 import io.bourse.persistence.query.History;
 import io.bourse.schema.Side;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 
 import static io.bourse.gateway.identity.Access.READ;
 import static io.bourse.gateway.identity.Access.TRADE;
@@ -63,18 +63,15 @@ final class OrdersResource {
     /** Reads pages in order of id until the limit is reached. */
     private HttpAnswer open(final HttpCall call, final int instrumentId, final long after, final int limit) {
         final List<OpenOrder> orders = new ArrayList<>();
-        long reportNumber = Long.MAX_VALUE;
-        OrderPage page;
-        do {
-            page = services.cluster().openOrders(
-                call.principal().accountId(), instrumentId, orders.isEmpty() ? after : orders.getLast().orderId()).join();
-            RequestErrors.requireOk(page.code());
+        final AtomicLong reportNumber = new AtomicLong(Long.MAX_VALUE);
+        OpenOrders.read(services.cluster(), call.principal().accountId(), instrumentId, after, page -> {
             orders.addAll(page.orders());
-            reportNumber = Math.min(reportNumber, page.reportNumber());
-        } while (page.more() && orders.size() < limit);
+            reportNumber.accumulateAndGet(page.reportNumber(), Math::min);
+            return orders.size() < limit;
+        }).join();
         return HttpAnswer.ok(orders.stream().limit(limit).map(order -> OrderTexts.open(call.principal(),
             services.catalogue().requiredInstrument(order.instrumentId()), order)).toList())
-            .with("X-Report-Number", Long.toString(reportNumber));
+            .with("X-Report-Number", reportNumber.toString());
     }
 
     private HttpAnswer all(final HttpCall call, final int instrumentId, final long before, final int limit) {

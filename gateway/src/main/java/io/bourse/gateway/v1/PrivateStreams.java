@@ -3,6 +3,7 @@ package io.bourse.gateway.v1;
 import io.bourse.client.cluster.ClusterEventListener;
 import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.gateway.core.Catalogue;
+import io.bourse.gateway.core.ReportDecoder;
 import io.bourse.gateway.request.Json;
 import io.bourse.gateway.websocket.Update;
 import io.bourse.gateway.websocket.WebSocketSession;
@@ -24,13 +25,13 @@ public final class PrivateStreams implements ClusterEventListener {
 
     private final Map<Long, Readers> readersByAccountId = new ConcurrentHashMap<>();
     private final ClusterRequests cluster;
-    private final PrivateEventAdapter adapter;
+    private final ReportDecoder decoder;
     private long lastEventSequence;
 
     /** Takes the catalogue to format numbers, and the cluster to read the orders that are open before a subscription. */
     public PrivateStreams(final Catalogue catalogue, final ClusterRequests cluster) {
         this.cluster = cluster;
-        adapter = new PrivateEventAdapter(catalogue, this);
+        decoder = new ReportDecoder(new PrivateEventAdapter(catalogue, this));
     }
 
     @Override
@@ -41,7 +42,7 @@ public final class PrivateStreams implements ClusterEventListener {
         }
         lastEventSequence = eventSequence;
         if (!readersByAccountId.isEmpty()) {
-            adapter.onEvent(buffer, offset);
+            decoder.onEvent(buffer, offset);
         }
     }
 
@@ -53,7 +54,7 @@ public final class PrivateStreams implements ClusterEventListener {
             return all;
         });
         if (readers == first) {
-            first.clientOrderIds.load(cluster, accountId, 0);
+            first.clientOrderIds.load(cluster, accountId);
         }
     }
 

@@ -2,23 +2,16 @@ package io.bourse.gateway.v3;
 
 import io.bourse.client.cluster.ClusterEventListener;
 import io.bourse.client.cluster.ClusterRequests;
+import io.bourse.gateway.core.OpenOrders;
 import io.bourse.gateway.core.ReadYourWrites;
+import io.bourse.gateway.core.ReportDecoder;
+import io.bourse.gateway.core.ReportListener;
 import io.bourse.gateway.core.Services;
-import io.bourse.gateway.request.RequestErrors;
 import io.bourse.persistence.query.History.OrderListRow;
-import io.bourse.schema.BalanceChangedDecoder;
 import io.bourse.schema.CommandResultDecoder;
-import io.bourse.schema.MessageHeaderDecoder;
-import io.bourse.schema.OrderAcceptedDecoder;
-import io.bourse.schema.OrderAmendedDecoder;
-import io.bourse.schema.OrderCancelledDecoder;
-import io.bourse.schema.OrderExpiredDecoder;
-import io.bourse.schema.OrderListAcceptedDecoder;
-import io.bourse.schema.OrderTriggeredDecoder;
-import io.bourse.schema.PreventedMatchDecoder;
-import io.bourse.schema.TradeDecoder;
 import io.bourse.wire.EventFrame;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -36,17 +29,9 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class AccountEvents implements ClusterEventListener {
     private final Map<Long, AccountReports> reportsByAccountId = new ConcurrentHashMap<>();
     private final Set<AccountReports> changed = new LinkedHashSet<>();
-    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
-    private final OrderListAcceptedDecoder listAccepted = new OrderListAcceptedDecoder();
-    private final OrderAcceptedDecoder accepted = new OrderAcceptedDecoder();
-    private final OrderCancelledDecoder cancelled = new OrderCancelledDecoder();
-    private final OrderExpiredDecoder expired = new OrderExpiredDecoder();
-    private final OrderAmendedDecoder amended = new OrderAmendedDecoder();
-    private final OrderTriggeredDecoder triggered = new OrderTriggeredDecoder();
-    private final PreventedMatchDecoder prevented = new PreventedMatchDecoder();
-    private final TradeDecoder trade = new TradeDecoder();
-    private final BalanceChangedDecoder balance = new BalanceChangedDecoder();
-    private final CommandResultDecoder result = new CommandResultDecoder();
+    private final ReportDecoder decoder = new ReportDecoder(new Readers());
+    /** The event that is being decoded. */
+    private final UnsafeBuffer event = new UnsafeBuffer(0, 0);
     private final Services services;
     private long lastEventSequence;
 
@@ -69,8 +54,8 @@ public final class AccountEvents implements ClusterEventListener {
         final AccountReports reports =
             reportsByAccountId.computeIfAbsent(accountId, id -> new AccountReports(id, services.catalogue()));
         if (reports.loading == null) {
-            reports.loading = load(reports, 0).thenCompose(eventSequence -> loadLists(reports, eventSequence))
-                .thenAccept(lists -> onLoaded(reports, lists));
+            reports.loading = OpenOrders.read(services.cluster(), accountId, 0, 0, page -> onOpenOrders(reports, page))
+                .thenCompose(last -> loadLists(reports, last.eventSequence())).thenAccept(lists -> onLoaded(reports, lists));
         }
         reports.userCount++;
         return reports;
@@ -84,16 +69,6 @@ public final class AccountEvents implements ClusterEventListener {
         }
     }
 
-    /** Reads page after page of the open orders. Completes with the event up to which the last page is. */
-    private CompletableFuture<Long> load(final AccountReports reports, final long afterOrderId) {
-        return services.cluster().openOrders(reports.accountId, 0, afterOrderId).thenCompose(page -> {
-            RequestErrors.requireOk(page.code());
-            onOpenOrders(reports, page);
-            return page.more() ? load(reports, page.orders().getLast().orderId()) :
-                CompletableFuture.completedFuture(page.eventSequence());
-        });
-    }
-
     private synchronized CompletableFuture<List<OrderListRow>> loadLists(
         final AccountReports reports, final long eventSequence) {
         final List<Long> ids = reports.listIds();
@@ -105,11 +80,12 @@ public final class AccountEvents implements ClusterEventListener {
 
     private synchronized void onLoaded(final AccountReports reports, final List<OrderListRow> lists) {
         lists.forEach(reports::onOpenList);
-        reports.onLoaded(this::dispatch);
+        reports.onLoaded();
     }
 
-    private synchronized void onOpenOrders(final AccountReports reports, final ClusterRequests.OrderPage page) {
+    private synchronized boolean onOpenOrders(final AccountReports reports, final ClusterRequests.OrderPage page) {
         page.orders().forEach(order -> reports.onOpenOrder(order, page.eventSequence()));
+        return true;
     }
 
     private synchronized void add(final AccountReports reports, final AccountReader reader) {
@@ -132,72 +108,25 @@ public final class AccountEvents implements ClusterEventListener {
         if (!isComplete) {
             reportsByAccountId.values().forEach(AccountReports::onMissedEvents);
         }
-        switch (EventFrame.templateId(buffer, offset)) {
-            case OrderListAcceptedDecoder.TEMPLATE_ID ->
-                tell(listAccepted.wrapAndApplyHeader(buffer, offset, header).accountId(), buffer, offset, length);
-            case OrderAcceptedDecoder.TEMPLATE_ID ->
-                tell(accepted.wrapAndApplyHeader(buffer, offset, header).accountId(), buffer, offset, length);
-            case OrderCancelledDecoder.TEMPLATE_ID ->
-                tell(cancelled.wrapAndApplyHeader(buffer, offset, header).accountId(), buffer, offset, length);
-            case OrderExpiredDecoder.TEMPLATE_ID ->
-                tell(expired.wrapAndApplyHeader(buffer, offset, header).accountId(), buffer, offset, length);
-            case OrderAmendedDecoder.TEMPLATE_ID ->
-                tell(amended.wrapAndApplyHeader(buffer, offset, header).accountId(), buffer, offset, length);
-            case OrderTriggeredDecoder.TEMPLATE_ID ->
-                tell(triggered.wrapAndApplyHeader(buffer, offset, header).accountId(), buffer, offset, length);
-            case BalanceChangedDecoder.TEMPLATE_ID ->
-                tell(balance.wrapAndApplyHeader(buffer, offset, header).accountId(), buffer, offset, length);
-            case TradeDecoder.TEMPLATE_ID -> {
-                trade.wrapAndApplyHeader(buffer, offset, header);
-                tellBoth(trade.makerAccountId(), trade.takerAccountId(), buffer, offset, length);
-            }
-            case PreventedMatchDecoder.TEMPLATE_ID -> {
-                prevented.wrapAndApplyHeader(buffer, offset, header);
-                tellBoth(prevented.makerAccountId(), prevented.takerAccountId(), buffer, offset, length);
-            }
-            case CommandResultDecoder.TEMPLATE_ID -> {
-                result.wrapAndApplyHeader(buffer, offset, header);
-                changed.forEach(reports -> reports.onCommandEnd(result));
-                changed.clear();
-            }
-            default -> {
-                // Other events do not concern orders or balances.
-            }
-        }
+        event.wrap(buffer, offset, length);
+        decoder.onEvent(buffer, offset);
     }
 
-    private void tellBoth(
-        final long makerId, final long takerId, final DirectBuffer buffer, final int offset, final int length) {
-        tell(makerId, buffer, offset, length);
-        if (takerId != makerId) {
-            tell(takerId, buffer, offset, length);
-        }
-    }
-
-    private void tell(final long accountId, final DirectBuffer buffer, final int offset, final int length) {
-        final AccountReports reports = reportsByAccountId.get(accountId);
-        if (reports != null && !reports.keepUntilLoaded(buffer, offset, length)) {
-            dispatch(reports, buffer, offset);
+    private final class Readers implements ReportDecoder.Readers {
+        @Override
+        public ReportListener of(final long accountId, final long reportNumber) {
+            final AccountReports reports = reportsByAccountId.get(accountId);
+            if (reports == null || reports.keepUntilLoaded(event)) {
+                return ReportDecoder.NOBODY;
+            }
             changed.add(reports);
+            return reports;
         }
-    }
 
-    private void dispatch(final AccountReports reports, final DirectBuffer buffer, final int offset) {
-        switch (EventFrame.templateId(buffer, offset)) {
-            case OrderListAcceptedDecoder.TEMPLATE_ID ->
-                reports.onListAccepted(listAccepted.wrapAndApplyHeader(buffer, offset, header));
-            case OrderAcceptedDecoder.TEMPLATE_ID ->
-                reports.onAccepted(accepted.wrapAndApplyHeader(buffer, offset, header));
-            case OrderCancelledDecoder.TEMPLATE_ID ->
-                reports.onCancelled(cancelled.wrapAndApplyHeader(buffer, offset, header));
-            case OrderExpiredDecoder.TEMPLATE_ID -> reports.onExpired(expired.wrapAndApplyHeader(buffer, offset, header));
-            case OrderAmendedDecoder.TEMPLATE_ID -> reports.onAmended(amended.wrapAndApplyHeader(buffer, offset, header));
-            case OrderTriggeredDecoder.TEMPLATE_ID ->
-                reports.onTriggered(triggered.wrapAndApplyHeader(buffer, offset, header));
-            case TradeDecoder.TEMPLATE_ID -> reports.onTrade(trade.wrapAndApplyHeader(buffer, offset, header));
-            case PreventedMatchDecoder.TEMPLATE_ID ->
-                reports.onPrevented(prevented.wrapAndApplyHeader(buffer, offset, header));
-            default -> reports.onBalance(balance.wrapAndApplyHeader(buffer, offset, header));
+        @Override
+        public void onCommandEnd(final CommandResultDecoder result) {
+            changed.forEach(reports -> reports.onCommandEnd(result));
+            changed.clear();
         }
     }
 }

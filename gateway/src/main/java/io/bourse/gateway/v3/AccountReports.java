@@ -6,28 +6,29 @@ import io.bourse.client.OrderTypes;
 import io.bourse.client.cluster.ClusterRequests.OpenOrder;
 import io.bourse.client.cluster.NewOrder;
 import io.bourse.gateway.core.Catalogue;
+import io.bourse.gateway.core.ClosedOrder;
+import io.bourse.gateway.core.Party;
+import io.bourse.gateway.core.ReportDecoder;
+import io.bourse.gateway.core.ReportListener;
 import io.bourse.gateway.request.Json;
 import io.bourse.gateway.request.RequestError;
 import io.bourse.persistence.query.History.OrderListRow;
 import io.bourse.schema.BalanceCause;
 import io.bourse.schema.BalanceChangedDecoder;
-import io.bourse.schema.CloseReason;
 import io.bourse.schema.CommandResultDecoder;
 import io.bourse.schema.EventHeaderDecoder;
 import io.bourse.schema.OrderAcceptedDecoder;
 import io.bourse.schema.OrderAmendedDecoder;
-import io.bourse.schema.OrderCancelledDecoder;
-import io.bourse.schema.OrderExpiredDecoder;
 import io.bourse.schema.OrderListAcceptedDecoder;
 import io.bourse.schema.OrderListType;
 import io.bourse.schema.OrderStatus;
 import io.bourse.schema.OrderTriggeredDecoder;
 import io.bourse.schema.OrderType;
-import io.bourse.schema.Packed4Decoder;
 import io.bourse.schema.PreventedMatchDecoder;
 import io.bourse.schema.SelfTradePrevention;
 import io.bourse.schema.Side;
 import io.bourse.schema.TradeDecoder;
+import io.bourse.wire.EventFrame;
 import io.bourse.wire.PackedAscii;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -43,7 +44,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /** The open orders and order lists of one account, and the reports for its readers. Callers hold the lock. */
-final class AccountReports {
+final class AccountReports implements ReportListener {
     /** Maximum number of events that are queued until the open orders are known; beyond it the subscription fails. */
     static final int EARLY_EVENTS_MAX = 100_000;
 
@@ -62,7 +63,7 @@ final class AccountReports {
     private final Map<Long, AccountOrderList> lists = new HashMap<>();
     private final Map<Integer, Object> balances = new LinkedHashMap<>();
     /** Events that are queued until the open orders are known; null after that. */
-    private List<byte[]> early = new ArrayList<>();
+    private List<DirectBuffer> early = new ArrayList<>();
     private boolean hasMissedEarly;
     /** An order by amount with an unreported fill: only the end of the command shows whether it was the last one. */
     private Order undecided;
@@ -73,22 +74,17 @@ final class AccountReports {
         this.catalogue = catalogue;
     }
 
-    /** Passes an event to the method that handles it. */
-    @FunctionalInterface
-    interface Dispatcher {
-        void dispatch(AccountReports reports, DirectBuffer buffer, int offset);
-    }
-
-    boolean keepUntilLoaded(final DirectBuffer buffer, final int offset, final int length) {
+    boolean keepUntilLoaded(final DirectBuffer event) {
         if (early == null) {
             return false;
         }
-        if (early.size() < EARLY_EVENTS_MAX) {
-            final byte[] event = new byte[length];
-            buffer.getBytes(offset, event);
-            early.add(event);
-        } else {
+        if (early.size() == EARLY_EVENTS_MAX) {
             hasMissedEarly = true;
+        } else if (early.isEmpty() || EventFrame.eventSequence(early.getLast(), 0) != EventFrame.eventSequence(event, 0)) {
+            // An event comes twice if both of its orders are of this account.
+            final byte[] copy = new byte[event.capacity()];
+            event.getBytes(0, copy);
+            early.add(new UnsafeBuffer(copy));
         }
         return true;
     }
@@ -109,13 +105,13 @@ final class AccountReports {
         lists.put(row.orderListId(), list);
     }
 
-    void onLoaded(final Dispatcher dispatcher) {
+    void onLoaded() {
         if (hasMissedEarly) {
             throw RequestError.unavailable("BUSY", "There are too many events at this moment; subscribe again.");
         }
-        final List<byte[]> events = early;
+        final ReportDecoder decoder = new ReportDecoder((id, number) -> id == accountId ? this : ReportDecoder.NOBODY);
+        early.forEach(event -> decoder.onEvent(event, 0));
         early = null;
-        events.forEach(event -> dispatcher.dispatch(this, new UnsafeBuffer(event), 0));
         balances.clear();
     }
 
@@ -124,12 +120,14 @@ final class AccountReports {
         readers.forEach(reader -> reader.session().onMissedEvents());
     }
 
-    void onListAccepted(final OrderListAcceptedDecoder event) {
+    @Override
+    public void onListAccepted(final OrderListAcceptedDecoder event) {
         lists.putIfAbsent(event.orderListId(), new AccountOrderList(event.orderListId(), event.instrumentId(), event.listType(),
-            text(event.clientListId())));
+            PackedAscii.unpack(event.clientListId())));
     }
 
-    void onAccepted(final OrderAcceptedDecoder event) {
+    @Override
+    public void onAccepted(final OrderAcceptedDecoder event) {
         final long sequence = event.header().eventSequence();
         final Order known = orders.get(event.orderId());
         if (known != null && known.sequence >= sequence) {
@@ -137,7 +135,8 @@ final class AccountReports {
         }
         final NewOrder terms = new NewOrder(event.orderType(), event.timeInForce(), event.priceTicks(), event.quantityLots(),
             event.quoteAmount(), event.stopPriceTicks(), event.trailingDeltaBasisPoints(), event.displayLots(),
-            event.expireTimeNs(), event.selfTradePrevention(), 0, false, text(event.clientOrderId()), NewOrder.Entry.NONE);
+            event.expireTimeNs(), event.selfTradePrevention(), 0, false, PackedAscii.unpack(event.clientOrderId()),
+            NewOrder.Entry.NONE);
         final Order order = new Order(new OpenOrder(event.orderId(), event.instrumentId(), event.side(), terms, 0, 0, 0,
             event.quantityLots(), event.header().timestampNs(), event.orderListId(), event.isPending() == 1), sequence);
         orders.put(event.orderId(), order);
@@ -151,19 +150,20 @@ final class AccountReports {
         }
     }
 
-    void onCancelled(final OrderCancelledDecoder event) {
-        close(event.orderId(), event.header(), "CANCELED", "CANCELED");
-    }
-
-    void onExpired(final OrderExpiredDecoder event) {
-        if (event.reason() == CloseReason.SELF_TRADE_PREVENTION) {
-            close(event.orderId(), event.header(), "TRADE_PREVENTION", "EXPIRED_IN_MATCH");
-        } else {
-            close(event.orderId(), event.header(), "EXPIRED", "EXPIRED");
+    @Override
+    public void onClosed(final ClosedOrder event) {
+        final Order order = changed(event.orderId(), event.header());
+        if (order != null) {
+            final String status = event.status() == OrderStatus.CANCELLED ? "CANCELED" : event.status().name();
+            publishUndecided();
+            publish(report(
+                order, event.header(), event.status() == OrderStatus.EXPIRED_IN_MATCH ? "TRADE_PREVENTION" : status, status));
+            remove(order, event.header());
         }
     }
 
-    void onAmended(final OrderAmendedDecoder event) {
+    @Override
+    public void onAmended(final OrderAmendedDecoder event) {
         final Order order = changed(event.orderId(), event.header());
         if (order != null) {
             order.priceTicks = event.priceTicks();
@@ -173,7 +173,7 @@ final class AccountReports {
             order.isWaiting = order.isPending && order.terms.type().value() >= OrderType.STOP_LOSS.value();
             order.isPending = false;
             final String original = Spelling.clientOrderId(order.clientOrderId, order.orderId);
-            order.clientOrderId = text(event.clientOrderId());
+            order.clientOrderId = PackedAscii.unpack(event.clientOrderId());
             final Map<String, Object> report = report(order, event.header(), execution, order.openStatus());
             if (report != null && !original.equals(report.get("c"))) {
                 report.put("C", original);
@@ -182,7 +182,8 @@ final class AccountReports {
         }
     }
 
-    void onTriggered(final OrderTriggeredDecoder event) {
+    @Override
+    public void onTriggered(final OrderTriggeredDecoder event) {
         final Order order = changed(event.orderId(), event.header());
         if (order != null) {
             order.isWaiting = false;
@@ -190,55 +191,34 @@ final class AccountReports {
         }
     }
 
-    void onPrevented(final PreventedMatchDecoder event) {
-        if (event.selfTradePrevention() != SelfTradePrevention.DECREMENT) {
-            // The other modes expire an order, which is reported by its own event.
-            return;
-        }
-        if (event.makerAccountId() == accountId && event.makerRemainingLots() > 0) {
-            decrement(event.makerOrderId(), event);
-        }
-        if (event.takerAccountId() == accountId && event.takerRemainingLots() > 0) {
-            decrement(event.takerOrderId(), event);
-        }
-    }
-
-    private void decrement(final long orderId, final PreventedMatchDecoder event) {
-        final Order order = changed(orderId, event.header());
-        if (order != null) {
+    /** An order that a prevented match ends is reported by its own event. */
+    @Override
+    public void onPrevented(final PreventedMatchDecoder event, final Party party) {
+        final Order order = changed(party.orderId(), event.header());
+        if (order != null && event.selfTradePrevention() == SelfTradePrevention.DECREMENT && party.remainingLots() > 0) {
             publish(report(order, event.header(), "TRADE_PREVENTION", order.openStatus()));
         }
     }
 
-    void onTrade(final TradeDecoder event) {
-        if (event.makerAccountId() == accountId) {
-            onFill(event, true, event.makerOrderId(), event.makerRemainingLots(), event.makerFee());
-        }
-        if (event.takerAccountId() == accountId) {
-            onFill(event, false, event.takerOrderId(), event.takerRemainingLots(), event.takerFee());
-        }
-    }
-
-    private void onFill(
-        final TradeDecoder event, final boolean isMaker, final long orderId, final long remainingLots, final long fee) {
-        final Order order = changed(orderId, event.header());
+    @Override
+    public void onFill(final TradeDecoder event, final Party party) {
+        final Order order = changed(party.orderId(), event.header());
         final Instrument instrument = order == null ? null : catalogue.instrument(order.instrumentId);
         if (instrument == null) {
             return;
         }
         order.executedLots += event.quantityLots();
         order.executedQuote += event.quoteAmount();
-        final boolean isFilled = remainingLots == 0 && order.terms.quoteAmount() == 0;
+        final boolean isFilled = party.remainingLots() == 0 && order.terms.quoteAmount() == 0;
         final Map<String, Object> report = report(order, event.header(), "TRADE", isFilled ? "FILLED" : "PARTIALLY_FILLED");
-        final Asset feeAsset = instrument.feeAsset(
-            isMaker ? event.makerFeeAssetId() : event.takerFeeAssetId(), order.side == Side.BUY);
+        final Asset feeAsset = instrument.feeAsset(party.feeAssetId(event), order.side == Side.BUY);
         report.put("l", Spelling.quantity(instrument, event.quantityLots()));
         report.put("L", Spelling.price(instrument, event.priceTicks()));
         report.put("Y", Spelling.quote(instrument, event.quoteAmount()));
-        report.put("n", Spelling.amount(feeAsset, fee));
+        report.put("n", Spelling.amount(feeAsset, party.fee(event)));
         report.put("N", feeAsset.symbol());
         report.put("t", event.tradeId());
-        report.put("m", isMaker);
+        report.put("m", party.isMaker());
         if (order.terms.quoteAmount() > 0) {
             publishUndecided();
             undecided = order;
@@ -251,7 +231,8 @@ final class AccountReports {
         }
     }
 
-    void onBalance(final BalanceChangedDecoder event) {
+    @Override
+    public void onBalance(final BalanceChangedDecoder event) {
         final Asset asset = catalogue.asset(event.assetId());
         if (asset == null) {
             return;
@@ -285,15 +266,6 @@ final class AccountReports {
         if (undecided != null) {
             publish(undecidedFill);
             undecided = null;
-        }
-    }
-
-    private void close(final long orderId, final EventHeaderDecoder event, final String execution, final String status) {
-        final Order order = changed(orderId, event);
-        if (order != null) {
-            publishUndecided();
-            publish(report(order, event, execution, status));
-            remove(order, event);
         }
     }
 
@@ -346,17 +318,11 @@ final class AccountReports {
             "g", order.listId == 0 ? -1 : order.listId, "C", "CANCELED".equals(execution) ? clientOrderId : "",
             "x", execution, "X", status, "r", "NONE",
             "i", order.orderId, "l", Spelling.ZERO, "z", Spelling.quantity(instrument, order.executedLots), "L", Spelling.ZERO,
-                "n", "0", "N", null,
-            "T", timeMs, "t", -1, "I", event.eventSequence(), "m", false,
+            "n", "0", "N", null, "T", timeMs, "t", -1, "I", event.eventSequence(), "m", false,
             "w", !order.isWaiting && order.openStatus().equals(status),
             "M", false, "O", TimeUnit.NANOSECONDS.toMillis(order.timestampNs),
-            "Z", Spelling.quote(instrument, order.executedQuote), "Y", Spelling.ZERO, "Q",
-                Spelling.quote(instrument, terms.quoteAmount()),
-            "V", terms.selfTradePrevention().name());
-    }
-
-    private static String text(final Packed4Decoder packed) {
-        return PackedAscii.unpack(packed.word0(), packed.word1(), packed.word2(), packed.word3());
+            "Z", Spelling.quote(instrument, order.executedQuote), "Y", Spelling.ZERO,
+            "Q", Spelling.quote(instrument, terms.quoteAmount()), "V", terms.selfTradePrevention().name());
     }
 
     private static long timeMs(final EventHeaderDecoder event) {

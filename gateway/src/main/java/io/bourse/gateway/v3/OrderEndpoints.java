@@ -6,6 +6,7 @@ import io.bourse.client.cluster.ClusterRequests.OpenOrder;
 import io.bourse.client.cluster.ClusterRequests.OrderPage;
 import io.bourse.client.cluster.NewOrder;
 import io.bourse.client.cluster.Outcome;
+import io.bourse.gateway.core.OpenOrders;
 import io.bourse.gateway.core.OrderEntry;
 import io.bourse.gateway.core.OrderForm;
 import io.bourse.gateway.core.ReadYourWrites;
@@ -238,26 +239,14 @@ final class OrderEndpoints {
 
     private HttpAnswer open(final Call call) {
         final int instrumentId = call.form().text("symbol") == null ? 0 : instrument(call).instrumentId();
-        return HttpAnswer.ok(openOrders(services, call, instrumentId).stream().map(order -> OrderTexts.order(
+        return HttpAnswer.ok(OpenOrders.all(services.cluster(), call.accountId(), instrumentId).join().stream()
+            .map(order -> OrderTexts.order(
             services.catalogue().requiredInstrument(order.instrumentId()), order)).toList());
-    }
-
-    /** All open orders of an account; {@code instrumentId} 0 for all instruments. */
-    static List<OpenOrder> openOrders(final Services services, final Call call, final int instrumentId) {
-        final List<OpenOrder> orders = new ArrayList<>();
-        OrderPage page;
-        do {
-            page = services.cluster()
-                .openOrders(call.accountId(), instrumentId, orders.isEmpty() ? 0 : orders.getLast().orderId()).join();
-            RequestErrors.requireOk(page.code());
-            orders.addAll(page.orders());
-        } while (page.more());
-        return orders;
     }
 
     private HttpAnswer cancelAll(final Call call) {
         final Instrument instrument = instrument(call);
-        final List<OpenOrder> orders = openOrders(services, call, instrument.instrumentId());
+        final List<OpenOrder> orders = OpenOrders.all(services.cluster(), call.accountId(), instrument.instrumentId()).join();
         if (orders.isEmpty()) {
             throw unknown();
         }

@@ -4,6 +4,7 @@ import io.bourse.client.Instrument;
 import io.bourse.client.cluster.ClusterRequests.OpenOrder;
 import io.bourse.client.cluster.ClusterRequests.OrderPage;
 import io.bourse.client.cluster.Outcome;
+import io.bourse.gateway.core.OpenOrders;
 import io.bourse.gateway.core.OrderEntry;
 import io.bourse.gateway.core.OrderForm;
 import io.bourse.gateway.core.ReadYourWrites;
@@ -214,7 +215,7 @@ final class OrderListEndpoints {
 
     /** Open lists. The engine knows which orders are open, PostgreSQL to which lists they belong. */
     private HttpAnswer open(final Call call) {
-        final List<OpenOrder> orders = OrderEndpoints.openOrders(services, call, 0);
+        final List<OpenOrder> orders = OpenOrders.all(services.cluster(), call.accountId(), 0).join();
         final List<Long> ids = orders.stream().map(OpenOrder::orderListId).filter(id -> id != 0).distinct().toList();
         if (ids.isEmpty()) {
             return HttpAnswer.ok(List.of());

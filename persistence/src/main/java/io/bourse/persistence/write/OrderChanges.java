@@ -287,6 +287,6 @@ final class OrderChanges {
 
     private static String text(final Packed4Decoder packed) {
         return packed.word0() == 0 ? null :
-            PackedAscii.unpack(packed.word0(), packed.word1(), packed.word2(), packed.word3());
+            PackedAscii.unpack(packed);
     }
 }

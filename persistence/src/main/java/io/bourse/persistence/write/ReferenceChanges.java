@@ -206,7 +206,7 @@ final class ReferenceChanges {
             .set(ORDER_LISTS.ACCOUNT_ID, event.accountId())
             .set(ORDER_LISTS.INSTRUMENT_ID, event.instrumentId())
             .set(ORDER_LISTS.CLIENT_LIST_ID,
-                id.word0() == 0 ? null : PackedAscii.unpack(id.word0(), id.word1(), id.word2(), id.word3()))
+                id.word0() == 0 ? null : PackedAscii.unpack(id))
             .set(ORDER_LISTS.LIST_TYPE, OrderListType.valueOf(event.listType().name()))
             .set(ORDER_LISTS.TIMESTAMP_NS, timestampNs));
     }
