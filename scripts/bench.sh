@@ -1,0 +1,22 @@
+# shellcheck shell=bash
+# ./bourse bench
+
+run_bench() { # a JVM tuned for speed: both compilers, a fixed heap with large pages, no GC threads
+  select_module benchmarks
+  build >&2
+  local main=io.bourse.benchmarks.Bench heap=(-Xms3g -Xmx3g -Xmn1500m)
+  # Books are compared with the default inlining of the JVM, the whole exchange with the limits of jvm.options.
+  [ "${1:-}" = cluster ] || JVM_FLAGS+=(-XX:FreqInlineSize=325 -XX:InlineSmallCode=2500)
+  case "${1:-}" in
+    cluster) heap=(-Xmx256m) ;;
+    jmh)
+      shift
+      main=org.openjdk.jmh.Main ;;
+    capacity) heap=(-Xms2g -Xmx2g) ;; # the memory budget under test
+  esac
+  [[ "$OSTYPE" != linux* ]] || heap+=(-XX:+UseTransparentHugePages)
+  # shellcheck disable=SC2086 # a list of options
+  exec "$JDK/bin/java" "${JVM_FLAGS[@]}" -XX:+UseSerialGC "${heap[@]}" -XX:+AlwaysPreTouch \
+    -Dagrona.disable.bounds.checks=true -Dlogback.configurationFile=bench-logback.xml ${BOURSE_JAVA_OPTS:-} \
+    -cp "$(echo "$TARGET"/bourse-benchmarks-*.jar):$TARGET/lib/*" "$main" "$@"
+}

@@ -1,0 +1,59 @@
+# shellcheck shell=bash
+# ./bourse test: runs the linters and Maven, and sums up the reports.
+
+SLOW_TESTS=-Pslow,publish
+# Tests for ./bourse test --fast: no processes, no servers and a short fuzz run.
+FAST_TESTS=(-pl cluster-node -am -Dfuzz.seeds=100 -Dsurefire.failIfNoSpecifiedTests=false
+  "-Dtest=io/bourse/wire/*Test,io/bourse/config/*Test,io/bourse/engine/**/*Test,io/bourse/accounts/**/*Test,io/bourse/service/*Test,!PlantedDefectsTest")
+
+sum_of() { # attribute, module: sum over the <testsuite> elements of its reports
+  { grep -hs '<testsuite ' "$2"/target/{surefire,failsafe}-reports/TEST-*.xml || true; } \
+    | sed -n 's/.* '"$1"'="\([0-9]*\)".*/\1/p' | awk '{ n += $1 } END { print n + 0 }'
+}
+
+run_test() {
+  case "${1:-}" in
+    --fast) set -- "${FAST_TESTS[@]}" "${@:2}" ;;
+    --slow) set -- "$SLOW_TESTS" "${@:2}" ;;
+  esac
+  require_maven
+  cd "$ROOT" || exit
+  local log="$ROOT/target/bourse-test.log" result=0 module
+  mkdir -p "$ROOT/target"
+  rm -rf ./*/target/surefire-reports ./*/target/failsafe-reports ./*/target/figures.txt
+  bash "$ROOT/scripts/lint.sh" || fail "the linters found errors"
+  echo "running the tests (Maven log: $log)"
+  if ! maven verify "$@" 2>&1 | tee "$log" | SHOW_TESTS=1 show_progress; then
+    result=1
+    echo
+    grep -E '^\[ERROR\]' "$log" | head -n 60 || true
+  fi
+  local total=0 failed=0 skipped=0 t f s
+  echo
+  printf '%-16s %8s %8s %8s\n' module tests failed skipped
+  for module in $(modules); do
+    t=$(sum_of tests "$module")
+    f=$(($(sum_of failures "$module") + $(sum_of errors "$module")))
+    s=$(sum_of skipped "$module")
+    printf '%-16s %8d %8d %8d\n' "$module" "$t" "$f" "$s"
+    total=$((total + t)) failed=$((failed + f)) skipped=$((skipped + s))
+  done
+  printf '%-16s %8d %8d %8d   in %d s\n' total "$total" "$failed" "$skipped" "$SECONDS"
+  if compgen -G './*/target/figures.txt' > /dev/null; then
+    echo
+    echo "counted and measured on the way:"
+    awk '!seen[$0]++ { print "  " substr($0, 1, 158) }' ./*/target/figures.txt
+  fi
+  if compgen -G './*/target/surefire-reports/TEST-*.xml' > /dev/null; then
+    echo
+    echo "slowest classes:"
+    sed -n 's/.*<testsuite .* name="io.bourse.\([^"]*\)" time="\([0-9.]*\)".*/\2 \1/p' ./*/target/surefire-reports/TEST-*.xml \
+      | sort -rn | awk 'NR <= 15 { printf "%6d s  %s\n", $1, $2 }'
+  fi
+  echo
+  if [ "$result" -ne 0 ] && [ "$failed" -eq 0 ]; then
+    echo "the build failed outside the tests: see $log"
+  fi
+  echo "$((total - failed - skipped)) passed, $failed failed, $skipped skipped"
+  return "$result"
+}
