@@ -188,7 +188,9 @@ final class ArchitectureTest {
     @Test
     void shouldHaveNoCyclesBetweenPackages() {
         check(slices().matching("io.bourse.(*)..").should().beFreeOfCycles());
-        check(slices().matching("io.bourse.(**)").should().beFreeOfCycles());
+        // The packages that jOOQ generates all refer to each other.
+        slices().matching("io.bourse.(**)").should().beFreeOfCycles().check(
+            exchange.that(DescribedPredicate.not(JavaClass.Predicates.resideInAPackage("io.bourse.persistence.jooq.*.."))));
     }
 
     private static String[] gateway(final String... packages) {
