@@ -600,6 +600,11 @@
     <field name="header" id="1" type="commandHeader"/>
     <field name="which" id="2" type="Limit"/>
   </sbe:message>
+  <sbe:message name="QueryPriceCheck" id="38" description="Whether the price band refuses a limit. Not answered while a member of 0.8 leads">
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="priceTicks" id="2" type="int64"/>
+    <field name="instrumentId" id="3" type="int32"/>
+  </sbe:message>
 
   <!-- ======== messages of other principals: attributed to the session, not sequenced, not answered ======== -->
 
@@ -715,6 +720,10 @@
     <field name="value" id="2" type="int32" description="0: there is no such limit"/>
     <field name="used" id="3" type="int32" description="-1: it has no single count"/>
     <field name="max" id="4" type="int32" description="Highest value that can be set"/>
+  </sbe:message>
+  <sbe:message name="PriceCheckReply" id="59">
+    <field name="correlationId" id="1" type="int64"/>
+    <field name="resultCode" id="2" type="ResultCode" description="OK, PRICE_OUTSIDE_BAND or UNKNOWN_INSTRUMENT"/>
   </sbe:message>
 
   <!-- ======== events: recorded in packets, one or more for a command; each by itself in the egress answer ======== -->

@@ -21,6 +21,7 @@ import io.bourse.schema.QueryExchangeKindDecoder;
 import io.bourse.schema.QueryLimitDecoder;
 import io.bourse.schema.QueryOpenOrdersDecoder;
 import io.bourse.schema.QueryOrderDecoder;
+import io.bourse.schema.QueryPriceCheckDecoder;
 import io.bourse.schema.QueryStateHashDecoder;
 import io.bourse.schema.ResultCode;
 import io.bourse.schema.WithNonceDecoder;
@@ -51,6 +52,7 @@ final class IngressAdapter {
     private final QueryOrderDecoder queryOrder = new QueryOrderDecoder();
     private final QueryOpenOrdersDecoder queryOpenOrders = new QueryOpenOrdersDecoder();
     private final QueryLimitDecoder queryLimit = new QueryLimitDecoder();
+    private final QueryPriceCheckDecoder queryPrice = new QueryPriceCheckDecoder();
     private final QueryAssetTotalsDecoder queryAssetTotals = new QueryAssetTotalsDecoder();
 
     private final CommandHeader header = new CommandHeader();
@@ -320,6 +322,10 @@ final class IngressAdapter {
             case QueryExchangeKindDecoder.TEMPLATE_ID -> replies.exchangeKind(session, header);
             case QueryLimitDecoder.TEMPLATE_ID ->
                 replies.limit(session, header, queryLimit.wrap(message, HEADER_LENGTH, blockLength, version).whichRaw());
+            case QueryPriceCheckDecoder.TEMPLATE_ID -> {
+                queryPrice.wrap(message, HEADER_LENGTH, blockLength, version);
+                replies.priceCheck(session, header, queryPrice.instrumentId(), queryPrice.priceTicks());
+            }
             case QueryAccountsDecoder.TEMPLATE_ID -> accountsMessages.find(session, header, message, blockLength);
             default -> throw new IllegalStateException("templateId=" + templateId);
         }

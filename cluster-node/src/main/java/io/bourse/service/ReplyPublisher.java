@@ -7,6 +7,7 @@ import io.bourse.engine.AssetTotals;
 import io.bourse.engine.ClientOrderId;
 import io.bourse.engine.CommandHeader;
 import io.bourse.engine.Engine;
+import io.bourse.engine.Instrument;
 import io.bourse.engine.Limit;
 import io.bourse.engine.Order;
 import io.bourse.schema.AssetTotalsReplyEncoder;
@@ -18,6 +19,7 @@ import io.bourse.schema.LimitReplyEncoder;
 import io.bourse.schema.MessageHeaderEncoder;
 import io.bourse.schema.OrderType;
 import io.bourse.schema.OrdersReplyEncoder;
+import io.bourse.schema.PriceCheckReplyEncoder;
 import io.bourse.schema.ResultCode;
 import io.bourse.schema.SelfTradePrevention;
 import io.bourse.schema.SequenceReplyEncoder;
@@ -45,6 +47,7 @@ final class ReplyPublisher {
     private final AssetTotalsReplyEncoder assetTotalsReply = new AssetTotalsReplyEncoder();
     private final StateHashReplyEncoder stateHashReply = new StateHashReplyEncoder();
     private final LimitReplyEncoder limitReply = new LimitReplyEncoder();
+    private final PriceCheckReplyEncoder priceReply = new PriceCheckReplyEncoder();
     private final ExchangeKindReplyEncoder kindReply = new ExchangeKindReplyEncoder();
     private final AssetTotals totals = new AssetTotals();
     private final Engine engine;
@@ -187,6 +190,15 @@ final class ReplyPublisher {
             .used(limit == null ? -1 : engine.used(limit))
             .max(limit == null ? 0 : limit.max());
         egress.send(session, buffer, HEADER_LENGTH + limitReply.encodedLength());
+    }
+
+    void priceCheck(final ClientSession session, final CommandHeader header, final int instrumentId, final long priceTicks) {
+        final Instrument instrument = engine.instrument(instrumentId);
+        priceReply.wrapAndApplyHeader(buffer, 0, messageHeader)
+            .correlationId(header.correlationId)
+            .resultCode(instrument == null ? ResultCode.UNKNOWN_INSTRUMENT :
+                instrument.refusesLimit(priceTicks) ? ResultCode.PRICE_OUTSIDE_BAND : ResultCode.OK);
+        egress.send(session, buffer, HEADER_LENGTH + priceReply.encodedLength());
     }
 
     private boolean hasBalance(final long accountId, final int assetId) {

@@ -33,6 +33,7 @@ import io.bourse.schema.QueryExchangeKindDecoder;
 import io.bourse.schema.QueryLimitDecoder;
 import io.bourse.schema.QueryOpenOrdersDecoder;
 import io.bourse.schema.QueryOrderDecoder;
+import io.bourse.schema.QueryPriceCheckDecoder;
 import io.bourse.schema.QueryStateHashDecoder;
 import io.bourse.schema.RemoveInstrumentDecoder;
 import io.bourse.schema.ReplaceOrderDecoder;
@@ -89,7 +90,7 @@ final class SchemaVersions {
 
     /** Whether a message of a gateway is a query. All others but the logon are sequenced. */
     static boolean isQuery(final int templateId) {
-        return templateId >= QueryBalancesDecoder.TEMPLATE_ID && templateId <= QueryLimitDecoder.TEMPLATE_ID;
+        return templateId >= QueryBalancesDecoder.TEMPLATE_ID && templateId <= QueryPriceCheckDecoder.TEMPLATE_ID;
     }
 
     /** Whether a message of a gateway exists at a level of rules. Members of 0.8 drop the others, so all members must. */
@@ -133,6 +134,7 @@ final class SchemaVersions {
             case RemoveInstrumentDecoder.TEMPLATE_ID -> RemoveInstrumentDecoder.BLOCK_LENGTH;
             case SetLimitDecoder.TEMPLATE_ID -> SetLimitDecoder.BLOCK_LENGTH;
             case QueryLimitDecoder.TEMPLATE_ID -> QueryLimitDecoder.BLOCK_LENGTH;
+            case QueryPriceCheckDecoder.TEMPLATE_ID -> QueryPriceCheckDecoder.BLOCK_LENGTH;
             default -> UNKNOWN;
         };
     }

@@ -140,6 +140,7 @@ class SchemaBadInputTest {
         "RemoveInstrument instrumentId=5",
         "SetLimit which=17 value=30",
         "QueryLimit which=17",
+        "QueryPriceCheck instrumentId=1 priceTicks=100",
         "QueryExchangeKind",
         "QueryBalances account=1",
         "QueryOrder account=1 orderId=1",

@@ -101,7 +101,7 @@ final class Amendments {
         final Order order, final long priceTicks, final long remainingLots, final long lockAmount) {
         final Instrument instrument = order.instrument;
         final boolean changesPrice = priceTicks != order.priceTicks;
-        if (changesPrice && instrument.priceBandMode == PriceBand.REJECT && PriceBand.isOutside(instrument, priceTicks)) {
+        if (changesPrice && instrument.refusesLimit(priceTicks)) {
             return RejectReason.PRICE_OUTSIDE_BAND;
         }
         final long unit = instrument.quoteUnitsPerTickLot;

@@ -16,6 +16,8 @@ public final class Engine {
     public static final int ANY_SIDE = 255;
     /** In place of the limit or the quantity of {@link #amendOrder}: it stays as it is. */
     public static final long UNCHANGED = Long.MIN_VALUE;
+    /** In place of the limit of {@link #amendOrder}: it stays, and a total that is not lower is an INVALID_QUANTITY. */
+    public static final long ONLY_LOWER = Long.MIN_VALUE + 1;
     /** Mode of {@link #replaceOrder}: both or neither. */
     public static final int REPLACE_ATOMIC = 0;
     /** Flag in the mode of {@link #replaceOrder}: the original is cancelled even if the new order is rejected. */

@@ -149,6 +149,11 @@ public final class Instrument {
         return priceBandMode;
     }
 
+    /** Whether the price band refuses an order that enters the market with this limit now. */
+    public boolean refusesLimit(final long priceTicks) {
+        return priceBandMode == PriceBand.REJECT && PriceBand.isOutside(this, priceTicks);
+    }
+
     /** Reference price of the band before the first trade, ticks; 0: no band until then. */
     public long referencePriceTicks() {
         return referencePriceTicks;

@@ -132,6 +132,10 @@ final class OrderCommands {
         if (orders.isOfOther(order, newId)) {
             return RejectReason.DUPLICATE_CLIENT_ORDER_ID;
         }
+        if (priceTicks == Engine.ONLY_LOWER && rules.since(RuleLevel.V0_9)) {
+            return quantityLots >= order.quantityLots
+                ? RejectReason.INVALID_QUANTITY : amendments.amend(order, order.priceTicks, quantityLots, newId, result);
+        }
         return amendments.amend(
             order, given(priceTicks, order.priceTicks), given(quantityLots, order.quantityLots), newId, result);
     }

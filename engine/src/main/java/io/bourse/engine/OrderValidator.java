@@ -184,8 +184,7 @@ final class OrderValidator {
         if (reason != null) {
             return reason;
         }
-        return instrument.priceBandMode == PriceBand.REJECT && PriceBand.isOutside(instrument, request.priceTicks)
-            ? RejectReason.PRICE_OUTSIDE_BAND : null;
+        return instrument.refusesLimit(request.priceTicks) ? RejectReason.PRICE_OUTSIDE_BAND : null;
     }
 
     /** Without a reference price, the price range is around the best price on the opposite side. */

@@ -295,7 +295,7 @@ final class ScenarioDriver {
     }
 
     private static long amended(final String text) {
-        return "same".equals(text) ? Engine.UNCHANGED : Long.parseLong(text);
+        return "same".equals(text) ? Engine.UNCHANGED : "lower".equals(text) ? Engine.ONLY_LOWER : Long.parseLong(text);
     }
 
     private void replace() {

@@ -20,6 +20,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -418,6 +421,57 @@ class CompatibleApiTest {
 
         assertEquals("before after", amended.path("origClientOrderId").asText() + " " + amended.path("clientOrderId").asText());
         assertEquals("after", signed("DELETE", "/api/v3/order", "symbol=CCCQQQ&origClientOrderId=after").text("clientOrderId"));
+    }
+
+    @Test
+    void shouldNeverRaiseAnOrderByAmendsThatRace() throws Exception {
+        for (int round = 0; round < 10; round++) {
+            final String name = "symbol=CCCQQQ&orderId=" + signed("POST", "/api/v3/order", LIMIT + "3").text("orderId");
+            try (ExecutorService senders = Executors.newVirtualThreadPerTaskExecutor()) {
+                for (final String quantity : List.of("0.5", "0.6", "0.7", "0.8")) {
+                    senders.submit(() -> signed("PUT", "/api/v3/order/amend/keepPriority", name + "&newQty=" + quantity));
+                }
+            }
+            assertEquals("-2038", signed("PUT", "/api/v3/order/amend/keepPriority", name + "&newQty=0.9").text("code"));
+            assertEquals("0.50000000", signed("DELETE", "/api/v3/order", name).text("origQty"));
+        }
+    }
+
+    @Test
+    void shouldTestAnOrderAgainstThePriceBand() throws Exception {
+        final RestClient operator = exchange.operator();
+        exchange.defineAssets("BND");
+        operator.post("/api/v1/admin/markets", Map.of("symbol", "BND_QQQ", "base", "BND", "quote", "QQQ", "tick_size", "0.01",
+            "step_size", "0.001", "price_band_bps", 1_000, "reference_price", "100")).ok();
+        final String order = "symbol=BNDQQQ&side=BUY&type=LIMIT&timeInForce=GTC&quantity=1&price=";
+        assertEquals("{}", signed("POST", "/api/v3/order/test", order + "110").body());
+        assertEquals("Filter failure: PERCENT_PRICE", signed("POST", "/api/v3/order/test", order + "110.01").text("msg"));
+        final String rules = "/api/v3/executionRules?symbol=BNDQQQ";
+        assertEquals("{\"symbolRules\":[{\"symbol\":\"BNDQQQ\",\"rules\":[]}]}", user.get(rules).body());
+
+        operator.post("/api/v1/admin/markets/BND_QQQ/rules", Map.of("price_band_mode", "EXPIRE")).ok();
+        assertEquals("{}", signed("POST", "/api/v3/order/test", order + "110.01").body());
+        TestExchange.await(() -> "1.1000".equals(user.get(rules).json().at("/symbolRules/0/rules/0/bidLimitMultUp").asText()));
+    }
+
+    @Test
+    void shouldAnswerInMicrosecondsIfAsked() throws Exception {
+        final long fromUs = System.currentTimeMillis() * 1_000;
+        final Function<String, HttpRequest.Builder> time =
+            unit -> user.request("GET", "/api/v3/time", "").header("X-MBX-TIME-UNIT", unit);
+        assertTrue(user.send(time.apply("MICROSECOND")).json().path("serverTime").asLong() >= fromUs);
+        assertEquals("-1130", user.send(time.apply("SECOND")).text("code"));
+        try (WebSocketClient socket = new WebSocketClient(exchange.port(), "/ws-api/v3?timeUnit=microsecond")) {
+            socket.send(message(1, "session.logon", ""));
+            assertTrue(socket.awaitReply().at("/result/authorizedSince").asLong() >= fromUs);
+            socket.send("{\"id\":2,\"method\":\"userDataStream.subscribe\"}");
+            socket.awaitReply();
+            final Answer placed = signed("POST", "/api/v3/order", LIMIT + "3");
+            final JsonNode report = socket.awaitReply().path("event");
+            assertEquals(placed.text("transactTime") + "000 " + placed.text("orderId") + " -1",
+                report.path("T") + " " + report.path("i") + " " + report.path("t"));
+            signed("DELETE", "/api/v3/order", "symbol=CCCQQQ&orderId=" + placed.text("orderId")).ok();
+        }
     }
 
     @Test

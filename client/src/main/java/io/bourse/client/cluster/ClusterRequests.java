@@ -26,6 +26,7 @@ import io.bourse.schema.QueryExchangeKindEncoder;
 import io.bourse.schema.QueryLimitEncoder;
 import io.bourse.schema.QueryOpenOrdersEncoder;
 import io.bourse.schema.QueryOrderEncoder;
+import io.bourse.schema.QueryPriceCheckEncoder;
 import io.bourse.schema.QueryStateHashEncoder;
 import io.bourse.schema.ReplaceOrderEncoder;
 import io.bourse.schema.RequestWithdrawalEncoder;
@@ -60,6 +61,8 @@ public final class ClusterRequests {
 
     /** In place of the price or the quantity of {@link #amendOrder}: it stays as it is. */
     public static final long UNCHANGED = Long.MIN_VALUE;
+    /** In place of the price of {@link #amendOrder}: it stays, and a quantity that is not lower is an INVALID_QUANTITY. */
+    public static final long ONLY_LOWER = Long.MIN_VALUE + 1;
 
     /** Account id in commands and queries of the operator. */
     static final long OPERATOR = 0;
@@ -384,6 +387,16 @@ public final class ClusterRequests {
             final QueryLimitEncoder message = new QueryLimitEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
             header(message.header(), correlationId, OPERATOR);
             message.which(limit);
+        });
+    }
+
+    /** Asks whether the price band would refuse a limit now: PRICE_OUTSIDE_BAND, or else OK. */
+    public CompletableFuture<ResultCode> checkPrice(final int instrumentId, final long priceTicks) {
+        return query(ResultCode.class, QueryPriceCheckEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
+            final QueryPriceCheckEncoder message =
+                new QueryPriceCheckEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
+            header(message.header(), correlationId, OPERATOR);
+            message.priceTicks(priceTicks).instrumentId(instrumentId);
         });
     }
 

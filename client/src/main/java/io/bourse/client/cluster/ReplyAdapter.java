@@ -15,6 +15,7 @@ import io.bourse.schema.GatewayLogonReplyDecoder;
 import io.bourse.schema.LimitReplyDecoder;
 import io.bourse.schema.MessageHeaderDecoder;
 import io.bourse.schema.OrdersReplyDecoder;
+import io.bourse.schema.PriceCheckReplyDecoder;
 import io.bourse.schema.SequenceReplyDecoder;
 import io.bourse.schema.StateHashReplyDecoder;
 import io.bourse.wire.PackedAscii;
@@ -36,7 +37,7 @@ final class ReplyAdapter {
 
     /** Whether a message is a reply; other messages contain event frames. */
     static boolean isReply(final int templateId) {
-        return templateId >= GatewayLogonReplyDecoder.TEMPLATE_ID && templateId <= LimitReplyDecoder.TEMPLATE_ID;
+        return templateId >= GatewayLogonReplyDecoder.TEMPLATE_ID && templateId <= PriceCheckReplyDecoder.TEMPLATE_ID;
     }
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -48,6 +49,7 @@ final class ReplyAdapter {
     private final StateHashReplyDecoder stateHashReply = new StateHashReplyDecoder();
     private final ExchangeKindReplyDecoder kindReply = new ExchangeKindReplyDecoder();
     private final LimitReplyDecoder limitReply = new LimitReplyDecoder();
+    private final PriceCheckReplyDecoder priceReply = new PriceCheckReplyDecoder();
     private final AccountsReplyDecoder accountsReply = new AccountsReplyDecoder();
     private final Listener listener;
 
@@ -75,6 +77,8 @@ final class ReplyAdapter {
             case LimitReplyDecoder.TEMPLATE_ID -> listener.onAnswer(
                 limitReply.wrapAndApplyHeader(buffer, offset, header).correlationId(),
                 new ClusterRequests.LimitState(limitReply.value(), limitReply.used(), limitReply.max()));
+            case PriceCheckReplyDecoder.TEMPLATE_ID ->
+                listener.onAnswer(priceReply.wrapAndApplyHeader(buffer, offset, header).correlationId(), priceReply.resultCode());
             default -> throw new IllegalArgumentException("no reply has templateId=" + templateId);
         }
     }

@@ -112,6 +112,8 @@ final class Generator {
                 }
                 if (swarm.oneIn(10)) {
                     it[5 + swarm.random.nextInt(2)] = Engine.UNCHANGED;
+                } else if (swarm.oneIn(20)) {
+                    it[5] = Engine.ONLY_LOWER;
                 }
                 account = order == null ? account : order.accountId;
             }

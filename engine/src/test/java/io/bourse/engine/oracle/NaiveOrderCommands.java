@@ -224,6 +224,10 @@ final class NaiveOrderCommands {
         if (named != null && named != order) {
             return RejectReason.DUPLICATE_CLIENT_ORDER_ID;
         }
+        if (state.hasRulesOf9() && command.field(5) == Long.MIN_VALUE + 1) {
+            return command.field(6) < order.quantity ?
+                amend(order, account, order.price, command.field(6), newName, result) : RejectReason.INVALID_QUANTITY;
+        }
         final boolean keepsPrice = state.hasRulesOf9() && command.field(5) == Long.MIN_VALUE;
         final boolean keepsQuantity = state.hasRulesOf9() && command.field(6) == Long.MIN_VALUE;
         return amend(order, account, keepsPrice ? order.price : command.field(5),

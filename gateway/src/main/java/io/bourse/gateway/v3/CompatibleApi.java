@@ -11,12 +11,15 @@ import io.bourse.gateway.identity.Replays.Policy;
 import io.bourse.gateway.limits.OrderCounts;
 import io.bourse.gateway.limits.RequestWeights;
 import io.bourse.gateway.limits.Work;
+import io.bourse.gateway.request.Json;
+import io.bourse.gateway.request.Microseconds;
 import io.bourse.gateway.request.RequestError;
 import io.bourse.gateway.request.RequestErrors;
 import io.bourse.gateway.users.Users.Scope;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -37,6 +40,7 @@ public final class CompatibleApi {
     static final Map<String, String> MESSAGES = Map.ofEntries(
         Map.entry("ping", "GET /api/v3/ping"), Map.entry("time", "GET /api/v3/time"),
         Map.entry("exchangeInfo", "GET /api/v3/exchangeInfo"), Map.entry("depth", "GET /api/v3/depth"),
+        Map.entry("executionRules", "GET /api/v3/executionRules"),
         Map.entry("trades.recent", "GET /api/v3/trades"), Map.entry("trades.historical", "GET /api/v3/historicalTrades"),
         Map.entry("trades.aggregate", "GET /api/v3/aggTrades"), Map.entry("klines", "GET /api/v3/klines"),
         Map.entry("uiKlines", "GET /api/v3/uiKlines"), Map.entry("avgPrice", "GET /api/v3/avgPrice"),
@@ -124,7 +128,7 @@ public final class CompatibleApi {
     /** Answers a request within a deadline; null if the path does not belong to this API. Never completes exceptionally. */
     public CompletableFuture<HttpAnswer> answer(final RawRequest request) {
         return PATHS.matcher(request.path()).matches() ? answer(request.method() + ' ' + request.path(), request.network(),
-            endpoint -> handle(request, endpoint)) : null;
+            endpoint -> inTimeUnit(request, endpoint)) : null;
     }
 
     /** Answers a request that was received as a message. Never completes exceptionally. */
@@ -161,6 +165,13 @@ public final class CompatibleApi {
     /** The error answer for a failure. */
     static HttpAnswer errorAnswer(final Throwable failure) {
         return ErrorCodes.answer(RequestErrors.of(failure), false);
+    }
+
+    private HttpAnswer inTimeUnit(final RawRequest request, final Endpoint endpoint) {
+        final boolean isInMicroseconds = Microseconds.areWanted("X-MBX-TIME-UNIT", request.header("X-MBX-TIME-UNIT"));
+        final HttpAnswer answer = handle(request, endpoint);
+        return !isInMicroseconds ? answer : new HttpAnswer(answer.status(), answer.contentType(),
+            Json.bytes(Microseconds.of(new String(answer.body(), StandardCharsets.UTF_8))), answer.headers());
     }
 
     private HttpAnswer handle(final RawRequest request, final Endpoint endpoint) {

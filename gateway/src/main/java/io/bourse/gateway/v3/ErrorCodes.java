@@ -29,6 +29,7 @@ final class ErrorCodes {
             case "INVALID_ORDER_TYPE" -> of(400, -1116, "Invalid orderType.");
             case "INVALID_SIDE" -> of(400, -1117, "Invalid side.");
             case "BAD_TIMESTAMP" -> of(400, -1021, reason);
+            case "BAD_TIME_UNIT" -> of(400, -1130, reason);
             case "BAD_WINDOW" -> of(400, -1131, reason);
             case "BAD_SIGNATURE" -> of(400, -1022, "Signature for this request is not valid.");
             case "BAD_KEY" -> of(401, -2014, reason);

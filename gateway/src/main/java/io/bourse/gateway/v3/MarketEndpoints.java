@@ -44,6 +44,8 @@ final class MarketEndpoints {
         endpoints.put("GET /api/v3/time",
             new Endpoint(1, null, call -> HttpAnswer.ok(Json.object("serverTime", System.currentTimeMillis()))));
         endpoints.put("GET /api/v3/exchangeInfo", new Endpoint(20, null, this::exchangeInfo));
+        endpoints.put("GET /api/v3/executionRules", new Endpoint(2, null, call -> HttpAnswer.ok(Json.object(
+            "symbolRules", instruments(services, call).stream().map(MarketEndpoints::executionRules).toList()))));
         endpoints.put("GET /api/v3/depth", new Endpoint(5, null, this::depth));
         endpoints.put("GET /api/v3/trades", new Endpoint(25, null, this::trades));
         endpoints.put("GET /api/v3/aggTrades", new Endpoint(4, null, this::aggregateTrades));
@@ -95,6 +97,15 @@ final class MarketEndpoints {
             "defaultSelfTradePreventionMode", "NONE",
             "allowedSelfTradePreventionModes",
             List.of("NONE", "EXPIRE_TAKER", "EXPIRE_MAKER", "EXPIRE_BOTH", "DECREMENT"));
+    }
+
+    /** A band that refuses orders is a filter instead. */
+    private static Map<String, Object> executionRules(final Instrument instrument) {
+        final BigDecimal band = BigDecimal.valueOf(instrument.rules().get(InstrumentRule.PRICE_BAND_BASIS_POINTS), 4);
+        final boolean isRange = band.signum() > 0 && instrument.rules().get(InstrumentRule.PRICE_BAND_MODE) != 0;
+        return Json.object("symbol", symbol(instrument), "rules", !isRange ? List.of() : List.of(Json.object(
+            "ruleType", "PRICE_RANGE", "bidLimitMultUp", BigDecimal.ONE.add(band).toPlainString(),
+            "askLimitMultDown", BigDecimal.ONE.subtract(band).max(BigDecimal.ZERO).toPlainString())));
     }
 
     private static String status(final Instrument instrument) {

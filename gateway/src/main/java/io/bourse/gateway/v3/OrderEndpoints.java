@@ -1,6 +1,7 @@
 package io.bourse.gateway.v3;
 
 import io.bourse.client.Instrument;
+import io.bourse.client.InstrumentRule;
 import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.client.cluster.ClusterRequests.OpenOrder;
 import io.bourse.client.cluster.ClusterRequests.OrderPage;
@@ -21,6 +22,7 @@ import io.bourse.gateway.request.RequestErrors;
 import io.bourse.gateway.users.Users.Scope;
 import io.bourse.gateway.v3.CompatibleApi.Endpoint;
 import io.bourse.persistence.query.History;
+import io.bourse.schema.OrderType;
 import io.bourse.schema.ResultCode;
 import io.bourse.schema.Side;
 
@@ -77,7 +79,7 @@ final class OrderEndpoints {
         return OrderParameters.SINGLE.read(call.form(), instrument(call));
     }
 
-    /** Checks what does not depend on the state of the market or the account. */
+    /** Checks the filters of the market, as for an order; not the balance. */
     private HttpAnswer test(final Call call) {
         final OrderForm form = form(call);
         final Instrument instrument = form.instrument();
@@ -92,6 +94,10 @@ final class OrderEndpoints {
         }
         if (notional.compareTo(new BigDecimal(instrument.quoteText(instrument.maxNotional()))) > 0) {
             throw RequestErrors.of(ResultCode.NOTIONAL_ABOVE_MAXIMUM);
+        }
+        if ((order.type() == OrderType.LIMIT || order.type() == OrderType.LIMIT_MAKER) && order.priceTicks() != 0 &&
+            instrument.rules().get(InstrumentRule.PRICE_BAND_BASIS_POINTS) != 0) {
+            RequestErrors.requireOk(services.cluster().checkPrice(instrument.instrumentId(), order.priceTicks()).join());
         }
         return HttpAnswer.ok("true".equals(call.form().text("computeCommissionRates")) ?
             AccountEndpoints.commission(services, call, instrument, "ForOrder") : Map.of());
@@ -221,17 +227,17 @@ final class OrderEndpoints {
         final OpenOrder order = checked(name.query(services, call), instrument, name);
         final long lots = OrderForm.quantity(
             Parameters.of(Map.of(Field.decimal("quantity"), call.form().text("newQty"))), instrument);
-        if (lots >= order.terms().quantityLots()) {
-            throw RequestError.conflict("NOT_LOWER",
-                "The requested amendment does not reduce the quantity of the order.");
-        }
         final String newId = Objects.requireNonNullElse(call.form().text("newClientOrderId"), "");
         OrderForm.checkClientOrderId(call.form().text("newClientOrderId"));
         if (!newId.isEmpty() && order.quoteSetId() != 0) {
             throw RequestError.badRequest("UNEXPECTED_FIELD", "A quote has no client order id: leave out 'newClientOrderId'.");
         }
-        final Outcome outcome = awaitOk(services.cluster()
-            .amendAndRenameOrder(call.accountId(), order.orderId(), ClusterRequests.UNCHANGED, lots, newId));
+        final Outcome outcome = services.cluster()
+            .amendAndRenameOrder(call.accountId(), order.orderId(), ClusterRequests.ONLY_LOWER, lots, newId).join();
+        if (outcome.code() == ResultCode.INVALID_QUANTITY) {
+            throw RequestError.conflict("NOT_LOWER", "The requested amendment does not reduce the quantity of the order.");
+        }
+        RequestErrors.requireOk(outcome.code());
         // An amend that ends the order does not rename it.
         final boolean isRenamed = !newId.isEmpty() && !outcome.change().orElseThrow().isCancelled();
         return HttpAnswer.ok(OrderTexts.amended(instrument, order, lots, isRenamed ? newId : null, outcome));

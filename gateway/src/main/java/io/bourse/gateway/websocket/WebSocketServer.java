@@ -6,6 +6,8 @@ import io.bourse.gateway.http.Origins;
 import io.bourse.gateway.http.RawRequest;
 import io.bourse.gateway.http.WebSocketUpgrade;
 import io.bourse.gateway.request.Json;
+import io.bourse.gateway.request.Microseconds;
+import io.bourse.gateway.request.RequestError;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
@@ -36,7 +38,6 @@ import java.util.function.BooleanSupplier;
 public final class WebSocketServer implements WebSocketUpgrade, AutoCloseable {
     private static final String API_PATH = "/ws-api/v3";
     private static final String WRAPPED_PATH = "/stream";
-    private static final String STREAMS = "streams=";
     private static final String VERSION = "13";
     private static final int KEY_LENGTH = 24;
     private static final WebSocketDecoderConfig CONFIG = WebSocketDecoderConfig.newBuilder()
@@ -97,7 +98,21 @@ public final class WebSocketServer implements WebSocketUpgrade, AutoCloseable {
         if (origins.isForeign(request)) {
             return error(403, "FOREIGN_ORIGIN", "Pages of this origin may not connect.", Map.of());
         }
-        return null;
+        try {
+            isInMicroseconds(request);
+            return null;
+        } catch (final RequestError refusal) {
+            return error(refusal.status(), refusal.code(), refusal.getMessage(), Map.of());
+        }
+    }
+
+    private static boolean isInMicroseconds(final RawRequest request) {
+        return Microseconds.areWanted("timeUnit", parameter(request, "timeUnit", null));
+    }
+
+    private static String parameter(final RawRequest request, final String name, final String otherwise) {
+        return Arrays.stream(request.query().split("&")).filter(pair -> pair.startsWith(name + '=')).findFirst()
+            .map(pair -> pair.substring(name.length() + 1)).orElse(otherwise);
     }
 
     @Override
@@ -108,7 +123,7 @@ public final class WebSocketServer implements WebSocketUpgrade, AutoCloseable {
             Unpooled.EMPTY_BUFFER, request.headers(), EmptyHttpHeaders.INSTANCE);
         final String path = request.path();
         final WebSocketSession session = new WebSocketSession(channel, services.hub().fanout(channel.eventLoop()),
-            WRAPPED_PATH.equals(path) || API_PATH.equals(path));
+            WRAPPED_PATH.equals(path) || API_PATH.equals(path), isInMicroseconds(request));
         sessions.add(session);
         channel.closeFuture().addListener(closed -> sessions.remove(session));
         final SocketClient client = new SocketClient(request.remoteAddress(), request.network(), request.isForwarded());
@@ -140,9 +155,7 @@ public final class WebSocketServer implements WebSocketUpgrade, AutoCloseable {
 
     /** The stream names in the URL: {@code /ws/a/b} or {@code /stream?streams=a/b}. */
     private static List<String> names(final RawRequest request) {
-        final String text = WRAPPED_PATH.equals(request.path()) ?
-            Arrays.stream(request.query().split("&")).filter(pair -> pair.startsWith(STREAMS)).findFirst()
-                .map(pair -> pair.substring(STREAMS.length())).orElse("") :
+        final String text = WRAPPED_PATH.equals(request.path()) ? parameter(request, "streams", "") :
             request.path().substring(Math.min("/ws/".length(), request.path().length()));
         return Arrays.stream(text.replaceAll("(?i)%40", "@").replaceAll("(?i)%2F", "/").replace("%21", "!").split("/"))
             .filter(name -> !name.isEmpty()).distinct().limit(WebSocketLimits.SUBSCRIPTIONS_MAX).toList();

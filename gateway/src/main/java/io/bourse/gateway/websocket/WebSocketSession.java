@@ -2,6 +2,7 @@ package io.bourse.gateway.websocket;
 
 import io.bourse.gateway.identity.Principal;
 import io.bourse.gateway.request.Json;
+import io.bourse.gateway.request.Microseconds;
 import io.bourse.gateway.request.RequestErrors;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -38,6 +39,8 @@ public final class WebSocketSession {
 
     private final Channel channel;
     private final StreamFanout fanout;
+    /** Concerns only the messages for published client libraries. */
+    private final boolean isInMicroseconds;
     private final Set<String> subscriptions = new LinkedHashSet<>();
     /** Actions that end subscriptions to events of users. The {@code renewals} check whether these are still permitted. */
     private final Map<String, Runnable> endings = new HashMap<>();
@@ -49,10 +52,11 @@ public final class WebSocketSession {
     private long activityNs = System.nanoTime();
     private long stalledSinceNs;
 
-    WebSocketSession(final Channel channel, final StreamFanout fanout, final boolean isWrapped) {
+    WebSocketSession(final Channel channel, final StreamFanout fanout, final boolean isWrapped, final boolean isInMicroseconds) {
         this.channel = channel;
         this.fanout = fanout;
         this.isWrapped = isWrapped;
+        this.isInMicroseconds = isInMicroseconds;
     }
 
     void onOpen(final SessionCommands newCommands) {
@@ -76,7 +80,7 @@ public final class WebSocketSession {
 
     /** Called by the fan-out, which flushes afterwards. */
     void onUpdates(final UpdateBatch batch) {
-        if (!isClosing && pending.isEmpty() && channel.isWritable()) {
+        if (!isClosing && !isInMicroseconds && pending.isEmpty() && channel.isWritable()) {
             channel.write(batch.frames(isWhole(batch.updates().getFirst())), channel.voidPromise());
         } else {
             batch.updates().forEach(this::onUpdate);
@@ -244,7 +248,7 @@ public final class WebSocketSession {
             disconnectSlow("it does not read its answers");
         }
         if (!isClosing) {
-            write(Unpooled.copiedBuffer(Json.text(answer), StandardCharsets.UTF_8));
+            write(Unpooled.copiedBuffer(Json.text(answer), StandardCharsets.UTF_8), isInMicroseconds);
             channel.flush();
         }
     }
@@ -255,15 +259,20 @@ public final class WebSocketSession {
     }
 
     private boolean isWhole(final Update update) {
-        return isWrapped || update.stream().indexOf('.') >= 0 || USER_STREAM.equals(update.stream());
+        return isWrapped || isNative(update);
+    }
+
+    private static boolean isNative(final Update update) {
+        return update.stream().indexOf('.') >= 0 || USER_STREAM.equals(update.stream());
     }
 
     private void write(final Update update) {
-        write(isWhole(update) ? update.whole() : update.bare());
+        write(isWhole(update) ? update.whole() : update.bare(), isInMicroseconds && !isNative(update));
     }
 
-    private void write(final ByteBuf text) {
-        channel.write(new TextWebSocketFrame(text), channel.voidPromise());
+    private void write(final ByteBuf text, final boolean isConverted) {
+        channel.write(isConverted ? new TextWebSocketFrame(Microseconds.of(text.toString(StandardCharsets.UTF_8)).toString()) :
+            new TextWebSocketFrame(text), channel.voidPromise());
     }
 
     private void disconnectSlow(final String why) {
