@@ -42,6 +42,8 @@ final class SnapshotPublisher implements StateVisitor {
     /** Maximum length of a message, in bytes. */
     static final int MESSAGE_LENGTH_MAX = DATA_OFFSET + DATA_LENGTH_MAX;
 
+    /** A wake-up is a system call, and the archive writes a large block as fast as a small one. */
+    private static final int MESSAGES_PER_WAKE = 64;
     private static final int NUMBER_LENGTH_MAX = 10;
     private static final int MORE = 0x80;
     private static final int LOW_BITS = 0x7F;
@@ -62,6 +64,7 @@ final class SnapshotPublisher implements StateVisitor {
     private int fieldCount;
     private int dataLength;
     private long recordCount;
+    private long messageCount;
 
     SnapshotPublisher(final ExclusivePublication publication, final IdleStrategy idleStrategy) {
         this.publication = publication;
@@ -90,6 +93,7 @@ final class SnapshotPublisher implements StateVisitor {
         checksum.update(buffer.byteArray(), 0, HEADER_LENGTH + SnapshotEndEncoder.checksumEncodingOffset());
         end.checksum(checksum.getValue());
         offer(HEADER_LENGTH + end.encodedLength());
+        idleStrategy.idle(1);
         return hash;
     }
 
@@ -173,8 +177,10 @@ final class SnapshotPublisher implements StateVisitor {
         while (true) {
             final long result = publication.offer(buffer, 0, length);
             if (result > 0) {
-                // Wakes the archive, which would otherwise sleep while the window is full.
-                idleStrategy.idle(1);
+                // Wakes the archive, which would otherwise sleep until the window is full.
+                if (++messageCount % MESSAGES_PER_WAKE == 0) {
+                    idleStrategy.idle(1);
+                }
                 return;
             }
             if (result != Publication.BACK_PRESSURED && result != Publication.ADMIN_ACTION) {
