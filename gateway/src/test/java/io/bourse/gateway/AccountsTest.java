@@ -447,7 +447,7 @@ class AccountsTest {
         assertEquals("Enters an order", document.path("paths").path("/api/v1/order").path("post").path("summary").asText());
         document.path("paths").forEach(path -> path.forEach(operation -> assertTrue(
             operation.path("responses").path("200").path("content").path("application/json").has("schema"),
-            () -> operation.path("operationId").asText() + " has no schema: see Route.answering")));
+            () -> operation.path("operationId").asText() + " has no schema: see Answering")));
         final String page = ok(anybody.get("/docs")).body();
         assertTrue(page.contains("<h2>POST /api/v1/order</h2>"));
         assertTrue(page.contains("<code>fills.fee</code> decimal"), page);

@@ -21,9 +21,8 @@ import java.util.Map;
  * @param handler       called on a virtual thread
  */
 public record Route(
-    String method, String path, Access access, Body body, Map<String, Field> fields, AnswerSchema answer,
+    String method, String path, Access access, Body body, Map<String, Field> fields, Answering answer,
     String failureStatus, Handler handler) {
-
     /** Lets the caller act as one of its sub-accounts. All READ and TRADE routes have this field. */
     public static final Field SUB_ACCOUNT = Field.text("sub_account");
     /** Makes retries of a request for new orders safe, even after the orders have ended. */
@@ -41,32 +40,27 @@ public record Route(
 
     /** A GET without body. */
     public static Route get(final String path, final Access access, final Handler handler, final Field... fields) {
-        return new Route("GET", path, access, Body.NONE, byName(access, fields), null, null, handler);
+        return of("GET", path, access, Body.NONE, handler, fields);
     }
 
     /** A POST with body. */
     public static Route post(final String path, final Access access, final Handler handler, final Field... fields) {
-        return new Route("POST", path, access, Body.REQUIRED, byName(access, fields), null, null, handler);
+        return of("POST", path, access, Body.REQUIRED, handler, fields);
     }
 
     /** A PUT with body. */
     public static Route put(final String path, final Access access, final Handler handler, final Field... fields) {
-        return new Route("PUT", path, access, Body.REQUIRED, byName(access, fields), null, null, handler);
+        return of("PUT", path, access, Body.REQUIRED, handler, fields);
     }
 
     /** A DELETE without body. */
     public static Route delete(final String path, final Access access, final Handler handler, final Field... fields) {
-        return new Route("DELETE", path, access, Body.NONE, byName(access, fields), null, null, handler);
+        return of("DELETE", path, access, Body.NONE, handler, fields);
     }
 
     /** Returns a copy with an optional body. */
     public Route optionalBody() {
         return new Route(method, path, access, Body.OPTIONAL, fields, answer, failureStatus, handler);
-    }
-
-    /** Returns a copy with a description of its answers, for {@code /openapi.json}. */
-    public Route answering(final AnswerSchema newAnswer) {
-        return new Route(method, path, access, body, fields, newAnswer, failureStatus, handler);
     }
 
     /** Returns a copy with a field {@code status} in its errors. */
@@ -125,6 +119,13 @@ public record Route(
             }
         }
         return values;
+    }
+
+    private static Route of(
+        final String method, final String path, final Access access, final Body body, final Handler handler,
+        final Field... fields) {
+        return new Route(method, path, access, body, byName(access, fields),
+            handler instanceof final Answering answering ? answering : null, null, handler);
     }
 
     private static Map<String, Field> byName(final Access access, final Field... fields) {

@@ -1,5 +1,7 @@
 package io.bourse.gateway.identity;
 
+import com.fasterxml.jackson.databind.PropertyNamingStrategies.LowerCamelCaseStrategy;
+import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import com.webauthn4j.WebAuthnManager;
 import com.webauthn4j.converter.AttestedCredentialDataConverter;
 import com.webauthn4j.converter.util.ObjectConverter;
@@ -81,23 +83,18 @@ public final class PasskeyVerifier {
     }
 
     /** Options for {@code navigator.credentials.create()}, in the JSON form of the specification. */
-    public Map<String, Object> creationOptions(final Users.User user, final List<Passkey> existing) {
-        return Json.object(
-            "rp", Json.object("name", "Bourse"),
-            "user", Json.object("id", base64(handle(user)), "name", user.username(), "displayName", user.username()),
-            "challenge", newChallenge(user.userId().toString()),
-            "pubKeyCredParams", Library.ALGORITHMS.stream().map(each ->
-                Json.object("type", "public-key", "alg", each.getAlg().getValue())).toList(),
-            "timeout", Row.Challenge.LIFE.toMillis(),
-            "excludeCredentials", descriptors(existing),
-            "authenticatorSelection", Json.object("residentKey", "preferred", "userVerification", "preferred"),
-            "attestation", "none");
+    public CreationOptions creationOptions(final Users.User user, final List<Passkey> existing) {
+        return new CreationOptions(Json.object("name", "Bourse"),
+            Json.object("id", base64(handle(user)), "name", user.username(), "displayName", user.username()),
+            newChallenge(user.userId().toString()),
+            Library.ALGORITHMS.stream().map(each -> Json.object("type", "public-key", "alg", each.getAlg().getValue())).toList(),
+            Row.Challenge.LIFE.toMillis(), descriptors(existing),
+            Json.object("residentKey", "preferred", "userVerification", "preferred"), "none");
     }
 
     /** Options for {@code navigator.credentials.get()}, to log in without a password. */
-    public Map<String, Object> logInOptions() {
-        return Json.object("challenge", newChallenge(ANYBODY), "timeout", Row.Challenge.LIFE.toMillis(),
-            "userVerification", "required");
+    public LogInOptions logInOptions() {
+        return new LogInOptions(newChallenge(ANYBODY), Row.Challenge.LIFE.toMillis(), "required");
     }
 
     /** Options for {@code navigator.credentials.get()}, to confirm a log-in with one of these passkeys of the user. */
@@ -252,5 +249,17 @@ public final class PasskeyVerifier {
     private static RequestError wrong() {
         return RequestError.of(401, "WRONG_PASSKEY",
             "The passkey is unknown or was removed, or its answer is not valid for this page and user.");
+    }
+
+    /** PublicKeyCredentialCreationOptions of Web Authentication. */
+    @JsonNaming(LowerCamelCaseStrategy.class)
+    public record CreationOptions(
+        Map<String, Object> rp, Map<String, Object> user, String challenge, List<?> pubKeyCredParams, long timeout,
+        List<?> excludeCredentials, Map<String, Object> authenticatorSelection, String attestation) {
+    }
+
+    /** PublicKeyCredentialRequestOptions of Web Authentication. */
+    @JsonNaming(LowerCamelCaseStrategy.class)
+    public record LogInOptions(String challenge, long timeout, String userVerification) {
     }
 }

@@ -3,14 +3,18 @@ package io.bourse.gateway.request;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.PropertyNamingStrategies;
+import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import com.fasterxml.jackson.databind.util.RawValue;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
-/** Writes JSON; {@link StrictJson} reads it. */
+/** Writes JSON; {@link StrictJson} reads it. The component {@code userId} of a record is the field {@code user_id}. */
 public final class Json {
-    private static final ObjectMapper MAPPER = new ObjectMapper();
+    private static final ObjectMapper MAPPER =
+        new ObjectMapper().setPropertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE);
 
     private Json() {
     }
@@ -22,6 +26,16 @@ public final class Json {
             object.put((String) namesAndValues[i], namesAndValues[i + 1]);
         }
         return object;
+    }
+
+    /** The fields that are written for a record. */
+    public static List<BeanPropertyDefinition> properties(final Class<?> type) {
+        return MAPPER.getSerializationConfig().introspect(MAPPER.constructType(type)).findProperties();
+    }
+
+    /** The fields of a map, a record or a tree as another type; fails for a field that the type lacks. */
+    public static <T> T convert(final Object value, final Class<T> type) {
+        return MAPPER.convertValue(value, type);
     }
 
     /** A JSON text to be inserted unchanged. */
@@ -38,7 +52,7 @@ public final class Json {
         }
     }
 
-    /** Writes maps, lists, texts, numbers and flags as JSON. */
+    /** Writes records, maps, lists, texts, numbers and flags as JSON. */
     public static byte[] bytes(final Object value) {
         try {
             return MAPPER.writeValueAsBytes(value);
@@ -47,7 +61,7 @@ public final class Json {
         }
     }
 
-    /** Writes maps, lists, texts, numbers and flags as JSON. */
+    /** Writes records, maps, lists, texts, numbers and flags as JSON. */
     public static String text(final Object value) {
         try {
             return MAPPER.writeValueAsString(value);

@@ -7,12 +7,9 @@ import io.bourse.client.cluster.OperatorRequests;
 import io.bourse.client.cluster.Outcome;
 import io.bourse.gateway.core.OrderForm;
 import io.bourse.gateway.core.Services;
-import io.bourse.gateway.http.AnswerSchema;
-import io.bourse.gateway.http.HttpAnswer;
 import io.bourse.gateway.http.HttpCall;
 import io.bourse.gateway.http.Route;
 import io.bourse.gateway.request.Field;
-import io.bourse.gateway.request.Json;
 import io.bourse.gateway.request.Parameters;
 import io.bourse.gateway.request.RequestError;
 import io.bourse.gateway.request.RequestErrors;
@@ -27,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
+import static io.bourse.gateway.http.Answering.one;
 import static io.bourse.gateway.identity.Access.INSPECT;
 import static io.bourse.gateway.identity.Access.OPERATE;
 import static io.bourse.gateway.request.RequestErrors.awaitOk;
@@ -42,8 +40,6 @@ final class AdminResource {
     /** Default maximum of price and quantity; lowered where their product would overflow. */
     private static final long NO_LIMIT = 1_000_000_000_000L;
 
-    private static final AnswerSchema MARKET = AnswerSchema.of("status", "symbol", "market_id");
-
     private final Services services;
 
     AdminResource(final Services services) {
@@ -52,36 +48,32 @@ final class AdminResource {
 
     List<Route> routes() {
         return List.of(
-            Route.post("/api/v1/admin/markets", OPERATE, this::defineMarket, Field.text("symbol"),
+            Route.post("/api/v1/admin/markets", OPERATE, one(Changed.class, this::defineMarket), Field.text("symbol"),
                 Field.text("base"), Field.text("quote"), Field.decimal("tick_size"), Field.decimal("step_size"),
                 Field.decimal("min_quantity"), Field.decimal("max_quantity"), Field.decimal("max_price"),
                 Field.decimal("min_notional"), Field.decimal("max_notional"), Field.decimal("maker_fee_ppm"),
                 Field.integer("taker_fee_ppm"), Field.integer("price_range_bps"), Field.integer("price_band_bps"),
                 Field.text("price_band_mode"), Field.decimal("reference_price"), Field.integer("reference_window_ms"),
-                Field.text("state"))
-                .answering(MARKET),
-            Route.delete("/api/v1/admin/markets/{symbol}", OPERATE, this::removeMarket).answering(MARKET),
-            Route.post("/api/v1/admin/markets/{symbol}/state", OPERATE, this::changeState, Field.text("state"))
-                .answering(MARKET),
-            Route.post("/api/v1/admin/markets/{symbol}/rules", OPERATE, this::changeRules, Field.integer("effective_time"),
+                Field.text("state")),
+            Route.delete("/api/v1/admin/markets/{symbol}", OPERATE, one(Changed.class, this::removeMarket)),
+            Route.post("/api/v1/admin/markets/{symbol}/state", OPERATE, one(Changed.class, this::changeState),
+            Field.text("state")),
+            Route.post("/api/v1/admin/markets/{symbol}/rules", OPERATE, one(Changed.class, this::changeRules),
+            Field.integer("effective_time"),
                 Field.decimal("tick_size"), Field.decimal("step_size"), Field.decimal("min_quantity"),
                 Field.decimal("max_quantity"), Field.decimal("min_notional"), Field.decimal("max_notional"),
                 Field.decimal("maker_fee_ppm"), Field.integer("taker_fee_ppm"), Field.integer("price_range_bps"),
                 Field.integer("price_band_bps"), Field.text("price_band_mode"), Field.integer("reference_window_ms"),
-                Field.integer("interruption_ms"), Field.decimal("max_price")).answering(MARKET),
-            Route.post("/api/v1/admin/markets/{symbol}/reference-price", OPERATE, this::setReferencePrice, Field.decimal("price"))
-                .answering(MARKET),
-            Route.post("/api/v1/admin/markets/{symbol}/fees", OPERATE, this::setFees, Field.integer("fee_tier"),
-                Field.decimal("maker_fee_ppm"), Field.integer("taker_fee_ppm"))
-                .answering(AnswerSchema.of("status", "symbol", "fee_tier", "maker_fee_ppm", "taker_fee_ppm")),
-            Route.get("/api/v1/admin/totals", INSPECT, this::totals, Field.text("asset"))
-                .answering(AnswerSchema.of("asset", "accounts_total", "fees_collected", "deposits_total", "withdrawals_total",
-                    "is_balanced", "event_sequence")),
-            Route.get("/api/v1/admin/state", OPERATE, this::state).answering(AnswerSchema.of(
-                "state_hash", "event_sequence", "log_position", "open_order_count", "account_count")));
+                Field.integer("interruption_ms"), Field.decimal("max_price")),
+            Route.post("/api/v1/admin/markets/{symbol}/reference-price", OPERATE, one(Changed.class, this::setReferencePrice),
+                Field.decimal("price")),
+            Route.post("/api/v1/admin/markets/{symbol}/fees", OPERATE, one(Fees.class, this::setFees), Field.integer("fee_tier"),
+                Field.decimal("maker_fee_ppm"), Field.integer("taker_fee_ppm")),
+            Route.get("/api/v1/admin/totals", INSPECT, one(Totals.class, this::totals), Field.text("asset")),
+            Route.get("/api/v1/admin/state", OPERATE, one(EngineState.class, this::state)));
     }
 
-    private HttpAnswer defineMarket(final HttpCall call) {
+    private Changed defineMarket(final HttpCall call) {
         final Parameters parameters = call.parameters();
         final String symbol = symbol(parameters, "[A-Z0-9_]{1," + PackedAscii.SYMBOL_MAX_LENGTH + "}");
         final Asset base = services.catalogue().asset(parameters.required("base"));
@@ -94,7 +86,7 @@ final class AdminResource {
             bounds.check(parameters.text("max_price") != null);
             bounds.checkReference(definition.band().referencePriceTicks());
         }
-        final HttpAnswer answer = done(outcome, "Defined Market", symbol);
+        final Changed answer = done(outcome, "Defined Market", symbol);
         services.catalogue().awaitInstrument((int) outcome.subjectId());
         return answer;
     }
@@ -110,14 +102,14 @@ final class AdminResource {
         }
     }
 
-    private HttpAnswer removeMarket(final HttpCall call) {
+    private Changed removeMarket(final HttpCall call) {
         final Instrument instrument = services.catalogue().instrument(call.parameters().required("symbol"));
         final Outcome outcome = services.cluster().operator().removeInstrument(instrument.instrumentId()).join();
         if (outcome.code() == ResultCode.INVALID_STATE) {
             throw RequestError.conflict("INVALID_STATE",
                 "Only a market that has never accepted an order can be removed; set the state DELISTED.");
         }
-        final HttpAnswer answer = done(outcome, "Removed Market", instrument.symbol());
+        final Changed answer = done(outcome, "Removed Market", instrument.symbol());
         services.catalogue().removeInstrument(instrument.instrumentId());
         return answer;
     }
@@ -184,7 +176,7 @@ final class AdminResource {
         };
     }
 
-    private HttpAnswer changeState(final HttpCall call) {
+    private Changed changeState(final HttpCall call) {
         final InstrumentState state = instrumentState(call.parameters().required("state"));
         final Instrument instrument = services.catalogue().instrument(call.parameters().required("symbol"));
         call.was("state", instrument.state().name());
@@ -192,7 +184,7 @@ final class AdminResource {
         return done(outcome, "Changed State", instrument.symbol());
     }
 
-    private HttpAnswer changeRules(final HttpCall call) {
+    private Changed changeRules(final HttpCall call) {
         final Parameters parameters = call.parameters();
         final Instrument instrument = services.catalogue().instrument(parameters.required("symbol"));
         final Map<String, Object> before = MarketFields.of(instrument);
@@ -253,14 +245,14 @@ final class AdminResource {
         };
     }
 
-    private HttpAnswer setReferencePrice(final HttpCall call) {
+    private Changed setReferencePrice(final HttpCall call) {
         final Instrument instrument = services.catalogue().instrument(call.parameters().required("symbol"));
         final long priceTicks = OrderForm.price("price", call.parameters(), instrument);
         final Outcome outcome = services.cluster().operator().setReferencePrice(instrument.instrumentId(), priceTicks).join();
         return done(outcome, "Set Reference Price", instrument.symbol());
     }
 
-    private HttpAnswer setFees(final HttpCall call) {
+    private Fees setFees(final HttpCall call) {
         final Parameters parameters = call.parameters();
         for (final String name : List.of("fee_tier", "maker_fee_ppm", "taker_fee_ppm")) {
             parameters.required(name);
@@ -274,38 +266,28 @@ final class AdminResource {
             call.was("taker_fee_ppm", instrument.takerFeePpm());
         }
         awaitOk(services.cluster().operator().setFeeRates(instrument.instrumentId(), feeTier, makerFeePpm, takerFeePpm));
-        return HttpAnswer.ok(Json.object("status", "Set Fees", "symbol", instrument.symbol(), "fee_tier", feeTier,
-            "maker_fee_ppm", makerFeePpm, "taker_fee_ppm", takerFeePpm));
+        return new Fees("Set Fees", instrument.symbol(), feeTier, makerFeePpm, takerFeePpm);
     }
 
-    private HttpAnswer totals(final HttpCall call) {
+    private Totals totals(final HttpCall call) {
         final Asset asset = services.catalogue().asset(call.parameters().required("asset"));
         final var totals = services.cluster().assetTotals(asset.assetId()).join();
         RequestErrors.requireOk(totals.code());
-        return HttpAnswer.ok(Json.object(
-            "asset", asset.symbol(),
-            "accounts_total", asset.amountText(totals.accountsTotal()),
-            "fees_collected", asset.amountText(totals.feesCollected()),
-            "deposits_total", asset.amountText(totals.depositsTotal()),
-            "withdrawals_total", asset.amountText(totals.withdrawalsTotal()),
-            "is_balanced", totals.accountsTotal() + totals.feesCollected() ==
-                totals.depositsTotal() - totals.withdrawalsTotal(),
-            "event_sequence", totals.eventSequence()));
+        return new Totals(asset.symbol(), asset.amountText(totals.accountsTotal()), asset.amountText(totals.feesCollected()),
+            asset.amountText(totals.depositsTotal()), asset.amountText(totals.withdrawalsTotal()),
+            totals.accountsTotal() + totals.feesCollected() == totals.depositsTotal() - totals.withdrawalsTotal(),
+            totals.eventSequence());
     }
 
-    private HttpAnswer state(final HttpCall call) {
+    private EngineState state(final HttpCall call) {
         final var state = services.cluster().stateHash().join();
-        return HttpAnswer.ok(Json.object(
-            "state_hash", String.format("%016x", state.stateHash()),
-            "event_sequence", state.eventSequence(),
-            "log_position", state.logPosition(),
-            "open_order_count", state.openOrderCount(),
-            "account_count", state.accountCount()));
+        return new EngineState(String.format("%016x", state.stateHash()), state.eventSequence(), state.logPosition(),
+            state.openOrderCount(), state.accountCount());
     }
 
-    private static HttpAnswer done(final Outcome outcome, final String status, final String symbol) {
+    private static Changed done(final Outcome outcome, final String status, final String symbol) {
         RequestErrors.requireOk(outcome.code());
-        return HttpAnswer.ok(Json.object("status", status, "symbol", symbol, "market_id", outcome.subjectId()));
+        return new Changed(status, symbol, outcome.subjectId());
     }
 
     static String symbol(final Parameters parameters, final String pattern) {
@@ -362,5 +344,19 @@ final class AdminResource {
             throw RequestError.badRequest("OUT_OF_RANGE", "The field " + name + " must be 0 to " + max + ".");
         }
         return (int)number;
+    }
+
+    record Changed(String status, String symbol, long marketId) {
+    }
+
+    record Fees(String status, String symbol, int feeTier, int makerFeePpm, int takerFeePpm) {
+    }
+
+    record Totals(
+        String asset, String accountsTotal, String feesCollected, String depositsTotal, String withdrawalsTotal,
+        boolean isBalanced, long eventSequence) {
+    }
+
+    record EngineState(String stateHash, long eventSequence, long logPosition, long openOrderCount, long accountCount) {
     }
 }

@@ -1,14 +1,12 @@
 package io.bourse.gateway.v1;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.bourse.accounts.data.Command;
 import io.bourse.client.Asset;
 import io.bourse.gateway.core.Services;
-import io.bourse.gateway.http.AnswerSchema;
-import io.bourse.gateway.http.HttpAnswer;
 import io.bourse.gateway.http.HttpCall;
 import io.bourse.gateway.http.Route;
 import io.bourse.gateway.request.Field;
-import io.bourse.gateway.request.Json;
 import io.bourse.gateway.request.Parameters;
 import io.bourse.gateway.request.RequestError;
 import io.bourse.gateway.users.RefusedException;
@@ -17,8 +15,8 @@ import io.bourse.wire.PackedAscii;
 
 import java.math.BigDecimal;
 import java.util.List;
-import java.util.Map;
 
+import static io.bourse.gateway.http.Answering.one;
 import static io.bourse.gateway.identity.Access.OPERATE;
 import static io.bourse.gateway.identity.Access.PUBLIC;
 
@@ -29,8 +27,6 @@ final class AssetResource {
     private static final int FINE_DECIMALS = 10;
     /** Enough for most markets, and for a supply of 46 billion coins. */
     private static final int USUAL_DECIMALS = 8;
-    private static final AnswerSchema TERMS =
-        AnswerSchema.of("symbol", "asset_id", "decimals", "transfer_step", "max_user_holding", "max_exchange_holding");
 
     private final Services services;
 
@@ -40,14 +36,14 @@ final class AssetResource {
 
     List<Route> routes() {
         return List.of(
-            Route.get("/api/v1/assets/{symbol}", PUBLIC, call -> HttpAnswer.ok(terms(named(call)))).answering(TERMS),
-            Route.post("/api/v1/admin/assets", OPERATE, this::define, Field.text("symbol"), Field.integer("decimals"),
-                Field.integer("chain_decimals"), Field.decimal("expected_supply")).answering(TERMS.and("status")),
-            Route.delete("/api/v1/admin/assets/{symbol}", OPERATE, this::remove)
-                .answering(AnswerSchema.of("status", "symbol", "asset_id")));
+            Route.get("/api/v1/assets/{symbol}", PUBLIC, one(Terms.class, call -> terms(named(call)))),
+            Route.post("/api/v1/admin/assets", OPERATE, one(Defined.class, this::define), Field.text("symbol"),
+            Field.integer("decimals"),
+                Field.integer("chain_decimals"), Field.decimal("expected_supply")),
+            Route.delete("/api/v1/admin/assets/{symbol}", OPERATE, one(Removed.class, this::remove)));
     }
 
-    private HttpAnswer define(final HttpCall call) {
+    private Defined define(final HttpCall call) {
         final Parameters parameters = call.parameters();
         final String symbol = AdminResource.symbol(parameters, "[A-Z0-9]{1,12}");
         final int chainDecimals = decimals(parameters, parameters.text("chain_decimals") == null ? "decimals" : "chain_decimals");
@@ -58,9 +54,7 @@ final class AssetResource {
             .subjectId();
         final Asset asset = new Asset((int) assetId, symbol, decimals);
         services.catalogue().add(asset);
-        final Map<String, Object> answer = Json.object("status", "Defined Asset");
-        answer.putAll(terms(asset));
-        return HttpAnswer.ok(answer);
+        return new Defined("Defined Asset", terms(asset));
     }
 
     /** Those that are given, or the most with which the exchange can hold the expected supply. */
@@ -92,7 +86,7 @@ final class AssetResource {
         return (int) decimals;
     }
 
-    private HttpAnswer remove(final HttpCall call) {
+    private Removed remove(final HttpCall call) {
         final Asset asset = named(call);
         call.was("decimals", asset.decimals());
         try {
@@ -102,21 +96,26 @@ final class AssetResource {
                 "Only an asset that was never deposited, and that no market names, can be removed.");
         }
         services.catalogue().removeAsset(asset.assetId());
-        return HttpAnswer.ok(Json.object("status", "Removed Asset", "symbol", asset.symbol(), "asset_id", asset.assetId()));
+        return new Removed("Removed Asset", asset.symbol(), asset.assetId());
     }
 
     private Asset named(final HttpCall call) {
         return services.catalogue().asset(call.parameters().required("symbol"));
     }
 
-    private Map<String, Object> terms(final Asset asset) {
+    private Terms terms(final Asset asset) {
         final AssetTerms terms = new AssetTerms(services, asset);
-        return Json.object(
-            "symbol", asset.symbol(),
-            "asset_id", asset.assetId(),
-            "decimals", asset.decimals(),
-            "transfer_step", asset.amountText(terms.limit().step()),
-            "max_user_holding", asset.amountText(terms.userHoldingMax()),
-            "max_exchange_holding", asset.amountText(AssetTerms.EXCHANGE_HOLDING_MAX));
+        return new Terms(asset.symbol(), asset.assetId(), asset.decimals(), asset.amountText(terms.limit().step()),
+            asset.amountText(terms.userHoldingMax()), asset.amountText(AssetTerms.EXCHANGE_HOLDING_MAX));
+    }
+
+    record Terms(
+        String symbol, int assetId, int decimals, String transferStep, String maxUserHolding, String maxExchangeHolding) {
+    }
+
+    record Defined(String status, @JsonUnwrapped Terms terms) {
+    }
+
+    record Removed(String status, String symbol, int assetId) {
     }
 }

@@ -1,19 +1,20 @@
 package io.bourse.gateway.v1;
 
+import com.fasterxml.jackson.annotation.JsonRawValue;
 import io.bourse.accounts.data.Row;
 import io.bourse.gateway.core.ReadYourWrites;
 import io.bourse.gateway.core.Services;
-import io.bourse.gateway.http.AnswerSchema;
-import io.bourse.gateway.http.HttpAnswer;
 import io.bourse.gateway.http.HttpCall;
 import io.bourse.gateway.http.Route;
 import io.bourse.gateway.request.Field;
-import io.bourse.gateway.request.Json;
+import io.bourse.gateway.request.OrNull;
 import io.bourse.persistence.query.Overview;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 
+import static io.bourse.gateway.http.Answering.many;
 import static io.bourse.gateway.identity.Access.INSPECT;
 
 /** The audit log, for operators. */
@@ -28,28 +29,31 @@ final class AuditResource {
 
     List<Route> routes() {
         // The name is not user_id, which identifies the caller.
-        return List.of(Route.get("/api/v1/admin/audit", INSPECT, this::entries, Field.text("actor"), Field.text("subject"),
-            Field.id("before"), Field.integer("limit")).answering(AnswerSchema.listOf("entry_id", "timestamp", "address",
-            "action", "request").optional("actor", "api_key", "subject", "outcome", "before")));
+        return List.of(Route.get("/api/v1/admin/audit", INSPECT, many(Entry.class, this::entries), Field.text("actor"),
+            Field.text("subject"),
+            Field.id("before"), Field.integer("limit")));
     }
 
-    private HttpAnswer entries(final HttpCall call) {
+    private List<Entry> entries(final HttpCall call) {
         final UUID actor = call.parameters().text("actor") == null ? null : UserLookup.id(call.parameters().text("actor"));
         final long before = OrdersResource.id(call, "before", Long.MAX_VALUE);
         final int limit = call.parameters().count("limit", ENTRIES, Overview.ENTRIES_MAX);
         ReadYourWrites.awaitAll(services);
-        return HttpAnswer.ok(services.overview()
-            .audit(before, actor, call.parameters().text("subject"), limit).stream().map(AuditResource::text).toList());
+        return services.overview()
+            .audit(before, actor, call.parameters().text("subject"), limit).stream().map(AuditResource::text).toList();
     }
 
-    private static Object text(final Overview.Audited audited) {
+    private static Entry text(final Overview.Audited audited) {
         final Row.AuditEntry entry = audited.entry();
         final Row.AuditOutcome end = audited.outcome();
-        return Json.object(
-            "entry_id", Long.toString(entry.entryId()), "timestamp", entry.time().toEpochMilli(),
-            "actor", entry.userId() == null ? null : entry.userId().toString(),
-            "api_key", entry.apiKey(), "address", entry.address(), "action", entry.action(),
-            "subject", entry.subject(), "request", Json.raw(entry.request()), "outcome", end == null ? null : end.outcome(),
-            "before", end == null || end.before() == null ? null : Json.raw(end.before()));
+        return new Entry(Long.toString(entry.entryId()), entry.time().toEpochMilli(), Objects.toString(entry.userId(), null),
+            entry.apiKey(), entry.address(), entry.action(), entry.subject(), entry.request(),
+            end == null ? null : end.outcome(), end == null ? null : end.before());
+    }
+
+    /** {@code request} and {@code before} are JSON. */
+    record Entry(
+        String entryId, long timestamp, @OrNull String actor, @OrNull String apiKey, String address, String action,
+        @OrNull String subject, @JsonRawValue String request, @OrNull String outcome, @OrNull @JsonRawValue String before) {
     }
 }

@@ -1,20 +1,17 @@
 package io.bourse.gateway.v1;
 
-import io.bourse.client.Asset;
 import io.bourse.client.Instrument;
-import io.bourse.client.InstrumentRule;
 import io.bourse.gateway.core.Services;
-import io.bourse.gateway.http.AnswerSchema;
-import io.bourse.gateway.http.HttpAnswer;
 import io.bourse.gateway.http.HttpCall;
 import io.bourse.gateway.http.Route;
 import io.bourse.gateway.request.Json;
+import io.bourse.gateway.request.OrMissing;
 import io.bourse.marketdata.MarketFields;
 
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
+import static io.bourse.gateway.http.Answering.many;
 import static io.bourse.gateway.identity.Access.PUBLIC;
 
 /** Assets and markets. */
@@ -27,34 +24,39 @@ final class CatalogueResource {
 
     List<Route> routes() {
         return List.of(
-            Route.get("/api/v1/markets", PUBLIC, this::markets).answering(AnswerSchema
-                .listOf("symbol", "base", "quote", "state", "max_price", "order_types[]", "time_in_force[]")
-                .and(Stream.of(InstrumentRule.values()).map(InstrumentRule::field).toArray(String[]::new))
-                .optional("announced_rules", "effective_time", "auction_price", "auction_quantity", "auction_surplus",
-                    "auction_end_time")),
-            Route.get("/api/v1/assets", PUBLIC, this::assets).answering(AnswerSchema.listOf("symbol", "decimals")));
+            Route.get("/api/v1/markets", PUBLIC, many(Market.class, this::markets)),
+            Route.get("/api/v1/assets", PUBLIC, many(ListedAsset.class, this::assets)));
     }
 
-    private HttpAnswer markets(final HttpCall call) {
+    private List<Market> markets(final HttpCall call) {
         services.catalogue().refreshIfEmpty();
-        return HttpAnswer.ok(services.catalogue().instruments().stream().map(CatalogueResource::market).toList());
+        return services.catalogue().instruments().stream().map(CatalogueResource::market).toList();
     }
 
-    private HttpAnswer assets(final HttpCall call) {
+    private List<ListedAsset> assets(final HttpCall call) {
         services.catalogue().refreshIfEmpty();
-        return HttpAnswer.ok(services.catalogue().assets().stream().map(CatalogueResource::asset).toList());
+        return services.catalogue().assets().stream().map(asset -> new ListedAsset(asset.symbol(), asset.decimals())).toList();
     }
 
-    static Map<String, Object> market(final Instrument instrument) {
+    private static Market market(final Instrument instrument) {
         final Map<String, Object> market = MarketFields.of(instrument);
         market.putAll(Json.object(
             "order_types", List.of("LIMIT", "MARKET", "LIMIT_MAKER", "STOP_LOSS", "STOP_LOSS_LIMIT", "TAKE_PROFIT",
                 "TAKE_PROFIT_LIMIT"),
             "time_in_force", List.of("GTC", "IOC", "FOK", "GTD", "DAY")));
-        return market;
+        return Json.convert(market, Market.class);
     }
 
-    private static Map<String, Object> asset(final Asset asset) {
-        return Json.object("symbol", asset.symbol(), "decimals", asset.decimals());
+    record ListedAsset(String symbol, int decimals) {
+    }
+
+    /** The {@link MarketFields} that the market stream has too, and the orders that a market accepts. */
+    record Market(
+        String symbol, String base, String quote, String state, String tickSize, String stepSize, String minQuantity,
+        String maxQuantity, String minNotional, String maxNotional, long makerFeePpm, long takerFeePpm, long priceRangeBps,
+        long priceBandBps, String priceBandMode, long referenceWindowMs, long interruptionMs, String maxPrice,
+        @OrMissing Map<String, Object> announcedRules, @OrMissing Long effectiveTime, @OrMissing String auctionPrice,
+        @OrMissing String auctionQuantity, @OrMissing String auctionSurplus, @OrMissing Long auctionEndTime,
+        List<String> orderTypes, List<String> timeInForce) {
     }
 }

@@ -6,21 +6,19 @@ import io.bourse.accounts.data.Row;
 import io.bourse.client.Asset;
 import io.bourse.gateway.core.ReadYourWrites;
 import io.bourse.gateway.core.Services;
-import io.bourse.gateway.http.AnswerSchema;
-import io.bourse.gateway.http.HttpAnswer;
 import io.bourse.gateway.http.HttpCall;
 import io.bourse.gateway.http.Route;
 import io.bourse.gateway.request.Field;
-import io.bourse.gateway.request.Json;
 import io.bourse.gateway.request.RequestError;
 
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 
+import static io.bourse.gateway.http.Answering.many;
+import static io.bourse.gateway.http.Answering.one;
 import static io.bourse.gateway.identity.Access.INSPECT;
 import static io.bourse.gateway.identity.Access.OPERATE;
 
@@ -30,8 +28,6 @@ final class CorrectionResource {
     private static final int ROWS = 100;
     private static final int ROWS_MAX = 1_000;
     private static final long YEAR_9999_MS = 253_370_764_800_000L;
-    private static final AnswerSchema CORRECTION = AnswerSchema.of(
-        "status", "user_id", "direction", "asset", "quantity", "reason", "reference", "approved_by[]", "timestamp");
 
     private final Services services;
 
@@ -41,14 +37,15 @@ final class CorrectionResource {
 
     List<Route> routes() {
         return List.of(
-            Route.post("/api/v1/admin/users/{id}/corrections", OPERATE, this::correct, Field.text("direction"),
+            Route.post("/api/v1/admin/users/{id}/corrections", OPERATE, one(Correction.class, this::correct),
+            Field.text("direction"),
                 Field.text("asset"), Field.decimal("quantity"), Field.text("reason"), Field.id("reference"))
-                .failing("Failed to Correct").answering(CORRECTION),
-            Route.get("/api/v1/admin/corrections", INSPECT, this::list, Field.id("before"), Field.integer("limit"))
-                .answering(CORRECTION.as(AnswerSchema.Form.LIST)));
+                .failing("Failed to Correct"),
+            Route.get("/api/v1/admin/corrections", INSPECT, many(Correction.class, this::list), Field.id("before"),
+                Field.integer("limit")));
     }
 
-    private HttpAnswer correct(final HttpCall call) {
+    private Correction correct(final HttpCall call) {
         final String reference = CustodyResource.reference(call);
         final String reason = call.parameters().required("reason").strip();
         if (reason.isEmpty() || reason.length() > REASON_LENGTH_MAX) {
@@ -67,33 +64,32 @@ final class CorrectionResource {
         new AssetTerms(services, asset).credit(() -> services.registry().execute(command));
         final Row.Correction correction = services.registry().get(Row.Correction.class, Index.CORRECTION.path(id)).orElseThrow();
         ApprovalResource.auditOthers(call, List.of(correction.proposedBy()));
-        return HttpAnswer.ok(text(userId, correction));
+        return text(userId, correction);
     }
 
-    private HttpAnswer list(final HttpCall call) {
+    private List<Correction> list(final HttpCall call) {
         final Instant before = Instant.ofEpochMilli(Math.min(OrdersResource.id(call, "before", YEAR_9999_MS), YEAR_9999_MS));
         final int limit = call.parameters().count("limit", ROWS, ROWS_MAX);
         ReadYourWrites.awaitAll(services);
         // A proposal that has expired does not keep its asset from being removed.
-        return HttpAnswer.ok(services.overview().corrections(before, limit).stream()
+        return services.overview().corrections(before, limit).stream()
             .filter(each -> each.getValue().approved() != null ||
                 services.catalogue().findAsset(each.getValue().asset()).isPresent())
-            .map(each -> text(each.getKey(), each.getValue())).toList());
+            .map(each -> text(each.getKey(), each.getValue())).toList();
     }
 
-    private Map<String, Object> text(final UUID userId, final Row.Correction it) {
+    private Correction text(final UUID userId, final Row.Correction it) {
         final String waiting =
             it.expires() != null && it.expires().isBefore(Instant.now()) ? "Expired" : "Waits for Another Approval";
-        return Json.object(
-            "status", it.approved() == null ? waiting : "Corrected",
-            "user_id", userId.toString(),
-            "direction", it.amount() > 0 ? "CREDIT" : "DEBIT",
-            "asset", it.asset(),
-            "quantity", services.catalogue().asset(it.asset()).amountText(Math.abs(it.amount())),
-            "reason", it.reason(),
-            "reference", it.reference(),
-            "approved_by",
-                Stream.concat(Stream.of(it.proposedBy()), Stream.ofNullable(it.approvedBy())).map(UUID::toString).toList(),
-            "timestamp", it.proposed().toEpochMilli());
+        return new Correction(it.approved() == null ? waiting : "Corrected", userId.toString(),
+            it.amount() > 0 ? "CREDIT" : "DEBIT", it.asset(),
+            services.catalogue().asset(it.asset()).amountText(Math.abs(it.amount())), it.reason(), it.reference(),
+            Stream.concat(Stream.of(it.proposedBy()), Stream.ofNullable(it.approvedBy())).map(UUID::toString).toList(),
+            it.proposed().toEpochMilli());
+    }
+
+    record Correction(
+        String status, String userId, String direction, String asset, String quantity, String reason, String reference,
+        List<String> approvedBy, long timestamp) {
     }
 }

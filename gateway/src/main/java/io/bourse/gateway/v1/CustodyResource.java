@@ -8,12 +8,10 @@ import io.bourse.client.Asset;
 import io.bourse.client.cluster.Outcome;
 import io.bourse.gateway.core.ReadYourWrites;
 import io.bourse.gateway.core.Services;
-import io.bourse.gateway.http.AnswerSchema;
-import io.bourse.gateway.http.HttpAnswer;
 import io.bourse.gateway.http.HttpCall;
 import io.bourse.gateway.http.Route;
 import io.bourse.gateway.request.Field;
-import io.bourse.gateway.request.Json;
+import io.bourse.gateway.request.OrNull;
 import io.bourse.gateway.request.Refusals;
 import io.bourse.gateway.request.RequestError;
 import io.bourse.gateway.request.RequestErrors;
@@ -26,24 +24,21 @@ import io.bourse.schema.WithdrawalOutcome;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
+import static io.bourse.gateway.http.Answering.many;
+import static io.bourse.gateway.http.Answering.one;
 import static io.bourse.gateway.identity.Access.CUSTODY;
 import static io.bourse.gateway.identity.Access.INSPECT;
 import static io.bourse.gateway.identity.Access.OPERATE;
 
 /** Deposits and withdrawals, for operators and for custodians with a key of scope CUSTODY. */
 final class CustodyResource {
-    static final AnswerSchema WITHDRAWAL =
-        AnswerSchema.of("withdrawal_id", "asset", "quantity", "timestamp").optional("user_id", "address");
-
     private static final int WITHDRAWALS = 100;
     private static final int WITHDRAWALS_MAX = 1_000;
     private static final String PAUSE = "/api/v1/admin/withdrawal-pause";
-    private static final AnswerSchema PAUSED = AnswerSchema.of("status").optional("paused_since");
-    private static final AnswerSchema PAID = AnswerSchema.of("status", "user_id", "asset", "quantity", "reference");
 
     private final Services services;
     private final IdempotentTransfers transfers;
@@ -55,23 +50,22 @@ final class CustodyResource {
 
     List<Route> routes() {
         return List.of(
-            Route.post("/api/v1/admin/users/{id}/deposit", CUSTODY, call -> pay(call, false), Field.text("asset"),
-                Field.decimal("quantity"), Field.id("reference")).failing("Failed to Deposit").answering(PAID),
-            Route.post("/api/v1/admin/users/{id}/fees", OPERATE, call -> pay(call, true), Field.text("asset"),
-                Field.decimal("quantity"), Field.id("reference")).failing("Failed to Transfer Fees").answering(PAID),
-            Route.get("/api/v1/admin/withdrawals", CUSTODY, call -> pending(services, call, false), Field.id("after"),
-                Field.integer("limit")).answering(WITHDRAWAL.as(AnswerSchema.Form.LIST)),
-            Route.post("/api/v1/admin/withdrawals/{id}", CUSTODY, this::finish, Field.text("outcome"))
-                .answering(AnswerSchema.of("status", "withdrawal_id")),
-            Route.get(PAUSE, INSPECT, this::pause).answering(PAUSED),
-            Route.delete(PAUSE, OPERATE, this::resume).answering(PAUSED));
+            Route.post("/api/v1/admin/users/{id}/deposit", CUSTODY, one(Paid.class, call -> pay(call, false)),
+                Field.text("asset"), Field.decimal("quantity"), Field.id("reference")).failing("Failed to Deposit"),
+            Route.post("/api/v1/admin/users/{id}/fees", OPERATE, one(Paid.class, call -> pay(call, true)),
+                Field.text("asset"), Field.decimal("quantity"), Field.id("reference")).failing("Failed to Transfer Fees"),
+            Route.get("/api/v1/admin/withdrawals", CUSTODY, many(Withdrawal.class, call -> pending(services, call, false)),
+                Field.id("after"), Field.integer("limit")),
+            Route.post("/api/v1/admin/withdrawals/{id}", CUSTODY, one(Finished.class, this::finish), Field.text("outcome")),
+            Route.get(PAUSE, INSPECT, one(Pause.class, this::pause)),
+            Route.delete(PAUSE, OPERATE, one(Pause.class, this::resume)));
     }
 
     /**
      * Credits a deposit, or transfers fees that the exchange has earned to a user, who may withdraw them. The reference
      * identifies the payment, which is made once, to one user.
      */
-    private HttpAnswer pay(final HttpCall call, final boolean isOfFees) {
+    private Paid pay(final HttpCall call, final boolean isOfFees) {
         final String reference = reference(call);
         call.parameters().required("quantity");
         final Asset asset = services.catalogue().asset(call.parameters().required("asset"));
@@ -86,9 +80,8 @@ final class CustodyResource {
             transfers.once(new IdempotentTransfers.Transfer(pay.idempotencyId(), user.accountId(), 0, asset, amount),
                 () -> send(call, asset, pay));
         }
-        return HttpAnswer.ok(
-            Json.object("status", isOfFees ? "Transferred Fees" : "Deposited", "user_id", user.userId().toString(),
-            "asset", asset.symbol(), "quantity", asset.amountText(amount), "reference", reference));
+        return new Paid(isOfFees ? "Transferred Fees" : "Deposited", user.userId().toString(), asset.symbol(),
+            asset.amountText(amount), reference);
     }
 
     /** The request counts as an approval of a large deposit, and fails while it is the only one. */
@@ -122,40 +115,34 @@ final class CustodyResource {
         return reference;
     }
 
-    private HttpAnswer pause(final HttpCall call) {
+    private Pause pause(final HttpCall call) {
         final Instant since = services.registry().get(Row.Status.class, Index.STATUS.path()).orElseThrow().withdrawalsPaused();
-        return HttpAnswer.ok(Json.object("status", since == null ? "Withdrawals Run" : "Withdrawals Are Paused",
-            "paused_since", since == null ? null : since.toEpochMilli()));
+        return since == null ? new Pause("Withdrawals Run", null) : new Pause("Withdrawals Are Paused", since.toEpochMilli());
     }
 
-    private HttpAnswer resume(final HttpCall call) {
+    private Pause resume(final HttpCall call) {
         services.registry().execute(new Command.ResumeWithdrawals());
         return pause(call);
     }
 
     /** Lists pending withdrawals: those that are held for approval, by a block or by a pause, or those that may be paid. */
-    static HttpAnswer pending(final Services services, final HttpCall call, final boolean isHeld) {
+    static List<Withdrawal> pending(final Services services, final HttpCall call, final boolean isHeld) {
         final int limit = call.parameters().count("limit", WITHDRAWALS, WITHDRAWALS_MAX);
         final long after = OrdersResource.id(call, "after", 0);
         // A list from before a failover of PostgreSQL could show a withdrawal that was rejected since.
         ReadYourWrites.awaitAll(services);
-        return HttpAnswer.ok(services.history()
-            .pendingWithdrawals(after, limit, isHeld).stream().map(row -> withdrawal(services, row)).toList());
+        return services.history().pendingWithdrawals(after, limit, isHeld).stream().map(row -> withdrawal(services, row))
+            .toList();
     }
 
     /** May block. */
-    static Map<String, Object> withdrawal(final Services services, final History.TransferRow row) {
+    static Withdrawal withdrawal(final Services services, final History.TransferRow row) {
         final Asset asset = services.catalogue().requiredAsset(row.assetId());
-        return Json.object(
-            "withdrawal_id", Long.toString(row.withdrawalId()),
-            "user_id", row.userId() == null ? null : row.userId().toString(),
-            "asset", asset.symbol(),
-            "quantity", asset.amountText(row.amount()),
-            "address", row.target(),
-            "timestamp", TimeUnit.NANOSECONDS.toMillis(row.requestedNs()));
+        return new Withdrawal(Long.toString(row.withdrawalId()), Objects.toString(row.userId(), null), asset.symbol(),
+            asset.amountText(row.amount()), row.target(), TimeUnit.NANOSECONDS.toMillis(row.requestedNs()));
     }
 
-    private HttpAnswer finish(final HttpCall call) {
+    private Finished finish(final HttpCall call) {
         final long id = withdrawalId(call);
         final WithdrawalOutcome outcome = switch (call.parameters().required("outcome").toLowerCase(Locale.ROOT)) {
             case "settle" -> WithdrawalOutcome.SETTLED;
@@ -163,9 +150,8 @@ final class CustodyResource {
             default -> throw RequestError.badRequest("INVALID_OUTCOME", "The outcome must be settle or reject.");
         };
         services.registry().execute(new Command.Finish(id, outcome == WithdrawalOutcome.SETTLED, services.isDemo()));
-        return HttpAnswer.ok(Json.object(
-            "status", outcome == WithdrawalOutcome.SETTLED ? "Settled Withdrawal" : "Rejected Withdrawal",
-            "withdrawal_id", Long.toString(id)));
+        return new Finished(
+            outcome == WithdrawalOutcome.SETTLED ? "Settled Withdrawal" : "Rejected Withdrawal", Long.toString(id));
     }
 
     static long withdrawalId(final HttpCall call) {
@@ -174,5 +160,18 @@ final class CustodyResource {
             throw RequestErrors.of(ResultCode.UNKNOWN_WITHDRAWAL);
         }
         return Long.parseLong(id);
+    }
+
+    record Paid(String status, String userId, String asset, String quantity, String reference) {
+    }
+
+    record Withdrawal(
+        String withdrawalId, @OrNull String userId, String asset, String quantity, @OrNull String address, long timestamp) {
+    }
+
+    record Finished(String status, String withdrawalId) {
+    }
+
+    record Pause(String status, @OrNull Long pausedSince) {
     }
 }

@@ -1,5 +1,6 @@
 package io.bourse.gateway.v1;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.bourse.accounts.data.Command;
 import io.bourse.gateway.core.Services;
 import io.bourse.gateway.identity.RequestSignature;
@@ -20,7 +21,6 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashSet;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
@@ -130,10 +130,9 @@ public final class CustodyWebhook implements AutoCloseable {
     }
 
     private void report(final History.TransferRow withdrawal, final int attempt) {
-        final Map<String, Object> event = Json.object(
-            "event_id", "withdrawal-" + withdrawal.withdrawalId(), "event", "withdrawal_requested");
-        event.putAll(CustodyResource.withdrawal(services, withdrawal));
-        final String failure = send(Json.bytes(event));
+        final String failure = send(Json.bytes(new Requested(
+            "withdrawal-" + withdrawal.withdrawalId(), "withdrawal_requested",
+            CustodyResource.withdrawal(services, withdrawal))));
         if (failure == null) {
             services.registry().execute(new Command.EndReport(withdrawal.withdrawalId(), null));
         } else {
@@ -201,5 +200,8 @@ public final class CustodyWebhook implements AutoCloseable {
             reasons.clear();
         }
         return reasons.add(reason) && !executor.isShutdown();
+    }
+
+    record Requested(String eventId, String event, @JsonUnwrapped CustodyResource.Withdrawal withdrawal) {
     }
 }

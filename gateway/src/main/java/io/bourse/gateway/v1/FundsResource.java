@@ -1,5 +1,6 @@
 package io.bourse.gateway.v1;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.bourse.accounts.data.Command;
 import io.bourse.accounts.data.Refusal;
 import io.bourse.accounts.data.Row;
@@ -10,13 +11,11 @@ import io.bourse.client.cluster.ClusterRequests.Balances;
 import io.bourse.client.cluster.Outcome;
 import io.bourse.gateway.core.ReadYourWrites;
 import io.bourse.gateway.core.Services;
-import io.bourse.gateway.http.AnswerSchema;
-import io.bourse.gateway.http.HttpAnswer;
 import io.bourse.gateway.http.HttpCall;
 import io.bourse.gateway.http.Route;
 import io.bourse.gateway.limits.TransferLimit;
 import io.bourse.gateway.request.Field;
-import io.bourse.gateway.request.Json;
+import io.bourse.gateway.request.OrNull;
 import io.bourse.gateway.request.Refusals;
 import io.bourse.gateway.request.RequestError;
 import io.bourse.gateway.request.RequestErrors;
@@ -26,12 +25,13 @@ import io.bourse.gateway.v1.IdempotentTransfers.Transfer;
 import io.bourse.persistence.query.History;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
+import static io.bourse.gateway.http.Answering.many;
+import static io.bourse.gateway.http.Answering.one;
 import static io.bourse.gateway.identity.Access.READ;
 import static io.bourse.gateway.identity.Access.TRADE;
 import static io.bourse.gateway.identity.Access.WITHDRAW;
@@ -40,8 +40,6 @@ import static io.bourse.gateway.identity.Access.WITHDRAW;
 final class FundsResource {
     private static final int TRANSFERS = 100;
     private static final int TRANSFERS_MAX = 1_000;
-    private static final AnswerSchema MOVED =
-        AnswerSchema.of("status", "user_id", "asset", "quantity", "available", "locked");
 
     private final TransferLimit transferLimit = new TransferLimit();
     private final Services services;
@@ -57,21 +55,21 @@ final class FundsResource {
         final Field quantity = Field.decimal("quantity");
         final Field key = Field.id("idempotency_key");
         return List.of(
-            Route.post("/api/v1/user/deposit", TRADE, this::deposit, asset, quantity, key).failing("Failed to Deposit")
-                .answering(MOVED),
-            Route.post("/api/v1/user/withdraw", WITHDRAW, this::withdraw, asset, quantity, key, Field.id("address_id"))
-                .failing("Failed to Withdraw").answering(MOVED.and("withdrawal_id")),
-            Route.post("/api/v1/user/transfer", WITHDRAW, this::transfer, Field.text("to_user_id"), asset, quantity, key,
-                Route.SUB_ACCOUNT).failing("Failed to Transfer").answering(MOVED.and("to_user_id")),
-            Route.get("/api/v1/user/transfers", READ, this::list, Field.id("before"), Field.integer("limit"))
-                .answering(AnswerSchema.listOf("transfer_id", "transfer_type", "transfer_status", "asset", "quantity",
-                    "timestamp").optional("withdrawal_id")),
-            Route.get("/api/v1/user/balances", READ, call -> balancesOf(call.principal().accountId()))
-                .answering(AnswerSchema.listOf("asset", "available", "locked")));
+            Route.post("/api/v1/user/deposit", TRADE, one(Moved.class, this::deposit), asset, quantity, key)
+            .failing("Failed to Deposit"),
+            Route.post("/api/v1/user/withdraw", WITHDRAW, one(Withdrawn.class, this::withdraw), asset, quantity, key,
+            Field.id("address_id"))
+                .failing("Failed to Withdraw"),
+            Route.post("/api/v1/user/transfer", WITHDRAW, one(Transferred.class, this::transfer), Field.text("to_user_id"), asset,
+                quantity, key,
+                Route.SUB_ACCOUNT).failing("Failed to Transfer"),
+            Route.get("/api/v1/user/transfers", READ, many(PastTransfer.class, this::list), Field.id("before"),
+                Field.integer("limit")),
+            Route.get("/api/v1/user/balances", READ, many(Holding.class, call -> balancesOf(call.principal().accountId()))));
     }
 
     /** Deposits play money. Real money is credited through {@link CustodyResource}. */
-    private HttpAnswer deposit(final HttpCall call) {
+    private Moved deposit(final HttpCall call) {
         if (!services.isDemo()) {
             throw RequestError.forbidden("OPERATOR_ONLY", "Deposits are credited by an operator or a custodian.");
         }
@@ -90,10 +88,10 @@ final class FundsResource {
             return services.cluster()
                 .depositPlayMoney(deposit.accountId(), asset.assetId(), deposit.amount(), deposit.id()).join();
         });
-        return HttpAnswer.ok(answer("Deposited", call, deposit, result));
+        return answer("Deposited", call, deposit, result);
     }
 
-    private HttpAnswer withdraw(final HttpCall call) {
+    private Withdrawn withdraw(final HttpCall call) {
         final String addressId =
             services.isDemo() ? call.parameters().text("address_id") : call.parameters().required("address_id");
         // On a demo instance an address chooses the way of real money, through the play wallet.
@@ -107,13 +105,11 @@ final class FundsResource {
             isSettled.set(outcome.count() == 1);
             return outcome;
         });
-        final Map<String, Object> answer =
-            answer(isSettled.get() ? "Withdrawn" : "Requested Withdrawal", call, withdrawal, result);
-        answer.put("withdrawal_id", Long.toString(result.withdrawalId()));
-        return HttpAnswer.ok(answer);
+        return new Withdrawn(answer(isSettled.get() ? "Withdrawn" : "Requested Withdrawal", call, withdrawal, result),
+            Long.toString(result.withdrawalId()));
     }
 
-    private HttpAnswer transfer(final HttpCall call) {
+    private Transferred transfer(final HttpCall call) {
         final UUID toUserId = UserLookup.id(call.parameters().required("to_user_id"));
         final Transfer transfer = read("transfer", call, UserLookup.byId(services, toUserId).accountId());
         final Result result = transfers.once(transfer, () -> {
@@ -136,9 +132,7 @@ final class FundsResource {
                 };
             }
         });
-        final Map<String, Object> answer = answer("Transferred", call, transfer, result);
-        answer.put("to_user_id", toUserId.toString());
-        return HttpAnswer.ok(answer);
+        return new Transferred(answer("Transferred", call, transfer, result), toUserId.toString());
     }
 
     private Outcome send(final Asset asset, final Command command) {
@@ -155,41 +149,34 @@ final class FundsResource {
         return new Transfer(id, call.principal().accountId(), toAccountId, asset, amount(call, asset));
     }
 
-    private HttpAnswer list(final HttpCall call) {
+    private List<PastTransfer> list(final HttpCall call) {
         final long accountId = call.principal().accountId();
         final long before = OrdersResource.id(call, "before", Long.MAX_VALUE);
         final int limit = call.parameters().count("limit", TRANSFERS, TRANSFERS_MAX);
         ReadYourWrites.awaitAccount(services, accountId);
-        return HttpAnswer.ok(services.history().transfers(accountId, before, limit).stream().map(entry -> {
+        return services.history().transfers(accountId, before, limit).stream().map(entry -> {
             final History.TransferRow row = entry.transfer();
             final Asset asset = services.catalogue().requiredAsset(row.assetId());
             final String direction = row.toAccountId() == 0 ? "" : row.toAccountId() == accountId ? "_IN" : "_OUT";
-            return Json.object(
-                "transfer_id", Long.toString(entry.transferId()),
-                "transfer_type", entry.kind() + direction,
-                "transfer_status", entry.status(),
-                "asset", asset.symbol(),
-                "quantity", asset.amountText(row.amount()),
-                "withdrawal_id", row.withdrawalId() == 0 ? null : Long.toString(row.withdrawalId()),
-                "timestamp", TimeUnit.NANOSECONDS.toMillis(row.requestedNs()));
-        }).toList());
+            return new PastTransfer(Long.toString(entry.transferId()), entry.kind() + direction, entry.status(), asset.symbol(),
+                asset.amountText(row.amount()), row.withdrawalId() == 0 ? null : Long.toString(row.withdrawalId()),
+                TimeUnit.NANOSECONDS.toMillis(row.requestedNs()));
+        }).toList();
     }
 
-    HttpAnswer balancesOf(final long accountId) {
+    List<Holding> balancesOf(final long accountId) {
         final Balances balances = services.cluster().balances(accountId).join();
         RequestErrors.requireOk(balances.code());
         if (balances.balances().stream().anyMatch(balance -> services.catalogue().asset(balance.assetId()) == null)) {
             services.catalogue().refreshSoon().join();
         }
-        return HttpAnswer.ok(balances.balances().stream().map(this::balance).filter(Objects::nonNull).toList());
+        return balances.balances().stream().map(this::balance).filter(Objects::nonNull).toList();
     }
 
-    private Map<String, Object> balance(final ClusterRequests.Balance balance) {
+    private Holding balance(final ClusterRequests.Balance balance) {
         final Asset asset = services.catalogue().asset(balance.assetId());
-        return asset == null ? null : Json.object(
-            "asset", asset.symbol(),
-            "available", asset.amountText(balance.available()),
-            "locked", asset.amountText(balance.locked()));
+        return asset == null ? null
+            : new Holding(asset.symbol(), asset.amountText(balance.available()), asset.amountText(balance.locked()));
     }
 
     /** The quantity in minor units; 400 unless it is above zero and within the range. */
@@ -206,15 +193,26 @@ final class FundsResource {
         }
     }
 
-    private static Map<String, Object> answer(
-        final String status, final HttpCall call, final Transfer transfer, final Result result) {
+    private static Moved answer(final String status, final HttpCall call, final Transfer transfer, final Result result) {
         final Asset asset = transfer.asset();
-        return Json.object(
-            "status", status,
-            "user_id", call.principal().userId(),
-            "asset", asset.symbol(),
-            "quantity", asset.amountText(transfer.amount()),
-            "available", asset.amountText(result.available()),
-            "locked", asset.amountText(result.locked()));
+        return new Moved(status, call.principal().userId(), asset.symbol(), asset.amountText(transfer.amount()),
+            asset.amountText(result.available()), asset.amountText(result.locked()));
+    }
+
+    record Moved(String status, String userId, String asset, String quantity, String available, String locked) {
+    }
+
+    record Withdrawn(@JsonUnwrapped Moved moved, String withdrawalId) {
+    }
+
+    record Transferred(@JsonUnwrapped Moved moved, String toUserId) {
+    }
+
+    record PastTransfer(
+        String transferId, String transferType, String transferStatus, String asset, String quantity,
+        @OrNull String withdrawalId, long timestamp) {
+    }
+
+    record Holding(String asset, String available, String locked) {
     }
 }

@@ -1,16 +1,16 @@
 package io.bourse.gateway.v1;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.bourse.accounts.data.Refusal;
 import io.bourse.accounts.data.Row;
 import io.bourse.gateway.core.Services;
-import io.bourse.gateway.http.AnswerSchema;
-import io.bourse.gateway.http.HttpAnswer;
 import io.bourse.gateway.http.HttpCall;
 import io.bourse.gateway.http.Route;
 import io.bourse.gateway.identity.KeySignatures;
 import io.bourse.gateway.request.Field;
-import io.bourse.gateway.request.Json;
 import io.bourse.gateway.request.Networks;
+import io.bourse.gateway.request.OrMissing;
+import io.bourse.gateway.request.OrNull;
 import io.bourse.gateway.request.Parameters;
 import io.bourse.gateway.request.Refusals;
 import io.bourse.gateway.request.RequestError;
@@ -22,11 +22,12 @@ import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
+import static io.bourse.gateway.http.Answering.many;
+import static io.bourse.gateway.http.Answering.one;
 import static io.bourse.gateway.identity.Access.LOGIN;
 import static io.bourse.gateway.identity.Access.OPERATE;
 
@@ -36,9 +37,6 @@ final class KeyResource {
     private static final long DAYS_MAX = 3_650;
     private static final int NETWORKS_MAX = 10;
 
-    private static final AnswerSchema TERMS =
-        AnswerSchema.of("name", "scopes[]", "addresses[]").optional("expires");
-
     private final Services services;
 
     KeyResource(final Services services) {
@@ -47,58 +45,48 @@ final class KeyResource {
 
     List<Route> routes() {
         return List.of(
-            Route.get(PATH, LOGIN, this::list, Route.SUB_ACCOUNT)
-                .answering(TERMS.and("api_key", "algorithm", "created").as(AnswerSchema.Form.LIST)),
-            Route.post(PATH, LOGIN, this::create, Field.text("name"), Field.text("scopes"), Field.integer("days"),
-                Field.text("addresses"), Field.text("public_key"), Route.SUB_ACCOUNT).optionalBody()
-                .answering(TERMS.and("status", "api_key").optional("api_secret")),
-            Route.delete(PATH, LOGIN, this::revokeAll, Route.SUB_ACCOUNT)
-                .answering(AnswerSchema.of("status", "count")),
-            Route.delete(PATH + "/{api_key}", LOGIN, this::revoke, Route.SUB_ACCOUNT)
-                .answering(AnswerSchema.of("status", "api_key")),
-            Route.delete("/api/v1/admin/users/{id}/keys", OPERATE, this::lockOut)
-                .answering(AnswerSchema.of("status", "user_id", "count")));
+            Route.get(PATH, LOGIN, many(Key.class, this::list), Route.SUB_ACCOUNT),
+            Route.post(PATH, LOGIN, one(Created.class, this::create), Field.text("name"), Field.text("scopes"),
+            Field.integer("days"),
+                Field.text("addresses"), Field.text("public_key"), Route.SUB_ACCOUNT).optionalBody(),
+            Route.delete(PATH, LOGIN, one(RevokedAll.class, this::revokeAll), Route.SUB_ACCOUNT),
+            Route.delete(PATH + "/{api_key}", LOGIN, one(Revoked.class, this::revoke), Route.SUB_ACCOUNT),
+            Route.delete("/api/v1/admin/users/{id}/keys", OPERATE, one(Done.Counted.class, this::lockOut)));
     }
 
-    private HttpAnswer list(final HttpCall call) {
-        return HttpAnswer.ok(services.users().apiKeys().keys(userId(call)).stream().map(KeyResource::entry).toList());
+    private List<Key> list(final HttpCall call) {
+        return services.users().apiKeys().keys(userId(call)).stream().map(KeyResource::entry).toList();
     }
 
-    private HttpAnswer create(final HttpCall call) {
+    private Created create(final HttpCall call) {
         final KeyTerms terms = terms(call.parameters(), call.principal().user().role());
         final byte[] publicKey = publicKey(call.parameters().text("public_key"));
         final Users.NewKey key = Refusals.explain(Refusal.TOO_MANY,
             () -> RequestError.conflict("TOO_MANY_KEYS",
                 "A user can have at most " + Row.Key.PER_USER_MAX + " keys; revoke one first."),
             () -> services.users().apiKeys().createKey(userId(call), terms, publicKey));
-        final Map<String, Object> answer = Json.object("status", "Created Key", "api_key", key.apiKey());
-        if (publicKey == null) {
-            answer.put("api_secret", key.apiSecret());
-        }
-        answer.putAll(texts(terms));
-        return HttpAnswer.ok(answer);
+        return new Created("Created Key", key.apiKey(), publicKey == null ? key.apiSecret() : null, texts(terms));
     }
 
-    private HttpAnswer revoke(final HttpCall call) {
+    private Revoked revoke(final HttpCall call) {
         final String apiKey = call.parameters().required("api_key");
         if (!services.users().apiKeys().revokeKey(userId(call), apiKey)) {
             throw RequestError.notFound("UNKNOWN_KEY", "There is no such key of this user.");
         }
         services.authenticator().forgetKey(apiKey);
-        return HttpAnswer.ok(Json.object("status", "Revoked Key", "api_key", apiKey));
+        return new Revoked("Revoked Key", apiKey);
     }
 
-    private HttpAnswer revokeAll(final HttpCall call) {
-        return HttpAnswer.ok(Json.object("status", "Revoked All Keys", "count", revokeAll(call.principal().user())));
+    private RevokedAll revokeAll(final HttpCall call) {
+        return new RevokedAll("Revoked All Keys", revokeAll(call.principal().user()));
     }
 
     /** Revokes all keys and sessions of a user whose keys or password are compromised. Only another log-in gives access then. */
-    private HttpAnswer lockOut(final HttpCall call) {
+    private Done.Counted lockOut(final HttpCall call) {
         final UUID userId = UserLookup.id(call.parameters().required("id"));
         final Users.User user = UserLookup.byId(services, userId);
         services.users().sessions().endAll(userId);
-        return HttpAnswer.ok(Json.object(
-            "status", "Revoked All Keys", "user_id", userId.toString(), "count", revokeAll(user)));
+        return new Done.Counted("Revoked All Keys", userId.toString(), revokeAll(user));
     }
 
     private int revokeAll(final Users.User user) {
@@ -159,18 +147,27 @@ final class KeyResource {
         return scopes;
     }
 
-    static Map<String, Object> entry(final Users.KeyEntry key) {
-        final Map<String, Object> entry = Json.object(
-            "api_key", key.apiKey(), "algorithm", key.algorithm().name(), "created", key.created().toEpochMilli());
-        entry.putAll(texts(key.terms()));
-        return entry;
+    static Key entry(final Users.KeyEntry key) {
+        return new Key(key.apiKey(), key.algorithm().name(), key.created().toEpochMilli(), texts(key.terms()));
     }
 
-    private static Map<String, Object> texts(final KeyTerms terms) {
-        return Json.object(
-            "name", terms.name(),
-            "scopes", terms.scopes().stream().map(Scope::name).toList(),
-            "expires", terms.expires() == null ? null : terms.expires().toEpochMilli(),
-            "addresses", terms.addresses());
+    private static Terms texts(final KeyTerms terms) {
+        return new Terms(terms.name(), terms.scopes().stream().map(Scope::name).toList(),
+            terms.expires() == null ? null : terms.expires().toEpochMilli(), terms.addresses());
+    }
+
+    record Terms(String name, List<String> scopes, @OrNull Long expires, List<String> addresses) {
+    }
+
+    record Key(String apiKey, String algorithm, long created, @JsonUnwrapped Terms terms) {
+    }
+
+    record Created(String status, String apiKey, @OrMissing String apiSecret, @JsonUnwrapped Terms terms) {
+    }
+
+    record Revoked(String status, String apiKey) {
+    }
+
+    record RevokedAll(String status, int count) {
     }
 }

@@ -8,7 +8,8 @@ import io.bourse.gateway.core.OrderForm;
 import io.bourse.gateway.core.PublicBars;
 import io.bourse.gateway.core.ReadYourWrites;
 import io.bourse.gateway.core.Services;
-import io.bourse.gateway.http.AnswerSchema;
+import io.bourse.gateway.http.Answering;
+import io.bourse.gateway.http.Answering.Form;
 import io.bourse.gateway.http.HttpAnswer;
 import io.bourse.gateway.http.HttpCall;
 import io.bourse.gateway.http.Route;
@@ -16,12 +17,16 @@ import io.bourse.gateway.request.Field;
 import io.bourse.gateway.request.Json;
 import io.bourse.gateway.request.Parameters;
 import io.bourse.gateway.request.RequestError;
-import io.bourse.persistence.query.History;
+import io.bourse.gateway.v1.MarketAnswers.Bar;
+import io.bourse.gateway.v1.MarketAnswers.Book;
+import io.bourse.gateway.v1.MarketAnswers.Depth;
+import io.bourse.gateway.v1.MarketAnswers.Ticker;
+import io.bourse.gateway.v1.MarketAnswers.Trade;
 
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
+import static io.bourse.gateway.http.Answering.many;
 import static io.bourse.gateway.identity.Access.PUBLIC;
 
 /** Public market data, from Redis, or from PostgreSQL if it is older. */
@@ -45,22 +50,15 @@ final class MarketResource {
 
     List<Route> routes() {
         return List.of(
-            Route.get("/api/v1/depth", PUBLIC, this::depth, Field.text("symbol"), Field.integer("limit"),
-                Field.decimal("bids_below"), Field.decimal("asks_above"))
-                .answering(AnswerSchema.of("bids", "asks", "lastUpdateId")),
-            Route.get("/api/v1/books", PUBLIC, this::books).answering(AnswerSchema.listOf("symbol", "tick_size", "step_size")
-                .with("depth", AnswerSchema.of("bids", "asks", "lastUpdateId"))),
-            Route.get("/api/v1/trades", PUBLIC, this::trades, Field.text("symbol"), Field.integer("limit"),
-                Field.integer("before")).answering(AnswerSchema.listOf("trade_id", "id", "symbol", "price", "quantity", "qty",
-                "quote_quantity", "quoteQuantity", "quoteQty", "isBuyerMaker", "is_buyer_maker", "timestamp", "time")),
-            Route.get("/api/v1/klines", PUBLIC, this::klines, Field.text("symbol"), Field.text("interval"),
-                Field.integer("startTime"), Field.integer("endTime"), Field.integer("limit"))
-                .answering(AnswerSchema.listOf("open", "high", "low", "close", "volume", "quote_volume", "quoteVolume", "trades",
-                    "trade_count", "start", "start_time", "end", "end_time")),
-            Route.get("/api/v1/tickers", PUBLIC, this::tickers, Field.text("symbol")).answering(AnswerSchema.of("symbol",
-                "firstPrice", "lastPrice", "high", "low", "priceChange", "priceChangePercent", "volume", "quoteVolume",
-                "lastQuantity", "trades", "firstTradeId", "lastTradeId", "bidPrice", "bidQuantity", "askPrice", "askQuantity")
-                .as(AnswerSchema.Form.OBJECT_OR_LIST)));
+            Route.get("/api/v1/depth", PUBLIC, new Answering(Depth.class, Form.OBJECT, this::depth), Field.text("symbol"),
+                Field.integer("limit"), Field.decimal("bids_below"), Field.decimal("asks_above")),
+            Route.get("/api/v1/books", PUBLIC, many(Book.class, this::books)),
+            Route.get("/api/v1/trades", PUBLIC, new Answering(Trade.class, Form.LIST, this::trades), Field.text("symbol"),
+                Field.integer("limit"), Field.integer("before")),
+            Route.get("/api/v1/klines", PUBLIC, many(Bar.class, this::klines), Field.text("symbol"), Field.text("interval"),
+                Field.integer("startTime"), Field.integer("endTime"), Field.integer("limit")),
+            Route.get("/api/v1/tickers", PUBLIC, new Answering(Ticker.class, Form.OBJECT_OR_LIST, this::tickers),
+                Field.text("symbol")));
     }
 
     private HttpAnswer depth(final HttpCall call) {
@@ -86,10 +84,10 @@ final class MarketResource {
         // PostgreSQL may be some ms behind Redis. Waiting avoids a gap after a page that came from Redis.
         ReadYourWrites.await(services.history(), services.reader().appliedEventSequence());
         return HttpAnswer.ok(services.history().trades(instrument.instrumentId(), before, limit).stream()
-            .map(trade -> trade(instrument, trade)).toList());
+            .map(trade -> Trade.of(instrument, trade)).toList());
     }
 
-    private HttpAnswer klines(final HttpCall call) {
+    private List<Bar> klines(final HttpCall call) {
         final Parameters parameters = call.parameters();
         final String interval = KlineInterval.parse(parameters.text("interval", "1min"), services.isMonth1m());
         final int limit = parameters.count("limit", KLINES, KLINES_MAX);
@@ -98,8 +96,8 @@ final class MarketResource {
         // Bars from the start time on, or without one the newest.
         final long startMs = parameters.text("startTime") == null ? 0 : Math.max(1, timeMs(parameters.number("startTime", 0)));
         final Instrument instrument = instrument(call);
-        return HttpAnswer.ok(PublicBars.klines(services, instrument, interval, startMs, endMs, limit)
-            .stream().map(bar -> kline(instrument, bar)).toList());
+        return PublicBars.klines(services, instrument, interval, startMs, endMs, limit)
+            .stream().map(bar -> Bar.of(instrument, bar)).toList();
     }
 
     private HttpAnswer tickers(final HttpCall call) {
@@ -116,7 +114,7 @@ final class MarketResource {
                 .put("bidPrice", instrument.priceText(prices[0])).put("bidQuantity", instrument.quantityText(prices[1]))
                 .put("askPrice", instrument.priceText(prices[2])).put("askQuantity", instrument.quantityText(prices[3]));
         }
-        return HttpAnswer.ok(isAll ? tickers : tickers.get(0));
+        return HttpAnswer.ok(isAll ? Json.convert(tickers, Ticker[].class) : Json.convert(tickers.get(0), Ticker.class));
     }
 
     private Instrument instrument(final HttpCall call) {
@@ -131,38 +129,9 @@ final class MarketResource {
     }
 
     /** Needs no parameter, so that a browser can request it before any script runs. */
-    private HttpAnswer books(final HttpCall call) {
-        return HttpAnswer.ok(services.catalogue().instruments().stream().limit(BOOKS_MAX).map(instrument -> Json.object(
-            "symbol", instrument.symbol(), "tick_size", instrument.tickSizeText(), "step_size", instrument.stepSizeText(),
-            "depth", Json.raw(services.reader().depth(instrument.symbol(), BOOK_LEVELS)))).toList());
-    }
-
-    /** The same fields in the same order as market-data writes them. */
-    private static Map<String, Object> trade(final Instrument instrument, final History.TradeRow trade) {
-        final String quantity = instrument.quantityText(trade.quantityLots());
-        final long timestampMs = TimeUnit.NANOSECONDS.toMillis(trade.timestampNs());
-        final String quote = instrument.quoteText(trade.quoteAmount());
-        return Json.object(
-            "trade_id", trade.tradeId(), "id", trade.tradeId(),
-            "symbol", instrument.symbol(),
-            "price", instrument.priceText(trade.priceTicks()),
-            "quantity", quantity, "qty", quantity,
-            "quote_quantity", quote, "quoteQuantity", quote, "quoteQty", quote,
-            "isBuyerMaker", trade.buyerIsMaker(), "is_buyer_maker", trade.buyerIsMaker(),
-            "timestamp", timestampMs, "time", timestampMs);
-    }
-
-    private static Map<String, Object> kline(final Instrument instrument, final History.KlineRow bar) {
-        final String quoteVolume = instrument.quoteText(bar.quoteVolume());
-        return Json.object(
-            "open", instrument.priceText(bar.openTicks()),
-            "high", instrument.priceText(bar.highTicks()),
-            "low", instrument.priceText(bar.lowTicks()),
-            "close", instrument.priceText(bar.closeTicks()),
-            "volume", instrument.quantityText(bar.volumeLots()),
-            "quote_volume", quoteVolume, "quoteVolume", quoteVolume,
-            "trades", bar.tradeCount(), "trade_count", bar.tradeCount(),
-            "start", bar.startMs(), "start_time", bar.startMs(),
-            "end", bar.endMs(), "end_time", bar.endMs());
+    private List<Book> books(final HttpCall call) {
+        return services.catalogue().instruments().stream().limit(BOOKS_MAX).map(instrument ->
+            new Book(instrument.symbol(), instrument.tickSizeText(), instrument.stepSizeText(),
+                Json.convert(Json.tree(services.reader().depth(instrument.symbol(), BOOK_LEVELS)), Depth.class))).toList();
     }
 }

@@ -1,6 +1,6 @@
 package io.bourse.gateway.v1;
 
-import io.bourse.gateway.http.AnswerSchema;
+import io.bourse.gateway.http.Answering;
 import io.bourse.gateway.http.HttpAnswer;
 import io.bourse.gateway.http.Route;
 import io.bourse.gateway.identity.Access;
@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * The route table as an OpenAPI 3.1 document and as an HTML page. The descriptions of fields and routes are in
@@ -134,53 +133,54 @@ final class OpenApi {
         return Json.object("type", "object", "additionalProperties", false, "properties", properties);
     }
 
-    private Map<String, Object> schema(final AnswerSchema answer) {
-        final Map<String, Object> properties = new LinkedHashMap<>();
-        answer.required().forEach(name -> properties.put(plain(name), schema(answer, name, false)));
-        answer.optional().forEach(name -> properties.put(plain(name), schema(answer, name, true)));
-        final Map<String, Object> object = Json.object("type", "object",
-            "required", answer.required().stream().map(OpenApi::plain).toList(), "properties", properties);
-        final Map<String, Object> list = Json.object("type", "array", "items", object);
+    private Map<String, Object> schema(final Answering answer) {
+        final Map<String, Object> object = object(AnswerPart.of(answer.type()));
         return switch (answer.form()) {
             case OBJECT -> object;
-            case LIST -> list;
-            case OBJECT_OR_LIST -> Json.object("oneOf", List.of(object, list));
+            case LIST -> list(object);
+            case OBJECT_OR_LIST -> Json.object("oneOf", List.of(object, list(object)));
         };
     }
 
-    private Map<String, Object> schema(final AnswerSchema answer, final String name, final boolean isNullable) {
-        final AnswerField field = answerField(name);
-        if (answer.parts().containsKey(name)) {
-            final Map<String, Object> part = schema(answer.parts().get(name));
-            part.put("description", field.description());
-            return part;
+    private Map<String, Object> object(final List<AnswerPart> parts) {
+        final Map<String, Object> properties = new LinkedHashMap<>();
+        parts.forEach(part -> properties.put(part.name(), schema(part)));
+        return Json.object("type", "object",
+            "required", parts.stream().filter(part -> !part.isOptional()).map(AnswerPart::name).toList(),
+            "properties", properties);
+    }
+
+    private Map<String, Object> schema(final AnswerPart part) {
+        final AnswerField field = answerField(part);
+        if (part.parts().isEmpty()) {
+            return part.isList() ? list(field.schema(false)) : field.schema(part.isOptional());
         }
-        return name.equals(plain(name)) ? field.schema(isNullable) : Json.object("type", "array", "items", field.schema(false));
+        final Map<String, Object> schema = part.isList() ? list(object(part.parts())) : object(part.parts());
+        schema.put("description", field.description());
+        return schema;
     }
 
-    /** The name of a field without the mark of a list. */
-    private static String plain(final String name) {
-        return name.replace("[]", "");
+    private static Map<String, Object> list(final Map<String, Object> items) {
+        return Json.object("type", "array", "items", items);
     }
 
-    private AnswerField answerField(final String name) {
-        return AnswerField.parse(text("answer." + plain(name)));
+    private AnswerField answerField(final AnswerPart part) {
+        return AnswerField.parse(text("answer." + part.name()));
     }
 
-    private void appendAnswer(final StringBuilder page, final String prefix, final AnswerSchema answer) {
-        Stream.concat(answer.required().stream(), answer.optional().stream()).forEach(name -> {
-            final AnswerField field = answerField(name);
-            page.append("<dt><code>").append(prefix).append(name).append("</code> ").append(field.type())
-                .append(answer.optional().contains(name) ? ", may be missing or null" : "").append("</dt><dd>")
+    private void appendAnswer(final StringBuilder page, final String prefix, final List<AnswerPart> parts) {
+        for (final AnswerPart part : parts) {
+            final AnswerField field = answerField(part);
+            final String name = prefix + part.name();
+            page.append("<dt><code>").append(name).append(part.isList() ? "[]" : "").append("</code> ").append(field.type())
+                .append(part.isOptional() ? ", may be missing or null" : "").append("</dt><dd>")
                 .append(escaped(field.description()));
             if (!field.example().isEmpty()) {
                 page.append(" Example: <code>").append(escaped(field.example())).append("</code>");
             }
             page.append("</dd>");
-            if (answer.parts().containsKey(name)) {
-                appendAnswer(page, prefix + name + '.', answer.parts().get(name));
-            }
-        });
+            appendAnswer(page, name + '.', part.parts());
+        }
     }
 
     private String page() {
@@ -198,9 +198,9 @@ final class OpenApi {
             }
             page.append("</dl>");
             if (route.answer() != null) {
-                page.append("<p>Answer").append(route.answer().form() == AnswerSchema.Form.LIST ? ", a list" : "")
+                page.append("<p>Answer").append(route.answer().form() == Answering.Form.LIST ? ", a list" : "")
                     .append(":</p><dl>");
-                appendAnswer(page, "", route.answer());
+                appendAnswer(page, "", AnswerPart.of(route.answer().type()));
                 page.append("</dl>");
             }
         }

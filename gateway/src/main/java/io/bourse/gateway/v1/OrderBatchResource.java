@@ -3,22 +3,21 @@ package io.bourse.gateway.v1;
 import io.bourse.client.Instrument;
 import io.bourse.gateway.core.OrderForm;
 import io.bourse.gateway.core.Services;
-import io.bourse.gateway.http.AnswerSchema;
-import io.bourse.gateway.http.HttpAnswer;
 import io.bourse.gateway.http.HttpCall;
 import io.bourse.gateway.http.Route;
 import io.bourse.gateway.request.Field;
-import io.bourse.gateway.request.Json;
 import io.bourse.gateway.request.Parameters;
 import io.bourse.gateway.request.RequestError;
 import io.bourse.gateway.request.RequestErrors;
+import io.bourse.gateway.v1.OrderAnswers.Refused;
+import io.bourse.gateway.v1.OrderResource.Sent;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 
+import static io.bourse.gateway.http.Answering.one;
 import static io.bourse.gateway.identity.Access.TRADE;
 
 /** Several orders or cancels in one request. They are executed in order, and each has its own result. */
@@ -34,27 +33,23 @@ final class OrderBatchResource {
 
     List<Route> routes() {
         return List.of(
-            Route.post("/api/v1/orders", TRADE, this::create, Field.text("market"), OrderForm.LIST, Route.FIRST_SENT)
-                .failing("Failed to Create Orders").answering(each(OrderResource.ENTERED)),
-            Route.post("/api/v1/orders/cancel", TRADE, this::cancel,
-                Field.objects("orders", Field.id("order_id"), Field.text("client_order_id"))).failing("Failed to Cancel Orders")
-                .answering(each(OrderResource.CANCELLED)));
+            Route.post("/api/v1/orders", TRADE, one(EnteredOrders.class, this::create), Field.text("market"), OrderForm.LIST,
+            Route.FIRST_SENT)
+                .failing("Failed to Create Orders"),
+            Route.post("/api/v1/orders/cancel", TRADE, one(CancelledOrders.class, this::cancel),
+                Field.objects("orders", Field.id("order_id"), Field.text("client_order_id"))).failing("Failed to Cancel Orders"));
     }
 
-    /** Each order has this answer, or an error in its place. */
-    private static AnswerSchema each(final AnswerSchema answer) {
-        return AnswerSchema.of().with("orders", answer.orError().as(AnswerSchema.Form.LIST));
-    }
-
-    private HttpAnswer create(final HttpCall call) {
+    private EnteredOrders create(final HttpCall call) {
         final List<Parameters> orders = orders(call);
         final Instrument instrument = services.catalogue().instrument(call.parameters().required("market"));
-        return each(orders, "Failed to Create Order", order -> OrderResource.enter(services, call, instrument, order));
+        return new EnteredOrders(each(orders, error -> Refused.of("Failed to Create Order", error),
+            order -> OrderResource.enter(services, call, instrument, order)));
     }
 
-    private HttpAnswer cancel(final HttpCall call) {
-        return each(orders(call), "Failed to Cancel Order", order ->
-            OrderResource.cancel(services, call, OrderId.of(order)));
+    private CancelledOrders cancel(final HttpCall call) {
+        return new CancelledOrders(each(orders(call), error -> Refused.of("Failed to Cancel Order", error),
+            order -> OrderResource.cancel(services, call, OrderId.of(order))));
     }
 
     private static List<Parameters> orders(final HttpCall call) {
@@ -66,29 +61,31 @@ final class OrderBatchResource {
     }
 
     /** Sends all of them before the first answer arrives. */
-    private static HttpAnswer each(
-        final List<Parameters> orders, final String failureStatus,
-        final Function<Parameters, OrderResource.Sent> action) {
-        final List<OrderResource.Sent> commands = new ArrayList<>();
+    private static <A> List<A> each(
+        final List<Parameters> orders, final Function<RequestError, A> refusal,
+        final Function<Parameters, Sent<? extends A>> action) {
+        final List<Sent<? extends A>> commands = new ArrayList<>();
         for (final Parameters order : orders) {
             try {
                 commands.add(action.apply(order));
             } catch (final RequestError malformed) {
-                commands.add(() -> refusal(malformed, failureStatus));
+                commands.add(() -> refusal.apply(malformed));
             }
         }
-        final List<Object> answers = new ArrayList<>();
-        for (final OrderResource.Sent command : commands) {
+        final List<A> answers = new ArrayList<>();
+        for (final Sent<? extends A> command : commands) {
             try {
                 answers.add(command.await());
             } catch (final RequestError | CompletionException failure) {
-                answers.add(refusal(RequestErrors.of(failure), failureStatus));
+                answers.add(refusal.apply(RequestErrors.of(failure)));
             }
         }
-        return HttpAnswer.ok(Json.object("orders", answers));
+        return answers;
     }
 
-    private static Map<String, Object> refusal(final RequestError error, final String status) {
-        return Json.object("status", status, "code", error.code(), "reason", error.getMessage());
+    record EnteredOrders(List<OrderAnswers.OfEntry> orders) {
+    }
+
+    record CancelledOrders(List<OrderAnswers.OfCancel> orders) {
     }
 }

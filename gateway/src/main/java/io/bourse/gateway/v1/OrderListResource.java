@@ -5,12 +5,10 @@ import io.bourse.client.cluster.Outcome;
 import io.bourse.gateway.core.OrderEntry;
 import io.bourse.gateway.core.OrderForm;
 import io.bourse.gateway.core.Services;
-import io.bourse.gateway.http.AnswerSchema;
-import io.bourse.gateway.http.HttpAnswer;
 import io.bourse.gateway.http.HttpCall;
 import io.bourse.gateway.http.Route;
 import io.bourse.gateway.request.Field;
-import io.bourse.gateway.request.Json;
+import io.bourse.gateway.request.OrNull;
 import io.bourse.gateway.request.Parameters;
 import io.bourse.gateway.request.RequestError;
 import io.bourse.gateway.request.RequestErrors;
@@ -18,18 +16,15 @@ import io.bourse.schema.OrderListType;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
+import static io.bourse.gateway.http.Answering.one;
 import static io.bourse.gateway.identity.Access.TRADE;
 import static io.bourse.gateway.request.RequestErrors.awaitOk;
 
 /** Orders that depend on each other, entered by one request. */
 final class OrderListResource {
     private static final String PATH = "/api/v1/order/list";
-    private static final AnswerSchema ENTERED =
-        AnswerSchema.of("status", "order_list_id", "list_type", "market", "timestamp").optional("client_list_id").with("orders",
-            AnswerSchema.listOf("order_id", "side", "order_type", "order_status").optional("client_order_id"));
 
     private final Services services;
 
@@ -39,14 +34,15 @@ final class OrderListResource {
 
     List<Route> routes() {
         return List.of(
-            Route.post(PATH, TRADE, this::create, Field.text("market"), Field.text("list_type"), Field.text("client_list_id"),
+            Route.post(PATH, TRADE, one(Entered.class, this::create), Field.text("market"), Field.text("list_type"),
+            Field.text("client_list_id"),
                 OrderForm.LIST, Route.FIRST_SENT)
-                .failing("Failed to Create Order List").answering(ENTERED),
-            Route.delete(PATH, TRADE, this::cancel, Field.id("order_list_id")).optionalBody()
-                .failing("Failed to Cancel Order List").answering(AnswerSchema.of("status", "order_list_id", "count")));
+                .failing("Failed to Create Order List"),
+            Route.delete(PATH, TRADE, one(Cancelled.class, this::cancel), Field.id("order_list_id")).optionalBody()
+                .failing("Failed to Cancel Order List"));
     }
 
-    private HttpAnswer create(final HttpCall call) {
+    private Entered create(final HttpCall call) {
         final Parameters parameters = call.parameters();
         final OrderListType type = type(parameters.required("list_type"));
         final String clientListId = parameters.text("client_list_id");
@@ -61,7 +57,7 @@ final class OrderListResource {
         final OrderEntry.EnteredList list =
             new OrderEntry(services, call.principal().accountId()).list(type, clientListId, forms);
         RequestErrors.requireOk(list.outcome().code());
-        return HttpAnswer.ok(entered(type, list.clientListId(), list.forms(), list.outcome()));
+        return entered(type, list.clientListId(), list.forms(), list.outcome());
     }
 
     private static OrderListType type(final String text) {
@@ -74,36 +70,34 @@ final class OrderListResource {
     }
 
     /** The orders have consecutive ids; the first order has the highest. */
-    private static Map<String, Object> entered(
+    private static Entered entered(
         final OrderListType type, final String clientListId, final List<OrderForm> forms, final Outcome outcome) {
-        final List<Object> orders = new ArrayList<>();
+        final List<Listed> orders = new ArrayList<>();
         for (int i = 0; i < forms.size(); i++) {
             final OrderForm form = forms.get(i);
             final String clientOrderId = form.order().clientOrderId();
-            orders.add(Json.object(
-                "order_id", Long.toString(outcome.subjectId() - i),
-                "client_order_id", clientOrderId.isEmpty() ? null : clientOrderId,
-                "side", form.side().name(),
-                "order_type", form.order().type().name(),
-                "order_status", i == 0 ? outcome.status().name() : "NEW"));
+            orders.add(new Listed(Long.toString(outcome.subjectId() - i), clientOrderId.isEmpty() ? null : clientOrderId,
+                form.side().name(), form.order().type().name(), i == 0 ? outcome.status().name() : "NEW"));
         }
-        return Json.object(
-            "status", "Created Order List",
-            "order_list_id", Long.toString(outcome.subjectId() - forms.size() + 1),
-            "client_list_id", clientListId,
-            "list_type", type.name(),
-            "market", forms.getFirst().instrument().symbol(),
-            "orders", orders,
-            "timestamp", TimeUnit.NANOSECONDS.toMillis(outcome.timestampNs()));
+        return new Entered("Created Order List", Long.toString(outcome.subjectId() - forms.size() + 1), clientListId, type.name(),
+            forms.getFirst().instrument().symbol(), orders, TimeUnit.NANOSECONDS.toMillis(outcome.timestampNs()));
     }
 
-    private HttpAnswer cancel(final HttpCall call) {
+    private Cancelled cancel(final HttpCall call) {
         call.parameters().required("order_list_id");
         final long orderListId = OrdersResource.id(call, "order_list_id", 0);
         final Outcome outcome = awaitOk(services.cluster().cancelOrderList(call.principal().accountId(), orderListId));
-        return HttpAnswer.ok(Json.object(
-            "status", "Cancelled Order List",
-            "order_list_id", Long.toString(orderListId),
-            "count", outcome.count()));
+        return new Cancelled("Cancelled Order List", Long.toString(orderListId), outcome.count());
+    }
+
+    record Entered(
+        String status, String orderListId, @OrNull String clientListId, String listType, String market, List<Listed> orders,
+        long timestamp) {
+    }
+
+    record Listed(String orderId, @OrNull String clientOrderId, String side, String orderType, String orderStatus) {
+    }
+
+    record Cancelled(String status, String orderListId, long count) {
     }
 }

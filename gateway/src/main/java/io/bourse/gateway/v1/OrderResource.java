@@ -1,6 +1,5 @@
 package io.bourse.gateway.v1;
 
-import io.bourse.client.Asset;
 import io.bourse.client.Instrument;
 import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.client.cluster.ClusterRequests.OrderPage;
@@ -9,39 +8,33 @@ import io.bourse.gateway.core.OrderEntry;
 import io.bourse.gateway.core.OrderForm;
 import io.bourse.gateway.core.ReadYourWrites;
 import io.bourse.gateway.core.Services;
-import io.bourse.gateway.http.AnswerSchema;
-import io.bourse.gateway.http.HttpAnswer;
 import io.bourse.gateway.http.HttpCall;
 import io.bourse.gateway.http.Route;
 import io.bourse.gateway.request.Field;
-import io.bourse.gateway.request.Json;
 import io.bourse.gateway.request.Parameters;
 import io.bourse.gateway.request.RequestError;
 import io.bourse.gateway.request.RequestErrors;
+import io.bourse.gateway.v1.OrderAnswers.Amended;
+import io.bourse.gateway.v1.OrderAnswers.Cancelled;
+import io.bourse.gateway.v1.OrderAnswers.Entered;
+import io.bourse.gateway.v1.OrderAnswers.Replaced;
+import io.bourse.gateway.v1.OrderAnswers.State;
 import io.bourse.persistence.query.History;
-import io.bourse.schema.Pricing;
 import io.bourse.schema.Side;
 
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
+import static io.bourse.gateway.http.Answering.one;
 import static io.bourse.gateway.identity.Access.READ;
 import static io.bourse.gateway.identity.Access.TRADE;
 import static io.bourse.gateway.request.RequestErrors.awaitOk;
 
 /** Enters, shows, amends, replaces and cancels single orders. */
 final class OrderResource {
-    static final AnswerSchema CANCELLED =
-        AnswerSchema.of("status", "order_id").optional("executed_quantity", "executed_quote_quantity");
-    private static final AnswerSchema STATE = AnswerSchema.of("status", "order_id", "user_id", "market", "side", "order_status",
-        "executed_quantity", "executed_quote_quantity", "remaining_quantity", "timestamp").with("fills",
-        AnswerSchema.listOf("trade_id", "price", "quantity", "quote_quantity", "fee", "fee_asset"));
-    static final AnswerSchema ENTERED = STATE.and("order_type", "time_in_force").optional("client_order_id", "price");
-
     private static final String PATH = "/api/v1/order";
 
     private final Services services;
@@ -55,42 +48,42 @@ final class OrderResource {
         final Field clientOrderId = Field.text("client_order_id");
         final Field market = Field.text("market");
         return List.of(
-            Route.post(PATH, TRADE, this::create,
+            Route.post(PATH, TRADE, one(Entered.class, this::create),
                 with(OrderForm.TERMS, market, Field.text("side"), clientOrderId, Route.FIRST_SENT))
-                .failing("Failed to Create Order").answering(ENTERED),
-            Route.get(PATH, READ, this::show, orderId, clientOrderId, market).optionalBody()
-                .answering(OrderTexts.ORDER),
-            Route.put(PATH, TRADE, this::amend, orderId, clientOrderId, market, Field.decimal("price"),
-                Field.decimal("quantity")).failing("Failed to Amend Order").answering(STATE.and("price", "quantity")),
-            Route.post(PATH + "/replace", TRADE, this::replace, with(OrderForm.TERMS, orderId, clientOrderId, market,
+                .failing("Failed to Create Order"),
+            Route.get(PATH, READ, one(ShownOrder.class, this::show), orderId, clientOrderId, market).optionalBody(),
+            Route.put(PATH, TRADE, one(Amended.class, this::amend), orderId, clientOrderId, market, Field.decimal("price"),
+                Field.decimal("quantity")).failing("Failed to Amend Order"),
+            Route.post(PATH + "/replace", TRADE, one(Replaced.class, this::replace),
+                with(OrderForm.TERMS, orderId, clientOrderId, market,
                 Field.text("mode"), Field.flag("keep_total"), Field.flag("only_unfilled"), Field.text("new_client_order_id"),
                 Route.FIRST_SENT))
-                .failing("Failed to Replace Order")
-                .answering(ENTERED.and("replaced_order_id")),
-            Route.delete(PATH, TRADE, this::cancel, orderId, clientOrderId, market).optionalBody()
-                .failing("Failed to Cancel Order").answering(CANCELLED));
+                .failing("Failed to Replace Order"),
+            Route.delete(PATH, TRADE, one(Cancelled.class, this::cancel), orderId, clientOrderId, market).optionalBody()
+                .failing("Failed to Cancel Order"));
     }
 
-    private HttpAnswer create(final HttpCall call) {
+    private Entered create(final HttpCall call) {
         final Instrument instrument = services.catalogue().instrument(call.parameters().required("market"));
-        return HttpAnswer.ok(enter(services, call, instrument, call.parameters()).await());
+        return enter(services, call, instrument, call.parameters()).await();
     }
 
     /** Sends a new order. */
-    static Sent enter(final Services services, final HttpCall call, final Instrument instrument, final Parameters parameters) {
+    static Sent<Entered> enter(
+        final Services services, final HttpCall call, final Instrument instrument, final Parameters parameters) {
         final OrderForm form = OrderForm.of(parameters, instrument);
         final CompletableFuture<Outcome> command = new OrderEntry(services, call.principal().accountId()).order(form);
-        return () -> entered("Created Order", call, form, awaitOk(command));
+        return () -> Entered.of("Created Order", call, form, awaitOk(command));
     }
 
-    private HttpAnswer show(final HttpCall call) {
-        return HttpAnswer.ok(find(call, OrderId.of(call.parameters()),
-            open -> OrderTexts.open(call.principal(), instrument(open.instrumentId()), open),
-            past -> OrderTexts.past(call.principal(), instrument(past.instrumentId()), past)));
+    private ShownOrder show(final HttpCall call) {
+        return find(call, OrderId.of(call.parameters()),
+            open -> ShownOrder.of(call.principal(), instrument(open.instrumentId()), open),
+            past -> ShownOrder.of(call.principal(), instrument(past.instrumentId()), past));
     }
 
     /** Looks the order up first, because its market defines the units of price and quantity. The engine validates the amend. */
-    private HttpAnswer amend(final HttpCall call) {
+    private Amended amend(final HttpCall call) {
         final Parameters parameters = call.parameters();
         final OrderId id = OrderId.of(parameters);
         if (parameters.text("price") == null && parameters.text("quantity") == null) {
@@ -104,16 +97,14 @@ final class OrderResource {
             ClusterRequests.UNCHANGED : OrderForm.quantity(parameters, instrument);
         final Outcome outcome = awaitOk(services.cluster()
             .amendOrder(call.principal().accountId(), id.orderId(), id.clientOrderId(), priceTicks, quantityLots));
-        final Map<String, Object> answer = state("Amended Order", call, instrument, original.side, outcome);
         final Outcome.Change change = outcome.change().orElseThrow();
-        answer.put("price", instrument.priceText(change.priceTicks()));
         // A quantity that is already executed closes the order, which keeps its terms.
-        answer.put("quantity",
+        return new Amended(State.of("Amended Order", call, instrument, original.side, outcome),
+            instrument.priceText(change.priceTicks()),
             instrument.quantityText(quantityLots == ClusterRequests.UNCHANGED ? change.quantityLots() : quantityLots));
-        return HttpAnswer.ok(answer);
     }
 
-    private HttpAnswer replace(final HttpCall call) {
+    private Replaced replace(final HttpCall call) {
         final Parameters parameters = call.parameters();
         final OrderId id = OrderId.of(parameters);
         final int mode = mode(parameters);
@@ -135,35 +126,30 @@ final class OrderResource {
             (Boolean.parseBoolean(parameters.text("only_unfilled")) ? ClusterRequests.REPLACE_ONLY_UNFILLED : 0);
     }
 
-    private static HttpAnswer replaced(
-        final HttpCall call, final Original original, final OrderForm form, final Outcome outcome) {
+    private static Replaced replaced(final HttpCall call, final Original original, final OrderForm form, final Outcome outcome) {
         if (!outcome.isOk() && outcome.count() > 0) {
             final RequestError error = RequestErrors.of(outcome.code());
             throw RequestError.of(error.status(), error.code(), error.getMessage() + " The original order is cancelled.");
         }
         RequestErrors.requireOk(outcome.code());
-        final Map<String, Object> answer = entered("Replaced Order", call, form, outcome);
-        answer.put("replaced_order_id", Long.toString(original.orderId));
-        return HttpAnswer.ok(answer);
+        return new Replaced(Entered.of("Replaced Order", call, form, outcome), Long.toString(original.orderId));
     }
 
-    private HttpAnswer cancel(final HttpCall call) {
-        return HttpAnswer.ok(cancel(services, call, OrderId.of(call.parameters())).await());
+    private Cancelled cancel(final HttpCall call) {
+        return cancel(services, call, OrderId.of(call.parameters())).await();
     }
 
     /** Sends a cancel. */
-    static Sent cancel(final Services services, final HttpCall call, final OrderId id) {
+    static Sent<Cancelled> cancel(final Services services, final HttpCall call, final OrderId id) {
         final CompletableFuture<Outcome> command =
             services.cluster().cancelOrder(call.principal().accountId(), id.orderId(), id.clientOrderId());
         return () -> {
             final Outcome outcome = awaitOk(command);
-            final Map<String, Object> answer =
-                Json.object("order_id", Long.toString(outcome.subjectId()), "status", "Cancelled Order");
-            outcome.change().map(change -> services.catalogue().instrument(change.instrumentId())).ifPresent(instrument -> {
-                answer.put("executed_quantity", instrument.quantityText(outcome.executedLots()));
-                answer.put("executed_quote_quantity", instrument.quoteText(outcome.executedQuote()));
-            });
-            return answer;
+            final Optional<Instrument> market =
+                outcome.change().map(change -> services.catalogue().instrument(change.instrumentId()));
+            return new Cancelled(Long.toString(outcome.subjectId()), "Cancelled Order",
+                market.map(it -> it.quantityText(outcome.executedLots())).orElse(null),
+                market.map(it -> it.quoteText(outcome.executedQuote())).orElse(null));
         };
     }
 
@@ -192,55 +178,15 @@ final class OrderResource {
             .find(accountId, id.orderId(), id.clientOrderId()).orElseThrow(OrderId::unknown));
     }
 
-    private static Map<String, Object> entered(
-        final String status, final HttpCall call, final OrderForm form, final Outcome outcome) {
-        final Map<String, Object> answer = state(status, call, form.instrument(), form.side(), outcome);
-        final String clientOrderId = form.order().clientOrderId();
-        answer.put("client_order_id", clientOrderId.isEmpty() ? null : clientOrderId);
-        if (form.order().entry().pricing() != Pricing.FIXED && outcome.priceTicks() != 0) {
-            answer.put("price", form.instrument().priceText(outcome.priceTicks()));
-        }
-        answer.put("order_type", form.order().type().name());
-        answer.put("time_in_force", form.order().timeInForce().name());
-        return answer;
-    }
-
-    private static Map<String, Object> state(
-        final String status, final HttpCall call, final Instrument instrument, final Side side, final Outcome outcome) {
-        return Json.object(
-            "status", status,
-            "order_id", Long.toString(outcome.subjectId()),
-            "user_id", call.principal().userId(),
-            "market", instrument.symbol(),
-            "side", side.name(),
-            "order_status", outcome.status().name(),
-            "executed_quantity", instrument.quantityText(outcome.executedLots()),
-            "executed_quote_quantity", instrument.quoteText(outcome.executedQuote()),
-            "remaining_quantity", instrument.quantityText(outcome.remainingLots()),
-            "timestamp", TimeUnit.NANOSECONDS.toMillis(outcome.timestampNs()),
-            "fills", outcome.fills().stream().map(fill -> fill(instrument, side, fill)).toList());
-    }
-
-    private static Map<String, Object> fill(final Instrument instrument, final Side side, final Outcome.Fill fill) {
-        final Asset feeAsset = instrument.feeAsset(fill.feeAssetId(), side == Side.BUY);
-        return Json.object(
-            "trade_id", fill.tradeId(),
-            "price", instrument.priceText(fill.priceTicks()),
-            "quantity", instrument.quantityText(fill.quantityLots()),
-            "quote_quantity", instrument.quoteText(fill.quoteAmount()),
-            "fee", feeAsset.amountText(fill.fee()),
-            "fee_asset", feeAsset.symbol());
-    }
-
     private static Field[] with(final Field[] fields, final Field... more) {
         return Stream.concat(Stream.of(more), Stream.of(fields)).toArray(Field[]::new);
     }
 
     /** A command on its way to the cluster. */
     @FunctionalInterface
-    interface Sent {
+    interface Sent<A> {
         /** Waits for the outcome and returns the answer; throws if the command was rejected. */
-        Map<String, Object> await();
+        A await();
     }
 
     private record Original(long orderId, Instrument instrument, Side side) {

@@ -1,5 +1,6 @@
 package io.bourse.gateway.v1;
 
+import io.bourse.client.Asset;
 import io.bourse.client.Instrument;
 import io.bourse.client.cluster.ClusterRequests.OpenOrder;
 import io.bourse.client.cluster.Outcome;
@@ -7,20 +8,22 @@ import io.bourse.gateway.core.OpenOrders;
 import io.bourse.gateway.core.OrderForm;
 import io.bourse.gateway.core.ReadYourWrites;
 import io.bourse.gateway.core.Services;
-import io.bourse.gateway.http.AnswerSchema;
+import io.bourse.gateway.http.Answering;
 import io.bourse.gateway.http.HttpAnswer;
 import io.bourse.gateway.http.HttpCall;
 import io.bourse.gateway.http.Route;
 import io.bourse.gateway.request.Field;
-import io.bourse.gateway.request.Json;
 import io.bourse.gateway.request.RequestError;
 import io.bourse.persistence.query.History;
 import io.bourse.schema.Side;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
+import static io.bourse.gateway.http.Answering.many;
+import static io.bourse.gateway.http.Answering.one;
 import static io.bourse.gateway.identity.Access.READ;
 import static io.bourse.gateway.identity.Access.TRADE;
 import static io.bourse.gateway.request.RequestErrors.awaitOk;
@@ -40,12 +43,12 @@ final class OrdersResource {
     List<Route> routes() {
         final Field market = Field.text("market");
         return List.of(
-            Route.get(PATH, READ, this::list, market, Field.text("status"), Field.integer("limit"), Field.id("after"),
-                Field.id("before")).optionalBody().answering(OrderTexts.ORDER.as(AnswerSchema.Form.LIST)),
-            Route.delete(PATH, TRADE, this::cancelAll, market, Field.text("side")).optionalBody()
-                .failing("Failed to Cancel Orders").answering(AnswerSchema.of("status", "user_id", "count")),
-            Route.get("/api/v1/user/trades", READ, this::trades, market, Field.id("before"), Field.integer("limit"))
-                .answering(OrderTexts.TRADE.as(AnswerSchema.Form.LIST)));
+            Route.get(PATH, READ, new Answering(ShownOrder.class, Answering.Form.LIST, this::list), market, Field.text("status"),
+                Field.integer("limit"), Field.id("after"), Field.id("before")).optionalBody(),
+            Route.delete(PATH, TRADE, one(Done.Counted.class, this::cancelAll), market, Field.text("side")).optionalBody()
+                .failing("Failed to Cancel Orders"),
+            Route.get("/api/v1/user/trades", READ, many(OwnTrade.class, this::trades), market, Field.id("before"),
+                Field.integer("limit")));
     }
 
     private HttpAnswer list(final HttpCall call) {
@@ -69,7 +72,7 @@ final class OrdersResource {
             reportNumber.accumulateAndGet(page.reportNumber(), Math::min);
             return orders.size() < limit;
         }).join();
-        return HttpAnswer.ok(orders.stream().limit(limit).map(order -> OrderTexts.open(call.principal(),
+        return HttpAnswer.ok(orders.stream().limit(limit).map(order -> ShownOrder.of(call.principal(),
             services.catalogue().requiredInstrument(order.instrumentId()), order)).toList())
             .with("X-Report-Number", reportNumber.toString());
     }
@@ -78,30 +81,35 @@ final class OrdersResource {
         final long accountId = call.principal().accountId();
         ReadYourWrites.awaitAccount(services, accountId);
         final List<History.OrderRow> rows = services.history().orders().newest(accountId, instrumentId, before, limit);
-        return HttpAnswer.ok(rows.stream().map(row -> OrderTexts.past(call.principal(),
+        return HttpAnswer.ok(rows.stream().map(row -> ShownOrder.of(call.principal(),
             services.catalogue().requiredInstrument(row.instrumentId()), row)).toList());
     }
 
-    private HttpAnswer trades(final HttpCall call) {
+    private List<OwnTrade> trades(final HttpCall call) {
         final int limit = call.parameters().count("limit", ORDERS, ORDERS_MAX);
         final long before = id(call, "before", Long.MAX_VALUE);
         final long accountId = call.principal().accountId();
         final Instrument instrument = services.catalogue().instrument(call.parameters().required("market"));
         ReadYourWrites.awaitAccount(services, accountId);
-        return HttpAnswer.ok(services.history()
+        return services.history()
             .ownTrades(History.OwnTradesQuery.before(accountId, instrument.instrumentId(), before), limit).stream()
-            .map(trade -> OrderTexts.trade(instrument, trade)).toList());
+            .map(trade -> trade(instrument, trade)).toList();
     }
 
-    private HttpAnswer cancelAll(final HttpCall call) {
+    private static OwnTrade trade(final Instrument instrument, final History.OwnTradeRow trade) {
+        final Asset feeAsset = instrument.feeAsset(trade.feeAssetId(), trade.isBuyer());
+        return new OwnTrade(trade.tradeId(), Long.toString(trade.orderId()), instrument.symbol(),
+            trade.isBuyer() ? "BUY" : "SELL", trade.isMaker(), instrument.priceText(trade.priceTicks()),
+            instrument.quantityText(trade.quantityLots()), instrument.quoteText(trade.quoteAmount()),
+            feeAsset.amountText(trade.fee()), feeAsset.symbol(), TimeUnit.NANOSECONDS.toMillis(trade.timestampNs()));
+    }
+
+    private Done.Counted cancelAll(final HttpCall call) {
         final String sideText = call.parameters().text("side");
         final Side side = sideText == null ? null : OrderForm.side(sideText);
         final int instrumentId = instrumentId(call);
         final Outcome outcome = awaitOk(services.cluster().cancelAll(call.principal().accountId(), instrumentId, side, 0));
-        return HttpAnswer.ok(Json.object(
-            "status", "Cancelled All Orders",
-            "user_id", call.principal().userId(),
-            "count", outcome.count()));
+        return new Done.Counted("Cancelled All Orders", call.principal().userId(), outcome.count());
     }
 
     private int instrumentId(final HttpCall call) {
@@ -118,5 +126,10 @@ final class OrdersResource {
             throw RequestError.badRequest("BAD_NUMBER", "The field " + name + " must be an id.");
         }
         return Long.parseLong(text);
+    }
+
+    record OwnTrade(
+        long tradeId, String orderId, String market, String side, boolean isMaker, String price, String quantity,
+        String quoteQuantity, String fee, String feeAsset, long timestamp) {
     }
 }

@@ -1,5 +1,6 @@
 package io.bourse.gateway.v1;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.bourse.accounts.data.Row;
 import io.bourse.gateway.core.ReadYourWrites;
 import io.bourse.gateway.core.Services;
@@ -88,27 +89,22 @@ public final class OverviewResource {
     private HttpAnswer user(final HttpCall call) {
         final Users.User user = UserLookup.byId(services, UserLookup.id(call.parameters().required("id")));
         final Person person = new Person(user.userId(), user.username(), user.accountId(), user.blocked(), user.tradingBlocked());
-        final Map<String, Object> answer = text(person);
-        services.history().accountSettings(user.accountId()).ifPresent(settings -> answer.putAll(Json.object(
-            "fee_tier", settings.feeTier(), "trade_group", Long.toString(settings.tradeGroup()),
-            "max_open_orders", settings.maxOpenOrders(), "max_open_notional", Long.toString(settings.maxOpenNotional()))));
-        answer.put("balances", new FundsResource(services).balancesOf(user.accountId()).json());
-        answer.put("keys", services.users().apiKeys().keys(user.userId()).stream().map(KeyResource::entry).toList());
-        answer.put("log_ins", services.users().sessions().list(user.userId()).stream().map(each -> text(person, each)).toList());
-        return HttpAnswer.ok(answer);
+        return HttpAnswer.ok(new Details(text(person),
+            services.history().accountSettings(user.accountId()).map(it -> new Settings(
+                it.feeTier(), Long.toString(it.tradeGroup()), it.maxOpenOrders(), Long.toString(it.maxOpenNotional())))
+                .orElse(null),
+            new FundsResource(services).balancesOf(user.accountId()),
+            services.users().apiKeys().keys(user.userId()).stream().map(KeyResource::entry).toList(),
+            services.users().sessions().list(user.userId()).stream().map(each -> text(person, each)).toList()));
     }
 
-    private List<Map<String, Object>> withdrawals(final boolean needsApproval) {
+    private List<Waiting> withdrawals(final boolean needsApproval) {
         ReadYourWrites.awaitAll(services);
         final List<History.TransferRow> rows = services.history().pendingWithdrawals(0, ROWS_MAX, needsApproval);
         final Map<UUID, String> names = overview.usernames(rows.stream().map(row -> row.userId()).toList());
         final Map<Long, List<String>> approvers = overview.approvers(rows.stream().map(row -> row.withdrawalId()).toList());
-        return rows.stream().map(row -> {
-            final Map<String, Object> text = CustodyResource.withdrawal(services, row);
-            text.put("username", names.get(row.userId()));
-            text.put("approved_by", approvers.getOrDefault(row.withdrawalId(), List.of()));
-            return text;
-        }).toList();
+        return rows.stream().map(row -> new Waiting(CustodyResource.withdrawal(services, row), names.get(row.userId()),
+            approvers.getOrDefault(row.withdrawalId(), List.of()))).toList();
     }
 
     private HttpAnswer operators(final HttpCall call) {
@@ -119,15 +115,30 @@ public final class OverviewResource {
                 .keys(each.userId()).size())).toList());
     }
 
-    private static Map<String, Object> text(final Person user, final Row.Session session) {
-        final Map<String, Object> text = text(user);
-        text.putAll(SecurityResource.text(session));
-        return text;
+    private static LogIn text(final Person user, final Row.Session session) {
+        return new LogIn(text(user), SecurityResource.text(session));
     }
 
-    private static Map<String, Object> text(final Person user) {
-        return Json.object(
-            "user_id", user.userId(), "username", user.username(), "account_id", user.accountId(),
-            "blocked", user.blocked() || user.tradingBlocked(), "trading_only", user.tradingBlocked());
+    private static Trader text(final Person user) {
+        return new Trader(
+            user.userId(), user.username(), user.accountId(), user.blocked() || user.tradingBlocked(), user.tradingBlocked());
+    }
+
+    record Waiting(@JsonUnwrapped CustodyResource.Withdrawal withdrawal, String username, List<String> approvedBy) {
+    }
+
+    record LogIn(@JsonUnwrapped Trader trader, @JsonUnwrapped SecurityResource.Session session) {
+    }
+
+    record Trader(UUID userId, String username, long accountId, boolean blocked, boolean tradingOnly) {
+    }
+
+    /** The settings are null until an operator has made some. */
+    record Details(
+        @JsonUnwrapped Trader trader, @JsonUnwrapped Settings settings, List<FundsResource.Holding> balances,
+        List<KeyResource.Key> keys, List<LogIn> logIns) {
+    }
+
+    record Settings(int feeTier, String tradeGroup, int maxOpenOrders, String maxOpenNotional) {
     }
 }

@@ -5,12 +5,9 @@ import io.bourse.client.cluster.Outcome;
 import io.bourse.client.cluster.QuoteRequests;
 import io.bourse.gateway.core.OrderForm;
 import io.bourse.gateway.core.Services;
-import io.bourse.gateway.http.AnswerSchema;
-import io.bourse.gateway.http.HttpAnswer;
 import io.bourse.gateway.http.HttpCall;
 import io.bourse.gateway.http.Route;
 import io.bourse.gateway.request.Field;
-import io.bourse.gateway.request.Json;
 import io.bourse.gateway.request.Parameters;
 import io.bourse.gateway.request.RequestError;
 import io.bourse.gateway.request.RequestErrors;
@@ -18,6 +15,7 @@ import io.bourse.gateway.request.RequestErrors;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
+import static io.bourse.gateway.http.Answering.one;
 import static io.bourse.gateway.identity.Access.TRADE;
 import static io.bourse.gateway.request.RequestErrors.awaitOk;
 
@@ -36,15 +34,15 @@ final class QuoteResource {
     List<Route> routes() {
         final Field quoteSet = Field.integer("quote_set");
         return List.of(
-            Route.post("/api/v1/quotes", TRADE, this::quote, quoteSet, Field.objects("quotes", Field.text("market"),
+            Route.post("/api/v1/quotes", TRADE, one(Quoted.class, this::quote), quoteSet,
+            Field.objects("quotes", Field.text("market"),
                 Field.decimal("bid_price"), Field.decimal("bid_quantity"), Field.decimal("ask_price"),
-                Field.decimal("ask_quantity"))).failing("Failed to Quote")
-                .answering(AnswerSchema.of("status").with("rejected", AnswerSchema.listOf("market", "side", "code", "reason"))),
-            Route.post("/api/v1/quotes/protection", TRADE, this::protect, quoteSet, Field.integer("window_ms"),
-                Field.integer("max_lots"), Field.integer("max_fills")).answering(AnswerSchema.of("status")));
+                Field.decimal("ask_quantity"))).failing("Failed to Quote"),
+            Route.post("/api/v1/quotes/protection", TRADE, one(Done.class, this::protect), quoteSet, Field.integer("window_ms"),
+                Field.integer("max_lots"), Field.integer("max_fills")));
     }
 
-    private HttpAnswer quote(final HttpCall call) {
+    private Quoted quote(final HttpCall call) {
         final List<Parameters> quotes = call.parameters().objects("quotes");
         if (quotes.isEmpty() || quotes.size() > QuoteRequests.QUOTES_MAX) {
             throw RequestError.badRequest(
@@ -52,9 +50,9 @@ final class QuoteResource {
         }
         final Outcome outcome =
             awaitOk(requests.massQuote(call.principal().accountId(), quoteSet(call), quotes.stream().map(this::read).toList()));
-        return HttpAnswer.ok(Json.object("status", "Quoted", "rejected", outcome.rejectedQuotes().stream().map(side ->
-            Json.object("market", services.catalogue().instrument(side.instrumentId()).symbol(), "side", side.side().name(),
-                "code", side.reason().name(), "reason", RequestErrors.of(side.reason()).getMessage())).toList()));
+        return new Quoted("Quoted", outcome.rejectedQuotes().stream().map(side ->
+            new Rejected(services.catalogue().instrument(side.instrumentId()).symbol(), side.side().name(), side.reason().name(),
+                RequestErrors.of(side.reason()).getMessage())).toList());
     }
 
     /** A side without fields is withdrawn. */
@@ -69,16 +67,22 @@ final class QuoteResource {
             hasAsk ? OrderForm.number("INVALID_QUANTITY", "ask_quantity", quote, instrument::parseQuantity) : 0);
     }
 
-    private HttpAnswer protect(final HttpCall call) {
+    private Done protect(final HttpCall call) {
         final Parameters parameters = call.parameters();
         final long windowNs = TimeUnit.MILLISECONDS.toNanos(parameters.count("window_ms", 0, WINDOW_MS_MAX));
         final int maxFills = parameters.number("max_fills", 0) == 0 ? 0 : parameters.count("max_fills", 0, Integer.MAX_VALUE);
         awaitOk(requests.resetProtection(
             call.principal().accountId(), quoteSet(call), windowNs, parameters.number("max_lots", 0), maxFills));
-        return HttpAnswer.ok(Json.object("status", "Set Protection"));
+        return new Done("Set Protection");
     }
 
     private static int quoteSet(final HttpCall call) {
         return call.parameters().count("quote_set", 1, Integer.MAX_VALUE);
+    }
+
+    record Quoted(String status, List<Rejected> rejected) {
+    }
+
+    record Rejected(String market, String side, String code, String reason) {
     }
 }

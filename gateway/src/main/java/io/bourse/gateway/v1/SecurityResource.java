@@ -2,13 +2,10 @@ package io.bourse.gateway.v1;
 
 import io.bourse.accounts.data.Row;
 import io.bourse.gateway.core.Services;
-import io.bourse.gateway.http.AnswerSchema;
-import io.bourse.gateway.http.HttpAnswer;
 import io.bourse.gateway.http.HttpCall;
 import io.bourse.gateway.http.Route;
 import io.bourse.gateway.identity.Audit;
 import io.bourse.gateway.request.Field;
-import io.bourse.gateway.request.Json;
 import io.bourse.gateway.request.RequestError;
 import io.bourse.gateway.users.AuditLog;
 import io.bourse.gateway.users.Users;
@@ -17,13 +14,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
+import static io.bourse.gateway.http.Answering.many;
+import static io.bourse.gateway.http.Answering.one;
 import static io.bourse.gateway.identity.Access.LOGIN;
 import static io.bourse.gateway.identity.Access.PUBLIC;
 
 /** Passwords, second factors and sessions of the caller. Requires a recent log-in or a recovery code. */
 final class SecurityResource {
     private static final String RESET = "/api/v1/password-reset";
-    private static final AnswerSchema DONE = AnswerSchema.of("status", "user_id");
 
     private final Services services;
 
@@ -33,24 +31,24 @@ final class SecurityResource {
 
     List<Route> routes() {
         return List.of(
-            Route.post("/api/v1/user/password", LOGIN, this::changePassword, Field.secret("password"),
-                Field.secret("new_password")).answering(DONE),
-            Route.post("/api/v1/user/recovery-codes", LOGIN, this::renewRecoveryCodes, Field.secret("password"))
-                .answering(AnswerSchema.of("status", "recovery_codes[]")),
-            Route.post(RESET, PUBLIC, this::resetPassword, Field.text("username"), Field.secret("recovery_code"),
-                Field.secret("new_password")).answering(DONE),
-            Route.get("/api/v1/user/second-factor", LOGIN, this::offerSecondFactor)
-                .answering(AnswerSchema.of("is_set", "secret", "uri")),
-            Route.post("/api/v1/user/second-factor", LOGIN, this::setSecondFactor, Field.secret("secret"),
-                Field.secret("code")).answering(DONE),
-            Route.delete("/api/v1/user/second-factor", LOGIN, this::removeSecondFactor).answering(DONE),
-            Route.get("/api/v1/sessions", LOGIN, this::listSessions)
-                .answering(AnswerSchema.listOf("session_id", "opened", "used", "address", "client")),
-            Route.delete("/api/v1/sessions", LOGIN, this::endSessions).answering(DONE),
-            Route.delete("/api/v1/sessions/{id}", LOGIN, this::endSession).answering(DONE));
+            Route.post("/api/v1/user/password", LOGIN, one(Done.ForUser.class, this::changePassword), Field.secret("password"),
+                Field.secret("new_password")),
+            Route.post("/api/v1/user/recovery-codes", LOGIN, one(Codes.class, this::renewRecoveryCodes),
+                Field.secret("password")),
+            Route.post(RESET, PUBLIC, one(Done.ForUser.class, this::resetPassword), Field.text("username"),
+                Field.secret("recovery_code"),
+                Field.secret("new_password")),
+            Route.get("/api/v1/user/second-factor", LOGIN, one(SecondFactor.class, this::offerSecondFactor)),
+            Route.post("/api/v1/user/second-factor", LOGIN, one(Done.ForUser.class, this::setSecondFactor),
+            Field.secret("secret"),
+                Field.secret("code")),
+            Route.delete("/api/v1/user/second-factor", LOGIN, one(Done.ForUser.class, this::removeSecondFactor)),
+            Route.get("/api/v1/sessions", LOGIN, many(Session.class, this::listSessions)),
+            Route.delete("/api/v1/sessions", LOGIN, one(Done.ForUser.class, this::endSessions)),
+            Route.delete("/api/v1/sessions/{id}", LOGIN, one(Done.ForUser.class, this::endSession)));
     }
 
-    private HttpAnswer changePassword(final HttpCall call) {
+    private Done.ForUser changePassword(final HttpCall call) {
         final String newPassword = SignUpResource.checkedPassword(call.parameters().required("new_password"));
         final UUID userId = confirmPassword(call);
         setPassword(services, call, userId, newPassword, false);
@@ -65,13 +63,12 @@ final class SecurityResource {
         services.authenticator().forgetUser(userId);
     }
 
-    private HttpAnswer renewRecoveryCodes(final HttpCall call) {
-        return HttpAnswer.ok(Json.object(
-            "status", "Created Recovery Codes", "recovery_codes", services.users().recoveryCodes().renew(confirmPassword(call))));
+    private Codes renewRecoveryCodes(final HttpCall call) {
+        return new Codes("Created Recovery Codes", services.users().recoveryCodes().renew(confirmPassword(call)));
     }
 
     /** A code replaces only the password: the next log-in still needs the second factor. */
-    private HttpAnswer resetPassword(final HttpCall call) {
+    private Done.ForUser resetPassword(final HttpCall call) {
         final String username = call.parameters().required("username");
         final String code = call.parameters().required("recovery_code");
         final String newPassword = SignUpResource.checkedPassword(call.parameters().required("new_password"));
@@ -87,7 +84,7 @@ final class SecurityResource {
                         "The username or the code is wrong, or the code was used before."));
                 services.authenticator().forgetUser(userId);
                 services.loginDelays().onSuccess(attempt, network);
-                return HttpAnswer.ok(Json.object("status", "Reset Password", "user_id", userId.toString()));
+                return new Done.ForUser("Reset Password", userId.toString());
             });
     }
 
@@ -104,14 +101,13 @@ final class SecurityResource {
     }
 
     /** Creates a secret for an authenticator app. It takes effect when it is sent back with a code of the app. */
-    private HttpAnswer offerSecondFactor(final HttpCall call) {
+    private SecondFactor offerSecondFactor(final HttpCall call) {
         final String secret = services.users().secondFactors().newSecret();
-        return HttpAnswer.ok(Json.object(
-            "is_set", services.users().secondFactors().isSet(call.principal().user().userId()), "secret", secret,
-            "uri", "otpauth://totp/Bourse:" + call.principal().user().username() + "?secret=" + secret + "&issuer=Bourse"));
+        return new SecondFactor(services.users().secondFactors().isSet(call.principal().user().userId()), secret,
+            "otpauth://totp/Bourse:" + call.principal().user().username() + "?secret=" + secret + "&issuer=Bourse");
     }
 
-    private HttpAnswer setSecondFactor(final HttpCall call) {
+    private Done.ForUser setSecondFactor(final HttpCall call) {
         final String secret = call.parameters().required("secret");
         final String code = call.parameters().required("code");
         if (!services.users().secondFactors().set(
@@ -121,23 +117,22 @@ final class SecurityResource {
         return done("Set Second Factor", call);
     }
 
-    private HttpAnswer removeSecondFactor(final HttpCall call) {
+    private Done.ForUser removeSecondFactor(final HttpCall call) {
         services.users().secondFactors().remove(call.principal().user().userId());
         return done("Removed Second Factor", call);
     }
 
-    private HttpAnswer listSessions(final HttpCall call) {
-        return HttpAnswer.ok(
-            services.users().sessions().list(call.principal().user().userId()).stream().map(SecurityResource::text).toList());
+    private List<Session> listSessions(final HttpCall call) {
+        return services.users().sessions().list(call.principal().user().userId()).stream().map(SecurityResource::text).toList();
     }
 
-    private HttpAnswer endSessions(final HttpCall call) {
+    private Done.ForUser endSessions(final HttpCall call) {
         services.users().sessions().endAll(call.principal().user().userId());
         services.authenticator().forgetUser(call.principal().user().userId());
         return done("Closed All Sessions", call);
     }
 
-    private HttpAnswer endSession(final HttpCall call) {
+    private Done.ForUser endSession(final HttpCall call) {
         final String id = call.parameters().required("id");
         if (!UserLookup.isUuid(id) ||
             !services.users().sessions().end(call.principal().user().userId(), UUID.fromString(id))) {
@@ -147,12 +142,21 @@ final class SecurityResource {
         return done("Closed Session", call);
     }
 
-    static Map<String, Object> text(final Row.Session session) {
-        return Json.object("session_id", session.sessionId().toString(), "opened", session.opened().toEpochMilli(),
-            "used", session.used().toEpochMilli(), "address", session.address(), "client", session.client());
+    static Session text(final Row.Session session) {
+        return new Session(session.sessionId().toString(), session.opened().toEpochMilli(), session.used().toEpochMilli(),
+            session.address(), session.client());
     }
 
-    private static HttpAnswer done(final String status, final HttpCall call) {
-        return HttpAnswer.ok(Json.object("status", status, "user_id", call.principal().userId()));
+    private static Done.ForUser done(final String status, final HttpCall call) {
+        return new Done.ForUser(status, call.principal().userId());
+    }
+
+    record Codes(String status, List<String> recoveryCodes) {
+    }
+
+    record SecondFactor(boolean isSet, String secret, String uri) {
+    }
+
+    record Session(String sessionId, long opened, long used, String address, String client) {
     }
 }

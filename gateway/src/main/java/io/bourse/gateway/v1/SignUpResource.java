@@ -3,14 +3,11 @@ package io.bourse.gateway.v1;
 import io.bourse.accounts.data.Refusal;
 import io.bourse.client.Asset;
 import io.bourse.gateway.core.Services;
-import io.bourse.gateway.http.AnswerSchema;
-import io.bourse.gateway.http.HttpAnswer;
 import io.bourse.gateway.http.HttpCall;
 import io.bourse.gateway.http.Route;
 import io.bourse.gateway.identity.Audit;
 import io.bourse.gateway.identity.Authenticator;
 import io.bourse.gateway.request.Field;
-import io.bourse.gateway.request.Json;
 import io.bourse.gateway.request.Refusals;
 import io.bourse.gateway.request.RequestError;
 import io.bourse.gateway.users.AuditLog;
@@ -20,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
+import static io.bourse.gateway.http.Answering.one;
 import static io.bourse.gateway.identity.Access.PUBLIC;
 
 /** Creates users. A user, its account and its first key are one command. */
@@ -33,8 +31,9 @@ final class SignUpResource {
     }
 
     List<Route> routes() {
-        return List.of(Route.post("/api/v1/users", PUBLIC, this::create, Field.text("username"), Field.secret("password"))
-            .optionalBody().answering(AnswerSchema.of("status", "user_id", "api_key", "api_secret")));
+        return List.of(Route.post("/api/v1/users", PUBLIC, one(Created.class, this::create), Field.text("username"),
+            Field.secret("password"))
+            .optionalBody());
     }
 
     /** Checks the length of a new password. */
@@ -46,7 +45,7 @@ final class SignUpResource {
         return password;
     }
 
-    private HttpAnswer create(final HttpCall call) {
+    private Created create(final HttpCall call) {
         final String username = call.parameters().text("username");
         final String password = call.parameters().text("password");
         if ((username == null) != (password == null)) {
@@ -71,20 +70,19 @@ final class SignUpResource {
         return signUp(call, username, services.workers().hashPassword(network, () -> services.users().hash(password)));
     }
 
-    private HttpAnswer signUp(final HttpCall call, final String username, final String passwordHash) {
+    private Created signUp(final HttpCall call, final String username, final String passwordHash) {
         final UUID userId = UUID.randomUUID();
         return services.audit().around(new Audit.Demand(new AuditLog.Actor(null, null, call.request().remoteAddress()),
             "POST /api/v1/users", userId.toString(), username == null ? Map.of() : Map.of("username", username)),
             Map.of(), () -> createUser(userId, username, passwordHash));
     }
 
-    private HttpAnswer createUser(final UUID userId, final String username, final String passwordHash) {
+    private Created createUser(final UUID userId, final String username, final String passwordHash) {
         final Users.NewKey key = services.users().signUp(userId, username, passwordHash, services.isDemo());
         if (services.isDemo()) {
             depositPlayMoney(userId, UserLookup.byId(services, userId).accountId());
         }
-        return HttpAnswer.ok(Json.object("status", "Created User", "user_id", userId.toString(),
-            "api_key", key.apiKey(), "api_secret", key.apiSecret()));
+        return new Created("Created User", userId.toString(), key.apiKey(), key.apiSecret());
     }
 
     /** Rejects are ignored: a user can be created even if the engine accepts no more of an asset. */
@@ -97,5 +95,8 @@ final class SignUpResource {
             services.cluster().depositPlayMoney(accountId, asset.assetId(), PlayMoney.ofNewUser(asset, quotes.contains(asset)),
                 IdempotencyIds.of("demo", userId.toString(), asset.symbol())).join();
         }
+    }
+
+    record Created(String status, String userId, String apiKey, String apiSecret) {
     }
 }

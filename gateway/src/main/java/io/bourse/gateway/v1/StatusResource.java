@@ -1,23 +1,24 @@
 package io.bourse.gateway.v1;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.bourse.config.Version;
 import io.bourse.gateway.core.Catalogue;
 import io.bourse.gateway.core.Services;
-import io.bourse.gateway.http.AnswerSchema;
+import io.bourse.gateway.http.Answering;
 import io.bourse.gateway.http.HttpAnswer;
 import io.bourse.gateway.http.HttpCall;
 import io.bourse.gateway.http.Route;
-import io.bourse.gateway.request.Json;
+import io.bourse.gateway.request.OrMissing;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 
+import static io.bourse.gateway.http.Answering.one;
 import static io.bourse.gateway.identity.Access.PUBLIC;
 
 /** Health and server time. */
@@ -29,7 +30,6 @@ final class StatusResource {
     /** Account for the query to the members; any would do. */
     private static final long OPERATOR = 0;
     private static final long ANSWER_TIMEOUT_MS = 2_000;
-    private static final AnswerSchema PROJECTION = AnswerSchema.of("status").optional("event_sequence");
 
     private final Services services;
 
@@ -39,51 +39,41 @@ final class StatusResource {
 
     List<Route> routes() {
         return List.of(
-            Route.get(HEALTH, PUBLIC, this::health)
-                .answering(AnswerSchema.of("status", "version", "cluster", "event_sequence")
-                    .with("market_data", PROJECTION).with("persistence", PROJECTION)),
-            Route.get("/api/v1/time", PUBLIC, this::time).answering(AnswerSchema.of("server_time", "serverTime")));
+            Route.get(HEALTH, PUBLIC, new Answering(Health.class, Answering.Form.OBJECT, this::health)),
+            Route.get("/api/v1/time", PUBLIC, one(Time.class, this::time)));
     }
 
     HttpAnswer health(final HttpCall call) {
         final boolean isConnected = services.cluster().isConnected();
         final boolean isOpen = services.registry().isKnownToBeOpen();
         // The exchange is healthy only if clients can also read its markets and receive updates.
-        final Map<String, Object> marketData = services.reader().isSubscribed()
-            ? projection(services.reader()::appliedEventSequence) : unreachable();
-        final Map<String, Object> history = projection(services.history()::appliedEventSequence);
-        final boolean isWell = isConnected && isOpen && isFresh(marketData) && isFresh(history) && areMarketsRead();
-        final Map<String, Object> answer = Json.object(
-            "status", isWell ? "ok" : "unavailable",
-            "version", Version.TEXT,
-            "cluster", isConnected ? "connected" : "no leader",
-            "event_sequence", services.freshness().eventSequence(),
-            "market_data", marketData,
-            "persistence", history);
-        if (!isWell) {
-            answer.put("code", "UNHEALTHY");
-            answer.put("reason", isConnected && !isOpen && isFresh(history)
-                ? "The users are not in the log yet; the log of the gateway says what that waits for."
-                : "A part of the exchange does not work or is behind; the other fields say which.");
-        }
-        return HttpAnswer.json(isWell ? 200 : 503, answer);
+        final Projection marketData = services.reader().isSubscribed()
+            ? projection(services.reader()::appliedEventSequence) : Projection.UNREACHABLE;
+        final Projection history = projection(services.history()::appliedEventSequence);
+        final boolean isWell = isConnected && isOpen && marketData.isFresh() && history.isFresh() && areMarketsRead();
+        final String reason = isConnected && !isOpen && history.isFresh()
+            ? "The users are not in the log yet; the log of the gateway says what that waits for."
+            : "A part of the exchange does not work or is behind; the other fields say which.";
+        return HttpAnswer.json(isWell ? 200 : 503, new Health(isWell ? "ok" : "unavailable", Version.TEXT,
+            isConnected ? "connected" : "no leader", services.freshness().eventSequence(), marketData, history,
+            isWell ? null : "UNHEALTHY", isWell ? null : reason));
     }
 
-    private HttpAnswer time(final HttpCall call) {
+    private Time time(final HttpCall call) {
         final long nowMs = System.currentTimeMillis();
-        return HttpAnswer.ok(Json.object("server_time", nowMs, "serverTime", nowMs));
+        return new Time(nowMs, nowMs);
     }
 
-    private Map<String, Object> projection(final LongSupplier appliedEventSequence) {
+    private Projection projection(final LongSupplier appliedEventSequence) {
         try {
             final long applied = appliedEventSequence.getAsLong();
             final boolean isFresh = services.freshness().isFresh(applied);
             final boolean isAhead = applied > services.freshness().eventSequence() && applied > membersEventSequence() ||
                 !isFresh && services.cluster().isConnected() && services.registry().wasUndone(applied);
-            return Json.object("status", isAhead ? "ahead" : isFresh ? "fresh" : "stale", "event_sequence", applied);
+            return new Projection(isAhead ? "ahead" : isFresh ? "fresh" : "stale", applied);
         } catch (final RuntimeException ex) {
             LOG.warn("health: a projection cannot be read: {}", ex.toString());
-            return unreachable();
+            return Projection.UNREACHABLE;
         }
     }
 
@@ -102,10 +92,6 @@ final class StatusResource {
         }
     }
 
-    private static Map<String, Object> unreachable() {
-        return Json.object("status", "unreachable");
-    }
-
     private boolean areMarketsRead() {
         final Catalogue catalogue = services.catalogue();
         if (!catalogue.isRead()) {
@@ -114,7 +100,20 @@ final class StatusResource {
         return catalogue.isRead();
     }
 
-    private static boolean isFresh(final Map<String, Object> projection) {
-        return "fresh".equals(projection.get("status"));
+    /** With a code and a reason it is an error. */
+    record Health(
+        String status, String version, String cluster, long eventSequence, Projection marketData, Projection persistence,
+        @OrMissing String code, @OrMissing String reason) {
+    }
+
+    record Time(@JsonProperty("server_time") long now, @JsonProperty("serverTime") long sameNow) {
+    }
+
+    record Projection(String status, @OrMissing Long eventSequence) {
+        static final Projection UNREACHABLE = new Projection("unreachable", null);
+
+        private boolean isFresh() {
+            return "fresh".equals(status);
+        }
     }
 }

@@ -3,14 +3,12 @@ package io.bourse.gateway.v1;
 import io.bourse.accounts.data.Row;
 import io.bourse.client.cluster.Outcome;
 import io.bourse.gateway.core.Services;
-import io.bourse.gateway.http.AnswerSchema;
-import io.bourse.gateway.http.HttpAnswer;
 import io.bourse.gateway.http.HttpCall;
 import io.bourse.gateway.http.Route;
 import io.bourse.gateway.identity.Audit;
 import io.bourse.gateway.identity.PasskeyVerifier;
 import io.bourse.gateway.request.Field;
-import io.bourse.gateway.request.Json;
+import io.bourse.gateway.request.OrNull;
 import io.bourse.gateway.request.RequestError;
 import io.bourse.gateway.request.RequestErrors;
 import io.bourse.gateway.users.AuditLog;
@@ -29,6 +27,7 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
+import static io.bourse.gateway.http.Answering.one;
 import static io.bourse.gateway.identity.Access.PUBLIC;
 import static io.bourse.gateway.identity.Access.READ;
 import static io.bourse.gateway.identity.Access.TRADE;
@@ -52,19 +51,16 @@ final class UserResource {
 
     List<Route> routes() {
         return List.of(
-            Route.post(SESSION, PUBLIC, this::logIn, Field.text("username"), Field.secret("password"), Field.secret("code"),
+            Route.post(SESSION, PUBLIC, one(Opened.class, this::logIn), Field.text("username"), Field.secret("password"),
+            Field.secret("code"),
                 Field.data("credential_id"), Field.data("client_data"), Field.data("authenticator_data"),
-                Field.data("signature"), Field.data("user_handle"))
-                .answering(AnswerSchema.of("token", "user_id", "username", "idle_ms", "life_ms", "fresh_ms")),
-            Route.get(SESSION + "/options", PUBLIC, call ->
-                HttpAnswer.ok(passkeys.logInOptions()))
-                .answering(AnswerSchema.of("challenge", "timeout", "userVerification")),
-            Route.delete(SESSION, READ, this::logOut).answering(AnswerSchema.of("status")),
-            Route.post("/api/v1/user/countdown", TRADE, this::countDown, Field.integer("timeout_ms"))
-                .answering(AnswerSchema.of("status", "user_id", "timeout_ms").optional("cancel_time")));
+                Field.data("signature"), Field.data("user_handle")),
+            Route.get(SESSION + "/options", PUBLIC, one(PasskeyVerifier.LogInOptions.class, call -> passkeys.logInOptions())),
+            Route.delete(SESSION, READ, one(Done.class, this::logOut)),
+            Route.post("/api/v1/user/countdown", TRADE, one(Countdown.class, this::countDown), Field.integer("timeout_ms")));
     }
 
-    private HttpAnswer logIn(final HttpCall call) {
+    private Opened logIn(final HttpCall call) {
         final PasskeyVerifier.Assertion passkey = call.parameters().text("credential_id") == null ? null :
             new PasskeyVerifier.Assertion(call.parameters().data("credential_id"), call.parameters().data("client_data"),
                 call.parameters().data("authenticator_data"), call.parameters().data("signature"),
@@ -73,7 +69,7 @@ final class UserResource {
             logInWithPasskey(call, passkey) : logInWithPassword(call, passkey);
     }
 
-    private HttpAnswer logInWithPassword(final HttpCall call, final PasskeyVerifier.Assertion passkey) {
+    private Opened logInWithPassword(final HttpCall call, final PasskeyVerifier.Assertion passkey) {
         final String username = (isForOperators ? Operators.PREFIX : "") + call.parameters().required("username");
         final String password = call.parameters().required("password");
         final String network = call.request().network();
@@ -90,7 +86,7 @@ final class UserResource {
         });
     }
 
-    private HttpAnswer logInWithPasskey(final HttpCall call, final PasskeyVerifier.Assertion passkey) {
+    private Opened logInWithPasskey(final HttpCall call, final PasskeyVerifier.Assertion passkey) {
         // A short name for the passkey: attempts are kept in memory.
         final String name = "passkey " + Arrays.hashCode(passkey.credentialId());
         services.loginDelays().onAttempt(name, call.request().network());
@@ -138,27 +134,27 @@ final class UserResource {
         }
     }
 
-    private HttpAnswer open(final HttpCall call, final Users.User user, final String attempt) {
+    private Opened open(final HttpCall call, final Users.User user, final String attempt) {
         services.loginDelays().onSuccess(attempt, call.request().network());
         if (user.blocked()) {
             throw RequestErrors.of(ResultCode.ACCOUNT_BLOCKED);
         }
         final String client = call.request().headers().get("User-Agent", "");
-        return HttpAnswer.ok(Json.object(
-            "token", services.users().sessions().open(user, call.request().remoteAddress(), client)
+        return new Opened(
+            services.users().sessions().open(user, call.request().remoteAddress(), client)
                 .orElseThrow(RequestError::notAuthenticated),
-            "user_id", user.userId().toString(), "username", user.username(), "idle_ms", Row.Session.IDLE.toMillis(),
-            "life_ms", Row.Session.LIFE.toMillis(), "fresh_ms", UserSessions.FRESH.toMillis()));
+            user.userId().toString(), user.username(), Row.Session.IDLE.toMillis(), Row.Session.LIFE.toMillis(),
+            UserSessions.FRESH.toMillis());
     }
 
-    private HttpAnswer logOut(final HttpCall call) {
+    private Done logOut(final HttpCall call) {
         final String authorization = call.request().header("Authorization");
-        final HttpAnswer closed = HttpAnswer.ok(Json.object("status", "Closed Session"));
+        final Done closed = new Done("Closed Session");
         if (authorization == null) {
             return closed;
         }
         final UUID userId = call.principal().user().userId();
-        final Supplier<HttpAnswer> work = () -> {
+        final Supplier<Done> work = () -> {
             services.users().sessions().end(authorization.substring(authorization.indexOf(' ') + 1));
             services.authenticator().forgetUser(userId);
             return closed;
@@ -170,7 +166,7 @@ final class UserResource {
     }
 
     /** Sets the dead man's timer: it cancels all orders of the user unless the client restarts it in time. */
-    private HttpAnswer countDown(final HttpCall call) {
+    private Countdown countDown(final HttpCall call) {
         call.parameters().required("timeout_ms");
         final long timeoutMs = call.parameters().number("timeout_ms", 0);
         if (timeoutMs > COUNTDOWN_MS_MAX) {
@@ -179,10 +175,13 @@ final class UserResource {
         final Outcome outcome = awaitOk(services.cluster()
             .setDeadManTimer(call.principal().accountId(), TimeUnit.MILLISECONDS.toNanos(timeoutMs)));
         final long nowMs = TimeUnit.NANOSECONDS.toMillis(outcome.timestampNs());
-        return HttpAnswer.ok(Json.object(
-            "status", timeoutMs == 0 ? "Stopped Countdown" : "Started Countdown",
-            "user_id", call.principal().userId(),
-            "timeout_ms", timeoutMs,
-            "cancel_time", timeoutMs == 0 ? null : nowMs + timeoutMs));
+        return new Countdown(timeoutMs == 0 ? "Stopped Countdown" : "Started Countdown", call.principal().userId(), timeoutMs,
+            timeoutMs == 0 ? null : nowMs + timeoutMs);
+    }
+
+    record Opened(String token, String userId, String username, long idleMs, long lifeMs, long freshMs) {
+    }
+
+    record Countdown(String status, String userId, long timeoutMs, @OrNull Long cancelTime) {
     }
 }

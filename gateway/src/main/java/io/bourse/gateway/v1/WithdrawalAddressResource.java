@@ -1,5 +1,6 @@
 package io.bourse.gateway.v1;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.bourse.accounts.data.Command;
 import io.bourse.accounts.data.Index;
 import io.bourse.accounts.data.Refusal;
@@ -8,12 +9,11 @@ import io.bourse.accounts.data.Row.Limit;
 import io.bourse.client.Asset;
 import io.bourse.client.cluster.Outcome;
 import io.bourse.gateway.core.Services;
-import io.bourse.gateway.http.AnswerSchema;
-import io.bourse.gateway.http.HttpAnswer;
 import io.bourse.gateway.http.HttpCall;
 import io.bourse.gateway.http.Route;
 import io.bourse.gateway.request.Field;
 import io.bourse.gateway.request.Json;
+import io.bourse.gateway.request.OrNull;
 import io.bourse.gateway.request.Refusals;
 import io.bourse.gateway.request.RequestError;
 
@@ -21,7 +21,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Function;
 
+import static io.bourse.gateway.http.Answering.many;
+import static io.bourse.gateway.http.Answering.one;
 import static io.bourse.gateway.identity.Access.INSPECT;
 import static io.bourse.gateway.identity.Access.LOGIN;
 import static io.bourse.gateway.identity.Access.OPERATE;
@@ -33,10 +36,6 @@ import static io.bourse.gateway.identity.Access.WITHDRAW;
  */
 final class WithdrawalAddressResource {
     static final String PATH = "/api/v1/user/addresses";
-    private static final AnswerSchema ADDRESS = AnswerSchema.of("address_id", "asset", "address", "name", "usable");
-
-    private static final AnswerSchema LIMIT =
-        AnswerSchema.of("asset").optional("per_day", "approval_above", "deposit_approval_above", "transfer_step");
 
     private final Services services;
 
@@ -46,23 +45,21 @@ final class WithdrawalAddressResource {
 
     List<Route> routes() {
         return List.of(
-            Route.get(PATH, WITHDRAW, this::list).answering(ADDRESS.as(AnswerSchema.Form.LIST)),
-            Route.post(PATH, LOGIN, this::add, Field.text("asset"), Field.text("address"), Field.text("name"))
-                .answering(ADDRESS),
-            Route.delete(PATH + "/{id}", LOGIN, this::remove).answering(AnswerSchema.of("status", "address_id")),
-            Route.post("/api/v1/admin/assets/{symbol}/withdrawal-limit", OPERATE, this::limit, Field.decimal("per_day"),
-                Field.decimal("approval_above"), Field.decimal("deposit_approval_above"), Field.decimal("transfer_step"))
-                .answering(LIMIT.and("status")),
-            Route.get("/api/v1/admin/withdrawal-limits", INSPECT, this::limits)
-                .answering(LIMIT.as(AnswerSchema.Form.LIST)));
+            Route.get(PATH, WITHDRAW, many(Saved.class, this::list)),
+            Route.post(PATH, LOGIN, one(Saved.class, this::add), Field.text("asset"), Field.text("address"), Field.text("name")),
+            Route.delete(PATH + "/{id}", LOGIN, one(Removed.class, this::remove)),
+            Route.post("/api/v1/admin/assets/{symbol}/withdrawal-limit", OPERATE, one(LimitsSet.class, this::limit),
+            Field.decimal("per_day"),
+                Field.decimal("approval_above"), Field.decimal("deposit_approval_above"), Field.decimal("transfer_step")),
+            Route.get("/api/v1/admin/withdrawal-limits", INSPECT, many(Limits.class, this::limits)));
     }
 
-    private HttpAnswer list(final HttpCall call) {
-        return HttpAnswer.ok(services.registry().list(Address.class, Index.ADDRESS.path(call.principal().user().userId()))
-            .stream().map(WithdrawalAddressResource::text).toList());
+    private List<Saved> list(final HttpCall call) {
+        return services.registry().list(Address.class, Index.ADDRESS.path(call.principal().user().userId()))
+            .stream().map(WithdrawalAddressResource::text).toList();
     }
 
-    private HttpAnswer add(final HttpCall call) {
+    private Saved add(final HttpCall call) {
         final String address = call.parameters().required("address");
         final String name = call.parameters().text("name", "");
         if (!address.matches("[!-~]{1,128}") || !name.matches("[ -~]{0,64}")) {
@@ -76,17 +73,17 @@ final class WithdrawalAddressResource {
         final Outcome added = Refusals.explain(Refusal.TOO_MANY, () -> RequestError.conflict("TOO_MANY_ADDRESSES",
             "A user can have at most " + Address.PER_USER_MAX + " addresses; remove one first."),
             () -> services.registry().execute(add));
-        return HttpAnswer.ok(text(services.registry().get(Address.class, Index.ADDRESS.path(userId, added.subjectId()))
-            .orElseThrow(() -> Refusals.of(Refusal.UNKNOWN_ADDRESS))));
+        return text(services.registry().get(Address.class, Index.ADDRESS.path(userId, added.subjectId()))
+            .orElseThrow(() -> Refusals.of(Refusal.UNKNOWN_ADDRESS)));
     }
 
-    private HttpAnswer remove(final HttpCall call) {
+    private Removed remove(final HttpCall call) {
         final long addressId = id(call.parameters().required("id"));
         services.registry().execute(new Command.RemoveAddress(call.principal().user().userId(), addressId));
-        return HttpAnswer.ok(Json.object("status", "Removed Address", "address_id", Long.toString(addressId)));
+        return new Removed("Removed Address", Long.toString(addressId));
     }
 
-    private HttpAnswer limit(final HttpCall call) {
+    private LimitsSet limit(final HttpCall call) {
         final Asset asset = services.catalogue().asset(call.parameters().required("symbol"));
         final Command.SetLimit changes = new Command.SetLimit(asset.assetId(), amount(call, asset, "per_day"),
             amount(call, asset, "approval_above"), amount(call, asset, "deposit_approval_above"),
@@ -96,26 +93,21 @@ final class WithdrawalAddressResource {
             throw RequestError.badRequest("MISSING_FIELD",
                 "Give per_day, approval_above, deposit_approval_above or transfer_step.");
         }
-        text(asset, new AssetTerms(services, asset).limit()).forEach(call::was);
+        final Map<?, ?> before = Json.convert(text(asset, new AssetTerms(services, asset).limit()), Map.class);
+        before.forEach((name, value) -> call.was(name.toString(), value));
         services.registry().execute(changes);
-        final Map<String, Object> answer = Json.object("status", "Set Withdrawal Limit");
-        answer.putAll(text(asset, new AssetTerms(services, asset).limit()));
-        return HttpAnswer.ok(answer);
+        return new LimitsSet("Set Withdrawal Limit", text(asset, new AssetTerms(services, asset).limit()));
     }
 
-    private HttpAnswer limits(final HttpCall call) {
-        return HttpAnswer.ok(services.registry().list(Limit.class, Index.LIMIT.path()).stream()
-            .sorted(Comparator.comparing(Limit::asset)).map(limit -> text(services.catalogue().asset(limit.asset()), limit))
-                .toList());
+    private List<Limits> limits(final HttpCall call) {
+        return services.registry().list(Limit.class, Index.LIMIT.path()).stream().sorted(Comparator.comparing(Limit::asset))
+            .map(limit -> text(services.catalogue().asset(limit.asset()), limit)).toList();
     }
 
-    private static Map<String, Object> text(final Asset asset, final Limit limit) {
-        return Json.object("asset", asset.symbol(),
-            "per_day", limit.perDay() == null ? null : asset.amountText(limit.perDay()),
-            "approval_above", limit.approvalAbove() == null ? null : asset.amountText(limit.approvalAbove()),
-            "deposit_approval_above",
-            limit.depositApprovalAbove() == null ? null : asset.amountText(limit.depositApprovalAbove()),
-            "transfer_step", limit.transferStep() == null ? null : asset.amountText(limit.transferStep()));
+    private static Limits text(final Asset asset, final Limit limit) {
+        final Function<Long, String> text = amount -> amount == null ? null : asset.amountText(amount);
+        return new Limits(asset.symbol(), text.apply(limit.perDay()), text.apply(limit.approvalAbove()),
+            text.apply(limit.depositApprovalAbove()), text.apply(limit.transferStep()));
     }
 
     /** The amount in minor units; null if the field is missing. */
@@ -139,8 +131,22 @@ final class WithdrawalAddressResource {
         return Long.parseLong(text);
     }
 
-    private static Map<String, Object> text(final Address address) {
-        return Json.object("address_id", Long.toString(address.addressId()), "asset", address.asset(),
-            "address", address.address(), "name", address.name(), "usable", address.usable().toEpochMilli());
+    private static Saved text(final Address address) {
+        return new Saved(Long.toString(address.addressId()), address.asset(), address.address(), address.name(),
+            address.usable().toEpochMilli());
+    }
+
+    record Saved(String addressId, String asset, String address, String name, long usable) {
+    }
+
+    record Removed(String status, String addressId) {
+    }
+
+    record Limits(
+        String asset, @OrNull String perDay, @OrNull String approvalAbove, @OrNull String depositApprovalAbove,
+        @OrNull String transferStep) {
+    }
+
+    record LimitsSet(String status, @JsonUnwrapped Limits limits) {
     }
 }

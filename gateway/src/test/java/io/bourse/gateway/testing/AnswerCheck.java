@@ -35,7 +35,7 @@ final class AnswerCheck {
             final JsonNode schema = response.path("content").path("application/json").path("schema");
             final String where = answer.request().method() + ' ' + path + ' ' + answer.statusCode();
             if (schema.isMissingNode()) {
-                throw new AssertionError(where + " is not described: see Route.answering");
+                throw new AssertionError(where + " is not described: see Answering");
             }
             check(schema, Json.tree(answer.body()), where);
         }

@@ -1,0 +1,87 @@
+package io.bourse.gateway.v1;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.bourse.client.Instrument;
+import io.bourse.client.cluster.ClusterRequests;
+import io.bourse.client.cluster.NewOrder;
+import io.bourse.gateway.identity.Principal;
+import io.bourse.gateway.request.OrMissing;
+import io.bourse.gateway.request.OrNull;
+import io.bourse.persistence.query.History;
+
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongFunction;
+
+/**
+ * An order in answers, with the same fields whether it comes from the engine or from PostgreSQL.
+ *
+ * @param quoteQuantity only from PostgreSQL, like {@code closeReason} and {@code updated}
+ * @param isPending     only from the engine, for an order of a list
+ */
+record ShownOrder(
+    String orderId, @OrNull String clientOrderId, String userId, String market, long timestamp, String side, String orderType,
+    String timeInForce, String orderStatus, @OrMissing String closeReason, @JsonUnwrapped Amounts amounts,
+    @OrMissing String quoteQuantity, @JsonUnwrapped Terms terms, @OrMissing Boolean isPending, @OrMissing Long updated) {
+
+    static ShownOrder of(final Principal principal, final Instrument instrument, final ClusterRequests.OpenOrder order) {
+        final NewOrder terms = order.terms();
+        return new ShownOrder(Long.toString(order.orderId()), textOrNull(terms.clientOrderId()), principal.userId(),
+            instrument.symbol(), TimeUnit.NANOSECONDS.toMillis(order.timestampNs()), order.side().name(), terms.type().name(),
+            terms.timeInForce().name(), order.executedLots() == 0 ? "NEW" : "PARTIALLY_FILLED", null,
+            Amounts.of(instrument, terms.priceTicks(), terms.quantityLots(), order.executedLots(), order.executedQuote(),
+                order.remainingLots()), null,
+            Terms.of(instrument, new History.OrderTerms(terms.stopPriceTicks(), terms.trailingDeltaBasisPoints(), 0,
+                terms.displayLots(), terms.expireTimeNs(), terms.selfTradePrevention().name(), order.preventedLots(),
+                order.orderListId())), order.orderListId() == 0 ? null : order.isPending(), null);
+    }
+
+    static ShownOrder of(final Principal principal, final Instrument instrument, final History.OrderRow order) {
+        return new ShownOrder(Long.toString(order.orderId()), textOrNull(order.clientOrderId()), principal.userId(),
+            instrument.symbol(), TimeUnit.NANOSECONDS.toMillis(order.timestampNs()), order.side(), order.orderType(),
+            order.timeInForce(), order.status(), textOrNull(order.closeReason()),
+            Amounts.of(instrument, order.priceTicks(), order.quantityLots(), order.executedLots(), order.executedQuote(),
+                order.isOpen() ? order.quantityLots() - order.executedLots() - order.terms().preventedLots() : 0),
+            unlessZero(order.quoteAmount(), instrument::quoteText), Terms.of(instrument, order.terms()), null,
+            TimeUnit.NANOSECONDS.toMillis(order.updatedNs()));
+    }
+
+    private static String textOrNull(final String text) {
+        return text == null || text.isEmpty() ? null : text;
+    }
+
+    private static <T> T unlessZero(final long value, final LongFunction<T> shown) {
+        return value == 0 ? null : shown.apply(value);
+    }
+
+    /** The filled quantities are the executed ones, under the names of the original API. */
+    record Amounts(
+        String price, String quantity, String executedQuantity, String executedQuoteQuantity, String remainingQuantity,
+        String filledQuantity, String filledQuoteQuantity) {
+
+        static Amounts of(
+            final Instrument instrument, final long priceTicks, final long quantityLots, final long executedLots,
+            final long executedQuote, final long remainingLots) {
+            final String executed = instrument.quantityText(executedLots);
+            final String quote = instrument.quoteText(executedQuote);
+            return new Amounts(instrument.priceText(priceTicks), instrument.quantityText(quantityLots), executed, quote,
+                instrument.quantityText(remainingLots), executed, quote);
+        }
+    }
+
+    /** The optional terms that an order has. */
+    record Terms(
+        @OrMissing String stopPrice, @OrMissing Long trailingDelta, @OrMissing Long triggered, @OrMissing String displayQuantity,
+        @OrMissing Long expireTime, @OrMissing String stpMode, @OrMissing String preventedQuantity,
+        @OrMissing String orderListId) {
+
+        static Terms of(final Instrument instrument, final History.OrderTerms terms) {
+            return new Terms(unlessZero(terms.stopPriceTicks(), instrument::priceText),
+                unlessZero(terms.trailingDeltaBasisPoints(), Long::valueOf),
+                unlessZero(terms.triggeredNs(), TimeUnit.NANOSECONDS::toMillis),
+                unlessZero(terms.displayLots(), instrument::quantityText),
+                unlessZero(terms.expireTimeNs(), TimeUnit.NANOSECONDS::toMillis),
+                "NONE".equals(terms.selfTradePrevention()) ? null : terms.selfTradePrevention(),
+                unlessZero(terms.preventedLots(), instrument::quantityText), unlessZero(terms.orderListId(), Long::toString));
+        }
+    }
+}
