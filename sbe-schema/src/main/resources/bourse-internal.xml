@@ -8,7 +8,7 @@
   (io.bourse.wire.PackedAscii).
 
   Evolution: fields are appended at the end of a message with sinceVersion, template ids are never reused, and an old
-  log or event recording stays readable for ever.
+  log or event recording stays readable for ever. The blocks of four messages may end with labels (io.bourse.wire.LabelTail).
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    package="io.bourse.schema"
@@ -64,6 +64,7 @@
       <type name="low" primitiveType="int64"/>
     </composite>
 
+    <type name="labels" primitiveType="int64" length="4" description="By slot, see io.bourse.wire.OrderLabel"/>
     <composite name="listedOrder" description="An order of a NewOrderList; the fields of NewOrder">
       <type name="clientOrderId0" primitiveType="int64" description="First of four words; zeros for none"/>
       <type name="clientOrderId1" primitiveType="int64"/>
@@ -684,6 +685,8 @@
       <field name="orderListId" id="21" type="int64" description="0 for none"/>
       <field name="isPending" id="22" type="uint8" description="1: it waits for the end of the working order of its list; 2: for its trigger"/>
       <field name="quoteSetId" id="23" type="int32" description="0 unless it is a quote"/>
+      <field name="updatedNs" id="24" type="int64" description="Time of the last event about the order"/>
+      <field name="labels" id="25" type="labels"/>
     </group>
   </sbe:message>
   <sbe:message name="AssetTotalsReply" id="54" description="accounts + fees = deposits - withdrawals">

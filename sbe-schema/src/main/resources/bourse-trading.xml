@@ -168,6 +168,8 @@
     <field name="minimumQuantity" id="17" type="int64" sinceVersion="1" description="Minimum executed quantity of a LIMIT IOC order; else 0"/>
     <field name="pegOffsetLevels" id="18" type="int32" sinceVersion="1" description="Price levels behind the best price of a peg, up to 100; else 0"/>
     <field name="pricing" id="19" type="Pricing" sinceVersion="1" description="With a peg, price is 0 or a cap. OrderAccepted has the resulting price"/>
+    <field name="strategyId" id="20" type="int64" sinceVersion="3" description="A label of the client; 0 for none"/>
+    <field name="strategyType" id="21" type="int64" sinceVersion="3" description="A label of the client; 0 for none"/>
   </sbe:message>
   <sbe:message name="CancelOrder" id="11" description="By order id, else by client order id">
     <field name="request" id="1" type="int64"/>
@@ -200,6 +202,8 @@
     <field name="pegOffsetLevels" id="14" type="int32" sinceVersion="1" description="Price levels behind the best price of a peg, up to 100; else 0"/>
     <field name="pricing" id="15" type="Pricing" sinceVersion="1" description="With a peg, price is 0 or a cap. OrderAccepted has the resulting price"/>
     <field name="mode" id="16" type="uint8" sinceVersion="1" description="Bit set. 1: cancel even if the new order is rejected; 2: subtract the executed quantity of the original; 4: only if the original has not traded"/>
+    <field name="strategyId" id="17" type="int64" sinceVersion="3"/>
+    <field name="strategyType" id="18" type="int64" sinceVersion="3"/>
   </sbe:message>
   <sbe:message name="MassCancel" id="14" description="All open orders of the account, or some of them">
     <field name="request" id="1" type="int64"/>
@@ -249,6 +253,8 @@
       <field name="orderType" id="9" type="OrderType"/>
       <field name="timeInForce" id="10" type="TimeInForce"/>
       <field name="selfTradePrevention" id="11" type="SelfTradePrevention"/>
+      <field name="strategyId" id="12" type="int64" sinceVersion="3"/>
+      <field name="strategyType" id="13" type="int64" sinceVersion="3"/>
     </group>
   </sbe:message>
 
@@ -279,6 +285,8 @@
       <field name="minimumQuantity" id="15" type="int64"/>
       <field name="pegOffsetLevels" id="16" type="int32"/>
       <field name="pricing" id="17" type="Pricing"/>
+      <field name="strategyId" id="18" type="int64" sinceVersion="3"/>
+      <field name="strategyType" id="19" type="int64" sinceVersion="3"/>
     </group>
   </sbe:message>
 
@@ -343,6 +351,8 @@
     <field name="quoteSetId" id="18" type="int32" description="Quote set of a quote; 0 for other orders"/>
     <field name="orderListId" id="19" type="int64" sinceVersion="2" description="0: the order belongs to no list"/>
     <field name="isPending" id="20" type="uint8" sinceVersion="2" description="1: it waits for the working order of its list; an OrderAmended reports its entry"/>
+    <field name="strategyId" id="21" type="int64" sinceVersion="3"/>
+    <field name="strategyType" id="22" type="int64" sinceVersion="3"/>
   </sbe:message>
   <sbe:message name="Fill" id="111" description="One for each order of the account that has traded">
     <field name="report" id="1" type="int64"/>
@@ -461,6 +471,8 @@
     <field name="isPending" id="17" type="uint8" sinceVersion="2" description="1: it waits for the working order of its list; an OrderAmended reports its entry"/>
     <field name="displayQuantity" id="18" type="int64" sinceVersion="3" description="Of an iceberg; else 0"/>
     <field name="quoteSetId" id="19" type="int32" sinceVersion="3" description="0 unless it is a quote"/>
+    <field name="strategyId" id="20" type="int64" sinceVersion="3"/>
+    <field name="strategyType" id="21" type="int64" sinceVersion="3"/>
   </sbe:message>
   <sbe:message name="Balance" id="122">
     <field name="queryId" id="1" type="int64"/>

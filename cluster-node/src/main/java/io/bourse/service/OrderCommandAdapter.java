@@ -3,10 +3,12 @@ package io.bourse.service;
 import io.bourse.engine.ClientOrderId;
 import io.bourse.engine.CommandHeader;
 import io.bourse.engine.Engine;
+import io.bourse.engine.Labels;
 import io.bourse.engine.MassQuoteRequest;
 import io.bourse.engine.OrderListRequest;
 import io.bourse.engine.OrderRequest;
 import io.bourse.engine.Quote;
+import io.bourse.engine.RuleLevel;
 import io.bourse.schema.AmendAndRenameOrderDecoder;
 import io.bourse.schema.AmendOrderDecoder;
 import io.bourse.schema.CancelAllDecoder;
@@ -23,6 +25,7 @@ import io.bourse.schema.OpenSessionDecoder;
 import io.bourse.schema.ReplaceOrderDecoder;
 import io.bourse.schema.ResetProtectionDecoder;
 import io.bourse.schema.SetDeadManTimerDecoder;
+import io.bourse.wire.LabelTail;
 import org.agrona.DirectBuffer;
 
 import static io.bourse.service.ClientOrderIds.decode;
@@ -134,6 +137,7 @@ final class OrderCommandAdapter {
         request.minimumLots = since2(version, message.minimumLots());
         request.pegOffsetLevels = since2(version, message.pegOffsetLevels());
         request.pricing = since2(version, message.pricingRaw());
+        labels(request, message.buffer(), HEADER_LENGTH + NewOrderDecoder.BLOCK_LENGTH, message.limit());
         engine.newOrder(header, request);
     }
 
@@ -144,6 +148,10 @@ final class OrderCommandAdapter {
         listedOrder(listRequest.orders[1], message.second(), message);
         listedOrder(listRequest.orders[2], message.third(), message);
         listRequest.orders[0].quoteAmount = message.quoteAmount();
+        for (int i = 0; i < listRequest.orders.length; i++) {
+            labels(listRequest.orders[i], message.buffer(),
+                HEADER_LENGTH + NewOrderListDecoder.BLOCK_LENGTH + i * LabelTail.LENGTH, message.limit());
+        }
         engine.newOrderList(header, listRequest);
     }
 
@@ -202,7 +210,17 @@ final class OrderCommandAdapter {
         request.minimumLots = since2(version, message.minimumLots());
         request.pegOffsetLevels = since2(version, message.pegOffsetLevels());
         request.pricing = since2(version, message.pricingRaw());
+        labels(request, message.buffer(), HEADER_LENGTH + ReplaceOrderDecoder.BLOCK_LENGTH, message.limit());
         engine.replaceOrder(header, message.originalOrderId(), decode(message.originalClientOrderId(), clientOrderId), request,
             since1(version, message.mode()));
+    }
+
+    /** Members of release 0.8 skip labels, so all members do while its rules are in force. */
+    private void labels(final OrderRequest order, final DirectBuffer message, final int offset, final int limit) {
+        if ((offset < limit || !order.labels.isEmpty()) && engine.ruleLevel() != RuleLevel.V0_8) {
+            for (int slot = 0; slot < Labels.SLOTS; slot++) {
+                order.labels.set(slot, LabelTail.get(message, offset, limit, slot));
+            }
+        }
     }
 }

@@ -4,6 +4,7 @@ import io.bourse.engine.ClientOrderId;
 import io.bourse.engine.CloseReason;
 import io.bourse.engine.Instrument;
 import io.bourse.engine.InstrumentState;
+import io.bourse.engine.Labels;
 import io.bourse.engine.Order;
 import io.bourse.engine.OrderListType;
 import io.bourse.engine.RejectReason;
@@ -21,6 +22,7 @@ import io.bourse.schema.ResultCode;
 import io.bourse.schema.SelfTradePrevention;
 import io.bourse.schema.TimeInForce;
 import io.bourse.schema.TradeEncoder;
+import io.bourse.wire.LabelTail;
 
 /** Encodes order events: acceptance, trades, changes and end. */
 final class OrderEventPublisher {
@@ -62,6 +64,12 @@ final class OrderEventPublisher {
             .orderListId(order.listId())
             .isPending((short) (order.isPending() ? 1 : 0))
             .quoteSetId(order.quoteSetId());
+        if (!order.labels().isEmpty()) {
+            final int tail = LabelTail.append(orderAccepted.buffer(), 0, 1);
+            for (int slot = 0; slot < Labels.SLOTS; slot++) {
+                LabelTail.put(orderAccepted.buffer(), tail, slot, order.labels().get(slot));
+            }
+        }
         frames.publish(true);
     }
 

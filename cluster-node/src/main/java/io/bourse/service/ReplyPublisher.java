@@ -8,6 +8,7 @@ import io.bourse.engine.ClientOrderId;
 import io.bourse.engine.CommandHeader;
 import io.bourse.engine.Engine;
 import io.bourse.engine.Instrument;
+import io.bourse.engine.Labels;
 import io.bourse.engine.Limit;
 import io.bourse.engine.Order;
 import io.bourse.schema.AssetTotalsReplyEncoder;
@@ -243,6 +244,10 @@ final class ReplyPublisher {
             .remainingLots(order.remainingLots())
             .orderListId(order.listId())
             .isPending((short) (order.isPending() ? 1 : order.isWaitingStop() ? 2 : 0))
-            .quoteSetId(order.quoteSetId());
+            .quoteSetId(order.quoteSetId())
+            .updatedNs(order.updatedNs());
+        for (int slot = 0; slot < Labels.SLOTS; slot++) {
+            encoder.labels(slot, order.labels().get(slot));
+        }
     }
 }

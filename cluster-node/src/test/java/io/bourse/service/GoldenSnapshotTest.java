@@ -8,13 +8,19 @@ import io.aeron.Subscription;
 import io.bourse.accounts.Accounts;
 import io.bourse.client.AeronConnection;
 import io.bourse.config.ClusterEndpoints;
+import io.bourse.engine.CommandHeader;
 import io.bourse.engine.Engine;
 import io.bourse.engine.GoldenState;
+import io.bourse.engine.Labels;
 import io.bourse.engine.Limit;
+import io.bourse.engine.Order;
+import io.bourse.engine.OrderRequest;
+import io.bourse.engine.OrderType;
 import io.bourse.engine.RecordKind;
 import io.bourse.engine.RuleLevel;
 import io.bourse.engine.StateDump;
 import io.bourse.engine.StateVisitor;
+import io.bourse.engine.TimeInForce;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.YieldingIdleStrategy;
@@ -47,7 +53,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  */
 @Timeout(120)
 class GoldenSnapshotTest {
-    private static final Path FILE = Path.of("src/test/resources/snapshots/golden-10.bin");
+    private static final Path FILE = Path.of("src/test/resources/snapshots/golden-11.bin");
     /** Written by release 0.8.0. */
     private static final Path FILE_OF_0_8 = Path.of("src/test/resources/snapshots/golden-8.bin");
     /** A snapshot without a checksum, in an older record format. */
@@ -59,6 +65,7 @@ class GoldenSnapshotTest {
     private static final Path BEFORE_AUCTIONS_FILE = Path.of("src/test/resources/snapshots/golden-6.bin");
     private static final Path BEFORE_NONCES_FILE = Path.of("src/test/resources/snapshots/golden-7.bin");
     private static final Path BEFORE_LIMITS_FILE = Path.of("src/test/resources/snapshots/golden-9.bin");
+    private static final Path BEFORE_LABELS_FILE = Path.of("src/test/resources/snapshots/golden-10.bin");
     private static final Path DOCUMENT = Path.of("../docs/SNAPSHOT.md");
     private static final long EPOCH = 77;
     private static final long EVENT_SEQUENCE = 7;
@@ -160,6 +167,48 @@ class GoldenSnapshotTest {
         final StateDump dump = new StateDump();
         engine.accept(dump);
         assertTrue(dump.text().contains("instrumentChangeCount=1 nonceCount=0 operatorNonceFloorMs=0"), dump.text());
+    }
+
+    @Test
+    void shouldLoadFormat10WithoutLabels() throws IOException {
+        final Engine engine = GoldenState.emptyEngine();
+        load(read(BEFORE_LABELS_FILE), engine);
+
+        final Order order = engine.nextOpenOrder(1, 0, 0);
+        assertTrue(order.labels().isEmpty());
+        assertEquals(order.timestampNs(), order.updatedNs());
+    }
+
+    @Test
+    void shouldKeepLabelsAndTheTimeOfTheLastEvent() throws IOException {
+        final Engine engine = GoldenState.engine();
+        final Order before = engine.nextOpenOrder(1, 0, 0);
+        final CommandHeader header = new CommandHeader();
+        header.accountId = 1;
+        header.timestampNs = engine.timestampNs() + 1;
+        header.gatewayId = 9;
+        engine.gatewayLogon(header, 1);
+        header.inSequence = 1;
+        final OrderRequest request = new OrderRequest();
+        request.orderType = OrderType.LIMIT.code();
+        request.timeInForce = TimeInForce.GTC.code();
+        request.priceTicks = before.priceTicks();
+        request.quantityLots = before.quantityLots();
+        request.instrumentId = before.instrumentId();
+        request.side = before.side().code();
+        request.clientOrderId.set('x', 0, 0, 0);
+        request.labels.set(Labels.SLOTS - 1, Long.MAX_VALUE);
+        engine.newOrder(header, request);
+        header.timestampNs += 5;
+        header.inSequence = 2;
+        engine.amendOrder(header, 0, request.clientOrderId, request.priceTicks, request.quantityLots + 1);
+
+        final Engine loaded = GoldenState.emptyEngine();
+        load(write(engine), loaded);
+
+        final Order order = loaded.openOrder(1, 0, request.clientOrderId);
+        assertEquals(Long.MAX_VALUE, order.labels().get(Labels.SLOTS - 1));
+        assertEquals(order.timestampNs() + 5, order.updatedNs());
     }
 
     @Test

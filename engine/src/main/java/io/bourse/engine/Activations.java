@@ -138,7 +138,7 @@ final class Activations {
             takeOver(order, other);
         }
         order.triggered = true;
-        order.report();
+        lifecycle.report(order);
         listener.onOrderTriggered(order, instrument.lastTradePriceTicks);
         if (order.orderType.hasLimit()) {
             moveIntoBand(order);

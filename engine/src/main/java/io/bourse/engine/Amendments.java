@@ -127,7 +127,7 @@ final class Amendments {
         order.remainingLots -= lots;
         order.instrument.book.reduce(order.slot, lots);
         Exposures.update(order);
-        order.report();
+        lifecycle.report(order);
         listener.onOrderAmended(order, true);
         lifecycle.release(order, freed);
     }

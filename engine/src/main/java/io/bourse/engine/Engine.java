@@ -82,7 +82,8 @@ public final class Engine {
         final UnexpiredOrders live = new UnexpiredOrders(expiries, orders);
         final Capacity capacity = new Capacity(limits, orders, rules, shares);
         final OrderLists lists = new OrderLists(orders);
-        final OrderLifecycle lifecycle = new OrderLifecycle(listener, ledger, orders, expiries, triggered, touched, lists);
+        final OrderLifecycle lifecycle =
+            new OrderLifecycle(listener, ledger, orders, expiries, triggered, touched, lists, rules);
         final MassCancels massCancels = new MassCancels(orders, lifecycle);
         quoteSets = new QuoteSets(massCancels, instruments, orders, expiries, rules, shares, limits);
         final Trades trades = new Trades(listener, ledger, lifecycle, quoteSets, expiries, rules);

@@ -2,7 +2,7 @@ package io.bourse.engine;
 
 /** Writes the state, record by record in the order of {@link RecordKind}. {@link EngineLoader} reads the same records. */
 final class EngineState {
-    static final long FORMAT_VERSION = 10;
+    static final long FORMAT_VERSION = 11;
     /** The oldest format that is still read. */
     static final long OLDEST_FORMAT_VERSION = 2;
     /** First format with disk space reports. */
@@ -19,6 +19,8 @@ final class EngineState {
     static final long RULES_SINCE = 9;
     /** First format with limits, with assets and instruments that were removed, and with skipped trade ids. */
     static final long LIMITS_SINCE = 10;
+    /** First format with the labels of orders and the time of their last event. */
+    static final long LABELS_SINCE = 11;
     /** Last format with answers to orders and with ended orders. */
     static final long ANSWERS_UNTIL = 3;
 
@@ -106,8 +108,9 @@ final class EngineState {
             instrument(instrument, visitor);
         }
         accounts(visitor);
+        final OrderRecords orderRecords = new OrderRecords(orders, visitor, formatVersion());
         for (final Instrument instrument : listed) {
-            OrderRecords.accept(instrument, orders, visitor);
+            orderRecords.accept(instrument);
         }
         transfers(visitor);
         withdrawals(visitor);

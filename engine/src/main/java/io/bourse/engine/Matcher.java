@@ -72,7 +72,7 @@ final class Matcher implements BookListener {
         order.orderId = ++lastOrderId;
         order.instrument.isUnused = false;
         order.locked = 0;
-        order.report();
+        lifecycle.report(order);
         listener.onOrderAccepted(order);
     }
 
@@ -90,7 +90,7 @@ final class Matcher implements BookListener {
         order.priceTicks = priceTicks;
         order.quantityLots = quantityLots;
         order.remainingLots = quantityLots - order.executedLots - order.preventedLots;
-        order.report();
+        lifecycle.report(order);
         listener.onOrderAmended(order, false);
         lifecycle.changeLock(order, lockAmount);
         final OrderStatus status = match(order, priceTicks, instrument.priceBandMode == PriceBand.EXPIRE);

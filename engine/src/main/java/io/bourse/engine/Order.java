@@ -24,6 +24,8 @@ public final class Order extends Keyed {
     /** Remaining reservation: quote minor units for a buy, base minor units for a sell. */
     long locked;
     long timestampNs;
+    /** Time of its last report; 0 by the rules of 0.8, whose snapshots lack it. */
+    long updatedNs;
     long sessionId;
     /** See {@link #reportNumber()}. */
     long reportNumber;
@@ -114,6 +116,16 @@ public final class Order extends Keyed {
         return timestampNs;
     }
 
+    /** Engine time of the last event about the order, ns since the epoch. */
+    public long updatedNs() {
+        return Math.max(timestampNs, updatedNs);
+    }
+
+    /** See {@link OrderRequest#labels}. The caller must not change them. */
+    public Labels labels() {
+        return details.labels;
+    }
+
     /** Client order id; empty for none. The caller must not change it. */
     public ClientOrderId clientOrderId() {
         return clientOrderId;
@@ -190,11 +202,6 @@ public final class Order extends Keyed {
     /** Whether the order is cancelled when its session ends. */
     public boolean isCancelOnDisconnect() {
         return cancelOnDisconnect;
-    }
-
-    /** Assigns the next report number. Must be called before the listener is notified of an event about the order. */
-    void report() {
-        reportNumber = ++account.reportCount;
     }
 
     /** Initialises the order from a request. The caller sets id, details, reservation and location. */

@@ -38,17 +38,18 @@ final class OrderDetails {
     OrderListType listType;
     /** Quote set of a quote; 0: an order that is no quote. See {@link QuoteSets}. */
     int quoteSetId;
+    final Labels labels = new Labels();
 
     /** Whether an order of this request needs details. Only orders that may expire have an expiry time. */
     static boolean areNeeded(final OrderRequest request, final TimeInForce timeInForce) {
-        return timeInForce.mayExpire() ||
+        return timeInForce.mayExpire() || !request.labels.isEmpty() ||
             (request.quoteAmount | request.displayLots | request.stopPriceTicks | request.trailingDeltaBasisPoints |
                 request.quoteSetId | request.minimumLots) != 0;
     }
 
     /** Whether the order needs these details, after they have been filled in. */
     boolean areNeeded(final TimeInForce timeInForce) {
-        return timeInForce.mayExpire() ||
+        return timeInForce.mayExpire() || !labels.isEmpty() ||
             (quoteAmount | displayLots | stopPriceTicks | trailingDeltaBasisPoints | expireTimeNs | listId | quoteSetId) != 0;
     }
 
@@ -65,6 +66,7 @@ final class OrderDetails {
         listId = 0;
         listType = null;
         quoteSetId = request.quoteSetId;
+        labels.set(request.labels);
     }
 
     /** Sets the trigger price of a stop. A trailing stop without an activation price starts from the last trade. */

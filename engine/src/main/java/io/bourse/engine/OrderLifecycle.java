@@ -9,11 +9,12 @@ final class OrderLifecycle {
     private final TriggeredStops triggered;
     private final TouchedBooks touched;
     private final OrderLists lists;
+    private final Rules rules;
     private long cancelledCount;
 
     OrderLifecycle(
         final EngineListener listener, final Ledger ledger, final OpenOrders orders, final Expiries expiries,
-        final TriggeredStops triggered, final TouchedBooks touched, final OrderLists lists) {
+        final TriggeredStops triggered, final TouchedBooks touched, final OrderLists lists, final Rules rules) {
         this.listener = listener;
         this.ledger = ledger;
         this.orders = orders;
@@ -21,6 +22,13 @@ final class OrderLifecycle {
         this.triggered = triggered;
         this.touched = touched;
         this.lists = lists;
+        this.rules = rules;
+    }
+
+    /** Assigns the next report number. Must be called before the listener is notified of an event about the order. */
+    void report(final Order order) {
+        order.reportNumber = ++order.account.reportCount;
+        order.updatedNs = rules.since(RuleLevel.V0_9) ? expiries.nowNs : 0;
     }
 
     /** Number of orders ever cancelled. Callers use the difference between two values. */
@@ -61,7 +69,7 @@ final class OrderLifecycle {
     /** Cancels an open order. The object is valid until the next order enters. */
     void cancel(final Order order, final CloseReason reason) {
         withdraw(order);
-        order.report();
+        report(order);
         listener.onOrderCancelled(order, reason);
         release(order, order.locked);
         cancelledCount++;
@@ -77,7 +85,7 @@ final class OrderLifecycle {
 
     /** Reports the expiry of an order that has already been removed, and releases its money. */
     void expired(final Order order, final CloseReason reason) {
-        order.report();
+        report(order);
         listener.onOrderExpired(order, reason);
         release(order, order.locked);
         endList(order, null);
@@ -89,7 +97,7 @@ final class OrderLifecycle {
         if (order.open) {
             unregister(order);
         }
-        order.report();
+        report(order);
         listener.onOrderExpired(order, reason);
         release(order, order.locked);
         endList(order, null);
@@ -166,14 +174,14 @@ final class OrderLifecycle {
         order.quantityLots -= order.remainingLots - remainingLots;
         order.remainingLots = remainingLots;
         Exposures.update(order);
-        order.report();
+        report(order);
         listener.onOrderAmended(order, true);
     }
 
     /** Gives an order that is in no book a limit that its reservation covers, and releases the difference. */
     void reprice(final Order order, final long priceTicks) {
         order.priceTicks = priceTicks;
-        order.report();
+        report(order);
         listener.onOrderAmended(order, false);
         release(order, order.locked - order.reservation(order.remainingLots));
     }

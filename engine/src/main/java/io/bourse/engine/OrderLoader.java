@@ -24,6 +24,7 @@ final class OrderLoader extends RecordReader {
     private boolean hasLists;
     private boolean hasQuotes;
     private boolean hasOtherFees;
+    private boolean hasLabels;
     /** Hidden quantity of the order that is being read. */
     private long hiddenLots;
 
@@ -46,6 +47,7 @@ final class OrderLoader extends RecordReader {
         hasLists = formatVersion >= EngineState.LISTS_SINCE;
         hasQuotes = formatVersion >= EngineState.QUOTES_SINCE;
         hasOtherFees = formatVersion >= EngineState.AUCTIONS_SINCE;
+        hasLabels = formatVersion >= EngineState.LABELS_SINCE;
         final int reserved = Math.clamp(count, 1, RESERVED_MAX);
         orders.reserve(reserved);
         orderIds = new long[reserved];
@@ -65,6 +67,10 @@ final class OrderLoader extends RecordReader {
         readNumbers(order);
         readClientOrderId(order);
         order.prepaidOtherFeePpm = hasOtherFees ? nextInt() : 0;
+        order.updatedNs = hasLabels ? order.timestampNs + next() : 0;
+        for (int slot = 0; slot < Labels.SLOTS; slot++) {
+            order.details.labels.set(slot, hasLabels ? next() : 0);
+        }
         require(order.orderId > 0 && order.orderId <= matcher.lastOrderId && orders.get(order.orderId) == null &&
             order.account != null && order.instrument != null && order.location != null && order.side != null &&
             order.orderType != null && order.timeInForce != null && order.selfTradePrevention != null &&

@@ -5,37 +5,44 @@ import io.bourse.engine.book.Side;
 
 /** Writes open orders for {@link EngineState}. {@link OrderLoader} reads the same records. */
 final class OrderRecords {
-    private OrderRecords() {
+    private final OpenOrders open;
+    private final StateVisitor visitor;
+    private final boolean hasLabels;
+
+    OrderRecords(final OpenOrders open, final StateVisitor visitor, final long formatVersion) {
+        this.open = open;
+        this.visitor = visitor;
+        hasLabels = formatVersion >= EngineState.LABELS_SINCE;
     }
 
     /** The open orders of an instrument, see {@link RecordKind#ORDER}. */
-    static void accept(final Instrument instrument, final OpenOrders open, final StateVisitor visitor) {
+    void accept(final Instrument instrument) {
         final StopBook stops = instrument.stops;
-        orders(instrument.book, Side.BUY, open, visitor);
-        orders(instrument.book, Side.SELL, open, visitor);
-        orders(stops.parked, StopBook.side(true), open, visitor);
-        orders(stops.parked, StopBook.side(false), open, visitor);
-        orders(stops.risingTrailing.first(), visitor);
-        orders(stops.fallingTrailing.first(), visitor);
-        orders(stops.waiting.first(), visitor);
-        orders(stops.pending.first(), visitor);
+        orders(instrument.book, Side.BUY);
+        orders(instrument.book, Side.SELL);
+        orders(stops.parked, StopBook.side(true));
+        orders(stops.parked, StopBook.side(false));
+        orders(stops.risingTrailing.first());
+        orders(stops.fallingTrailing.first());
+        orders(stops.waiting.first());
+        orders(stops.pending.first());
     }
 
-    private static void orders(final OrderBook book, final Side side, final OpenOrders open, final StateVisitor visitor) {
+    private void orders(final OrderBook book, final Side side) {
         for (int level = book.best(side); level != OrderBook.NONE; level = book.next(level)) {
             for (int slot = book.firstOrder(level); slot != OrderBook.NONE; slot = book.nextOrder(slot)) {
-                order(open.order(slot), visitor);
+                order(open.order(slot));
             }
         }
     }
 
-    private static void orders(final Order first, final StateVisitor visitor) {
+    private void orders(final Order first) {
         for (Order order = first; order != null; order = order.details.link.next()) {
-            order(order, visitor);
+            order(order);
         }
     }
 
-    private static void order(final Order order, final StateVisitor visitor) {
+    private void order(final Order order) {
         visitor.record(RecordKind.ORDER);
         visitor.field("orderId", order.orderId);
         visitor.field("accountId", order.account.accountId);
@@ -75,5 +82,11 @@ final class OrderRecords {
         visitor.field("listType", order.details.listType == null ? 0 : order.details.listType.code());
         visitor.field("quoteSetId", order.details.quoteSetId);
         visitor.field("prepaidOtherFeePpm", order.prepaidOtherFeePpm);
+        if (hasLabels) {
+            visitor.field("updatedAfterNs", order.updatedNs() - order.timestampNs);
+            for (int slot = 0; slot < Labels.SLOTS; slot++) {
+                visitor.field("label", order.details.labels.get(slot));
+            }
+        }
     }
 }

@@ -84,8 +84,8 @@ final class SelfTrades {
 
     private void report(final Order maker, final Order taker, final long makerLots, final long takerLots) {
         final Instrument instrument = maker.instrument;
-        maker.report();
-        taker.report();
+        lifecycle.report(maker);
+        lifecycle.report(taker);
         listener.onPreventedMatch(
             instrument, instrument.nextPreventedMatchId(), maker, taker, maker.priceTicks, makerLots, takerLots);
     }

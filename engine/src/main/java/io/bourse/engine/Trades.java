@@ -61,13 +61,13 @@ final class Trades {
         return setsPrice;
     }
 
-    private static void fill(final Order order, final long lots, final long quote) {
+    private void fill(final Order order, final long lots, final long quote) {
         if (order.details.quoteAmount == 0) {
             order.remainingLots -= lots;
         }
         order.executedLots += lots;
         order.executedQuote += quote;
-        order.report();
+        lifecycle.report(order);
     }
 
     private void updateResting(final Order order, final long lots) {

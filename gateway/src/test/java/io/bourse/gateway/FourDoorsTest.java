@@ -107,6 +107,11 @@ class FourDoorsTest {
         }
     }
 
+    /** Each order has its client order id as strategy id, and 7 as strategy type. */
+    private static void checkLabels(final long clientOrderId, final long strategyId, final long strategyType) {
+        assertEquals(List.of(clientOrderId, 7L), List.of(strategyId, strategyType));
+    }
+
     private Callable<List<State>> play(final Door door, final Random random, final List<State> cancels) {
         return () -> {
             final List<State> answers = new ArrayList<>();
@@ -141,6 +146,11 @@ class FourDoorsTest {
         ok(user.get("/api/v1/orders?status=all&limit=1000")).json()
             .forEach(order -> stored.put(order.path("order_id").asLong(), V1.state(order)));
         assertEquals(ends, stored);
+        // The engine and PostgreSQL agree on the open orders, also in their labels and the time of their last change.
+        final Map<String, JsonNode> rows = new HashMap<>();
+        ok(user.get("/api/v1/orders?status=all&limit=1000")).json().forEach(row -> rows.put(row.path("order_id").asText(), row));
+        rows.values().forEach(row -> assertTrue(row.path("strategy_id").asLong() > 0 && row.path("strategy_type").asInt() == 7));
+        ok(user.get("/api/v1/orders")).json().forEach(open -> assertEquals(rows.get(open.path("order_id").asText()), open));
     }
 
     private static long units(final String text) {
@@ -191,7 +201,7 @@ class FourDoorsTest {
         @Override
         public State enter(final Side side, final long price, final long quantity, final long name) {
             return answer(user.post("/api/v1/order", Map.of("market", MARKET, "side", side.name(), "price", "" + price,
-                "quantity", "" + quantity, "client_order_id", "" + name)));
+                "quantity", "" + quantity, "client_order_id", "" + name, "strategy_id", "" + name, "strategy_type", "7")));
         }
 
         @Override
@@ -212,6 +222,9 @@ class FourDoorsTest {
             final boolean isFill = "fill".equals(report.path("e").asText());
             if (orderId != 0) {
                 final String name = report.path("client_order_id").asText();
+                if ("NEW".equals(report.path("order_status").asText())) {
+                    checkLabels(Long.parseLong(name), report.path("strategy_id").asLong(), report.path("strategy_type").asLong());
+                }
                 final String before = clientOrderIds.put(orderId, name);
                 assertEquals(isFill ? before : name, name, report::toString);
                 final long quantity = units(report.path("quantity").asText("0"));
@@ -254,8 +267,8 @@ class FourDoorsTest {
 
         @Override
         public State enter(final Side side, final long price, final long quantity, final long name) {
-            return send("POST", "order", "type=LIMIT&timeInForce=GTC&side=" + side + "&price=" + price + "&quantity=" + quantity,
-                name);
+            return send("POST", "order", "type=LIMIT&timeInForce=GTC&side=" + side + "&price=" + price + "&quantity=" + quantity +
+                "&strategyType=7&strategyId=" + name, name);
         }
 
         @Override
@@ -272,6 +285,9 @@ class FourDoorsTest {
         public void read() throws Exception {
             final JsonNode event = socket.awaitReply().path("event");
             if ("executionReport".equals(event.path("e").asText())) {
+                if ("NEW".equals(event.path("x").asText())) {
+                    checkLabels(event.path("c").asLong(), event.path("j").asLong(), event.path("J").asLong());
+                }
                 reports.add(of(event, "i", "q", "z", "X"));
             }
         }
@@ -301,7 +317,8 @@ class FourDoorsTest {
 
         @Override
         public State enter(final Side side, final long price, final long quantity, final long name) throws Exception {
-            return send("D", name, side, "40=2 59=1 44=" + price + " 38=" + quantity);
+            return send("D", name, side,
+                "40=2 59=1 44=" + price + " 38=" + quantity + " 848=strategy_id:" + name + " strategy_type:7");
         }
 
         @Override
@@ -318,6 +335,9 @@ class FourDoorsTest {
         public void read() throws Exception {
             last = client.await(any -> true, "a message");
             if ("8".equals(FixClient.type(last))) {
+                if ("0".equals(text(last, 150))) {
+                    assertEquals("strategy_id:" + text(last, 11) + " strategy_type:7", text(last, 848));
+                }
                 reports.add(
                     state(units(text(last, 37)), units(text(last, 14)), units(text(last, 151)), "4".equals(text(last, 39))));
             }
@@ -350,7 +370,7 @@ class FourDoorsTest {
         public State enter(final Side side, final long price, final long quantity, final long name) throws Exception {
             client.send(new NewOrderEncoder(), it -> it.request(name).clientOrderId(name).price(price * TICKS_OF_UNIT)
                 .quantity(quantity * LOTS_OF_UNIT).instrumentId(1).side(side).orderType(OrderType.LIMIT)
-                .timeInForce(TimeInForce.GTC).selfTradePrevention(SelfTradePrevention.NONE));
+                .timeInForce(TimeInForce.GTC).selfTradePrevention(SelfTradePrevention.NONE).strategyId(name).strategyType(7));
             return answer(name);
         }
 
@@ -370,6 +390,9 @@ class FourDoorsTest {
         @Override
         public void read() throws Exception {
             last = client.read().orElseThrow();
+            if ("OrderAccepted".equals(last.name())) {
+                checkLabels(last.number("clientOrderId"), last.number("strategyId"), last.number("strategyType"));
+            }
             if (!"RequestDone".equals(last.name())) {
                 add(last.number("orderId"), "Fill".equals(last.name()) ? last.number("quantity") / LOTS_OF_UNIT : 0,
                     last.number("OrderAccepted".equals(last.name()) ? "quantity" : "remaining") / LOTS_OF_UNIT,

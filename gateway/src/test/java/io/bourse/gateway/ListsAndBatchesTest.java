@@ -7,11 +7,14 @@ import io.bourse.gateway.testing.PolledClient;
 import io.bourse.gateway.testing.TestExchange;
 import io.bourse.trading.InstrumentsRequestEncoder;
 import io.bourse.trading.MassCancelEncoder;
+import io.bourse.trading.MessageHeaderEncoder;
+import io.bourse.trading.NewOrderBatchEncoder;
 import io.bourse.trading.OpenOrdersRequestEncoder;
 import io.bourse.trading.OrderListType;
 import io.bourse.trading.OrderType;
 import io.bourse.trading.Side;
 import io.bourse.trading.TimeInForce;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -24,8 +27,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 import static io.bourse.gateway.testing.BinaryClient.assertFields;
 import static io.bourse.gateway.testing.TestExchange.ok;
@@ -77,21 +82,65 @@ class ListsAndBatchesTest {
                 orders.next().clientOrderId(2).side(Side.SELL).orderType(OrderType.LIMIT_MAKER).price(110).quantity(2)
                     .timeInForce(TimeInForce.GTC);
                 orders.next().clientOrderId(3).side(Side.SELL).orderType(OrderType.STOP_LOSS).stopPrice(90).quantity(2)
-                    .timeInForce(TimeInForce.GTC);
+                    .timeInForce(TimeInForce.GTC).strategyId(33);
                 maker.client.send();
             }
             maker.awaitAnswers();
             assertFields("report=1 code=64", reports.await("RequestDone"));
             final long listId = reports.await("OrderAccepted").number("orderListId");
-            assertFields("clientOrderId=2 price=110 isPending=1 orderListId=" + listId, reports.await("OrderAccepted"));
+            assertFields("clientOrderId=2 price=110 isPending=1 strategyId=0 orderListId=" + listId,
+                reports.await("OrderAccepted"));
             assertFields("clientOrderId=1 code=0 status=NEW", reports.await("RequestDone"));
             otherOrder("SELL", 100, 2);
             reports.send(new OpenOrdersRequestEncoder(), request -> request.queryId(1));
-            assertFields("clientOrderId=3 stopPrice=90 isPending=0 orderListId=" + listId, reports.await("OpenOrder"));
+            assertFields("clientOrderId=3 stopPrice=90 isPending=0 strategyId=33 orderListId=" + listId,
+                reports.await("OpenOrder"));
             maker.client.cancelOrderList().orderListId(listId);
             maker.client.send();
             maker.awaitAnswers();
             assertFields("code=0 count=2", reports.await("RequestDone"));
+        }
+    }
+
+    @Test
+    void shouldKeepTheLabelsOfEachOrderOfAListAndOfAReplacement() throws Exception {
+        final Map<String, String> buy = Map.of("side", "BUY", "price", "100", "quantity", "1", "client_order_id", "buy");
+        final Map<String, String> sell =
+            Map.of("side", "SELL", "price", "110", "quantity", "1", "client_order_id", "sell", "strategy_type", "2");
+        ok(user.post("/api/v1/order/list", Map.of("market", market, "list_type", "OTO", "orders", List.of(buy, sell))));
+        ok(user.post("/api/v1/order",
+            Map.of("market", market, "side", "BUY", "price", "90", "quantity", "1", "client_order_id", "a", "strategy_id", "1")));
+        ok(user.post("/api/v1/order/replace",
+            Map.of("client_order_id", "a", "new_client_order_id", "b", "price", "91", "quantity", "1", "strategy_id", "3")));
+
+        final Map<String, String> labels = new TreeMap<>();
+        ok(user.get("/api/v1/orders?status=all")).json().forEach(order -> labels.put(
+            order.path("client_order_id").asText(),
+            order.path("strategy_id").asInt() + "/" + order.path("strategy_type").asInt()));
+        assertEquals("{a=1/0, b=3/0, buy=0/0, sell=0/2}", labels.toString());
+        assertEquals(409, user.post("/api/v1/order", Map.of("market", market, "side", "BUY", "price", "91", "quantity", "1",
+            "client_order_id", "b", "strategy_id", "4")).status(), "another order with the same id");
+    }
+
+    @Test
+    void shouldReadABatchOfProtocolVersion2() throws Exception {
+        final int entryLength = NewOrderBatchEncoder.OrdersEncoder.strategyIdEncodingOffset();
+        final UnsafeBuffer frame = new UnsafeBuffer(new byte[512]);
+        final MessageHeaderEncoder header = new MessageHeaderEncoder();
+        final var orders = new NewOrderBatchEncoder().wrapAndApplyHeader(frame, 2, header).request(1).ordersCount(1);
+        orders.next().clientOrderId(1).instrumentId(instrumentId).side(Side.BUY).orderType(OrderType.LIMIT)
+            .timeInForce(TimeInForce.GTC).price(5).quantity(1);
+        final int first = 2 + MessageHeaderEncoder.ENCODED_LENGTH + NewOrderBatchEncoder.BLOCK_LENGTH + 4;
+        frame.putBytes(first + entryLength, frame, first, entryLength);
+        frame.putLong(first + entryLength, 2);
+        frame.putShort(first - 4, (short) entryLength);
+        frame.putShort(first - 2, (short) 2);
+        frame.putShort(0, (short) (first + 2 * entryLength - 2));
+        header.version(2);
+        try (BinaryClient maker = binary(1)) {
+            maker.sendBytes(Arrays.copyOf(frame.byteArray(), first + 2 * entryLength));
+            assertFields("clientOrderId=1 price=5 strategyId=0 strategyType=0", maker.await("OrderAccepted"));
+            assertFields("clientOrderId=2 price=5 strategyId=0 strategyType=0", maker.await("OrderAccepted"));
         }
     }
 

@@ -91,7 +91,7 @@ public final class ClusterRequests {
     public CompletableFuture<Outcome> newOrder(
         final long accountId, final int instrumentId, final Side side, final NewOrder order) {
         final Text id = Text.clientOrderId(order.clientOrderId());
-        return command(NewOrderEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
+        return command(NewOrderEncoder.BLOCK_LENGTH + order.labelsLength(), (buffer, correlationId) -> {
             final NewOrderEncoder message = new NewOrderEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
             header(message.header(), correlationId, accountId);
             order.encode(id, instrumentId, side, message);
@@ -107,11 +107,12 @@ public final class ClusterRequests {
     public CompletableFuture<Outcome> newOrderList(
         final long accountId, final int instrumentId, final OrderListType type, final String clientListId,
         final List<ListedOrder> orders) {
-        return command(NewOrderListEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
+        final NewOrderList list = new NewOrderList(instrumentId, type, clientListId, orders);
+        return command(NewOrderListEncoder.BLOCK_LENGTH + list.labelsLength(), (buffer, correlationId) -> {
             final NewOrderListEncoder message =
                 new NewOrderListEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
             header(message.header(), correlationId, accountId);
-            new NewOrderList(instrumentId, type, clientListId, orders).encode(message);
+            list.encode(message);
         });
     }
 
@@ -157,7 +158,7 @@ public final class ClusterRequests {
         final NewOrder order) {
         final Text originalId = Text.clientOrderId(originalClientOrderId);
         final Text id = Text.clientOrderId(order.clientOrderId());
-        return command(ReplaceOrderEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
+        return command(ReplaceOrderEncoder.BLOCK_LENGTH + order.labelsLength(), (buffer, correlationId) -> {
             final ReplaceOrderEncoder message =
                 new ReplaceOrderEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
             header(message.header(), correlationId, accountId);
@@ -171,6 +172,7 @@ public final class ClusterRequests {
                 .cancelOnDisconnect((short) (order.cancelOnDisconnect() ? 1 : 0)).mode((short) mode)
                 .minimumLots(order.entry().minimumLots()).pegOffsetLevels(order.entry().pegOffsetLevels())
                 .pricing(order.entry().pricing());
+            NewOrder.appendLabels(List.of(order), buffer, message.offset());
         });
     }
 
@@ -532,14 +534,15 @@ public final class ClusterRequests {
     public record OpenOrder(
         long orderId, int instrumentId, Side side, NewOrder terms, long executedLots, long executedQuote,
         long preventedLots, long remainingLots, long timestampNs, long orderListId, boolean isPending, boolean isWorking,
-        int quoteSetId) {
+        int quoteSetId, long updatedNs) {
         /** Creates an order as it is on entry. */
         public OpenOrder(
             final long orderId, final int instrumentId, final Side side, final NewOrder terms, final long executedLots,
             final long executedQuote, final long preventedLots, final long remainingLots, final long timestampNs,
             final long orderListId, final boolean isPending) {
             this(orderId, instrumentId, side, terms, executedLots, executedQuote, preventedLots, remainingLots, timestampNs,
-                orderListId, isPending, !isPending && terms.stopPriceTicks() == 0 && terms.trailingDeltaBasisPoints() == 0, 0);
+                orderListId, isPending, !isPending && terms.stopPriceTicks() == 0 && terms.trailingDeltaBasisPoints() == 0, 0,
+                timestampNs);
         }
     }
 

@@ -1,11 +1,18 @@
 package io.bourse.client.cluster;
 
+import io.bourse.schema.MessageHeaderEncoder;
 import io.bourse.schema.NewOrderEncoder;
 import io.bourse.schema.OrderType;
 import io.bourse.schema.Pricing;
 import io.bourse.schema.SelfTradePrevention;
 import io.bourse.schema.Side;
 import io.bourse.schema.TimeInForce;
+import io.bourse.wire.LabelTail;
+import io.bourse.wire.OrderLabel;
+import org.agrona.MutableDirectBuffer;
+
+import java.util.List;
+import java.util.Map;
 
 /**
  * The terms of a new order, in ticks and lots of its instrument.
@@ -24,11 +31,27 @@ import io.bourse.schema.TimeInForce;
  * @param cancelOnDisconnect       whether the order is cancelled when the session ends
  * @param clientOrderId            up to 36 ASCII characters; null or empty for none
  * @param entry                    terms that apply only on entry
+ * @param labels                   those that are not 0
  */
 public record NewOrder(
     OrderType type, TimeInForce timeInForce, long priceTicks, long quantityLots, long quoteAmount, long stopPriceTicks,
     int trailingDeltaBasisPoints, long displayLots, long expireTimeNs, SelfTradePrevention selfTradePrevention,
-    long sessionId, boolean cancelOnDisconnect, String clientOrderId, Entry entry) {
+    long sessionId, boolean cancelOnDisconnect, String clientOrderId, Entry entry, Map<OrderLabel, Long> labels) {
+
+    /**
+     * Creates an order without labels.
+     *
+     * @deprecated give the labels, or {@code Map.of()}
+     */
+    @Deprecated
+    public NewOrder(
+        final OrderType type, final TimeInForce timeInForce, final long priceTicks, final long quantityLots,
+        final long quoteAmount, final long stopPriceTicks, final int trailingDeltaBasisPoints, final long displayLots,
+        final long expireTimeNs, final SelfTradePrevention selfTradePrevention, final long sessionId,
+        final boolean cancelOnDisconnect, final String clientOrderId, final Entry entry) {
+        this(type, timeInForce, priceTicks, quantityLots, quoteAmount, stopPriceTicks, trailingDeltaBasisPoints, displayLots,
+            expireTimeNs, selfTradePrevention, sessionId, cancelOnDisconnect, clientOrderId, entry, Map.of());
+    }
 
     /**
      * Terms that apply only on entry. Open orders and orders of a list have {@link #NONE}.
@@ -46,11 +69,11 @@ public record NewOrder(
     public static NewOrder limit(
         final TimeInForce timeInForce, final long priceTicks, final long quantityLots, final String clientOrderId) {
         return new NewOrder(OrderType.LIMIT, timeInForce, priceTicks, quantityLots, 0, 0, 0, 0, 0, SelfTradePrevention.NONE,
-            0, false, clientOrderId, Entry.NONE);
+            0, false, clientOrderId, Entry.NONE, Map.of());
     }
 
     /**
-     * Encodes the command except for its header.
+     * Encodes the command except for its header, which must precede the block.
      *
      * @param packedClientOrderId packed by the caller before the message is begun, because packing fails if the text does not
      *                            fit
@@ -63,5 +86,22 @@ public record NewOrder(
             .expireTimeNs(expireTimeNs).sessionId(sessionId).trailingDeltaBasisPoints(trailingDeltaBasisPoints)
             .selfTradePrevention(selfTradePrevention).cancelOnDisconnect((short) (cancelOnDisconnect ? 1 : 0))
             .minimumLots(entry.minimumLots).pegOffsetLevels(entry.pegOffsetLevels).pricing(entry.pricing);
+        appendLabels(List.of(this), message.buffer(), message.offset());
+    }
+
+    /** Bytes by which the labels lengthen the block of its command. */
+    public int labelsLength() {
+        return labels.isEmpty() ? 0 : LabelTail.LENGTH;
+    }
+
+    /** Appends the labels of all orders of the command whose block is at an offset, if one of them has any. */
+    static void appendLabels(final List<NewOrder> orders, final MutableDirectBuffer buffer, final int offset) {
+        if (orders.stream().anyMatch(order -> !order.labels.isEmpty())) {
+            final int tail = LabelTail.append(buffer, offset - MessageHeaderEncoder.ENCODED_LENGTH, orders.size());
+            for (int i = 0; i < orders.size(); i++) {
+                final int ofOrder = tail + i * LabelTail.LENGTH;
+                orders.get(i).labels.forEach((label, value) -> LabelTail.put(buffer, ofOrder, label.ordinal(), value));
+            }
+        }
     }
 }

@@ -4,6 +4,7 @@ import io.bourse.client.cluster.ClusterRequests.ListedOrder;
 import io.bourse.schema.ListedOrderEncoder;
 import io.bourse.schema.NewOrderListEncoder;
 import io.bourse.schema.OrderListType;
+import io.bourse.wire.LabelTail;
 
 import java.util.List;
 
@@ -29,6 +30,12 @@ public record NewOrderList(int instrumentId, OrderListType type, String clientLi
                 encode(orders.get(i), order);
             }
         }
+        NewOrder.appendLabels(orders.stream().map(ListedOrder::order).toList(), message.buffer(), message.offset());
+    }
+
+    /** Bytes by which the labels lengthen the block of its command. */
+    public int labelsLength() {
+        return orders.stream().anyMatch(listed -> listed.order().labelsLength() > 0) ? orders.size() * LabelTail.LENGTH : 0;
     }
 
     private static void encode(final ListedOrder listed, final ListedOrderEncoder message) {

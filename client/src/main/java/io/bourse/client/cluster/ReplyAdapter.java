@@ -18,6 +18,7 @@ import io.bourse.schema.OrdersReplyDecoder;
 import io.bourse.schema.PriceCheckReplyDecoder;
 import io.bourse.schema.SequenceReplyDecoder;
 import io.bourse.schema.StateHashReplyDecoder;
+import io.bourse.wire.OrderLabel;
 import io.bourse.wire.PackedAscii;
 import org.agrona.DirectBuffer;
 
@@ -120,11 +121,11 @@ final class ReplyAdapter {
             group.orderType(), group.timeInForce(), group.priceTicks(), group.quantityLots(), 0, group.stopPriceTicks(),
             group.trailingDeltaBasisPoints(), group.displayLots(), group.expireTimeNs(), group.selfTradePrevention(),
             group.sessionId(), group.cancelOnDisconnect() == 1, PackedAscii.unpack(group.clientOrderId()),
-            NewOrder.Entry.NONE);
+            NewOrder.Entry.NONE, OrderLabel.read(label -> group.labels(label.ordinal())));
         return new OpenOrder(
             group.orderId(), group.instrumentId(), group.side(), terms, group.executedLots(), group.executedQuote(),
             group.preventedLots(), group.remainingLots(), group.timestampNs(), group.orderListId(), group.isPending() == 1,
-            group.isPending() == 0, group.quoteSetId());
+            group.isPending() == 0, group.quoteSetId(), group.updatedNs());
     }
 
     private void onAssetTotals(final AssetTotalsReplyDecoder reply) {

@@ -30,6 +30,9 @@ import io.bourse.trading.NewOrderDecoder;
 import io.bourse.trading.NewOrderListDecoder;
 import io.bourse.trading.ReplaceOrderDecoder;
 import io.bourse.trading.ResetProtectionDecoder;
+import io.bourse.wire.EventFrame;
+import io.bourse.wire.LabelTail;
+import io.bourse.wire.OrderLabel;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -54,6 +57,8 @@ final class CommandPublisher {
     private final MassQuoteEncoder massQuote = new MassQuoteEncoder();
     private final ResetProtectionEncoder resetProtection = new ResetProtectionEncoder();
     private final ClusterRequests requests;
+    /** Of the command that is being written; 0 while it has no labels. */
+    private int labelsOffset;
 
     CommandPublisher(final ClusterRequests requests) {
         this.requests = requests;
@@ -81,21 +86,22 @@ final class CommandPublisher {
             .minimumLots(isVersion0 ? 0 : request.minimumQuantity())
             .pegOffsetLevels(isVersion0 ? 0 : request.pegOffsetLevels())
             .pricing(isVersion0 ? Pricing.FIXED : Pricing.get(request.pricingRaw()));
-        return send(NewOrderEncoder.BLOCK_LENGTH);
+        label(0, 1, request.actingVersion(), request.strategyId(), request.strategyType());
+        return send();
     }
 
     boolean cancelOrder(final BinarySession session, final CancelOrderDecoder request) {
         header(cancelOrder.wrapAndApplyHeader(buffer, BEGIN, messageHeader).header(), session, request.request());
         OrderNumber.encode(request.clientOrderId(), cancelOrder.clientOrderId());
         cancelOrder.orderId(request.orderId());
-        return send(CancelOrderEncoder.BLOCK_LENGTH);
+        return send();
     }
 
     boolean amendOrder(final BinarySession session, final AmendOrderDecoder request) {
         header(amendOrder.wrapAndApplyHeader(buffer, BEGIN, messageHeader).header(), session, request.request());
         OrderNumber.encode(request.clientOrderId(), amendOrder.clientOrderId());
         amendOrder.orderId(request.orderId()).priceTicks(request.price()).quantityLots(request.quantity());
-        return send(AmendOrderEncoder.BLOCK_LENGTH);
+        return send();
     }
 
     boolean replaceOrder(final BinarySession session, final ReplaceOrderDecoder request) {
@@ -121,7 +127,8 @@ final class CommandPublisher {
             .pegOffsetLevels(isVersion0 ? 0 : request.pegOffsetLevels())
             .pricing(isVersion0 ? Pricing.FIXED : Pricing.get(request.pricingRaw()))
             .mode(isVersion0 ? 0 : request.mode());
-        return send(ReplaceOrderEncoder.BLOCK_LENGTH);
+        label(0, 1, request.actingVersion(), request.strategyId(), request.strategyType());
+        return send();
     }
 
     boolean newOrderList(final BinarySession session, final NewOrderListDecoder request) {
@@ -141,8 +148,9 @@ final class CommandPublisher {
             .cancelOnDisconnect(request.cancelOnDisconnect());
         for (int i = 0; fitsType && from.hasNext(); i++) {
             listedOrder(from.next(), i == 0 ? newList.first() : i == 1 ? newList.second() : newList.third());
+            label(i, from.count(), request.actingVersion(), from.strategyId(), from.strategyType());
         }
-        return send(NewOrderListEncoder.BLOCK_LENGTH);
+        return send();
     }
 
     private void listedOrder(final NewOrderListDecoder.OrdersDecoder from, final ListedOrderEncoder to) {
@@ -163,7 +171,7 @@ final class CommandPublisher {
     boolean cancelOrderList(final BinarySession session, final CancelOrderListDecoder request) {
         header(cancelList.wrapAndApplyHeader(buffer, BEGIN, messageHeader).header(), session, request.request());
         cancelList.orderListId(request.orderListId());
-        return send(CancelOrderListEncoder.BLOCK_LENGTH);
+        return send();
     }
 
     boolean massCancel(final BinarySession session, final MassCancelDecoder request) {
@@ -174,7 +182,7 @@ final class CommandPublisher {
         // Written as a raw byte: the enumeration would turn an invalid side into 255, which means both sides.
         buffer.putByte(BEGIN + MessageHeaderEncoder.ENCODED_LENGTH + CancelAllEncoder.sideEncodingOffset(),
             (byte) request.sideRaw());
-        return send(CancelAllEncoder.BLOCK_LENGTH);
+        return send();
     }
 
     boolean massQuote(final BinarySession session, final MassQuoteDecoder request) {
@@ -201,7 +209,17 @@ final class CommandPublisher {
             .maxLots(request.maxQuantity())
             .maxFills(request.maxFills())
             .quoteSetId(request.quoteSetId());
-        return send(ResetProtectionEncoder.BLOCK_LENGTH);
+        return send();
+    }
+
+    /** Sets the labels of one of the orders of the command. The first that has any lengthens the block. */
+    private void label(final int index, final int count, final int version, final long strategyId, final long strategyType) {
+        if (version >= NewOrderDecoder.strategyIdSinceVersion() && (strategyId | strategyType) != 0) {
+            labelsOffset = labelsOffset == 0 ? LabelTail.append(buffer, BEGIN, count) : labelsOffset;
+            final int offset = labelsOffset + index * LabelTail.LENGTH;
+            LabelTail.put(buffer, offset, OrderLabel.STRATEGY_ID.ordinal(), strategyId);
+            LabelTail.put(buffer, offset, OrderLabel.STRATEGY_TYPE.ordinal(), strategyType);
+        }
     }
 
     private void header(final CommandHeaderEncoder header, final BinarySession session, final long request) {
@@ -209,7 +227,13 @@ final class CommandPublisher {
             .clientSessionId(session.sessionId());
     }
 
+    /** Sends a command that is only a block. */
+    private boolean send() {
+        return send(EventFrame.blockLength(buffer, BEGIN));
+    }
+
     private boolean send(final int length) {
+        labelsOffset = 0;
         return requests.sendNumbered(buffer, BEGIN + MessageHeaderEncoder.ENCODED_LENGTH + length);
     }
 }

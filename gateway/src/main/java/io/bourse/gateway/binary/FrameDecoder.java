@@ -114,8 +114,12 @@ final class FrameDecoder {
     private boolean isGroupComplete(final int templateId, final int offset, final int end) {
         final int entryLength = switch (templateId) {
             case MassQuoteDecoder.TEMPLATE_ID -> MassQuoteDecoder.QuotesDecoder.sbeBlockLength();
-            case NewOrderListDecoder.TEMPLATE_ID -> NewOrderListDecoder.OrdersDecoder.sbeBlockLength();
-            case NewOrderBatchDecoder.TEMPLATE_ID -> NewOrderBatchDecoder.OrdersDecoder.sbeBlockLength();
+            case NewOrderListDecoder.TEMPLATE_ID -> header.version() < 3
+                ? NewOrderListDecoder.OrdersDecoder.strategyIdEncodingOffset()
+                : NewOrderListDecoder.OrdersDecoder.sbeBlockLength();
+            case NewOrderBatchDecoder.TEMPLATE_ID -> header.version() < 3
+                ? NewOrderBatchDecoder.OrdersDecoder.strategyIdEncodingOffset()
+                : NewOrderBatchDecoder.OrdersDecoder.sbeBlockLength();
             case CancelOrderBatchDecoder.TEMPLATE_ID -> CancelOrderBatchDecoder.CancelsDecoder.sbeBlockLength();
             default -> 0;
         };
@@ -130,11 +134,13 @@ final class FrameDecoder {
             case HeartbeatDecoder.TEMPLATE_ID -> HeartbeatDecoder.BLOCK_LENGTH;
             case LogoutDecoder.TEMPLATE_ID -> LogoutDecoder.BLOCK_LENGTH;
             case NewOrderDecoder.TEMPLATE_ID ->
-                version < 1 ? NewOrderDecoder.minimumQuantityEncodingOffset() : NewOrderDecoder.BLOCK_LENGTH;
+                version < 1 ? NewOrderDecoder.minimumQuantityEncodingOffset()
+                    : version < 3 ? NewOrderDecoder.strategyIdEncodingOffset() : NewOrderDecoder.BLOCK_LENGTH;
             case CancelOrderDecoder.TEMPLATE_ID -> CancelOrderDecoder.BLOCK_LENGTH;
             case AmendOrderDecoder.TEMPLATE_ID -> AmendOrderDecoder.BLOCK_LENGTH;
             case ReplaceOrderDecoder.TEMPLATE_ID ->
-                version < 1 ? ReplaceOrderDecoder.minimumQuantityEncodingOffset() : ReplaceOrderDecoder.BLOCK_LENGTH;
+                version < 1 ? ReplaceOrderDecoder.minimumQuantityEncodingOffset()
+                    : version < 3 ? ReplaceOrderDecoder.strategyIdEncodingOffset() : ReplaceOrderDecoder.BLOCK_LENGTH;
             case MassCancelDecoder.TEMPLATE_ID -> MassCancelDecoder.BLOCK_LENGTH;
             case MassQuoteDecoder.TEMPLATE_ID -> MassQuoteDecoder.BLOCK_LENGTH;
             case ResetProtectionDecoder.TEMPLATE_ID -> ResetProtectionDecoder.BLOCK_LENGTH;

@@ -171,7 +171,7 @@ public final class OrderEntry {
             order.trailingDeltaBasisPoints() == terms.trailingDeltaBasisPoints() &&
             (order.trailingDeltaBasisPoints() != 0 || order.stopPriceTicks() == terms.stopPriceTicks()) &&
             order.displayLots() == terms.displayLots() && order.expireTimeNs() == terms.expireTimeNs() &&
-            order.selfTradePrevention().name().equals(terms.selfTradePrevention());
+            order.selfTradePrevention().name().equals(terms.selfTradePrevention()) && order.labels().equals(terms.labels());
     }
 
     private static Outcome first(final Entry entry) {

@@ -11,6 +11,7 @@ import io.bourse.schema.Pricing;
 import io.bourse.schema.SelfTradePrevention;
 import io.bourse.schema.Side;
 import io.bourse.schema.TimeInForce;
+import io.bourse.wire.OrderLabel;
 import io.bourse.wire.PackedAscii;
 
 import java.util.Locale;
@@ -23,11 +24,12 @@ import java.util.stream.Stream;
  */
 public record OrderForm(Instrument instrument, Side side, NewOrder order) {
     /** Fields of every new order, except market, side and client order id. */
-    public static final Field[] TERMS = {
+    public static final Field[] TERMS = Stream.concat(Stream.of(
         Field.decimal("price"), Field.decimal("quantity"), Field.text("type"), Field.text("time_in_force"),
         Field.decimal("stop_price"), Field.integer("trailing_delta"), Field.decimal("quote_quantity"),
         Field.decimal("display_quantity"), Field.text("stp_mode"), Field.integer("expire_time"),
-        Field.text("pricing"), Field.integer("peg_offset"), Field.decimal("minimum_quantity")};
+        Field.text("pricing"), Field.integer("peg_offset"), Field.decimal("minimum_quantity")),
+        Stream.of(OrderLabel.values()).map(label -> Field.integer(label.field()))).toArray(Field[]::new);
 
     /** Several orders of one market, with their terms. */
     public static final Field LIST = Field.objects("orders",
@@ -81,7 +83,8 @@ public record OrderForm(Instrument instrument, Side side, NewOrder order) {
         return new OrderForm(instrument, side, new NewOrder(type, timeInForce, priceTicks, quantityLots,
             isByAmount ? quoteAmount(parameters, instrument) : 0, stopPriceTicks, trailingDelta,
             displayLots(parameters, instrument, type, timeInForce, quantityLots), expireTimeNs(parameters, timeInForce),
-            selfTradePrevention(parameters, isByAmount), 0, false, clientOrderId == null ? "" : clientOrderId, entry));
+            selfTradePrevention(parameters, isByAmount), 0, false, clientOrderId == null ? "" : clientOrderId, entry,
+            OrderLabel.read(label -> parameters.number(label.field(), 0))));
     }
 
     /** The same order with another client order id. */
@@ -98,7 +101,7 @@ public record OrderForm(Instrument instrument, Side side, NewOrder order) {
         return new OrderForm(instrument, side, new NewOrder(order.type(), order.timeInForce(), order.priceTicks(),
             order.quantityLots(), order.quoteAmount(), order.stopPriceTicks(), order.trailingDeltaBasisPoints(),
             order.displayLots(), order.expireTimeNs(), order.selfTradePrevention(), order.sessionId(), cancelOnDisconnect,
-            clientOrderId, order.entry()));
+            clientOrderId, order.entry(), order.labels()));
     }
 
     /** This order as part of a list; 400 if it has terms that lists do not support. */

@@ -131,6 +131,7 @@ final class Answers {
         if (order.stopPriceTicks != 0) {
             report.setString(StopPx.FIELD, order.instrument.priceText(order.stopPriceTicks));
         }
+        FixLabels.write(order.labels, report);
         final boolean isEnd = status == OrdStatus.CANCELED || status == OrdStatus.EXPIRED;
         report.setString(LeavesQty.FIELD, order.instrument.quantityText(isEnd ? 0 : remainingLots));
         report.setString(CumQty.FIELD, order.instrument.quantityText(order.executedLots(remainingLots)));

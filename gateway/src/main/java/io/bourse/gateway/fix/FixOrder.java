@@ -7,11 +7,13 @@ import io.bourse.persistence.query.History.OrderRow;
 import io.bourse.schema.OrderType;
 import io.bourse.schema.Side;
 import io.bourse.schema.TimeInForce;
+import io.bourse.wire.OrderLabel;
 import quickfix.field.OrdStatus;
 import quickfix.field.OrdType;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.util.Map;
 
 /** The state of an order, as reported in ExecutionReports. Used by one thread. */
 final class FixOrder {
@@ -31,6 +33,7 @@ final class FixOrder {
     long displayLots;
     long expireTimeNs;
     boolean cancelsOnDisconnect;
+    Map<OrderLabel, Long> labels;
     /** 0 unless it is a side of a quote. */
     int quoteSetId;
     /** QuoteID of the MassQuote of this connection that has last changed it; null for none. */
@@ -73,6 +76,7 @@ final class FixOrder {
         order.expireTimeNs = open.terms().expireTimeNs();
         order.cancelsOnDisconnect = open.terms().cancelOnDisconnect();
         order.quoteSetId = open.quoteSetId();
+        order.labels = open.terms().labels();
         return order;
     }
 
@@ -83,6 +87,7 @@ final class FixOrder {
             row.terms().stopPriceTicks(), row.quantityLots() - row.terms().preventedLots(), Long.MAX_VALUE);
         order.executedLots = row.executedLots();
         order.executedQuote = row.executedQuote();
+        order.labels = row.terms().labels();
         order.endStatus = switch (row.status()) {
             case "NEW", "PARTIALLY_FILLED" -> 0;
             case "FILLED" -> OrdStatus.FILLED;

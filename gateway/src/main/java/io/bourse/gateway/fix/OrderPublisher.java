@@ -49,7 +49,7 @@ final class OrderPublisher {
         header(newOrder.wrapAndApplyHeader(buffer, BEGIN, messageHeader).header(), number);
         order.encode(Text.clientOrderId(order.clientOrderId()), instrumentId, side, newOrder);
         newOrder.sessionId(sessionId);
-        return send(NewOrderEncoder.BLOCK_LENGTH);
+        return send(NewOrderEncoder.BLOCK_LENGTH + order.labelsLength());
     }
 
     /** Sets the limit, the total quantity and the client order id of an order. */
@@ -81,7 +81,7 @@ final class OrderPublisher {
         header(newOrderList.wrapAndApplyHeader(buffer, BEGIN, messageHeader).header(), number);
         list.encode(newOrderList);
         newOrderList.sessionId(sessionId);
-        return send(NewOrderListEncoder.BLOCK_LENGTH);
+        return send(NewOrderListEncoder.BLOCK_LENGTH + list.labelsLength());
     }
 
     boolean cancelOrderList(final long number, final long orderListId) {

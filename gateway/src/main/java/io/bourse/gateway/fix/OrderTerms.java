@@ -22,6 +22,7 @@ import quickfix.field.PegOffsetType;
 import quickfix.field.PegOffsetValue;
 import quickfix.field.Price;
 import quickfix.field.StopPx;
+import quickfix.field.TargetStrategyParameters;
 import quickfix.field.TimeInForce;
 
 import java.time.ZoneOffset;
@@ -45,9 +46,8 @@ final class OrderTerms {
      * the security and the venue, texts and times.
      */
     private static final Set<Integer> ORDER_FIELDS = Set.of(11, 18, 38, 40, 44, 54, 55, 59, 99, 110, 111, 126, 152, 211, 432, 836,
-        PREVENTION_MODE, 1, 15, 21, 22, 37, 41, 48, 58, 60, 66, 67, 75, 100, 107, 167, 207, 229, 354, 355, 376, 453, 460, 461,
-            526,
-        528, 581, 582, 583, 586, 660);
+        848, PREVENTION_MODE, 1, 15, 21, 22, 37, 41, 48, 58, 60, 66, 67, 75, 100, 107, 167, 207, 229, 354, 355, 376, 453, 460,
+        461, 526, 528, 581, 582, 583, 586, 660);
     private static final char STAY_ON_BID_SIDE = '9';
     private static final char STAY_ON_OFFER_SIDE = '0';
     private static final Map<Integer, Field> TERMS = Map.of(
@@ -94,6 +94,8 @@ final class OrderTerms {
                 "MaxFloor (111)");
         requireSame(!replace.isSetField(StopPx.FIELD) ||
             order.instrument.parsePrice(RequestFields.decimal(replace, StopPx.FIELD)) == order.stopPriceTicks, "StopPx (99)");
+        requireSame(!replace.isSetField(TargetStrategyParameters.FIELD) || FixLabels.read(replace).equals(order.labels),
+            "TargetStrategyParameters (848)");
         final String kept = " " + (order.isPostOnly() ? "6" : "") + (order.cancelsOnDisconnect ? "Q" : "");
         requireSame(replace.getOptionalString(ExecInst.FIELD).orElse("").chars().allMatch(each -> kept.indexOf(each) >= 0),
             "ExecInst (18)");
@@ -130,6 +132,7 @@ final class OrderTerms {
             }
         }
         message.getOptionalString(PREVENTION_MODE).ifPresent(mode -> terms.put(Field.text("stp_mode"), mode));
+        FixLabels.read(message).forEach((label, value) -> terms.put(Field.integer(label.field()), value.toString()));
         final char type = message.getChar(OrdType.FIELD);
         final boolean isTrailing = has(message, ExecInst.TRAILING_STOP_PEG);
         terms.put(Field.text("type"), type(message, isTrailing));

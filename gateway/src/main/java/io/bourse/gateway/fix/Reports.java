@@ -22,6 +22,7 @@ import io.bourse.trading.OrderStatus;
 import io.bourse.trading.OrderTriggeredDecoder;
 import io.bourse.trading.QuoteRejectedDecoder;
 import io.bourse.trading.RequestDoneDecoder;
+import io.bourse.wire.OrderLabel;
 import io.bourse.wire.PackedAscii;
 import org.agrona.concurrent.UnsafeBuffer;
 import quickfix.Message;
@@ -152,6 +153,11 @@ final class Reports {
         }
     }
 
+    /** Whether the report in the frame is a fill. */
+    boolean isFill() {
+        return header.wrap(buffer, BEGIN).templateId() == FillDecoder.TEMPLATE_ID;
+    }
+
     /** Sends the messages that wait for the end of a command. */
     void release() {
         claim = null;
@@ -191,6 +197,10 @@ final class Reports {
         order.expireTimeNs = accepted.expireTimeNs();
         order.cancelsOnDisconnect = accepted.cancelOnDisconnect() == 1;
         order.quoteSetId = accepted.quoteSetId();
+        order.labels = OrderLabel.read(label -> switch (label) {
+            case STRATEGY_ID -> accepted.strategyId();
+            case STRATEGY_TYPE -> accepted.strategyType();
+        });
         order.quoteId = requests.quoteId(order.quoteSetId);
         orders.add(order);
         if (entered.size() == NewOrderList.ORDERS_MAX) {

@@ -25,6 +25,8 @@ import io.bourse.trading.RequestDoneEncoder;
 import io.bourse.trading.SelfTradePrevention;
 import io.bourse.trading.Side;
 import io.bourse.trading.TimeInForce;
+import io.bourse.wire.LabelTail;
+import io.bourse.wire.OrderLabel;
 import org.agrona.DirectBuffer;
 
 /** Encodes the reports of accounts as frames of the binary protocol. Used by one thread. */
@@ -97,7 +99,9 @@ final class ReportAdapter implements ReportListener {
             .cancelOnDisconnect(event.cancelOnDisconnect())
             .quoteSetId(event.quoteSetId())
             .orderListId(event.orderListId())
-            .isPending(event.isPending());
+            .isPending(event.isPending())
+            .strategyId(LabelTail.get(event, OrderLabel.STRATEGY_ID))
+            .strategyType(LabelTail.get(event, OrderLabel.STRATEGY_TYPE));
         append(event.accountId(), event.reportNumber(), event.clientOrderId());
     }
 

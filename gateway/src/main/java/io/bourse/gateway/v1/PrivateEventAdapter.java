@@ -21,6 +21,7 @@ import io.bourse.schema.QuoteRejectedDecoder;
 import io.bourse.schema.Side;
 import io.bourse.schema.TradeDecoder;
 import io.bourse.schema.TransferAppliedDecoder;
+import io.bourse.wire.LabelTail;
 import io.bourse.wire.PackedAscii;
 
 import java.util.ArrayList;
@@ -76,6 +77,7 @@ final class PrivateEventAdapter implements ReportListener, ReportDecoder.Readers
         if (event.expireTimeNs() > 0) {
             report.put("expire_time", TimeUnit.NANOSECONDS.toMillis(event.expireTimeNs()));
         }
+        LabelTail.of(event).forEach((label, value) -> report.put(label.field(), value));
         if (event.orderListId() != 0) {
             report.put("order_list_id", Long.toString(event.orderListId()));
             report.put("is_pending", event.isPending() == 1);

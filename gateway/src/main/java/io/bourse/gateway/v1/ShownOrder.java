@@ -8,6 +8,7 @@ import io.bourse.gateway.identity.Principal;
 import io.bourse.gateway.request.OrMissing;
 import io.bourse.gateway.request.OrNull;
 import io.bourse.persistence.query.History;
+import io.bourse.wire.OrderLabel;
 
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
@@ -15,13 +16,13 @@ import java.util.function.LongFunction;
 /**
  * An order in answers, with the same fields whether it comes from the engine or from PostgreSQL.
  *
- * @param quoteQuantity only from PostgreSQL, like {@code closeReason} and {@code updated}
+ * @param quoteQuantity only from PostgreSQL, like {@code closeReason}
  * @param isPending     only from the engine, for an order of a list
  */
 record ShownOrder(
     String orderId, @OrNull String clientOrderId, String userId, String market, long timestamp, String side, String orderType,
     String timeInForce, String orderStatus, @OrMissing String closeReason, @JsonUnwrapped Amounts amounts,
-    @OrMissing String quoteQuantity, @JsonUnwrapped Terms terms, @OrMissing Boolean isPending, @OrMissing Long updated) {
+    @OrMissing String quoteQuantity, @JsonUnwrapped Terms terms, @OrMissing Boolean isPending, long updated) {
 
     static ShownOrder of(final Principal principal, final Instrument instrument, final ClusterRequests.OpenOrder order) {
         final NewOrder terms = order.terms();
@@ -32,7 +33,8 @@ record ShownOrder(
                 order.remainingLots()), null,
             Terms.of(instrument, new History.OrderTerms(terms.stopPriceTicks(), terms.trailingDeltaBasisPoints(), 0,
                 terms.displayLots(), terms.expireTimeNs(), terms.selfTradePrevention().name(), order.preventedLots(),
-                order.orderListId())), order.orderListId() == 0 ? null : order.isPending(), null);
+                order.orderListId(), terms.labels())), order.orderListId() == 0 ? null : order.isPending(),
+            TimeUnit.NANOSECONDS.toMillis(order.updatedNs()));
     }
 
     static ShownOrder of(final Principal principal, final Instrument instrument, final History.OrderRow order) {
@@ -72,7 +74,7 @@ record ShownOrder(
     record Terms(
         @OrMissing String stopPrice, @OrMissing Long trailingDelta, @OrMissing Long triggered, @OrMissing String displayQuantity,
         @OrMissing Long expireTime, @OrMissing String stpMode, @OrMissing String preventedQuantity,
-        @OrMissing String orderListId) {
+        @OrMissing String orderListId, @OrMissing Long strategyId, @OrMissing Long strategyType) {
 
         static Terms of(final Instrument instrument, final History.OrderTerms terms) {
             return new Terms(unlessZero(terms.stopPriceTicks(), instrument::priceText),
@@ -81,7 +83,8 @@ record ShownOrder(
                 unlessZero(terms.displayLots(), instrument::quantityText),
                 unlessZero(terms.expireTimeNs(), TimeUnit.NANOSECONDS::toMillis),
                 "NONE".equals(terms.selfTradePrevention()) ? null : terms.selfTradePrevention(),
-                unlessZero(terms.preventedLots(), instrument::quantityText), unlessZero(terms.orderListId(), Long::toString));
+                unlessZero(terms.preventedLots(), instrument::quantityText), unlessZero(terms.orderListId(), Long::toString),
+                terms.labels().get(OrderLabel.STRATEGY_ID), terms.labels().get(OrderLabel.STRATEGY_TYPE));
         }
     }
 }

@@ -29,6 +29,7 @@ import io.bourse.schema.SelfTradePrevention;
 import io.bourse.schema.Side;
 import io.bourse.schema.TradeDecoder;
 import io.bourse.wire.EventFrame;
+import io.bourse.wire.LabelTail;
 import io.bourse.wire.PackedAscii;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -136,7 +137,7 @@ final class AccountReports implements ReportListener {
         final NewOrder terms = new NewOrder(event.orderType(), event.timeInForce(), event.priceTicks(), event.quantityLots(),
             event.quoteAmount(), event.stopPriceTicks(), event.trailingDeltaBasisPoints(), event.displayLots(),
             event.expireTimeNs(), event.selfTradePrevention(), 0, false, PackedAscii.unpack(event.clientOrderId()),
-            NewOrder.Entry.NONE);
+            NewOrder.Entry.NONE, LabelTail.of(event));
         final Order order = new Order(new OpenOrder(event.orderId(), event.instrumentId(), event.side(), terms, 0, 0, 0,
             event.quantityLots(), event.header().timestampNs(), event.orderListId(), event.isPending() == 1), sequence);
         orders.put(event.orderId(), order);
@@ -309,7 +310,7 @@ final class AccountReports implements ReportListener {
         final long timeMs = timeMs(event);
         final long quantityLots = order.quantityLots == 0 ? order.executedLots : order.quantityLots;
         final String clientOrderId = Spelling.clientOrderId(order.clientOrderId, order.orderId);
-        return Json.object(
+        final Map<String, Object> report = Json.object(
             "e", "executionReport", "E", timeMs, "s", instrument.symbol().replace("_", ""), "c", clientOrderId,
             "S", order.side.name(), "o", OrderTypes.withLimit(terms.type(), order.priceTicks).name(),
             "f", Spelling.timeInForce(terms.timeInForce().name()),
@@ -323,6 +324,11 @@ final class AccountReports implements ReportListener {
             "M", false, "O", TimeUnit.NANOSECONDS.toMillis(order.timestampNs),
             "Z", Spelling.quote(instrument, order.executedQuote), "Y", Spelling.ZERO,
             "Q", Spelling.quote(instrument, terms.quoteAmount()), "V", terms.selfTradePrevention().name());
+        if (terms.trailingDeltaBasisPoints() != 0) {
+            report.put("d", terms.trailingDeltaBasisPoints());
+        }
+        terms.labels().forEach((label, value) -> report.put(LabelNames.of(label).letter(), value));
+        return report;
     }
 
     private static long timeMs(final EventHeaderDecoder event) {

@@ -5,9 +5,11 @@ import io.bourse.gateway.core.OrderForm;
 import io.bourse.gateway.request.Field;
 import io.bourse.gateway.request.Parameters;
 import io.bourse.gateway.request.RequestError;
+import io.bourse.wire.OrderLabel;
 
 import java.security.SecureRandom;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,17 +31,24 @@ record OrderParameters(UnaryOperator<String> names) {
     private static final int GENERATED_ID_BYTES = 15;
     private static final SecureRandom RANDOM = new SecureRandom();
     /** The fields of {@code /api/v1} that the parameters correspond to. */
-    private static final Map<String, Field> TERMS = Map.ofEntries(
+    private static final Map<String, Field> TERMS = withLabels(Map.ofEntries(
         Map.entry("type", Field.text("type")), Map.entry("timeInForce", Field.text("time_in_force")),
         Map.entry("quantity", Field.decimal("quantity")), Map.entry("quoteOrderQty", Field.decimal("quote_quantity")),
         Map.entry("price", Field.decimal("price")), Map.entry("stopPrice", Field.decimal("stop_price")),
         Map.entry("trailingDelta", Field.integer("trailing_delta")), Map.entry("icebergQty", Field.decimal("display_quantity")),
         Map.entry("selfTradePreventionMode", Field.text("stp_mode")), Map.entry("pegPriceType", Field.text("pricing")),
-        Map.entry("pegOffsetValue", Field.integer("peg_offset")));
-    /** The two of a strategy are labels of the client, which do not change the order. */
-    private static final List<String> OTHERS = List.of("side", "newClientOrderId", "pegOffsetType", "strategyId", "strategyType");
+        Map.entry("pegOffsetValue", Field.integer("peg_offset"))));
+    private static final List<String> OTHERS = List.of("side", "newClientOrderId", "pegOffsetType");
     /** A word of a message that may be the name of a field. */
     private static final Pattern FIELD = Pattern.compile("(?<=[Tt]he |field |by |needs |or |have |a )[a-z_]+");
+
+    private static Map<String, Field> withLabels(final Map<String, Field> terms) {
+        final Map<String, Field> all = new HashMap<>(terms);
+        for (final OrderLabel label : OrderLabel.values()) {
+            all.put(LabelNames.of(label).parameter(), Field.integer(label.field()));
+        }
+        return all;
+    }
 
     /** The names of a request with these orders. */
     static Set<String> allowed(final List<OrderParameters> orders, final String... more) {

@@ -153,6 +153,7 @@ final class OrderTexts {
         if (row.terms().displayLots() != 0) {
             state.put("icebergQty", Spelling.quantity(instrument, row.terms().displayLots()));
         }
+        row.terms().labels().forEach((label, value) -> state.put(LabelNames.of(label).parameter(), value));
         return state;
     }
 
@@ -160,8 +161,9 @@ final class OrderTexts {
         final NewOrder terms = order.terms();
         return new OrderRow(order.orderId(), terms.clientOrderId(), 0, order.instrumentId(), order.side().name(),
             terms.type().name(), terms.timeInForce().name(), terms.priceTicks(), terms.quantityLots(), terms.quoteAmount(),
-            order.executedLots(), order.executedQuote(), status, null, order.timestampNs(), order.timestampNs(),
+            order.executedLots(), order.executedQuote(), status, null, order.timestampNs(), order.updatedNs(),
             new History.OrderTerms(terms.stopPriceTicks(), terms.trailingDeltaBasisPoints(), 0, terms.displayLots(),
-                terms.expireTimeNs(), terms.selfTradePrevention().name(), order.preventedLots(), order.orderListId()));
+                terms.expireTimeNs(), terms.selfTradePrevention().name(), order.preventedLots(), order.orderListId(),
+                terms.labels()));
     }
 }

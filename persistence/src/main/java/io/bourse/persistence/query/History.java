@@ -9,6 +9,7 @@ import io.bourse.persistence.jooq.Routines;
 import io.bourse.persistence.jooq.enums.TransferStatus;
 import io.bourse.persistence.jooq.tables.records.LedgerEntriesRecord;
 import io.bourse.persistence.jooq.tables.records.TransfersRecord;
+import io.bourse.wire.OrderLabel;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.SortField;
@@ -79,7 +80,7 @@ public final class History implements AutoCloseable {
      */
     public record OrderTerms(
         long stopPriceTicks, int trailingDeltaBasisPoints, long triggeredNs, long displayLots, long expireTimeNs,
-        String selfTradePrevention, long preventedLots, long orderListId) {
+        String selfTradePrevention, long preventedLots, long orderListId, Map<OrderLabel, Long> labels) {
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.bourse.persistence.query;
 
+import io.bourse.persistence.database.LabelColumns;
 import io.bourse.persistence.jooq.Routines;
 import io.bourse.persistence.jooq.enums.CloseReason;
 import io.bourse.persistence.jooq.tables.records.OrderListsRecord;
@@ -7,6 +8,7 @@ import io.bourse.persistence.jooq.tables.records.OrdersRecord;
 import io.bourse.persistence.query.History.OrderListRow;
 import io.bourse.persistence.query.History.OrderRow;
 import io.bourse.persistence.query.History.OrderTerms;
+import io.bourse.wire.OrderLabel;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
@@ -16,6 +18,7 @@ import org.jooq.impl.DSL;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -191,6 +194,7 @@ public final class OrderHistory {
             row.getTimestampNs(), row.getUpdatedNs(),
             new OrderTerms(row.getStopPriceTicks(), row.getTrailingDeltaBasisPoints(), row.getTriggeredNs(),
                 row.getDisplayLots(), row.getExpireTimeNs(), row.getSelfTradePrevention().getLiteral(),
-                row.getPreventedLots(), row.getOrderListId() == null ? 0 : row.getOrderListId()));
+                row.getPreventedLots(), row.getOrderListId() == null ? 0 : row.getOrderListId(),
+                OrderLabel.read(label -> Objects.requireNonNullElse(row.get(LabelColumns.of(label)), 0L))));
     }
 }

@@ -5,6 +5,7 @@ import io.bourse.accounts.data.Row;
 import io.bourse.client.EventCheckpoint;
 import io.bourse.client.OrderTypes;
 import io.bourse.persistence.database.CheckpointTable;
+import io.bourse.persistence.database.LabelColumns;
 import io.bourse.persistence.database.Layout;
 import io.bourse.persistence.database.Migrations;
 import io.bourse.persistence.database.Postgres;
@@ -14,6 +15,7 @@ import io.bourse.schema.OrderType;
 import io.bourse.schema.SelfTradePrevention;
 import io.bourse.schema.Side;
 import io.bourse.schema.TimeInForce;
+import io.bourse.wire.OrderLabel;
 import io.bourse.wire.PackedAscii;
 import org.jooq.BatchBindStep;
 import org.jooq.DSLContext;
@@ -34,9 +36,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 import static io.bourse.persistence.jooq.Tables.ACCOUNTS;
 import static io.bourse.persistence.jooq.Tables.ARCHIVED_LEDGER;
@@ -187,13 +191,19 @@ public final class FirstState {
     private void order(final Fields it) {
         final String clientOrderId = PackedAscii.unpack(
             it.get("clientOrderId0"), it.get("clientOrderId1"), it.get("clientOrderId2"), it.get("clientOrderId3"));
-        add(ORDERS, it, "client_order_id", clientOrderId.isEmpty() ? null : clientOrderId,
+        final Long updatedAfterNs = it.find("updatedAfterNs", 0);
+        final List<Object> labels = new ArrayList<>();
+        OrderLabel.read(label -> Objects.requireNonNullElse(it.find("label", label.ordinal()), 0L))
+            .forEach((label, value) -> labels.addAll(List.of(LabelColumns.of(label).getName(), value)));
+        add(ORDERS, it,
+            Stream.concat(labels.stream(), Stream.<Object>of("client_order_id", clientOrderId.isEmpty() ? null : clientOrderId,
             "side", Side.get((short) it.get("side")).name(),
             "order_type", OrderTypes.withLimit(OrderType.get((short) it.get("orderType")), it.get("priceTicks")).name(),
             "time_in_force", TimeInForce.get((short) it.get("timeInForce")).name(),
             "self_trade_prevention", SelfTradePrevention.get((short) it.get("selfTradePrevention")).name(),
             "status", it.get("executedLots") == 0 ? "NEW" : "PARTIALLY_FILLED", "order_list_id", orNull(it.get("listId")),
-            "triggered_ns", it.get("triggered") * timestampNs, "updated_ns", timestampNs);
+            "triggered_ns", it.get("triggered") * timestampNs, "updated_ns",
+            updatedAfterNs == null ? timestampNs : it.get("timestampNs") + updatedAfterNs)).toArray());
         executedLots = executedLots.add(BigDecimal.valueOf(it.get("executedLots")));
         if (it.get("listId") != 0 && listIds.add(it.get("listId"))) {
             add(ORDER_LISTS, it, "order_list_id", it.get("listId"),

@@ -3,6 +3,9 @@ package io.bourse.persistence.write;
 import io.bourse.persistence.jooq.enums.CloseReason;
 import io.bourse.persistence.jooq.enums.OrderStatus;
 import io.bourse.schema.OrderType;
+import io.bourse.wire.OrderLabel;
+
+import java.util.Map;
 
 /** Changes of one order in a batch. For an order from an earlier batch, amounts are increments. */
 final class OrderChange {
@@ -33,6 +36,7 @@ final class OrderChange {
     /** 0 if the order is in no list. */
     long orderListId;
     boolean cancelOnDisconnect;
+    Map<OrderLabel, Long> labels;
     long executedLots;
     long executedQuote;
     long preventedLots;

@@ -1,6 +1,7 @@
 package io.bourse.persistence.write;
 
 import io.bourse.client.OrderTypes;
+import io.bourse.persistence.database.LabelColumns;
 import io.bourse.persistence.jooq.Routines;
 import io.bourse.persistence.jooq.enums.CloseReason;
 import io.bourse.persistence.jooq.enums.OrderStatus;
@@ -17,9 +18,12 @@ import io.bourse.schema.PreventedMatchDecoder;
 import io.bourse.schema.ReplaceOrderDecoder;
 import io.bourse.schema.ResultCode;
 import io.bourse.schema.TradeDecoder;
+import io.bourse.wire.LabelTail;
+import io.bourse.wire.OrderLabel;
 import io.bourse.wire.PackedAscii;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.jooq.DSLContext;
+import org.jooq.TableField;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -28,6 +32,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 import static io.bourse.persistence.jooq.Tables.ORDERS;
 import static io.bourse.persistence.jooq.Tables.ORDER_AMENDMENTS;
@@ -37,16 +42,18 @@ import static io.bourse.persistence.jooq.Tables.ORDER_AMENDMENTS;
  * update for each older order.
  */
 final class OrderChanges {
+    private static final List<OrderLabel> LABELS = List.of(OrderLabel.values());
+
     private final Long2ObjectHashMap<OrderChange> changeByOrderId = new Long2ObjectHashMap<>();
     private final List<OrderChange> changes = new ArrayList<>();
-    private final CopyRows newRows = new CopyRows(
+    private final CopyRows newRows = new CopyRows(Stream.concat(Stream.of(
         ORDERS.ORDER_ID, ORDERS.ACCOUNT_ID, ORDERS.INSTRUMENT_ID, ORDERS.CLIENT_ORDER_ID, ORDERS.SIDE, ORDERS.ORDER_TYPE,
         ORDERS.TIME_IN_FORCE, ORDERS.PRICE_TICKS, ORDERS.QUANTITY_LOTS, ORDERS.QUOTE_AMOUNT, ORDERS.STOP_PRICE_TICKS,
         ORDERS.TRAILING_DELTA_BASIS_POINTS, ORDERS.TRIGGERED_NS, ORDERS.DISPLAY_LOTS, ORDERS.EXPIRE_TIME_NS,
         ORDERS.SELF_TRADE_PREVENTION, ORDERS.SESSION_ID, ORDERS.CANCEL_ON_DISCONNECT, ORDERS.ORDER_LIST_ID, ORDERS.EXECUTED_LOTS,
         ORDERS.EXECUTED_QUOTE, ORDERS.PREVENTED_LOTS, ORDERS.STATUS, ORDERS.CLOSE_REASON, ORDERS.TIMESTAMP_NS,
-        ORDERS.UPDATED_NS,
-        ORDERS.ENTRY_PRICE_TICKS, ORDERS.ENTRY_QUANTITY_LOTS);
+        ORDERS.UPDATED_NS, ORDERS.ENTRY_PRICE_TICKS, ORDERS.ENTRY_QUANTITY_LOTS),
+        LABELS.stream().map(LabelColumns::of)).toArray(TableField<?, ?>[]::new));
     private final CopyRows amendments = new CopyRows(ORDER_AMENDMENTS.ORDER_ID, ORDER_AMENDMENTS.EVENT_SEQUENCE,
         ORDER_AMENDMENTS.PRICE_TICKS, ORDER_AMENDMENTS.QUANTITY_LOTS, ORDER_AMENDMENTS.TIMESTAMP_NS);
     private final Map<Long, String> newNames = new TreeMap<>();
@@ -86,6 +93,7 @@ final class OrderChanges {
             change.cancelOnDisconnect = event.cancelOnDisconnect() == 1;
             change.orderListId = event.orderListId();
         }
+        change.labels = LabelTail.of(event);
         change.status = OrderStatus.NEW;
         change.timestampNs = timestampNs;
         change.updatedNs = timestampNs;
@@ -243,6 +251,9 @@ final class OrderChanges {
             .putLong(change.updatedNs)
             .putLong(change.entryPriceTicks)
             .putLong(change.entryQuantityLots);
+        for (final OrderLabel label : LABELS) {
+            newRows.putLongOrNull(change.labels.getOrDefault(label, 0L));
+        }
     }
 
     private void writeOld(final DSLContext dsl) {

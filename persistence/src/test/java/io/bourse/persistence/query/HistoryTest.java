@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -110,7 +111,7 @@ class HistoryTest {
         final OrderRow order = history.orders().find(1, 5, null).orElseThrow();
 
         assertEquals(new OrderRow(5, "run7-m1", 1, 1, "BUY", "LIMIT", "GTC", 98, 5, 0, 3, 2940, "CANCELLED", "CANCEL_ALL",
-            TIME_NS + 1, TIME_NS + 1, new History.OrderTerms(0, 0, 0, 0, 0, "NONE", 0, 0)), order);
+            TIME_NS + 1, TIME_NS + 1, new History.OrderTerms(0, 0, 0, 0, 0, "NONE", 0, 0, Map.of())), order);
     }
 
     @Test

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import java.sql.SQLException;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
@@ -52,7 +53,7 @@ class RuleBookEventsTest {
 
         assertStop("STOP_LOSS_LIMIT,GTD,15021," + (TIME_NS + 500) + ",1," + (TIME_NS + 1) + ",DECREMENT,99,t,NEW", 1);
         try (History history = new History(database, InstantSource.system())) {
-            assertEquals(new History.OrderTerms(15_021, 0, TIME_NS + 500, 1, TIME_NS + 1, "DECREMENT", 0, 0),
+            assertEquals(new History.OrderTerms(15_021, 0, TIME_NS + 500, 1, TIME_NS + 1, "DECREMENT", 0, 0, Map.of()),
                 history.orders().find(1, 1, null).orElseThrow().terms());
         }
         assertRow("150.210000,0.001000000",

@@ -49,8 +49,11 @@ public final class BatchReader {
     /** The frame of the request with an index from 0. It is valid until the next call. */
     public DirectBuffer frame(final int index) {
         frame.putLong(BLOCK, firstRequest + index, ByteOrder.LITTLE_ENDIAN);
+        final int length = Math.min(group.blockLength(), blockLength - PREFIX_LENGTH);
         frame.putBytes(BLOCK + PREFIX_LENGTH, group.buffer(),
-            group.offset() + group.encodedLength() + index * group.blockLength(), blockLength - PREFIX_LENGTH);
+            group.offset() + group.encodedLength() + index * group.blockLength(), length);
+        // The entries of an older version lack the last fields.
+        frame.setMemory(BLOCK + PREFIX_LENGTH + length, blockLength - PREFIX_LENGTH - length, (byte) 0);
         return frame;
     }
 

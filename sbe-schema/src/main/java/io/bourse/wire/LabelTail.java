@@ -1,0 +1,50 @@
+package io.bourse.wire;
+
+import io.bourse.schema.MessageHeaderEncoder;
+import io.bourse.schema.OrderAcceptedDecoder;
+import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
+
+import java.nio.ByteOrder;
+import java.util.Map;
+
+/**
+ * The labels of orders in NewOrder, ReplaceOrder, NewOrderList and OrderAccepted: four int64 for each order, at the end of the
+ * block. A block without labels ends with its fields, so they cost other orders nothing.
+ */
+public final class LabelTail {
+    /** Length in bytes for one order. */
+    public static final int LENGTH = 4 * Long.BYTES;
+
+    private LabelTail() {
+    }
+
+    /** Lengthens the block of the message whose header is at an offset by empty labels. Returns their offset. */
+    public static int append(final MutableDirectBuffer buffer, final int offset, final int orderCount) {
+        final int blockLength = EventFrame.blockLength(buffer, offset);
+        final int tail = offset + MessageHeaderEncoder.ENCODED_LENGTH + blockLength;
+        buffer.putShort(offset, (short) (blockLength + orderCount * LENGTH), ByteOrder.LITTLE_ENDIAN);
+        buffer.setMemory(tail, orderCount * LENGTH, (byte) 0);
+        return tail;
+    }
+
+    /** Writes a label of the order whose labels are at an offset. */
+    public static void put(final MutableDirectBuffer buffer, final int offset, final int slot, final long value) {
+        buffer.putLong(offset + slot * Long.BYTES, value, ByteOrder.LITTLE_ENDIAN);
+    }
+
+    /** Reads a label of the order whose labels are at an offset; 0 if the block ends before them, at {@code limit}. */
+    public static long get(final DirectBuffer buffer, final int offset, final int limit, final int slot) {
+        return offset + LENGTH <= limit ? buffer.getLong(offset + slot * Long.BYTES, ByteOrder.LITTLE_ENDIAN) : 0;
+    }
+
+    /** Reads a label of an accepted order. */
+    public static long get(final OrderAcceptedDecoder event, final OrderLabel label) {
+        return get(event.buffer(), event.offset() + OrderAcceptedDecoder.BLOCK_LENGTH, event.limit(), label.ordinal());
+    }
+
+    /** Reads all its labels. */
+    public static Map<OrderLabel, Long> of(final OrderAcceptedDecoder event) {
+        return OrderLabel.read(label -> get(event, label));
+    }
+}

@@ -1,0 +1,38 @@
+package io.bourse.wire;
+
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.ToLongFunction;
+
+/**
+ * The numbers that a client can attach to an order. Bourse stores and shows them, and gives them no meaning; 0 is none. The
+ * ordinal is the slot in the engine and in {@link LabelTail}, so a new one goes to the end.
+ */
+public enum OrderLabel {
+    /** Identifies an order within the client's strategy. */
+    STRATEGY_ID,
+    /** The kind of that strategy. */
+    STRATEGY_TYPE;
+
+    private static final OrderLabel[] ALL = values();
+
+    /** Its name in {@code /api/v1}, in FIX and in PostgreSQL. */
+    public String field() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** The labels that are not 0, in their order. */
+    public static Map<OrderLabel, Long> read(final ToLongFunction<OrderLabel> values) {
+        Map<OrderLabel, Long> labels = null;
+        for (final OrderLabel label : ALL) {
+            final long value = values.applyAsLong(label);
+            if (value != 0) {
+                labels = labels == null ? new EnumMap<>(OrderLabel.class) : labels;
+                labels.put(label, value);
+            }
+        }
+        return labels == null ? Map.of() : Collections.unmodifiableMap(labels);
+    }
+}
