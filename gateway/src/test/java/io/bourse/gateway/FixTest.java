@@ -389,6 +389,33 @@ class FixTest {
         assertEquals(2, ok(user.delete("/api/v1/orders")).json().path("count").asInt());
     }
 
+    @ParameterizedTest
+    @CsvSource({"true", "false"})
+    void shouldSendConfirmedFillsAgain(final boolean hasDefaults) throws Exception {
+        final RestClient user = exchange.trader("FIX", "QUO");
+        final Path store = folder.resolve("standby" + hasDefaults);
+        try (FixClient desk = hasDefaults ? FixClient.withDefaults(first.fixPort(), user, "DESK", store, FixClient.noReports())
+            : new FixClient(first.fixPort(), user, 7, store, FixClient.noReports())) {
+            desk.send("D", limit("resting", 2, "1", "21"));
+            final int accepted = desk.await("150=0 11=resting").getHeader().getInt(34);
+            final int[] older = desk.numbers();
+            ok(exchange.trader("FIX", "QUO").post("/api/v1/order",
+                Map.of("market", MARKET, "side", "BUY", "price", "21", "quantity", "1")));
+            final Message fill = desk.await("150=F 11=resting");
+            // The gateway's TestRequest follows the fill, and the client's answer confirms it.
+            TestExchange.await(() -> desk.numbers()[1] > fill.getHeader().getInt(34) + 1);
+
+            desk.forgetFrom(accepted + 1);
+            final Message again = desk.await("150=F 17=" + text(fill, 17));
+            assertEquals(fill.getHeader().getInt(34), again.getHeader().getInt(34));
+            assertTrue(again.getHeader().getBoolean(43));
+
+            desk.stayAway();
+            desk.comeBackWith(older);
+            assertTrue(desk.await("150=F 14=1 17=" + text(fill, 17)).getHeader().getBoolean(43));
+        }
+    }
+
     @Test
     void shouldNotEnterAnEndedOrderAgainThatHasPossResend() throws Exception {
         final RestClient user = exchange.trader("FIX", "QUO");

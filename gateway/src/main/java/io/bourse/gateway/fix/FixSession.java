@@ -19,7 +19,6 @@ import quickfix.FieldNotFound;
 import quickfix.IncorrectDataFormat;
 import quickfix.IncorrectTagValue;
 import quickfix.InvalidMessage;
-import quickfix.MemoryStoreFactory;
 import quickfix.Message;
 import quickfix.MessageUtils;
 import quickfix.RejectLogon;
@@ -28,9 +27,12 @@ import quickfix.Session;
 import quickfix.SessionID;
 import quickfix.SessionSettings;
 import quickfix.UnsupportedMessageType;
+import quickfix.field.BeginSeqNo;
 import quickfix.field.MsgSeqNum;
 import quickfix.field.MsgType;
 import quickfix.field.NewSeqNo;
+import quickfix.field.OrigSendingTime;
+import quickfix.field.PossDupFlag;
 import quickfix.field.SendingTime;
 import quickfix.field.TestReqID;
 
@@ -48,8 +50,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 
 /**
- * The session of a connection that is logged on. QuickFIX/J handles the session layer and stores nothing: missed messages are
- * created again from the reports of the account. Runs on the event loop of the connection.
+ * The session of a connection that is logged on. QuickFIX/J handles the session layer. What a client has missed of earlier
+ * connections is created again from the reports of the account. Runs on the event loop of the connection.
  */
 final class FixSession extends ApplicationAdapter implements Responder {
     /** TargetCompID of clients. */
@@ -63,7 +65,6 @@ final class FixSession extends ApplicationAdapter implements Responder {
         [default]
         ConnectionType=acceptor
         NonStopSession=Y
-        PersistMessages=N
         CheckLatency=N
         RejectMessageOnUnhandledException=Y
         ValidateUnorderedGroupFields=N
@@ -71,6 +72,8 @@ final class FixSession extends ApplicationAdapter implements Responder {
         """;
     /** How far the SendingTime of a message may be from the gateway's time. */
     private static final Duration LATENCY_MAX = Duration.ofSeconds(120);
+    /** Requests that a ResendRequest counts as. */
+    private static final int RESEND_WEIGHT = 20;
     private static final int TICK_MS = 1_000;
     /** Ticks between two updates of the confirmed reports at the exchange. */
     private static final int SAVE_TICKS = 5;
@@ -80,6 +83,7 @@ final class FixSession extends ApplicationAdapter implements Responder {
     private static final int UNREAD_BYTES_MAX = 1024 * 1024;
 
     private final AtomicBoolean isWoken = new AtomicBoolean();
+    private final SentMessages sent;
     private final Deque<String> received;
     private final ChannelHandlerContext context;
     private final Session session;
@@ -107,7 +111,11 @@ final class FixSession extends ApplicationAdapter implements Responder {
     private boolean isClosed;
     /** The first unconfirmed report, as it is stored at the exchange. */
     private long savedReport;
+    /** MsgSeqNum of the Heartbeat with which the client has last confirmed reports. */
+    private int confirmingNumber;
     private boolean needsMark;
+    /** Whether the message that is being sent is a possible duplicate. */
+    private boolean isDuplicate;
     /** Whether a message has been received after the Logon. */
     private boolean isHeard;
 
@@ -139,11 +147,12 @@ final class FixSession extends ApplicationAdapter implements Responder {
         requests = new Requests(
             this, publisher, orders, queries, server.services(), lastRequest, isAnew ? logon.msgSeqNum() : expected - 1);
         reports = new ReportFlow(this, server.clients().reports(accountId, nextReport, this::wake), newestReport,
-            logon.msgSeqNum() == 1,
+            logon.msgSeqNum() == 1 ? ReportFlow.Start.RESET : isAnew ? ReportFlow.Start.OLDER_STORE : ReportFlow.Start.RESUMED,
             (flow, frame) -> new Reports(frame, this, flow, requests, orders, server.services().catalogue(), logon.sessionId()));
         savedReport = nextReport;
         session = newSession(this, logon.compId(), context.channel().id().asLongText(),
             logon.nextExpected() != 0 || logon.msgSeqNum() == 1);
+        sent = (SentMessages) session.getStore();
         session.setResponder(this);
         session.setHeartBeatInterval(logon.heartbeatSeconds());
         try {
@@ -168,10 +177,11 @@ final class FixSession extends ApplicationAdapter implements Responder {
         try {
             final SessionSettings settings =
                 new SessionSettings(new ByteArrayInputStream(SETTINGS.getBytes(StandardCharsets.US_ASCII)));
+            final SentMessages store = new SentMessages();
             settings.setBool(Session.SETTING_ENABLE_NEXT_EXPECTED_MSG_SEQ_NUM, sendsNextExpected);
-            return new DefaultSessionFactory(application, new MemoryStoreFactory(), null, new DefaultMessageFactory()).create(
+            return new DefaultSessionFactory(application, id -> store, null, new DefaultMessageFactory()).create(
                 new SessionID(BEGIN_STRING, COMP_ID, "", "", clientCompId, "", "", qualifier), settings);
-        } catch (final ConfigError impossible) {
+        } catch (final ConfigError | IOException impossible) {
             throw new IllegalStateException(impossible);
         }
     }
@@ -272,11 +282,12 @@ final class FixSession extends ApplicationAdapter implements Responder {
 
     /**
      * Stores the confirmed reports at the exchange, so that any gateway can continue there. If this is lost, the client
-     * receives some reports again.
+     * receives some reports again. The number of the confirmation is consumed, so that a Logon from an older store is below it.
      */
     private void save() {
         if (reports.unconfirmedReport() > savedReport) {
             savedReport = reports.unconfirmedReport();
+            requests.markThrough(confirmingNumber);
             publisher.skip(positionSession(logon.sessionId()), savedReport);
         }
     }
@@ -436,12 +447,17 @@ final class FixSession extends ApplicationAdapter implements Responder {
         } else if (isLate(message)) {
             refuse(message, NO_REPORT, Answers.LATE, 0);
         } else if (MsgType.HEARTBEAT.equals(type)) {
-            message.getOptionalString(TestReqID.FIELD).ifPresent(reports::onTestAnswered);
+            if (message.getOptionalString(TestReqID.FIELD).filter(reports::onTestAnswered).isPresent()) {
+                confirmingNumber = number(message.getHeader());
+            }
         } else if (MsgType.SEQUENCE_RESET.equals(type) && message.getInt(NewSeqNo.FIELD) > session.getExpectedTargetNum()) {
             skipTo(message.getInt(NewSeqNo.FIELD));
         } else if (MsgType.RESEND_REQUEST.equals(type)) {
-            // QuickFIX/J sends a gap fill. The reports and the books are sent again after it.
-            reports.repeat();
+            // QuickFIX/J sends what is kept, and gap fills. Other reports and the books follow under new numbers.
+            weight = RESEND_WEIGHT;
+            if (sent.hasDropped(message.getInt(BeginSeqNo.FIELD))) {
+                reports.repeat();
+            }
             queries.repeatBooks();
         }
     }
@@ -501,7 +517,19 @@ final class FixSession extends ApplicationAdapter implements Responder {
 
     /** Sends a message that is not a report. */
     void send(final Message message) {
+        isDuplicate = message.getHeader().isSetField(PossDupFlag.FIELD);
         session.send(message);
+        isDuplicate = false;
+    }
+
+    /** QuickFIX/J has removed the flag from a message with a new number. */
+    @Override
+    public void toApp(final Message message, final SessionID sessionId) {
+        if (isDuplicate) {
+            message.getHeader().setBoolean(PossDupFlag.FIELD, true);
+            message.getHeader().setString(
+                OrigSendingTime.FIELD, message.getHeader().getOptionalString(SendingTime.FIELD).orElseThrow());
+        }
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.bourse.gateway.fix;
 import io.bourse.gateway.session.ReportReader;
 import io.bourse.trading.SessionCode;
 import quickfix.Message;
+import quickfix.field.PossDupFlag;
 import quickfix.field.PossResend;
 
 import java.util.ArrayList;
@@ -17,6 +18,18 @@ import java.util.function.Function;
  */
 final class ReportFlow {
     private static final int RETRY_MS = 1_000;
+    /** Confirmed reports whose fills are sent again to a client with an older store. */
+    private static final int LOOK_BACK_REPORTS = 1_000;
+
+    /** How a client begins its connection. */
+    enum Start {
+        /** With the numbers at which it stopped. */
+        RESUMED,
+        /** With MsgSeqNum 1. It accepts that reports are gone. */
+        RESET,
+        /** With numbers that it has used before, as a standby does. It may lack fills that were confirmed. */
+        OLDER_STORE
+    }
 
     private record Held(Message message, long report) {
     }
@@ -26,7 +39,9 @@ final class ReportFlow {
     private final FixSession session;
     private final ReportReader reader;
     private final Reports reports;
-    private final boolean isReset;
+    private final Start start;
+    /** Earlier connections have confirmed the reports below this one. */
+    private final long firstReport;
     /** Length of a report that was read and not sent yet; 0 for none. */
     private int frameLength;
     private boolean isLoading;
@@ -41,19 +56,22 @@ final class ReportFlow {
      * Creates the flow.
      *
      * @param newestReport of the account
-     * @param isReset      whether the client has begun with MsgSeqNum 1, and so accepts that reports are gone
      * @param reports      creates what converts the reports in a buffer
      */
     ReportFlow(
-        final FixSession session, final ReportReader reader, final long newestReport, final boolean isReset,
+        final FixSession session, final ReportReader reader, final long newestReport, final Start start,
         final BiFunction<ReportFlow, byte[], Reports> reports) {
         this.session = session;
         this.reader = reader;
-        this.isReset = isReset;
+        this.start = start;
         this.reports = reports.apply(this, frame);
         unconfirmedReport = reader.nextNumber();
         resentReport = newestReport;
         lastSentReport = unconfirmedReport - 1;
+        firstReport = unconfirmedReport;
+        if (start == Start.OLDER_STORE) {
+            reader.seek(Math.max(1, firstReport - LOOK_BACK_REPORTS));
+        }
     }
 
     void close() {
@@ -74,11 +92,14 @@ final class ReportFlow {
         return testedReport;
     }
 
-    void onTestAnswered(final String id) {
-        if (testedReport != 0 && id.equals(Long.toString(testedReport))) {
-            unconfirmedReport = testedReport;
+    /** Returns whether the id confirms reports. */
+    boolean onTestAnswered(final String id) {
+        final boolean isAnswer = testedReport != 0 && id.equals(Long.toString(testedReport));
+        if (isAnswer) {
+            unconfirmedReport = Math.max(unconfirmedReport, testedReport);
             testedReport = 0;
         }
+        return isAnswer;
     }
 
     /** Sends the unconfirmed reports again. */
@@ -105,7 +126,8 @@ final class ReportFlow {
             if (frameLength == 0) {
                 break;
             }
-            final CompletableFuture<?> missing = reports.onReport(frameLength, reader.textLength());
+            final CompletableFuture<?> missing = reader.nextNumber() <= firstReport && !reports.isFill() ? null
+                : reports.onReport(frameLength, reader.textLength());
             if (missing == null) {
                 frameLength = 0;
             } else {
@@ -123,7 +145,10 @@ final class ReportFlow {
             session.end("The client does not keep up with its reports: log on again");
         } else if (reader.failure() == SessionCode.BUSY) {
             session.end("The gateway cannot read older reports now: log on again");
-        } else if (isReset) {
+        } else if (reader.nextNumber() < firstReport) {
+            reader.seek(Math.min(firstReport, reader.oldestNumber()));
+            session.wake();
+        } else if (start == Start.RESET) {
             seek(reader.oldestNumber());
         } else {
             session.end("Reports " + reader.nextNumber() + " to " + (reader.oldestNumber() - 1) +
@@ -173,6 +198,9 @@ final class ReportFlow {
     private void write(final Message message, final long report) {
         if (report != 0 && report <= resentReport) {
             message.getHeader().setBoolean(PossResend.FIELD, true);
+        }
+        if (report != 0 && report < firstReport) {
+            message.getHeader().setBoolean(PossDupFlag.FIELD, true);
         }
         lastSentReport = Math.max(lastSentReport, report);
         session.send(message);

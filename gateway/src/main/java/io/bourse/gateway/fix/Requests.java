@@ -108,6 +108,14 @@ final class Requests {
         return publisher.skip(RequestNumber.of(session.numbering(), lastMsgSeqNum, RequestNumber.MARK));
     }
 
+    /** The same up to the MsgSeqNum of another message, unless a request still has to be sent. */
+    void markThrough(final int msgSeqNum) {
+        if (waiting.isEmpty() && !isSearching) {
+            lastMsgSeqNum = Math.max(lastMsgSeqNum, msgSeqNum);
+            mark();
+        }
+    }
+
     /** Notes why a request will be refused. */
     void onNotSent(final long number) {
         for (int left = unanswered.size(); left > 0; left--) {

@@ -229,6 +229,27 @@ public final class FixClient extends ApplicationAdapter implements AutoCloseable
         return true;
     }
 
+    /** Forgets the messages from a MsgSeqNum on, so that the next one causes a ResendRequest. */
+    public void forgetFrom(final int msgSeqNum) throws Exception {
+        reports.clear();
+        Session.lookupSession(session).setNextTargetMsgSeqNum(msgSeqNum);
+        Session.lookupSession(session).generateTestRequest("forgotten");
+    }
+
+    /** MsgSeqNums of its next message and of the gateway's. */
+    public int[] numbers() {
+        final Session own = Session.lookupSession(session);
+        return new int[] {own.getExpectedSenderNum(), own.getExpectedTargetNum()};
+    }
+
+    /** Continues from earlier {@link #numbers}, as with an older copy of the store. */
+    public void comeBackWith(final int[] numbers) throws Exception {
+        reports.clear();
+        Session.lookupSession(session).setNextSenderMsgSeqNum(numbers[0]);
+        Session.lookupSession(session).setNextTargetMsgSeqNum(numbers[1]);
+        comeBack();
+    }
+
     /** Drops the connection without a Logout. */
     public void cut() throws Exception {
         Session.lookupSession(session).disconnect("cut by the test", false);
