@@ -29,6 +29,7 @@
     <module>persistence</module>
     <module>market-data</module>
     <module>gateway</module>
+    <module>tools</module>
     <module>deploy</module>
     <module>benchmarks</module>
     <module>system-tests</module>
@@ -115,6 +116,7 @@
       <dependency><groupId>io.bourse</groupId><artifactId>bourse-market-data</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.bourse</groupId><artifactId>bourse-persistence</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.bourse</groupId><artifactId>bourse-gateway</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.bourse</groupId><artifactId>bourse-tools</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.bourse</groupId><artifactId>bourse-deploy</artifactId><version>${project.version}</version></dependency>
 
       <!-- Shared by Jackson 2 and by Jackson 3, which webauthn4j uses. -->

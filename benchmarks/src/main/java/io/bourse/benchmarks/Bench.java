@@ -1,7 +1,7 @@
 package io.bourse.benchmarks;
 
 import io.bourse.client.orderflow.OrderFlowException;
-import io.bourse.deploy.load.LoadException;
+import io.bourse.tools.load.LoadException;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.HelpCommand;

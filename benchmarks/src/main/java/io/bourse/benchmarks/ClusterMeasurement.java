@@ -2,8 +2,8 @@ package io.bourse.benchmarks;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.bourse.deploy.load.LoadGenerator;
-import io.bourse.deploy.load.LoadResult;
+import io.bourse.tools.load.LoadGenerator;
+import io.bourse.tools.load.LoadResult;
 
 import java.io.IOException;
 import java.net.URI;

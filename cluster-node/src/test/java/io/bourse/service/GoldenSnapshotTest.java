@@ -188,7 +188,7 @@ class GoldenSnapshotTest {
         header.timestampNs = engine.timestampNs() + 1;
         header.gatewayId = 9;
         engine.gatewayLogon(header, 1);
-        header.inSequence = 1;
+        header.inSequence = engine.lastInSequence(header.gatewayId) + 1;
         final OrderRequest request = new OrderRequest();
         request.orderType = OrderType.LIMIT.code();
         request.timeInForce = TimeInForce.GTC.code();
@@ -200,7 +200,7 @@ class GoldenSnapshotTest {
         request.labels.set(Labels.SLOTS - 1, Long.MAX_VALUE);
         engine.newOrder(header, request);
         header.timestampNs += 5;
-        header.inSequence = 2;
+        header.inSequence++;
         engine.amendOrder(header, 0, request.clientOrderId, request.priceTicks, request.quantityLots + 1);
 
         final Engine loaded = GoldenState.emptyEngine();

@@ -34,6 +34,7 @@ final class ArchitectureTest {
     private static final String GATEWAY = "io.bourse.gateway..";
     private static final String MARKET_DATA = "io.bourse.marketdata..";
     private static final String PERSISTENCE = "io.bourse.persistence..";
+    private static final String TOOLS = "io.bourse.tools..";
     private static final String DEPLOY = "io.bourse.deploy..";
 
     private static JavaClasses exchange;
@@ -46,7 +47,7 @@ final class ArchitectureTest {
             // This module checks the exchange from outside. It is not part of the exchange and may depend on everything.
             .withImportOption(location -> !location.contains("/io/bourse/system/")).importPackages("io.bourse");
         for (final String name : List.of("engine", "accounts", "service", "node", "wire", "client", "gateway", "marketdata",
-            "persistence", "deploy")) {
+            "persistence", "tools", "deploy")) {
             assertTrue(exchange.stream().anyMatch(type -> type.getPackageName().startsWith("io.bourse." + name)),
                 "no class of io.bourse." + name + " was read: the rules would hold of nothing");
         }
@@ -89,13 +90,13 @@ final class ArchitectureTest {
     @Test
     void shouldLetOnlyTheSchemaBeKnownByAll() {
         check(noClasses().that().resideInAnyPackage(WIRE, CONFIG, SCHEMA, TRADING).should().dependOnClassesThat()
-            .resideInAnyPackage(CLIENT, ENGINE, SERVICE, NODE, GATEWAY, MARKET_DATA, PERSISTENCE, DEPLOY));
+            .resideInAnyPackage(CLIENT, ENGINE, SERVICE, NODE, GATEWAY, MARKET_DATA, PERSISTENCE, TOOLS, DEPLOY));
     }
 
     @Test
     void shouldLetTheClientKnowOnlyTheSchema() {
         check(noClasses().that().resideInAPackage(CLIENT).should().dependOnClassesThat().resideInAnyPackage(
-            ENGINE, SERVICE, NODE, GATEWAY, MARKET_DATA, PERSISTENCE, DEPLOY));
+            ENGINE, SERVICE, NODE, GATEWAY, MARKET_DATA, PERSISTENCE, TOOLS, DEPLOY));
     }
 
     @Test
@@ -108,22 +109,22 @@ final class ArchitectureTest {
     @Test
     void shouldLetTheClusterNodeKnowOnlyTheSchema() {
         check(noClasses().that().resideInAnyPackage(ENGINE, SERVICE, NODE).should().dependOnClassesThat().resideInAnyPackage(
-            CLIENT, GATEWAY, MARKET_DATA, PERSISTENCE, DEPLOY));
+            CLIENT, GATEWAY, MARKET_DATA, PERSISTENCE, TOOLS, DEPLOY));
         check(noClasses().that().resideInAPackage(SERVICE).should().dependOnClassesThat().resideInAPackage(NODE));
     }
 
     @Test
     void shouldLetConsumersKnowNeitherTheNodeNorTheGateway() {
         check(noClasses().that().resideInAPackage(MARKET_DATA).should().dependOnClassesThat().resideInAnyPackage(
-            ENGINE, SERVICE, NODE, GATEWAY, DEPLOY));
+            ENGINE, SERVICE, NODE, GATEWAY, TOOLS, DEPLOY));
         check(noClasses().that().resideInAPackage(PERSISTENCE).should().dependOnClassesThat().resideInAnyPackage(
-            ENGINE, SERVICE, NODE, GATEWAY, MARKET_DATA, DEPLOY));
+            ENGINE, SERVICE, NODE, GATEWAY, MARKET_DATA, TOOLS, DEPLOY));
     }
 
     @Test
     void shouldLetTheGatewayKnowTheReadSidesButNotTheNode() {
         check(noClasses().that().resideInAPackage(GATEWAY).should().dependOnClassesThat().resideInAnyPackage(
-            ENGINE, SERVICE, NODE, DEPLOY));
+            ENGINE, SERVICE, NODE, TOOLS, DEPLOY));
     }
 
     @Test
@@ -151,12 +152,12 @@ final class ArchitectureTest {
     @Test
     void shouldTouchTheDatabaseOnlyInPersistence() {
         // Other modules may recognise an SQL exception, but only these may execute statements.
-        check(noClasses().that().resideOutsideOfPackages(PERSISTENCE, DEPLOY).should().dependOnClassesThat(
+        check(noClasses().that().resideOutsideOfPackages(PERSISTENCE, TOOLS, DEPLOY).should().dependOnClassesThat(
             JavaClass.Predicates.resideInAnyPackage(
                     "org.jooq..", "java.sql..", "javax.sql..", "com.zaxxer..", "org.postgresql..", "org.flywaydb..")
                 .and(DescribedPredicate.not(JavaClass.Predicates.equivalentTo(SQLException.class))))
             .because("all SQL is in the module persistence"));
-        check(noClasses().that().resideInAPackage(DEPLOY).and().doNotHaveSimpleName("SqlCommand").should()
+        check(noClasses().that().resideInAnyPackage(TOOLS, DEPLOY).and().doNotHaveSimpleName("SqlCommand").should()
             .dependOnClassesThat().resideInAnyPackage("org.jooq..", "com.zaxxer..", "org.flywaydb..")
             .because("the launcher makes the database and verifies what is in it, by plain SQL; ./bourse sql only shows it"));
     }
@@ -178,7 +179,7 @@ final class ArchitectureTest {
         check(noClasses().should().dependOnClassesThat().resideInAPackage("java.util.logging.."));
         final List<String> printing = exchange.stream().flatMap(type -> type.getFieldAccessesFromSelf().stream())
             .filter(access -> access.getTargetOwner().isEquivalentTo(System.class) && access.getName().matches("out|err"))
-            .filter(access -> !access.getOriginOwner().getPackageName().matches("io.bourse.(deploy.*|client.examples)"))
+            .filter(access -> !access.getOriginOwner().getPackageName().matches("io.bourse.(deploy.*|tools.*|client.examples)"))
             // The main method of a role prints why the role does not start.
             .filter(access -> !access.getOrigin().getName().contains("main"))
             .map(access -> access.getDescription()).toList();

@@ -1,7 +1,7 @@
 package io.bourse.deploy.failover;
 
 import io.bourse.deploy.failover.LeaderKills.Kill;
-import io.bourse.deploy.load.Acknowledgements.Summary;
+import io.bourse.tools.load.Acknowledgements.Summary;
 
 import java.util.List;
 import java.util.Locale;

@@ -1,8 +1,8 @@
 package io.bourse.deploy.failover;
 
-import io.bourse.deploy.load.Acknowledgements;
-import io.bourse.deploy.load.Acknowledgements.Summary;
 import io.bourse.deploy.status.LiveScreen;
+import io.bourse.tools.load.Acknowledgements;
+import io.bourse.tools.load.Acknowledgements.Summary;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.bourse.deploy.failover;
 
 import io.bourse.deploy.config.DataFolder;
-import io.bourse.deploy.load.Acknowledgements;
 import io.bourse.deploy.local.LocalCluster;
 import io.bourse.deploy.metrics.MemberCounters;
 import io.bourse.deploy.process.Processes;
+import io.bourse.tools.load.Acknowledgements;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,0 +1,226 @@
+package io.bourse.tools.load;
+
+import io.bourse.client.Instrument;
+import io.bourse.schema.Side;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Sends load through FIX 4.4, with one connection per account. It implements only the necessary part of FIX, so that the
+ * measurement reflects the gateway rather than the client.
+ */
+final class FixLoadClient implements LoadClient {
+    /** Maximum number of unanswered logons. A gateway refuses logons of new users while it looks up 64 others. */
+    private static final int LOGONS_PENDING_MAX = 32;
+    private static final long LOGON_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
+    private static final int BUFFER_LENGTH = 64 * 1024;
+    private static final char SEPARATOR = 1;
+    private static final String CHECKSUM = SEPARATOR + "10=";
+    private static final int CHECKSUM_LENGTH = 7;
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyyMMdd-HH:mm:ss.SSS");
+
+    private final Account[] accounts;
+    private final Selector selector;
+    private final SocketWait wait;
+    private final Instrument instrument;
+    private Listener listener;
+    private int answerCount;
+    private int logonCount;
+    private long timeMs;
+    private String time;
+
+    private final class Account {
+        private final ByteBuffer in = ByteBuffer.allocate(BUFFER_LENGTH);
+        private final SocketChannel channel;
+        private int msgSeqNum;
+
+        private Account(final InetSocketAddress address, final LoadUser user) throws IOException {
+            channel = SocketChannel.open(address);
+            channel.socket().setTcpNoDelay(true);
+            channel.configureBlocking(false);
+            channel.register(selector, SelectionKey.OP_READ, this);
+            send('A', "98=0|108=300|141=Y|553=" + user.apiKey() + "|554=" + user.apiSecret() + "|");
+        }
+
+        /** Sends a message. In {@code fields} each field ends with a vertical bar. */
+        private void send(final char type, final String fields) throws IOException {
+            msgSeqNum++;
+            final String body = "35=" + type + "|34=" + msgSeqNum + "|49=1|52=" + now() + "|56=BOURSE|" + fields;
+            final String text = ("8=FIX.4.4|9=" + body.length() + "|" + body).replace('|', SEPARATOR);
+            int sum = 0;
+            for (int i = 0; i < text.length(); i++) {
+                sum += text.charAt(i);
+            }
+            final String checksum = "10=" + Integer.toString(1_000 + sum % 256).substring(1) + SEPARATOR;
+            final ByteBuffer out = ByteBuffer.wrap((text + checksum).getBytes(StandardCharsets.US_ASCII));
+            while (out.hasRemaining()) {
+                channel.write(out);
+            }
+        }
+
+        private void read() throws IOException {
+            if (channel.read(in) < 0) {
+                throw new LoadException("the gateway has closed a FIX connection");
+            }
+            final String text = new String(in.array(), 0, in.position(), StandardCharsets.US_ASCII);
+            int begin = 0;
+            for (int end = text.indexOf(CHECKSUM); end >= 0 && end + CHECKSUM_LENGTH < text.length();
+                end = text.indexOf(CHECKSUM, begin)) {
+                onMessage(text.substring(begin, end + 1));
+                begin = end + CHECKSUM_LENGTH + 1;
+            }
+            in.flip().position(begin);
+            in.compact();
+        }
+
+        private void onMessage(final String message) throws IOException {
+            switch (field(message, "35")) {
+                case "A" -> logonCount++;
+                case "1" -> send('0', "112=" + field(message, "112") + "|");
+                case "3", "5", "j" -> throw new LoadException(
+                    "the gateway refuses a FIX message: " + message.replace(SEPARATOR, '|'));
+                case "8" -> onReport(message);
+                case "9" -> answer(message, false, 0);
+                default -> {
+                    // Heartbeats and other session messages.
+                }
+            }
+        }
+
+        /** Handles an execution report. The first report about a request is its answer. */
+        private void onReport(final String message) {
+            switch (field(message, "150")) {
+                case "0" -> answer(message, true, "3".equals(field(message, "59")) ? 0 : Long.parseLong(field(message, "37")));
+                case "4" -> answer(message, true, 0);
+                case "8" -> answer(message, false, 0);
+                default -> {
+                    // Later events of the order, such as fills.
+                }
+            }
+        }
+    }
+
+    /**
+     * Connects and logs on all accounts.
+     *
+     * @throws LoadException if the gateway does not accept all logons within a minute
+     */
+    FixLoadClient(final String address, final Instrument instrument, final LoadUser[] users) {
+        this.instrument = instrument;
+        final int colon = address.lastIndexOf(':');
+        final InetSocketAddress socket =
+            new InetSocketAddress(address.substring(0, colon), Integer.parseInt(address.substring(colon + 1)));
+        accounts = new Account[users.length];
+        try {
+            selector = Selector.open();
+            wait = new SocketWait(selector);
+            for (int i = 0; i < accounts.length; i++) {
+                accounts[i] = new Account(socket, users[i]);
+                awaitLogons(i + 1 - LOGONS_PENDING_MAX, address);
+            }
+        } catch (final IOException e) {
+            throw new LoadException("cannot connect to " + address + ": " + e.getMessage(), e);
+        }
+        awaitLogons(accounts.length, address);
+    }
+
+    private void awaitLogons(final int count, final String address) {
+        final long deadlineNs = System.nanoTime() + LOGON_TIMEOUT_NS;
+        while (logonCount < count) {
+            if (System.nanoTime() - deadlineNs > 0) {
+                throw new LoadException(address + " does not accept the logon; is the exchange up?");
+            }
+            await(TimeUnit.MILLISECONDS.toNanos(1));
+            poll(null);
+        }
+    }
+
+    @Override
+    public boolean send(final LoadRequest request, final long requestId) {
+        final Account account = accounts[request.account];
+        final String head = "11=" + requestId + "|55=" + instrument.symbol() + "|60=" + now() + "|";
+        try {
+            if (request.orderId == 0) {
+                account.send('D', head + "54=" + (request.side == Side.BUY ? 1 : 2) + "|38=" +
+                    instrument.quantityText(request.quantityLots) + "|40=2|44=" + instrument.priceText(request.priceTicks) +
+                    "|59=" + (request.isImmediate ? 3 : 1) + "|");
+            } else {
+                account.send('F', head + "54=1|38=1|41=-|37=" + request.orderId + "|");
+            }
+        } catch (final IOException e) {
+            throw new LoadException("a FIX connection is lost: " + e.getMessage(), e);
+        }
+        return true;
+    }
+
+    @Override
+    public int poll(final Listener answers) {
+        listener = answers;
+        answerCount = 0;
+        try {
+            selector.selectNow(key -> {
+                try {
+                    ((Account) key.attachment()).read();
+                } catch (final IOException e) {
+                    throw new LoadException("a FIX connection is lost: " + e.getMessage(), e);
+                }
+            });
+        } catch (final IOException e) {
+            throw new LoadException("cannot read: " + e.getMessage(), e);
+        }
+        return answerCount;
+    }
+
+    @Override
+    public void await(final long timeoutNs) {
+        wait.await(timeoutNs);
+    }
+
+    @Override
+    public void close() {
+        try {
+            for (final Account account : accounts) {
+                account.channel.close();
+            }
+            wait.close();
+            selector.close();
+        } catch (final IOException e) {
+            throw new LoadException("cannot close: " + e.getMessage(), e);
+        }
+    }
+
+    private void answer(final String message, final boolean isAccepted, final long orderId) {
+        final String id = field(message, "11");
+        // Reports about orders that were cancelled at the end of an earlier session have no client order id of ours.
+        if (!id.isEmpty()) {
+            answerCount++;
+            listener.onAnswer(Long.parseLong(id), isAccepted, orderId);
+        }
+    }
+
+    private String now() {
+        final long nowMs = System.currentTimeMillis();
+        if (nowMs != timeMs) {
+            timeMs = nowMs;
+            time = TIME.format(LocalDateTime.ofInstant(Instant.ofEpochMilli(nowMs), ZoneOffset.UTC));
+        }
+        return time;
+    }
+
+    private static String field(final String message, final String tag) {
+        final String name = SEPARATOR + tag + "=";
+        final int begin = message.indexOf(name);
+        return begin < 0 ? "" : message.substring(begin + name.length(), message.indexOf(SEPARATOR, begin + name.length()));
+    }
+}

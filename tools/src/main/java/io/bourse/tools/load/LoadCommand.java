@@ -1,0 +1,23 @@
+package io.bourse.tools.load;
+
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** Sends generated or recorded order flow through a running exchange. */
+@Command(
+    name = "load",
+    description = "Send order flow through the running exchange: generated at a rate (run), or recorded and then checked "
+        + "(replay, verify).",
+    synopsisSubcommandLabel = "COMMAND",
+    subcommands = {RunCommand.class, ReplayCommand.class, VerifyCommand.class, FillCommand.class})
+public final class LoadCommand implements Runnable {
+    @Spec
+    private CommandLine.Model.CommandSpec spec;
+
+    @Override
+    public void run() {
+        throw new ParameterException(spec.commandLine(), "run, replay, verify or fill?");
+    }
+}

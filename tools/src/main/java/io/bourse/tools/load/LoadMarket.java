@@ -1,0 +1,88 @@
+package io.bourse.tools.load;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.bourse.client.Instrument;
+import io.bourse.client.rest.RestClient;
+import io.bourse.marketdata.MarketDataException;
+import io.bourse.marketdata.MarketDataReader;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Map;
+
+/**
+ * The market in which generated load trades.
+ *
+ * @param exchange    the exchange of the market
+ * @param instrument  definition of the market
+ * @param middleTicks middle between the best bid and ask; a default price if one of them is missing
+ */
+record LoadMarket(ExchangeAddress exchange, Instrument instrument, long middleTicks) {
+    private static final long DEFAULT_MIDDLE_TICKS = 10_000;
+    private static final String AMOUNT = "1000000";
+    private static final int RETRIES_MAX = 10;
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    /**
+     * Reads the market from the market data in Redis.
+     *
+     * @throws LoadException if Redis does not answer or the market does not exist
+     */
+    static LoadMarket of(final ExchangeAddress exchange, final String symbol) throws IOException {
+        try (MarketDataReader reader = MarketDataReader.connect(exchange.redisUrl())) {
+            final Instrument instrument = ReplayCommand.instrument(reader, symbol);
+            final JsonNode depth = JSON.readTree(reader.depth(symbol, 1));
+            final JsonNode bid = depth.path("bids").path(0).path(0);
+            final JsonNode ask = depth.path("asks").path(0).path(0);
+            return new LoadMarket(exchange, instrument, bid.isMissingNode() || ask.isMissingNode() ? DEFAULT_MIDDLE_TICKS :
+                (instrument.parsePrice(bid.asText()) + instrument.parsePrice(ask.asText())) / 2);
+        } catch (final MarketDataException e) {
+            throw new LoadException("market data does not answer at Redis (" + e.getMessage() + "); is the exchange up?", e);
+        }
+    }
+
+    /** Order size in lots that satisfies the minimum quantity and the minimum notional of the market. */
+    long unitLots() {
+        return Math.max(instrument.minQuantityLots(),
+            instrument.minNotional() / (instrument.quoteUnitsPerTickLot() * (middleTicks / 2)) + 1);
+    }
+
+    /**
+     * Creates funded users through the REST interface.
+     *
+     * @throws LoadException if the exchange rejects a request
+     */
+    LoadUser[] newUsers(final int count) throws IOException, InterruptedException {
+        final RestClient rest = RestClient.anonymous(exchange.httpUrl());
+        final LoadUser[] users = new LoadUser[count];
+        for (int i = 0; i < count; i++) {
+            final JsonNode user = post(rest, "/api/v1/users", Map.of());
+            users[i] = new LoadUser(
+                user.path("user_id").asText(), user.path("api_key").asText(), user.path("api_secret").asText());
+            for (final String asset : new String[]{instrument.base().symbol(), instrument.quote().symbol()}) {
+                post(rest, "/api/v1/user/deposit", Map.of("user_id", users[i].userId(), "asset", asset, "quantity",
+                    AMOUNT, "idempotency_key", "load-" + asset));
+            }
+        }
+        return users;
+    }
+
+    /**
+     * Sends a request that may be executed more than once. This is harmless: an extra user is not used, and a deposit has an
+     * idempotency key.
+     */
+    private static JsonNode post(final RestClient rest, final String path, final Map<String, String> fields)
+        throws IOException, InterruptedException {
+        final RestClient.Answer answer;
+        try {
+            answer = rest.postPatiently(path, fields, RETRIES_MAX);
+        } catch (final UncheckedIOException noAnswer) {
+            throw noAnswer.getCause();
+        }
+        if (!answer.isOk()) {
+            throw new LoadException("the exchange refuses to open accounts: " + answer);
+        }
+        return answer.json();
+    }
+}

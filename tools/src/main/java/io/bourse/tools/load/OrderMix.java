@@ -1,0 +1,90 @@
+package io.bourse.tools.load;
+
+import io.bourse.schema.Side;
+
+/**
+ * Generates the requests of a load test: resting orders near the best prices, immediate orders that trade with them, and
+ * cancels. The same seed and answers produce the same requests.
+ */
+public final class OrderMix {
+    /** Number of resting orders from which every request is a cancel. Orders that are in flight then still add to it. */
+    static final int RESTING_MAX = 10_000;
+    /** Maximum distance of resting orders from the mid price, in ticks. */
+    private static final int REACH_TICKS = 100;
+    private static final int QUANTITY_MAX = 100;
+
+    private final long[] restingIds = new long[RESTING_MAX + LoadGenerator.IN_FLIGHT_MAX];
+    private final int[] restingAccounts = new int[restingIds.length];
+    private final int restPercent;
+    private final int takePercent;
+    private final int accounts;
+    private final long middleTicks;
+    private final long quantityUnitLots;
+    private int restingCount;
+    private long random;
+
+    /**
+     * Creates a mix.
+     *
+     * @param restPercent percentage of resting orders, at least 1
+     * @param takePercent percentage of immediate orders; the remaining requests are cancels
+     * @param accounts    number of accounts; each order uses a random one
+     * @param middleTicks mid price, more than 101 ticks
+     * @param unitLots    unit of the order quantity; an order has 1 to 100 units
+     * @param seed        seed of the random numbers
+     * @throws IllegalArgumentException if {@code restPercent} is less than 1, {@code takePercent} is negative, or their sum
+     *                                  exceeds 100
+     */
+    public OrderMix(
+        final int restPercent, final int takePercent, final int accounts, final long middleTicks, final long unitLots,
+        final long seed) {
+        if (restPercent < 1 || takePercent < 0 || restPercent + takePercent > 100) {
+            throw new IllegalArgumentException(
+                "a mix needs at least 1 % of resting orders and at most 100 % in all, not rest=" + restPercent +
+                    " take=" + takePercent);
+        }
+        this.restPercent = restPercent;
+        this.takePercent = takePercent;
+        this.accounts = accounts;
+        this.middleTicks = middleTicks;
+        this.quantityUnitLots = unitLots;
+        this.random = seed;
+    }
+
+    /** Generates the next request. */
+    void next(final LoadRequest request) {
+        final int dice = below(100);
+        if (restingCount > 0 && (dice >= restPercent + takePercent || restingCount >= RESTING_MAX)) {
+            final int place = below(restingCount);
+            request.orderId = restingIds[place];
+            request.account = restingAccounts[place];
+            restingCount--;
+            restingIds[place] = restingIds[restingCount];
+            restingAccounts[place] = restingAccounts[restingCount];
+            return;
+        }
+        request.orderId = 0;
+        request.account = below(accounts);
+        request.side = below(2) == 0 ? Side.BUY : Side.SELL;
+        request.isImmediate = dice >= restPercent && dice < restPercent + takePercent;
+        request.quantityLots = quantityUnitLots * (1 + below(QUANTITY_MAX));
+        final long distance = 1L + (request.isImmediate ? REACH_TICKS : below(REACH_TICKS));
+        final boolean isBelow = request.side == Side.BUY != request.isImmediate;
+        request.priceTicks = isBelow ? middleTicks - distance : middleTicks + distance;
+    }
+
+    /** Records a resting order, which may be cancelled later. */
+    void onResting(final int account, final long orderId) {
+        restingIds[restingCount] = orderId;
+        restingAccounts[restingCount++] = account;
+    }
+
+    /** Random number from 0 to {@code bound - 1}. SplitMix64 (Steele, Lea, Flood 2014). */
+    private int below(final int bound) {
+        random += 0x9E3779B97F4A7C15L;
+        long z = random;
+        z = (z ^ (z >>> 30)) * 0xBF58476D1CE4E5B9L;
+        z = (z ^ (z >>> 27)) * 0x94D049BB133111EBL;
+        return (int) (((z ^ (z >>> 31)) >>> 33) % bound);
+    }
+}

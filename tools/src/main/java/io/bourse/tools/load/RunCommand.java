@@ -1,0 +1,204 @@
+package io.bourse.tools.load;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.bourse.client.AeronConnection;
+import io.bourse.client.Instrument;
+import io.bourse.client.cluster.ClusterAgent;
+import io.bourse.client.cluster.ClusterAgentConfiguration;
+import io.bourse.config.ClusterKey;
+import io.bourse.config.PrincipalKey;
+import org.HdrHistogram.Histogram;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+
+import static io.bourse.config.ClusterOptions.requireRange;
+
+/** {@code ./bourse load run}. */
+@Command(
+    name = "run",
+    description = "Send generated orders at a steady rate, and measure latency from each request's scheduled send time.")
+final class RunCommand implements Callable<Integer> {
+    /** Interfaces of the exchange. */
+    private enum ClientKind { REST, BINARY, FIX, CLUSTER }
+
+    private static final int GATEWAY_ID = 910;
+    private static final int RATE_MAX = 1_000_000;
+    private static final int ACCOUNTS_MAX = 10_000;
+    private static final int CONNECTIONS = 256;
+    private static final long REQUEST_DEADLINE_NS = TimeUnit.SECONDS.toNanos(30);
+    private static final double US_PER_MS = 1_000.0;
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    @Option(names = "--door", paramLabel = "rest|binary|fix|cluster", defaultValue = "cluster",
+        description = "rest: HTTP requests to the first gateway; binary, fix: its binary protocol or FIX, a connection for each "
+            + "account; cluster: messages straight to the leader. Default: ${DEFAULT-VALUE}")
+    private ClientKind door;
+
+    @Option(names = "--signed", description = "Sign the requests of --door rest, instead of naming demo users.")
+    private boolean isSigned;
+
+    @Option(names = "--rate", paramLabel = "N", defaultValue = "1000",
+        description = "Requests per second, 1 to " + RATE_MAX + ". Default: ${DEFAULT-VALUE}")
+    private int rate;
+
+    @Option(names = "--pending", paramLabel = "N", defaultValue = "0",
+        description = "Keep this many requests in flight, up to " + CONNECTIONS + ", instead of sending at a rate. "
+            + "REST has a connection for each.")
+    private int pending;
+
+    @Option(names = "--duration", paramLabel = "SECONDS", defaultValue = "30", description = "Default: ${DEFAULT-VALUE}")
+    private int durationSeconds;
+
+    @Option(names = "--warm-up", paramLabel = "SECONDS", defaultValue = "10",
+        description = "Duration of the unmeasured warm-up, at the same rate. Default: ${DEFAULT-VALUE}")
+    private int warmUpSeconds;
+
+    @Option(names = "--accounts", paramLabel = "N", defaultValue = "100",
+        description = "Number of new accounts, used in rotation, 1 to " + ACCOUNTS_MAX + ". Default: ${DEFAULT-VALUE}")
+    private int accounts;
+
+    @Option(names = "--market", paramLabel = "SYMBOL", defaultValue = "SOL_USDC", description = "Default: ${DEFAULT-VALUE}")
+    private String market;
+
+    @Option(names = "--mix", split = ",", paramLabel = "KIND=PERCENT", defaultValue = "rest=50,take=10",
+        description = "Percentages of resting and marketable orders; the remainder are cancels. Default: ${DEFAULT-VALUE}")
+    private Map<String, Integer> mix;
+
+    @Option(names = "--data", paramLabel = "DIR", defaultValue = "bourse-data",
+        description = "Data folder of the running exchange. Default: ./${DEFAULT-VALUE}")
+    private Path dataFolder;
+
+    @Option(names = "--json", description = "Print one JSON object on standard output.")
+    private boolean isJson;
+
+    @Spec
+    private CommandLine.Model.CommandSpec spec;
+
+    @Override
+    public Integer call() {
+        try {
+            requireSane();
+            final LoadResult result = measure();
+            print(result);
+            return 0;
+        } catch (final LoadException | IOException | IllegalArgumentException failure) {
+            spec.commandLine().getErr().println("bourse: " + failure.getMessage());
+            return 1;
+        } catch (final InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return 1;
+        }
+    }
+
+    private void requireSane() {
+        requireRange("--rate", rate, 1, RATE_MAX, "");
+        requireRange("--pending", pending, 0, CONNECTIONS, "");
+        requireRange("--duration", durationSeconds, 1, TimeUnit.DAYS.toSeconds(1), " seconds");
+        requireRange("--accounts", accounts, 1, ACCOUNTS_MAX, "");
+        if (warmUpSeconds < 0) {
+            throw new LoadException("--warm-up must be 0 or more, not " + warmUpSeconds);
+        }
+        if (!mix.keySet().stream().allMatch(kind -> kind.equals("rest") || kind.equals("take"))) {
+            throw new LoadException("--mix accepts rest and take, not " + mix.keySet());
+        }
+    }
+
+    private LoadResult measure() throws IOException, InterruptedException {
+        final ExchangeAddress exchange = ExchangeAddress.of(dataFolder);
+        final LoadMarket traded = LoadMarket.of(exchange, market);
+        final Instrument instrument = traded.instrument();
+        final OrderMix orders = new OrderMix(mix.getOrDefault("rest", 0), mix.getOrDefault("take", 0), accounts,
+            traded.middleTicks(), traded.unitLots(), System.nanoTime());
+        if (door == ClientKind.REST) {
+            try (RestLoadClient rest = new RestLoadClient(
+                exchange.httpUrl(), instrument, traded.newUsers(accounts), CONNECTIONS, isSigned)) {
+                return run(new LoadGenerator(rest, orders));
+            }
+        }
+        if (door == ClientKind.BINARY) {
+            try (BinaryLoadClient binary = new BinaryLoadClient(
+                exchange.binaryAddress(), instrument.instrumentId(), traded.newUsers(accounts))) {
+                return run(new LoadGenerator(binary, orders));
+            }
+        }
+        if (door == ClientKind.FIX) {
+            try (FixLoadClient fix = new FixLoadClient(exchange.fixAddress(), instrument, traded.newUsers(accounts))) {
+                return run(new LoadGenerator(fix, orders));
+            }
+        }
+        final PrincipalKey key = ClusterKey.read(dataFolder.resolve("secrets/cluster-key")).principal("gw-" + GATEWAY_ID);
+        try (AeronConnection aeron = AeronConnection.connect(null, exchange.cluster());
+            ClusterLoadClient cluster = new ClusterLoadClient(aeron, exchange.cluster(), GATEWAY_ID, key,
+                instrument.instrumentId(), accountIds(exchange, aeron, key, instrument))) {
+            return run(new LoadGenerator(cluster, orders));
+        }
+    }
+
+    private LoadResult run(final LoadGenerator load) {
+        if (warmUpSeconds > 0) {
+            run(load, TimeUnit.SECONDS.toNanos(warmUpSeconds));
+        }
+        return run(load, TimeUnit.SECONDS.toNanos(durationSeconds));
+    }
+
+    private LoadResult run(final LoadGenerator load, final long durationNs) {
+        return pending == 0 ? load.atRate(rate, durationNs) : load.withWindow(pending, durationNs);
+    }
+
+    private long[] accountIds(
+        final ExchangeAddress exchange, final AeronConnection aeron, final PrincipalKey key, final Instrument instrument) {
+        try (ClusterAgent agent = new ClusterAgent(new ClusterAgentConfiguration(
+            GATEWAY_ID, key, exchange.cluster(), aeron, REQUEST_DEADLINE_NS))) {
+            agent.start();
+            return LoadAccounts.open(
+                agent.requests(), accounts, instrument.base().assetId(), instrument.quote().assetId());
+        }
+    }
+
+    private void print(final LoadResult result) throws IOException {
+        final Histogram latency = result.latencyNs();
+        final String name = "run-" + door.name().toLowerCase(Locale.ROOT) + "-" + rate + "-" + System.currentTimeMillis();
+        final Path folder = Files.createDirectories(dataFolder.resolve("load"));
+        final Path distribution = folder.resolve(name + ".hgrm");
+        try (PrintStream file = new PrintStream(distribution.toFile())) {
+            latency.outputPercentileDistribution(file, US_PER_MS);
+        }
+        final Path plot = folder.resolve(name + ".svg");
+        Files.writeString(plot, PercentilePlot.svg(String.format(Locale.ROOT, "Answers to %,d requests/s, %s",
+            Math.round(result.rate()), door.name().toLowerCase(Locale.ROOT)), latency));
+        final PrintWriter out = spec.commandLine().getOut();
+        if (isJson) {
+            final ObjectNode json = JSON.createObjectNode().put("sent", result.sent()).put("answered", result.answered())
+                .put("accepted", result.accepted()).put("rate", Math.round(result.rate()))
+                .put("p50Us", Math.round(result.percentileUs(50))).put("p99Us", Math.round(result.percentileUs(99)))
+                .put("maxUs", Math.round(result.percentileUs(100)));
+            out.println(json);
+        } else {
+            out.printf(Locale.ROOT, "%,d requests, %,d answered, %,d accepted: %,.0f per second%n", result.sent(),
+                result.answered(), result.accepted(), result.rate());
+            out.printf(Locale.ROOT, "answer after  p50 %,.0f us  p90 %,.0f us  p99 %,.0f us  p99.9 %,.0f us  max %,.0f us%n",
+                result.percentileUs(50), result.percentileUs(90), result.percentileUs(99), result.percentileUs(99.9),
+                result.percentileUs(100));
+            out.println("percentiles: " + distribution + ", " + plot);
+        }
+        out.flush();
+        if (!result.isRateReached()) {
+            spec.commandLine().getErr().printf(Locale.ROOT, "bourse: the rate was not reached, %,.0f of %,d per second: the " +
+                "latencies include a growing queueing delay%n", result.rate(), rate);
+            spec.commandLine().getErr().flush();
+        }
+    }
+}
