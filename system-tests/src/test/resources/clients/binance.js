@@ -26,6 +26,7 @@ const tests = {
   async marketData() {
     assert.deepEqual(await rest.testConnectivity(), {});
     assert.equal((await rest.getExchangeInfo({ symbol })).symbols.length, 1);
+    assert.equal((await rest.getExecutionRules({ symbol })).symbolRules.length, 1);
     assert((await rest.getOrderBook({ symbol })).bids.length > 0);
     assert((await rest.getRecentTrades({ symbol })).length > 0);
     assert.equal((await rest.getHistoricalTrades({ symbol, fromId: 1, limit: 1 }))[0].id, 1);
@@ -81,6 +82,7 @@ const tests = {
     assert.deepEqual(await result(socket.testSpotConnectivity()), {});
     assert((await result(socket.getSpotServerTime())).serverTime > 0);
     assert.equal((await result(socket.getSpotExchangeInfo({ symbol }))).symbols.length, 1);
+    assert.equal((await result(socket.getSpotExecutionRules({ symbol }))).symbolRules.length, 1);
     for (const name of ['getSpotOrderBook', 'getSpotRecentTrades', 'getSpotHistoricalTrades', 'getSpotAggregateTrades',
       'getSpotAveragePrice', 'getSpot24hrTicker', 'getSpotTradingDayTicker', 'getSpotTicker', 'getSpotSymbolPriceTicker',
       'getSpotSymbolOrderBookTicker']) {
@@ -107,6 +109,8 @@ const tests = {
     const named = { symbol, orderListId: pair.orderListId };
     assert.equal((await result(socket.getSpotOrderListStatus(now({ orderListId: pair.orderListId })))).listOrderStatus, 'EXECUTING');
     assert.equal((await result(socket.cancelSpotOrderList(now(named)))).orderReports.length, 2);
+    const older = await result(socket.placeSpotOrderList(now({ symbol, side: 'BUY', quantity: 0.5, price: 41, stopPrice: 900 })));
+    assert.equal((await result(socket.cancelSpotOrderList(now({ symbol, orderListId: older.orderListId })))).orderReports.length, 2);
     await result(socket.placeSpotOTOOrderList(now(one)));
     await result(socket.placeSpotOTOCOOrderList(now(bracket)));
     assert.equal((await result(socket.cancelAllSpotOpenOrders(now({ symbol })))).length, 5);
@@ -149,10 +153,9 @@ const tests = {
 const isOfSpot = (method) => /api\/v3/.test(method.toString()) && !/sapi\/v3/.test(method.toString());
 await run(tests, [...methodsOf(plain, isOfSpot), ...methodsOf(plainSocket, (method, name) => /Spot/.test(name)),
   ...Object.getOwnPropertyNames(WebsocketClient.prototype).filter((name) => /^subscribeSpot/.test(name))], [
-  [/^placeSpotOrderList$/, 'the older form of placeSpotOCOOrderList'],
   [/OPO/, 'not offered'],
   [/SOR/, 'there are no other venues'],
   [/^amendOrderKeepPriority$/, 'asks for it at /fapi/v1'],
-  [/BlockTrades|ExecutionRules|ReferencePrice/, 'not offered'],
+  [/BlockTrades|ReferencePrice/, 'not offered'],
   [/^subscribeSpotUserDataStream|^subscribeUserData|unsubscribe/i, 'reads its listen key from a fixed host'],
 ]);

@@ -160,6 +160,24 @@ const tests = {
       clearInterval(buying);
     }
   },
+  async endStreams() {
+    const buying = setInterval(() => plain.createOrder(SYMBOL, 'market', 'buy', 0.01).catch(() => {}), 300);
+    try {
+      for (const [name, argument] of [['OrderBookForSymbols', [SYMBOL]], ['TradesForSymbols', [SYMBOL]],
+        ['OHLCVForSymbols', [[SYMBOL, '5m']]], ['Tickers', [SYMBOL]], ['BidsAsks', [SYMBOL]]]) {
+        assert(await exchange[`watch${name}`](argument), name);
+        await exchange[`unWatch${name}`](argument);
+      }
+    } finally {
+      clearInterval(buying);
+    }
+  },
+  async limitsAndSellByCost() {
+    assert.equal((await exchange.fetchTradingLimits([SYMBOL]))[SYMBOL].max, 100000);
+    assert((await exchange.fetchCurrenciesWs()).SOL);
+    const sold = await exchange.createMarketSellOrderWithCost(SYMBOL, 20);
+    assert(sold.filled > 0 && sold.cost <= 20);
+  },
   async watchOrders() {
     const seen = [];
     const watching = (async () => {
@@ -208,5 +226,5 @@ await run(tests, known, [
   [/Funding|Greeks|Leverage|Liquidation|LongShort|Margin|Mark[OP]|Mark(Price)|OpenInterest|Option|Position|Premium|Settlement|Index|ADL|Borrow|Interest|ReduceOnly/, 'not for spot trading'],
   [/^(createOrders|editOrders|cancelOrders|fetchOpenOrder|fetchOrderBookWs|fetchTickerWs)$/, 'the library does this for contracts only'],
   [/Convert|Deposit|Withdraw|withdraw|transfer|Transfer|Ledger|TransactionFee$/, 'money enters and leaves by /api/v1'],
-  [/ForSymbols$|^unWatch|fetchTradingLimits|CurrenciesWs|SellOrderWithCost/, 'the same requests as methods that are called'],
+  [/^watchOrdersForSymbols$/, 'the library does not implement it'],
 ]);

@@ -37,6 +37,14 @@ function sharedTests(api, names) {
       const band = (await data(api.exchangeInfo({ symbol: 'BTCUSDT' }))).symbols[0].filters.at(-1);
       assert.deepEqual([band.filterType, Number(band.multiplierDown), Number(band.multiplierUp)], ['PERCENT_PRICE', 0.5, 1.5]);
     },
+    async executionRules() {
+      assert.equal((await data(api.executionRules({ symbol: SYMBOL }))).symbolRules[0].symbol, SYMBOL);
+    },
+    async olderPair() {
+      const pair = await data(api[names.olderOco]({ symbol: SYMBOL, side: 'BUY', quantity: 0.5, price: 41, stopPrice: 900 }));
+      const cancelled = await data(api[names.cancelList]({ symbol: SYMBOL, orderListId: pair.orderListId }));
+      assert.deepEqual(cancelled.orderReports.map((order) => order.type).sort(), ['LIMIT_MAKER', 'STOP_LOSS']);
+    },
     async marketData() {
       const depth = await data(api.depth({ symbol: SYMBOL, limit: 5 }));
       assert(Number(depth.bids[0][0]) < Number(depth.asks[0][0]));
@@ -118,13 +126,13 @@ const restNames = { trades: 'getTrades', historicalTrades: 'historicalTrades', a
   bookTicker: 'tickerBookTicker', newOrder: 'newOrder', getOrder: 'getOrder', openOrders: 'getOpenOrders',
   cancelOrder: 'deleteOrder', cancelAll: 'deleteOpenOrders', account: 'getAccount', orderLimits: 'rateLimitOrder',
   allLists: 'allOrderList', openLists: 'openOrderList', oco: 'orderListOco', oto: 'orderListOto', otoco: 'orderListOtoco',
-  getList: 'getOrderList', cancelList: 'deleteOrderList' };
+  getList: 'getOrderList', cancelList: 'deleteOrderList', olderOco: 'orderOco' };
 const socketNames = { trades: 'tradesRecent', historicalTrades: 'tradesHistorical', aggTrades: 'tradesAggregate',
   bookTicker: 'tickerBook', newOrder: 'orderPlace', getOrder: 'orderStatus', openOrders: 'openOrdersStatus',
   cancelOrder: 'orderCancel', cancelAll: 'openOrdersCancelAll', account: 'accountStatus',
   orderLimits: 'accountRateLimitsOrders', allLists: 'allOrderLists', openLists: 'openOrderListsStatus',
   oco: 'orderListPlaceOco', oto: 'orderListPlaceOto', otoco: 'orderListPlaceOtoco', getList: 'orderListStatus',
-  cancelList: 'orderListCancel' };
+  cancelList: 'orderListCancel', olderOco: 'orderListPlace' };
 
 /** The first message of a stream. */
 async function heard(handle, what = 'update') {
@@ -193,9 +201,8 @@ for (const [name, test] of Object.entries(sharedTests(socket, socketNames))) {
 }
 
 await run(tests, [client.restAPI, rawSocket, rawStreams].flatMap((api) => methodsOf(api)), [
-  [/^(orderOco|orderListPlace)$/, 'the older form of orderListOco'],
   [/Opo(co)?$/, 'not offered'],
   [/^sor/, 'there are no other venues'],
-  [/[bB]lockTrade|executionRules|referencePrice|klineOffset|orderAmendments/, 'not offered'],
+  [/[bB]lockTrade|referencePrice|klineOffset|orderAmendments/, 'not offered'],
   [/^(on|off|disconnect|isConnected|pingServer|subscribe|userData)$|^send/, 'used by the methods that are called'],
 ]);

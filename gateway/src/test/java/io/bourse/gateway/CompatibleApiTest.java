@@ -474,6 +474,70 @@ class CompatibleApiTest {
         }
     }
 
+    /** The typed decoders of nautilus_trader refuse a whole answer if one of these is missing or has another type. */
+    @Test
+    void shouldHaveTheFieldsThatTypedClientsRequire() throws Exception {
+        final JsonNode info = send("GET", "/api/v3/exchangeInfo", "").json();
+        assertTypes("timezone:STRING serverTime:NUMBER rateLimits:ARRAY exchangeFilters:ARRAY", info);
+        assertTypes("symbol,status,baseAsset,quoteAsset:STRING baseAssetPrecision,quotePrecision,quoteAssetPrecision:NUMBER " +
+            "orderTypes,filters,permissions:ARRAY icebergAllowed,ocoAllowed,quoteOrderQtyMarketAllowed,allowTrailingStop," +
+            "isSpotTradingAllowed,isMarginTradingAllowed:BOOLEAN", info.path("symbols").path(0));
+        assertTypes("makerCommission,takerCommission,buyerCommission,sellerCommission,updateTime:NUMBER accountType:STRING " +
+            "canTrade,canWithdraw,canDeposit:BOOLEAN balances,permissions:ARRAY", signed("GET", "/api/v3/account", "").json());
+        assertTypes("symbol,makerCommission,takerCommission:STRING", signed("GET", "/sapi/v1/asset/tradeFee", "").json().path(0));
+        assertTypes("symbol,lastPrice,openPrice,highPrice,lowPrice,volume:STRING openTime,closeTime,firstId,lastId,count:NUMBER",
+            send("GET", "/api/v3/ticker/24hr", "").json().path(0));
+    }
+
+    /** hummingbot lists a market by its permission sets, and recognises three errors by code and text. */
+    @Test
+    void shouldSayWhatHummingbotLooksFor() throws Exception {
+        assertEquals("[[\"SPOT\"]]", send("GET", "/api/v3/exchangeInfo", "").json().at("/symbols/0/permissionSets").toString());
+        final String unknown = "symbol=CCCQQQ&origClientOrderId=x-MG43PCSNBCCQQ";
+        assertEquals("{\"code\":-2013,\"msg\":\"Order does not exist.\"}", signed("GET", "/api/v3/order", unknown).body());
+        assertEquals("{\"code\":-2011,\"msg\":\"Unknown order sent.\"}", signed("DELETE", "/api/v3/order", unknown).body());
+        final String late = "timestamp=" + (System.currentTimeMillis() - 20_000);
+        final Answer answer =
+            send("GET", "/api/v3/account?" + late + "&signature=" + RestClient.sign(user.apiSecret(), late), "");
+        assertTrue(answer.body().contains("-1021") && answer.text("msg").startsWith("Timestamp for this request"), answer.body());
+    }
+
+    /** freqtrade enters its stop at the exchange, reads it, and cancels it before it sells. */
+    @Test
+    void shouldKeepTheStopOfFreqtradeAndItsLabels() throws Exception {
+        final Answer entered = signed("POST", "/api/v3/order", "symbol=CCCQQQ&side=BUY&type=STOP_LOSS_LIMIT&timeInForce=GTC" +
+            "&quantity=2&stopPrice=900&price=901&newOrderRespType=FULL&strategyId=5&strategyType=1000000");
+        final String name = "symbol=CCCQQQ&orderId=" + entered.text("orderId");
+        for (final Answer order : List.of(entered, signed("GET", "/api/v3/order", name), signed("DELETE", "/api/v3/order", name),
+            signed("GET", "/api/v3/order", name))) {
+            assertEquals(List.of("900.00000000", "5", "1000000"),
+                List.of(order.text("stopPrice"), order.text("strategyId"), order.text("strategyType")), order.body());
+        }
+    }
+
+    @Test
+    void shouldShowWhenAnOpenOrderLastChanged() throws Exception {
+        final Answer entered =
+            signed("POST", "/api/v3/order", "symbol=CCCQQQ&side=BUY&type=LIMIT&timeInForce=GTC&quantity=9&price=1");
+        final String name = "symbol=CCCQQQ&orderId=" + entered.text("orderId");
+        TestExchange.await(() -> System.currentTimeMillis() > entered.json().path("transactTime").asLong() + 1);
+        final Answer amended = signed("PUT", "/api/v3/order/amend/keepPriority", name + "&newQty=8");
+
+        final Answer order = signed("GET", "/api/v3/order", name);
+
+        assertEquals(List.of(entered.text("transactTime"), amended.text("transactTime")),
+            List.of(order.text("time"), order.text("updateTime")));
+        signed("DELETE", "/api/v3/order", name);
+    }
+
+    private static void assertTypes(final String expected, final JsonNode object) {
+        for (final String group : expected.split(" ")) {
+            for (final String name : group.split(":")[0].split(",")) {
+                assertEquals(group.split(":")[1], object.path(name).getNodeType().name(), name);
+            }
+        }
+    }
+
     @Test
     void shouldShowThatAStopWaits() throws Exception {
         final String name = "symbol=CCCQQQ&orderId=" + signed("POST", "/api/v3/order",
