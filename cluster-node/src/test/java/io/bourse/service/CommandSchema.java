@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import javax.xml.parsers.DocumentBuilderFactory;
 
 /** Reads commands, queries and events from the SBE schema, so that tests cover every field. */
@@ -119,13 +120,18 @@ public final class CommandSchema {
         return numbers.getLast().offset() + numbers.getLast().length();
     }
 
-    /** Composites by their parts; an enum is one part without a name. */
+    /** Composites and arrays by their parts; an enum is one part without a name. */
     private static Map<String, List<Field>> types(final Element root) {
         final Map<String, List<Field>> types = new HashMap<>();
         final Element all = children(root, "types").getFirst();
         for (final Element enumeration : children(all, "enum")) {
             types.put(enumeration.getAttribute("name"),
                 List.of(new Field("", 0, LENGTHS.get(enumeration.getAttribute("encodingType")))));
+        }
+        for (final Element array : children(all, "type")) {
+            final int length = LENGTHS.get(array.getAttribute("primitiveType"));
+            types.put(array.getAttribute("name"), IntStream.range(0, Integer.parseInt(array.getAttribute("length")))
+                .mapToObj(i -> new Field(Integer.toString(i), i * length, length)).toList());
         }
         for (final Element composite : children(all, "composite")) {
             final List<Field> parts = new ArrayList<>();
