@@ -30,6 +30,7 @@
     <module>market-data</module>
     <module>gateway</module>
     <module>tools</module>
+    <module>wallet</module>
     <module>deploy</module>
     <module>benchmarks</module>
     <module>system-tests</module>
@@ -117,6 +118,23 @@
       <dependency><groupId>io.bourse</groupId><artifactId>bourse-persistence</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.bourse</groupId><artifactId>bourse-gateway</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.bourse</groupId><artifactId>bourse-tools</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.bourse</groupId><artifactId>bourse-wallet</artifactId><version>${project.version}</version></dependency>
+      <dependency>
+        <!-- Keys, signatures and checksums of EVM chains, without the libraries for blobs. -->
+        <groupId>org.web3j</groupId><artifactId>crypto</artifactId><version>4.14.0</version>
+        <exclusions>
+          <exclusion><groupId>io.consensys.tuweni</groupId><artifactId>*</artifactId></exclusion>
+          <exclusion><groupId>io.tmio</groupId><artifactId>*</artifactId></exclusion>
+          <exclusion><groupId>io.consensys.protocols</groupId><artifactId>*</artifactId></exclusion>
+          <exclusion><groupId>tech.pegasys</groupId><artifactId>*</artifactId></exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <!-- Only its package base, for Bech32 and Base58, which needs no other library. -->
+        <groupId>org.bitcoinj</groupId><artifactId>bitcoinj-core</artifactId><version>0.17</version>
+        <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+      </dependency>
+      <dependency><groupId>org.xerial</groupId><artifactId>sqlite-jdbc</artifactId><version>3.53.4.0</version></dependency>
       <dependency><groupId>io.bourse</groupId><artifactId>bourse-deploy</artifactId><version>${project.version}</version></dependency>
 
       <!-- Shared by Jackson 2 and by Jackson 3, which webauthn4j uses. -->

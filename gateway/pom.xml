@@ -10,6 +10,8 @@
   <properties><forkCount>3</forkCount></properties>
 
   <dependencies>
+    <dependency><groupId>org.web3j</groupId><artifactId>crypto</artifactId></dependency>
+    <dependency><groupId>org.bitcoinj</groupId><artifactId>bitcoinj-core</artifactId></dependency>
     <dependency><groupId>io.bourse</groupId><artifactId>bourse-accounts</artifactId></dependency>
     <dependency><groupId>io.bourse</groupId><artifactId>bourse-client</artifactId></dependency>
     <dependency><groupId>io.bourse</groupId><artifactId>bourse-market-data</artifactId></dependency>

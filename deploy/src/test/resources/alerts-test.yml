@@ -1,5 +1,5 @@
 # Checks the thresholds and durations of the alerts with promtool. InstallationSystemTest causes their real faults.
-rule_files: [../../package/monitoring/bourse-alerts.yml]
+rule_files: [../../package/monitoring/bourse-alerts.yml, ../../package/monitoring/wallet-alerts.yml]
 evaluation_interval: 10s
 tests:
   - name: everything is wrong
@@ -27,10 +27,12 @@ tests:
       - {series: 'bourse_reconcile_differences{instance="a:9100"}', values: '2x90'}
       - {series: 'bourse_reconcile_timestamp_seconds{instance="a:9100"}', values: '-20000x90'}
       - {series: 'bourse_gateway_unreported_withdrawal_seconds{instance="a:9402"}', values: '0+10x90'}
+      - {series: 'bourse_wallet_problems{instance="w:9405",network="ETH"}', values: '1x90'}
+      - {series: 'bourse_wallet_difference{instance="w:9405",network="ETH",asset="ETH"}', values: '-0.000001x90'}
     promql_expr_test:
       - expr: count(count by (alertname) (ALERTS{alertstate="firing"}))
         eval_time: 12m
-        exp_samples: [{labels: '{}', value: 17}]
+        exp_samples: [{labels: '{}', value: 19}]
   - name: a wallet service fails for a quarter of an hour, and later receives a withdrawal that waited a day for approvals
     interval: 10s
     input_series:
@@ -66,6 +68,8 @@ tests:
       - {series: 'bourse_counter{instance="a:9401",what="sessions rejected: ingress"}', values: '3x90'}
       - {series: 'logback_events_total{instance="a:9401",level="error"}', values: '1x90'}
       - {series: 'bourse_reconcile_differences{instance="a:9100"}', values: '0x90'}
+      - {series: 'bourse_wallet_problems{instance="w:9405",network="ETH"}', values: '0x60 1x20 0x9'}
+      - {series: 'bourse_wallet_difference{instance="w:9405",network="ETH",asset="ETH"}', values: '0x45 5x30 0x14'}
       - {series: 'bourse_reconcile_timestamp_seconds{instance="a:9100"}', values: '0x90'}
     promql_expr_test:
       - expr: ALERTS{alertstate="firing"}

@@ -40,6 +40,7 @@ public final class Accounts {
     private final Assets assets;
     private final Withdrawals withdrawals;
     private final Payments payments;
+    private final Networks networks;
 
     /** Creates the state without rows. */
     public Accounts(final Engine engine, final AccountsListener listener) {
@@ -54,6 +55,7 @@ public final class Accounts {
         users = new Users(rows, owners, credentials, sessions, addresses);
         withdrawals = new Withdrawals(rows, owners, register, addresses, assets);
         payments = new Payments(rows, owners, assets);
+        networks = new Networks(rows, owners, payments);
     }
 
     /**
@@ -86,6 +88,7 @@ public final class Accounts {
         engine.accounts().compose(header, funds -> {
             begin();
             register.onRestored(restore);
+            networks.onRestored();
             funds.skipIds(restore.skippedId());
             return null;
         });
@@ -171,6 +174,12 @@ public final class Accounts {
             case final Command.EndReport it -> withdrawals.endReport(it);
             case final Command.Pay it -> result.count = payments.pay(it, funds);
             case final Command.Correct it -> result.count = payments.correct(it, funds);
+            case final Command.SetNetwork it -> networks.set(it);
+            case final Command.SupplyAddresses it -> networks.supply(it);
+            case final Command.TakeAddress it -> result.subjectId = networks.take(it);
+            case final Command.NoteDeposit it -> result.subjectId = Command.NoteDeposit.RESULTS.indexOf(networks.note(it, funds));
+            case final Command.NoteTransaction it -> withdrawals.noteTransaction(it, funds);
+            case final Command.NoteStatement it -> networks.note(it.statement());
         }
     }
 

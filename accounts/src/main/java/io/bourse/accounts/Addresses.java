@@ -3,12 +3,14 @@ package io.bourse.accounts;
 import io.bourse.accounts.data.Command;
 import io.bourse.accounts.data.Index;
 import io.bourse.accounts.data.Refusal;
+import io.bourse.accounts.data.Row;
 import io.bourse.accounts.data.Row.Address;
 
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /** Where users may send money and from when on. */
 final class Addresses {
@@ -33,10 +35,16 @@ final class Addresses {
         owners.requireRoom(owners.user(it.userId()));
         final String asset = owners.symbol(it.assetId());
         Refused.require(of(it.userId()).size() < Address.PER_USER_MAX, Refusal.TOO_MANY);
+        if (it.network() != null) {
+            Networks.requireShort(Stream.of(it.network(), it.address()));
+            Networks.of(rows, it.network(), asset);
+            Refused.require(rows.get(Row.DepositAddress.class,
+                Index.DEPOSIT_ADDRESS_BY_TEXT.path(it.network(), it.address())) == null, Refusal.OWN_ADDRESS);
+        }
         final long addressId = register.nextAddressId();
         rows.put(
             new Address(addressId, it.userId(), asset, it.address(), it.name(), rows.now(), after(rows.now(), it.delayMs()),
-                null));
+                null, it.network(), it.memo()));
         return addressId;
     }
 
@@ -78,7 +86,8 @@ final class Addresses {
 
     private void change(final Address was, final Instant usable, final Instant removed) {
         rows.put(
-            new Address(was.addressId(), was.userId(), was.asset(), was.address(), was.name(), was.created(), usable, removed));
+            new Address(was.addressId(), was.userId(), was.asset(), was.address(), was.name(), was.created(), usable, removed,
+                was.network(), was.memo()));
     }
 
     private List<Address> of(final UUID userId) {

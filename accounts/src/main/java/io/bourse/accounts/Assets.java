@@ -3,6 +3,7 @@ package io.bourse.accounts;
 import io.bourse.accounts.data.Command;
 import io.bourse.accounts.data.Index;
 import io.bourse.accounts.data.Refusal;
+import io.bourse.accounts.data.Row;
 import io.bourse.accounts.data.Row.Correction;
 import io.bourse.accounts.data.Row.Limit;
 import io.bourse.engine.Funds;
@@ -37,6 +38,10 @@ final class Assets {
             RejectReason.INVALID_STATE);
         Refused.requireDone(funds.removeAsset(it.assetId()));
         rows.list(Limit.class, Index.LIMIT.path(asset)).forEach(rows::remove);
+        rows.list(Row.Network.class, Index.NETWORK.path()).stream().filter(each -> each.asset().equals(asset))
+            .forEach(rows::remove);
+        rows.list(Row.Statement.class, Index.STATEMENT.path()).stream().filter(each -> each.asset().equals(asset))
+            .forEach(rows::remove);
     }
 
     void setLimit(final Command.SetLimit it) {

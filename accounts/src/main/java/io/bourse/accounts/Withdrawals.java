@@ -3,7 +3,9 @@ package io.bourse.accounts;
 import io.bourse.accounts.data.Command;
 import io.bourse.accounts.data.Index;
 import io.bourse.accounts.data.Refusal;
+import io.bourse.accounts.data.Row;
 import io.bourse.accounts.data.Row.Approval;
+import io.bourse.accounts.data.Row.Payout;
 import io.bourse.accounts.data.Row.Target;
 import io.bourse.accounts.data.Row.User;
 import io.bourse.engine.Account;
@@ -15,7 +17,9 @@ import io.bourse.engine.WithdrawalOutcome;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /** Money that leaves a user: withdrawals with their approvals and reports, and transfers to other users. */
 final class Withdrawals {
@@ -53,17 +57,26 @@ final class Withdrawals {
         Refused.require(it.addressId() != 0 || owners.isDemo(), Refusal.UNKNOWN_ADDRESS);
         assets.requireStep(asset, it.amount());
         final boolean hasAddress = it.addressId() != 0;
+        final Row.Address address = hasAddress ? addresses.external(user.userId(), it.addressId(), asset) : null;
+        final Row.Network network = hasAddress && address.network() != null ? Networks.of(rows, address.network(), asset) : null;
+        Refused.require(network == null || it.amount() >= network.minWithdrawal() && it.amount() % network.step() == 0,
+            Refusal.OFF_NETWORK_TERMS);
         if (hasAddress) {
-            addresses.external(user.userId(), it.addressId(), asset);
             requireWithinLimit(id, user, asset, it.amount());
         }
         final boolean needsApproval = hasAddress && needsApproval(asset, it.amount());
-        final boolean isSettled = it.settleAtOnce() && !needsApproval && !(hasAddress && register.areWithdrawalsPaused());
+        final boolean isSettled = it.settleAtOnce() && network == null && !needsApproval &&
+            !(hasAddress && register.areWithdrawalsPaused());
         Refused.requireDone(withdraw(it, user, isSettled, funds));
         funds.result().count = isSettled ? 1 : 0;
         if (hasAddress) {
-            rows.put(new Target(id, user.userId(), it.addressId(), asset, it.amount(), rows.now(), needsApproval, 0, rows.now(),
-                funds.result().subjectId, isSettled ? Target.SETTLED : Target.PENDING));
+            rows.put(new Target(id, user.userId(), it.addressId(), asset, it.amount(), rows.now(), needsApproval, 0,
+                network == null ? rows.now() : null, funds.result().subjectId, isSettled ? Target.SETTLED : Target.PENDING));
+        }
+        if (network != null) {
+            rows.put(new Payout(funds.result().subjectId, user.accountId(), network.network(), asset, it.amount(),
+                network.withdrawalFee(), address.address(), address.memo(), rows.now(),
+                needsApproval ? Payout.HELD : Payout.WAITING, null, List.of(), null));
         }
     }
 
@@ -102,6 +115,10 @@ final class Withdrawals {
         rows.put(new Approval(target.idempotencyId(), it.operatorId(), rows.now()));
         if (before.size() + 1 >= Approval.NEEDED) {
             change(target, false, target.reportAttempts(), target.nextReport(), target.status());
+            final Payout payout = payout(it.withdrawalId());
+            if (payout != null) {
+                rows.put(payout.with(Payout.WAITING, null, List.of(), null));
+            }
         }
     }
 
@@ -110,8 +127,17 @@ final class Withdrawals {
         final Account account = funds.accountOfPending(it.withdrawalId());
         Refused.require(account != null, RejectReason.UNKNOWN_WITHDRAWAL);
         final Target target = target(it.withdrawalId());
+        final Payout payout = payout(it.withdrawalId());
+        final boolean isSigned = payout != null && payout.slot() != null;
+        Networks.requireShort(Stream.ofNullable(it.transactionId()));
+        if (isSigned && !it.isSettled() && it.transactionId() == null) {
+            rows.put(payout.with(Payout.CANCELLING, payout.slot(), payout.transactionIds(), payout.transactionId()));
+            funds.result().count = 1;
+            return;
+        }
         if (it.isSettled()) {
-            Refused.require(account.block() != AccountBlock.FROZEN, Refusal.FROZEN);
+            // What is signed leaves, whatever has happened to the account since.
+            Refused.require(isSigned || account.block() != AccountBlock.FROZEN, Refusal.FROZEN);
             Refused.require(target != null || it.isPlay() && owners.isDemo(), Refusal.NO_ADDRESS);
             Refused.require(target == null || !target.needsApproval(), Refusal.APPROVAL_NEEDED);
         }
@@ -121,6 +147,30 @@ final class Withdrawals {
             change(target, target.needsApproval(), target.reportAttempts(), target.nextReport(),
                 it.isSettled() ? Target.SETTLED : Target.REJECTED);
         }
+        if (payout != null) {
+            funds.result().count = 0;
+            rows.put(payout.with(it.isSettled() ? Target.SETTLED : Target.REJECTED, payout.slot(), payout.transactionIds(),
+                it.transactionId() == null ? payout.transactionId() : it.transactionId()));
+            Networks.add(rows, Networks.of(rows, payout.network(), payout.asset()), it.isSettled() ? -payout.amount() : 0);
+        }
+    }
+
+    /** The first transaction claims the payout. Each further one replaces the newest, so two wallets cannot both pay. */
+    void noteTransaction(final Command.NoteTransaction it, final Funds funds) {
+        final Payout payout = payout(it.withdrawalId());
+        Refused.require(payout != null, RejectReason.UNKNOWN_WITHDRAWAL);
+        Networks.requireShort(Stream.of(it.transactionId(), it.slot()));
+        if (payout.transactionIds().contains(it.transactionId())) {
+            return;
+        }
+        final boolean isFirst = payout.slot() == null;
+        Refused.require(Objects.equals(it.replaces(), payout.transactionId()) && (isFirst || payout.slot().equals(it.slot())),
+            Refusal.OTHER_TRANSACTION);
+        Refused.require(payout.transactionIds().size() < Payout.TRANSACTIONS_MAX, Refusal.TOO_MANY);
+        Refused.require(!isFirst || payout.status().equals(Payout.WAITING) && !register.areWithdrawalsPaused() &&
+            funds.accountOfPending(it.withdrawalId()).block() != AccountBlock.FROZEN, Refusal.NOT_DUE);
+        rows.put(payout.with(isFirst ? Payout.PAYING : payout.status(), it.slot(),
+            Stream.concat(payout.transactionIds().stream(), Stream.of(it.transactionId())).toList(), it.transactionId()));
     }
 
     /** The history proposes reports, and it may be behind: only here it is known that a withdrawal is still to be paid. */
@@ -168,6 +218,10 @@ final class Withdrawals {
     private static RejectReason withdraw(final Command.Withdraw it, final User user, final boolean settles, final Funds funds) {
         return funds.requestWithdrawal(user.accountId(), it.assetId(), it.amount(), it.idempotencyId().getMostSignificantBits(),
             it.idempotencyId().getLeastSignificantBits(), settles);
+    }
+
+    private Payout payout(final long withdrawalId) {
+        return rows.get(Payout.class, Index.PAYOUT.path(withdrawalId));
     }
 
     private Target target(final long withdrawalId) {

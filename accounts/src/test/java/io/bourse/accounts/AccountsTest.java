@@ -53,7 +53,7 @@ class AccountsTest {
         final Command earlier = new Command.Import(List.of(
             new Row.User(alice, null, null, null, 0, "OPERATOR", false, PAST, 0, null, null),
             new Row.Key("old", alice, new byte[0], new byte[0], PAST, PAST, "", List.of(), null, "HMAC", List.of(), 0),
-            new Row.Address(7, alice, "A", "gone", "", PAST, PAST, PAST),
+            new Row.Address(7, alice, "A", "gone", "", PAST, PAST, PAST, null, null),
             new Row.AuditEntry(41, PAST, null, null, "", "", null, "{}")));
         assertEquals("NOT_OPEN", fresh.run(key(alice, "early")));
         assertEquals("OK", fresh.run(earlier));

@@ -1,5 +1,6 @@
 package io.bourse.deploy;
 
+import io.bourse.deploy.coins.WalletDemoCommand;
 import io.bourse.deploy.failover.FailoverCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -8,7 +9,8 @@ import picocli.CommandLine.Spec;
 
 /** Demonstrations. Each starts its own exchange and removes it afterwards. */
 @Command(
-    name = "demo", mixinStandardHelpOptions = true, synopsisSubcommandLabel = "COMMAND", subcommands = FailoverCommand.class,
+    name = "demo", mixinStandardHelpOptions = true, synopsisSubcommandLabel = "COMMAND",
+    subcommands = {FailoverCommand.class, WalletDemoCommand.class},
     description = "Demonstrations that start an exchange of their own and remove it again.")
 final class DemoCommand implements Runnable {
     @Spec
@@ -16,6 +18,6 @@ final class DemoCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "a demonstration is missing: failover");
+        throw new ParameterException(spec.commandLine(), "a demonstration is missing: failover or wallet");
     }
 }

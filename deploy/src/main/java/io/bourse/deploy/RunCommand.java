@@ -33,7 +33,7 @@ final class RunCommand implements Callable<Integer> {
     /** Name of the command. */
     static final String NAME = "run";
 
-    @Parameters(paramLabel = "ROLE", description = "member, gateway, persistence or market-data.")
+    @Parameters(paramLabel = "ROLE", description = "member, gateway, persistence, market-data or wallet.")
     private String name;
 
     @Mixin

@@ -35,6 +35,7 @@ final class ArchitectureTest {
     private static final String MARKET_DATA = "io.bourse.marketdata..";
     private static final String PERSISTENCE = "io.bourse.persistence..";
     private static final String TOOLS = "io.bourse.tools..";
+    private static final String WALLET = "io.bourse.wallet..";
     private static final String DEPLOY = "io.bourse.deploy..";
 
     private static JavaClasses exchange;
@@ -47,7 +48,7 @@ final class ArchitectureTest {
             // This module checks the exchange from outside. It is not part of the exchange and may depend on everything.
             .withImportOption(location -> !location.contains("/io/bourse/system/")).importPackages("io.bourse");
         for (final String name : List.of("engine", "accounts", "service", "node", "wire", "client", "gateway", "marketdata",
-            "persistence", "tools", "deploy")) {
+            "persistence", "wallet", "tools", "deploy")) {
             assertTrue(exchange.stream().anyMatch(type -> type.getPackageName().startsWith("io.bourse." + name)),
                 "no class of io.bourse." + name + " was read: the rules would hold of nothing");
         }
@@ -128,6 +129,13 @@ final class ArchitectureTest {
     }
 
     @Test
+    void shouldLetTheWalletReachTheExchangeOnlyAsACustodian() {
+        check(noClasses().that().resideInAPackage(WALLET).should().dependOnClassesThat().resideInAnyPackage(
+            ENGINE, ACCOUNTS, SERVICE, NODE, GATEWAY, MARKET_DATA, PERSISTENCE, TOOLS, DEPLOY, "io.bourse.client.cluster.."));
+        check(noClasses().that().resideOutsideOfPackages(WALLET, DEPLOY).should().dependOnClassesThat().resideInAPackage(WALLET));
+    }
+
+    @Test
     void shouldLetOnlyTheGatewayItselfKnowADoor() {
         for (final String door : gateway("v1", "v3", "binary", "fix")) {
             check(noClasses().that().resideOutsideOfPackages(door, "io.bourse.gateway").and().resideInAPackage(GATEWAY).should()
@@ -152,11 +160,11 @@ final class ArchitectureTest {
     @Test
     void shouldTouchTheDatabaseOnlyInPersistence() {
         // Other modules may recognise an SQL exception, but only these may execute statements.
-        check(noClasses().that().resideOutsideOfPackages(PERSISTENCE, TOOLS, DEPLOY).should().dependOnClassesThat(
+        check(noClasses().that().resideOutsideOfPackages(PERSISTENCE, WALLET, TOOLS, DEPLOY).should().dependOnClassesThat(
             JavaClass.Predicates.resideInAnyPackage(
                     "org.jooq..", "java.sql..", "javax.sql..", "com.zaxxer..", "org.postgresql..", "org.flywaydb..")
                 .and(DescribedPredicate.not(JavaClass.Predicates.equivalentTo(SQLException.class))))
-            .because("all SQL is in the module persistence"));
+            .because("all SQL is in the module persistence, but for the wallet's own file"));
         check(noClasses().that().resideInAnyPackage(TOOLS, DEPLOY).and().doNotHaveSimpleName("SqlCommand").should()
             .dependOnClassesThat().resideInAnyPackage("org.jooq..", "com.zaxxer..", "org.flywaydb..")
             .because("the launcher makes the database and verifies what is in it, by plain SQL; ./bourse sql only shows it"));

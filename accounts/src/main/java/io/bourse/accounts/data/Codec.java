@@ -40,7 +40,10 @@ public final class Codec {
         Command.RemoveAddress.class, Command.SetLimit.class, Command.Withdraw.class, Command.Transfer.class,
         Command.Approve.class, Command.Finish.class, Command.BeginReport.class, Command.EndReport.class,
         Command.ResumeWithdrawals.class, Command.Pay.class, Command.Correct.class, Command.BeginAudit.class,
-        Command.EndAudit.class, Command.DefineAsset.class, Command.RemoveAsset.class, Row.Restore.class);
+        Command.EndAudit.class, Command.DefineAsset.class, Command.RemoveAsset.class, Row.Restore.class,
+        Row.Network.class, Row.DepositAddress.class, Row.Deposit.class, Row.Payout.class, Row.Statement.class,
+        Command.SetNetwork.class, Command.SupplyAddresses.class, Command.TakeAddress.class, Command.NoteDeposit.class,
+        Command.NoteTransaction.class, Command.NoteStatement.class);
 
     /** The end of the year 9999, so that sums of times do not overflow. */
     private static final long MICROS_MAX = 253_402_300_800_000_000L;
@@ -225,7 +228,8 @@ public final class Codec {
             for (int i = 0; i < components.length; i++) {
                 areNullable[i] = components[i].isAnnotationPresent(Message.Nullable.class);
             }
-            constructor = TYPES.get(code).getConstructors()[0];
+            constructor = Arrays.stream(TYPES.get(code).getConstructors())
+                .filter(each -> each.getParameterCount() == components.length).findFirst().orElseThrow();
         }
     }
 }

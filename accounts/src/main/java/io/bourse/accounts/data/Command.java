@@ -111,7 +111,13 @@ public sealed interface Command extends Message {
     }
 
     /** Saves an address that becomes usable after the delay. The subject is its id. */
-    record AddAddress(UUID userId, int assetId, String address, String name, long delayMs) implements Command {
+    record AddAddress(
+        UUID userId, int assetId, String address, String name, long delayMs, @Nullable String network, @Nullable String memo)
+        implements Command {
+        /** An address without a network. */
+        public AddAddress(final UUID userId, final int assetId, final String address, final String name, final long delayMs) {
+            this(userId, assetId, address, name, delayMs, null, null);
+        }
     }
 
     /** Removes an address. */
@@ -156,11 +162,17 @@ public sealed interface Command extends Message {
     }
 
     /**
-     * Settles or rejects a pending withdrawal.
+     * Settles or rejects a pending withdrawal. One for which a wallet has signed is rejected only with the transaction that has
+     * taken its place; without, the wallet is asked to cancel it, and the count is 1.
      *
-     * @param isPlay whether a demo may settle one without an address
+     * @param isPlay        whether a demo may settle one without an address
+     * @param transactionId the final one on its network
      */
-    record Finish(long withdrawalId, boolean isSettled, boolean isPlay) implements Command {
+    record Finish(long withdrawalId, boolean isSettled, boolean isPlay, @Nullable String transactionId) implements Command {
+        /** Without a transaction. */
+        public Finish(final long withdrawalId, final boolean isSettled, final boolean isPlay) {
+            this(withdrawalId, isSettled, isPlay, null);
+        }
     }
 
     /** Lets one gateway tell the wallet service of a withdrawal that may be paid. The count is the number of the attempt. */
@@ -202,5 +214,39 @@ public sealed interface Command extends Message {
 
     /** Adds the outcome to an entry of the audit log. */
     record EndAudit(long entryId, String outcome, @Nullable String before) implements Command {
+    }
+
+    /** Sets the terms of an asset on a network; their sum of deposits is not read. */
+    record SetNetwork(int assetId, Row.Network terms) implements Command {
+    }
+
+    /** Adds addresses of a wallet with consecutive numbers. Those that are known must be the same. */
+    record SupplyAddresses(String network, long firstNumber, List<String> addresses) implements Command {
+    }
+
+    /** Gives a user the next deposit address of a network, unless it has one. The subject is its number. */
+    record TakeAddress(UUID userId, String network) implements Command {
+    }
+
+    /**
+     * Records what a wallet sees of a payment, and credits it if that is its status. The subject is the position of the
+     * resulting status in {@link #RESULTS}.
+     *
+     * @param status PENDING, CREDITED, BELOW_MINIMUM or DROPPED
+     */
+    record NoteDeposit(
+        Pay pay, String network, String address, String transactionId, int confirmations, String status, Instant seen)
+        implements Command {
+        /** The statuses of a {@link Row.Deposit}. */
+        public static final List<String> RESULTS = List.of(Row.Deposit.PENDING, Row.Deposit.CREDITED, Row.Deposit.BELOW_MINIMUM,
+            Row.Deposit.DROPPED, Row.Deposit.HELD, Row.Deposit.REVERSED);
+    }
+
+    /** Records a signed transaction of a payout. A wallet may broadcast it only after this. */
+    record NoteTransaction(long withdrawalId, String transactionId, String slot, @Nullable String replaces) implements Command {
+    }
+
+    /** Records what a wallet has counted; its sum of deposits and its time are not read. */
+    record NoteStatement(Row.Statement statement) implements Command {
     }
 }

@@ -40,5 +40,15 @@ public enum Refusal {
     /** Only a frozen trader without money can be erased. */
     NOT_ERASABLE,
     /** The amount is no multiple of {@link Row.Limit#step}. */
-    OFF_STEP
+    OFF_STEP,
+    /** The asset has no such network. */
+    UNKNOWN_NETWORK,
+    /** The wallet has supplied no unused deposit address. */
+    NO_FREE_ADDRESS,
+    /** The address is one of the exchange. */
+    OWN_ADDRESS,
+    /** The amount is below the minimum of its network, or finer than its step. */
+    OFF_NETWORK_TERMS,
+    /** The transaction does not replace the newest one of its payout. */
+    OTHER_TRANSACTION
 }

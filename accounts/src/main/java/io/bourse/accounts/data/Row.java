@@ -1,5 +1,6 @@
 package io.bourse.accounts.data;
 
+import java.math.BigDecimal;
 import java.text.Normalizer;
 import java.time.Duration;
 import java.time.Instant;
@@ -196,10 +197,10 @@ public sealed interface Row extends Message {
         }
     }
 
-    /** A destination to which a user may send an asset from {@code usable} on. */
+    /** A destination to which a user may send an asset from {@code usable} on. With a network it is paid by a wallet. */
     record Address(
         long addressId, UUID userId, String asset, String address, String name, Instant created, Instant usable,
-        @Nullable Instant removed) implements Row {
+        @Nullable Instant removed, @Nullable String network, @Nullable String memo) implements Row {
         /** Maximum number of addresses of a user. */
         public static final int PER_USER_MAX = 50;
         /** Begins the address of another user of this exchange. The user id follows. */
@@ -376,6 +377,133 @@ public sealed interface Row extends Message {
         @Override
         public boolean isHeld() {
             return false;
+        }
+    }
+
+    /**
+     * The terms on which a wallet moves an asset on a network.
+     *
+     * @param addressFormat how gateways check an address
+     * @param step          withdrawals are multiples of it
+     * @param isOpen        whether the wallet works at present
+     * @param netDeposits   credited deposits less settled withdrawals
+     */
+    record Network(
+        String network, String asset, String addressFormat, boolean hasMemo, int confirmations, long minDeposit,
+        long minWithdrawal, long withdrawalFee, long step, boolean isOpen, long netDeposits) implements Row {
+        /** Maximum number, over all assets. */
+        public static final int COUNT_MAX = 1_000;
+
+        /** The same with another sum. */
+        public Network withNetDeposits(final long amount) {
+            return new Network(network, asset, addressFormat, hasMemo, confirmations, minDeposit, minWithdrawal, withdrawalFee,
+                step, isOpen, amount);
+        }
+
+        @Override
+        public List<byte[]> paths() {
+            return List.of(Index.NETWORK.path(network, asset));
+        }
+    }
+
+    /** An address of the wallet. Number 0 is its hot address; the others are given to users in their order. */
+    record DepositAddress(String network, long number, String address, @Nullable UUID userId) implements Row {
+        /** Maximum number of unused addresses of a network. */
+        public static final int FREE_MAX = 1_000;
+
+        @Override
+        public List<byte[]> paths() {
+            final List<byte[]> paths = new ArrayList<>(
+                List.of(Index.DEPOSIT_ADDRESS.path(network, number), Index.DEPOSIT_ADDRESS_BY_TEXT.path(network, address)));
+            if (number > 0) {
+                paths.add(userId == null ? Index.FREE_DEPOSIT_ADDRESS.path(network, number)
+                    : Index.DEPOSIT_ADDRESS_OF_USER.path(userId, network));
+            }
+            return paths;
+        }
+    }
+
+    /** A payment that a wallet has seen at the address of a user. Members hold it only while it waits for an operator. */
+    record Deposit(
+        UUID idempotencyId, long accountId, String network, String asset, long amount, String address, String transactionId,
+        String reference, int confirmations, String status, Instant seen) implements Row {
+        public static final String PENDING = "PENDING";
+        /** It needs a second operator. */
+        public static final String HELD = "HELD";
+        public static final String CREDITED = "CREDITED";
+        public static final String BELOW_MINIMUM = "BELOW_MINIMUM";
+        /** It has left the chain before it was credited. */
+        public static final String DROPPED = "DROPPED";
+        /** It has left the chain after it was credited. */
+        public static final String REVERSED = "REVERSED";
+
+        @Override
+        public List<byte[]> paths() {
+            return List.of(Index.DEPOSIT.path(idempotencyId));
+        }
+
+        @Override
+        public boolean isHeld() {
+            return status.equals(HELD);
+        }
+    }
+
+    /**
+     * A withdrawal that a wallet pays. Members hold it until it is settled or rejected.
+     *
+     * @param fee            part of the amount that the exchange keeps
+     * @param slot           the nonce or coin that all its transactions use, so that at most one is executed
+     * @param transactionIds all that were signed, oldest first
+     * @param transactionId  the newest, and in the end the one that has paid
+     */
+    record Payout(
+        long withdrawalId, long accountId, String network, String asset, long amount, long fee, String address,
+        @Nullable String memo, Instant requested, String status, @Nullable String slot, List<String> transactionIds,
+        @Nullable String transactionId) implements Row {
+        /** It needs approvals. */
+        public static final String HELD = "HELD";
+        public static final String WAITING = "WAITING";
+        /** A transaction is signed. */
+        public static final String PAYING = "PAYING";
+        /** An operator has rejected it after that, and the wallet tries to replace the transaction. */
+        public static final String CANCELLING = "CANCELLING";
+        /** Maximum number of transactions of one payout. */
+        public static final int TRANSACTIONS_MAX = 20;
+
+        /** The same in another state. */
+        public Payout with(final String newStatus, final String newSlot, final List<String> ids, final String id) {
+            return new Payout(
+                withdrawalId, accountId, network, asset, amount, fee, address, memo, requested, newStatus, newSlot, ids, id);
+        }
+
+        @Override
+        public List<byte[]> paths() {
+            return List.of(Index.PAYOUT.path(withdrawalId), Index.PAYOUT_OF_NETWORK.path(network, withdrawalId));
+        }
+
+        @Override
+        public boolean isHeld() {
+            return !status.equals(Target.SETTLED) && !status.equals(Target.REJECTED);
+        }
+    }
+
+    /**
+     * What a wallet has last counted, in coins, and what the ledger had then. They agree if onChain = netDeposits +
+     * operatorFloat + uncredited - networkFees - unsettled.
+     */
+    record Statement(
+        String network, String asset, long height, String onChain, String operatorFloat, String uncredited, String networkFees,
+        String unsettled, long netDeposits, Instant time) implements Row {
+        /** The coins on the chain beyond those that the books explain. */
+        public BigDecimal difference(final int assetDecimals) {
+            return new BigDecimal(onChain).subtract(BigDecimal.valueOf(netDeposits, assetDecimals))
+                .subtract(new BigDecimal(operatorFloat)).subtract(new BigDecimal(uncredited)).add(new BigDecimal(networkFees))
+                .add(new BigDecimal(unsettled)).stripTrailingZeros();
+        }
+
+        @Override
+        public List<byte[]> paths() {
+            return List.of(Index.STATEMENT.path(network, asset));
         }
     }
 }

@@ -95,6 +95,10 @@ public final class DataFolder {
         return root.resolve("demo-credentials.json");
     }
 
+    public Path wallet() {
+        return root.resolve("wallet");
+    }
+
     public Path secrets() {
         return root.resolve("secrets");
     }
@@ -242,6 +246,10 @@ public final class DataFolder {
     public void requireResettable() {
         if (isEmpty()) {
             return;
+        }
+        if (Files.exists(wallet())) {
+            throw new StartupException(
+                "--reset never removes keys of coins: move " + wallet() + " away first, with its passphrase");
         }
         if (markLines().isEmpty() || !markLines().getFirst().startsWith(MARK)) {
             throw new StartupException("--reset removes only Bourse data folders, and " + root

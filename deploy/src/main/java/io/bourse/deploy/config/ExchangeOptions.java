@@ -7,6 +7,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -56,12 +57,20 @@ public final class ExchangeOptions {
             "allocated as needed. Default: ${DEFAULT-VALUE}")
     private String heap;
 
+    @Option(names = "--address-delay", paramLabel = "HOURS",
+        description = "Time until a new withdrawal address can be used. Default: 24, and 0 with the play wallet")
+    private Integer addressDelayHours;
+
     @Mixin
     private CompatibilityOptions compatibility = new CompatibilityOptions();
 
     /** Additional options of each gateway, as arguments. */
     public List<String> gatewayOptions() {
-        return compatibility.arguments();
+        final List<String> arguments = new ArrayList<>(compatibility.arguments());
+        if (addressDelayHours != null) {
+            arguments.add("--address-delay=" + addressDelayHours);
+        }
+        return arguments;
     }
 
     public DataFolder folder() {

@@ -9,6 +9,8 @@ import io.bourse.node.ClusterNode;
 import io.bourse.node.NodeOptions;
 import io.bourse.persistence.Persistence;
 import io.bourse.persistence.PersistenceOptions;
+import io.bourse.wallet.Wallet;
+import io.bourse.wallet.WalletOptions;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -28,6 +30,8 @@ public enum HostRole {
     PERSISTENCE(PersistenceOptions::new, Persistence::main),
     /** Writes market data to Redis. */
     MARKET_DATA(MarketDataOptions::new, MarketData::main),
+    /** Moves coins between chains and the exchange. */
+    WALLET(WalletOptions::new, Wallet::main),
     /** Operator commands on this host. It has no process. */
     OPERATOR(OperatorOptions::new, null);
 

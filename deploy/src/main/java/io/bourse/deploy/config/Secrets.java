@@ -53,6 +53,11 @@ public record Secrets(Path folder) {
         return file("webhook-secret");
     }
 
+    /** Encrypts the keys of the wallet. */
+    public Path walletPassphraseFile() {
+        return file("wallet-passphrase");
+    }
+
     /** File with the password of Redis. */
     public Path redisPasswordFile() {
         return file("redis-password");

@@ -30,7 +30,8 @@ import java.util.stream.Stream;
 @Command(
     name = "reconcile", mixinStandardHelpOptions = true,
     description = "Compares balances, open orders and trades in PostgreSQL, and books and newest trades in Redis, with the " +
-        "engine's at the same event, and the tables of PostgreSQL with each other. The exchange keeps running; nothing is " +
+        "engine's at the same event, the tables of PostgreSQL with each other, and chains with the ledger. " +
+        "The exchange keeps running; nothing is " +
         "changed. Exit code 0: equal, 4: different, 1: inconclusive.")
 public final class ReconcileCommand implements Callable<Integer> {
     private static final int DIFFERENT = 4;
@@ -55,6 +56,7 @@ public final class ReconcileCommand implements Callable<Integer> {
         final long databaseEvent = stored.consistency().eventSequence();
         final Reconciliation reconciliation = new Reconciliation();
         reconciliation.checkTables(stored.consistency());
+        reconciliation.checkChains(stored.statements());
         final List<Path> members = target.memberFolders();
         try {
             StateAtEvent.visit(members, Stream.of(databaseEvent, books.eventSequence()).distinct().sorted().toList(),

@@ -1,5 +1,6 @@
 package io.bourse.deploy.history;
 
+import io.bourse.accounts.data.Row;
 import io.bourse.engine.Engine;
 import io.bourse.engine.RecordKind;
 import io.bourse.marketdata.StoredBooks;
@@ -89,6 +90,16 @@ final class Reconciliation {
             executions.differentCount = 1;
             example("orders have executed " + tables.executedLots() + " lots, trades moved " + tables.tradedLots() +
                 ", which is not half of it");
+        }
+    }
+
+    /** Compares what each wallet has last counted on its chain with the ledger at that time. */
+    void checkChains(final Map<Row.Statement, Integer> statements) {
+        if (!statements.isEmpty()) {
+            final Check coins = add("coins: chains = ledger");
+            statements.forEach((it, decimals) -> compare(coins, it.difference(decimals).signum() == 0, () -> it.asset() + " on " +
+                it.network() + " at block " + it.height() + ", " + it.time() + ": the chain has " + it.onChain() +
+                ", which differs from the books by " + it.difference(decimals).toPlainString()));
         }
     }
 

@@ -13,17 +13,20 @@ import io.bourse.deploy.process.StartupException;
 import io.bourse.deploy.servers.PostgresServer;
 import io.bourse.deploy.servers.ServerAddresses;
 import io.bourse.gateway.identity.Identity;
+import io.bourse.wallet.Wallet;
+import io.bourse.wallet.WalletFolder;
 import org.agrona.CloseHelper;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 
-/** The operator of an instance. A demo also gets markets and funded users, and optionally the bot and the wallet. */
+/** The operator and the wallet of an instance. A demo also gets markets and funded users, and optionally the bot. */
 final class Demo implements AutoCloseable {
-    private final PlayWallet wallet;
+    private final AutoCloseable wallet;
     private final LiquidityBot bot;
 
-    private Demo(final PlayWallet wallet, final LiquidityBot bot) {
+    private Demo(final AutoCloseable wallet, final LiquidityBot bot) {
         this.wallet = wallet;
         this.bot = bot;
     }
@@ -48,6 +51,9 @@ final class Demo implements AutoCloseable {
                     progress.step("operator and custodian made; their keys: " + settings.folder().credentials());
                 }
             }
+            if (Files.exists(settings.folder().wallet().resolve(WalletFolder.CHAINS))) {
+                return new Demo(startWallet(settings, setup, progress), null);
+            }
             if (!settings.hasBotAndWallet()) {
                 return new Demo(null, null);
             }
@@ -59,6 +65,21 @@ final class Demo implements AutoCloseable {
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new StartupException("interrupted while the demonstration was set up", e);
+        }
+    }
+
+    private static Wallet startWallet(final Settings settings, final DemoSetup setup, final Progress progress) {
+        if (settings.identity() == Identity.DEMO) {
+            throw new StartupException("a demo has play money and no chains: remove " + settings.folder().wallet() +
+                ", or use a new folder with --identity signed");
+        }
+        try {
+            final Wallet wallet = Wallet.launch(new WalletFolder(settings.folder().wallet(),
+                new Secrets(settings.folder().secrets()).walletPassphraseFile()), setup.client(DemoSetup.CUSTODIAN));
+            progress.step("the wallet runs; GET /api/v1/networks shows which networks are open");
+            return wallet;
+        } catch (final IllegalArgumentException | IllegalStateException e) {
+            throw new StartupException("the wallet does not start: " + e.getMessage(), e);
         }
     }
 

@@ -178,6 +178,7 @@ public record RoleConfiguration(String name, List<String> jvmOptions, String mai
         private Builder passed(final List<String> arguments) {
             for (final String each : arguments) {
                 final int end = each.indexOf('=');
+                settings.removeIf(known -> known.option().equals(each.substring(0, end)));
                 set("as passed to ./bourse", each.substring(0, end), each.substring(end + 1));
             }
             return this;

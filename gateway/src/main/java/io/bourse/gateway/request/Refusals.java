@@ -44,6 +44,14 @@ public final class Refusals {
             case NOT_ERASABLE -> RequestError.conflict("NOT_ERASABLE",
                 "Block the user first, and pay out all balances, also of sub-accounts. A sub-account is erased with its master.");
             case OFF_STEP -> RequestError.badRequest("INVALID_AMOUNT", "The quantity must be a multiple of the transfer_step.");
+            case UNKNOWN_NETWORK ->
+                RequestError.notFound("UNKNOWN_NETWORK", "There is no such network; /api/v1/networks has all.");
+            case NO_FREE_ADDRESS ->
+                RequestError.unavailable("NO_FREE_ADDRESS", "The wallet has no unused address at present; try again later.");
+            case OWN_ADDRESS -> RequestError.badRequest("BAD_ADDRESS", "This is an address of the exchange: use a transfer.");
+            case OFF_NETWORK_TERMS -> RequestError.badRequest("INVALID_AMOUNT", "The quantity is not possible on this network.");
+            case OTHER_TRANSACTION ->
+                RequestError.conflict("OTHER_TRANSACTION", "The withdrawal has another transaction or slot: do not broadcast.");
             case ALREADY_KNOWN, TOO_MANY, UNKNOWN, USED, NOT_DUE, OTHER_SPELLING ->
                 RequestError.conflict("INVALID_STATE", "That is not possible in the present state: " + refusal + ".");
         };

@@ -117,6 +117,18 @@ public final class Registry {
         return rows;
     }
 
+    /** At most so many of those rows, from the first after a whole path on; that may be null. */
+    public <R extends Row> List<R> list(final Class<R> type, final byte[] start, final byte[] after, final int limit) {
+        final List<R> rows = new ArrayList<>();
+        byte[] next = after;
+        do {
+            final Page page = page(new Find(start, next, false));
+            page.rows().stream().map(type::cast).limit(limit - rows.size()).forEach(rows::add);
+            next = page.next();
+        } while (next != null && rows.size() < limit);
+        return rows;
+    }
+
     /** Like {@link #list}, for any number of rows. */
     <R extends Row> void forEach(final Class<R> type, final byte[] start, final Consumer<R> action) {
         byte[] after = null;

@@ -3,6 +3,7 @@ package io.bourse.gateway.v1;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.bourse.accounts.data.Command;
 import io.bourse.client.Asset;
+import io.bourse.gateway.core.AssetTerms;
 import io.bourse.gateway.core.Services;
 import io.bourse.gateway.http.HttpCall;
 import io.bourse.gateway.http.Route;

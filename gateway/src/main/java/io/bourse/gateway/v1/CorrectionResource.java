@@ -4,6 +4,9 @@ import io.bourse.accounts.data.Command;
 import io.bourse.accounts.data.Index;
 import io.bourse.accounts.data.Row;
 import io.bourse.client.Asset;
+import io.bourse.gateway.core.AssetTerms;
+import io.bourse.gateway.core.Custody;
+import io.bourse.gateway.core.IdempotencyIds;
 import io.bourse.gateway.core.ReadYourWrites;
 import io.bourse.gateway.core.Services;
 import io.bourse.gateway.http.HttpCall;
@@ -27,7 +30,6 @@ final class CorrectionResource {
     private static final int REASON_LENGTH_MAX = 200;
     private static final int ROWS = 100;
     private static final int ROWS_MAX = 1_000;
-    private static final long YEAR_9999_MS = 253_370_764_800_000L;
 
     private final Services services;
 
@@ -68,7 +70,7 @@ final class CorrectionResource {
     }
 
     private List<Correction> list(final HttpCall call) {
-        final Instant before = Instant.ofEpochMilli(Math.min(OrdersResource.id(call, "before", YEAR_9999_MS), YEAR_9999_MS));
+        final Instant before = Custody.time(OrdersResource.id(call, "before", Long.MAX_VALUE));
         final int limit = call.parameters().count("limit", ROWS, ROWS_MAX);
         ReadYourWrites.awaitAll(services);
         // A proposal that has expired does not keep its asset from being removed.

@@ -6,6 +6,8 @@ import io.bourse.accounts.data.Refusal;
 import io.bourse.accounts.data.Row;
 import io.bourse.client.Asset;
 import io.bourse.client.cluster.Outcome;
+import io.bourse.gateway.core.AssetTerms;
+import io.bourse.gateway.core.IdempotencyIds;
 import io.bourse.gateway.core.ReadYourWrites;
 import io.bourse.gateway.core.Services;
 import io.bourse.gateway.http.HttpCall;
@@ -56,7 +58,8 @@ final class CustodyResource {
                 Field.text("asset"), Field.decimal("quantity"), Field.id("reference")).failing("Failed to Transfer Fees"),
             Route.get("/api/v1/admin/withdrawals", CUSTODY, many(Withdrawal.class, call -> pending(services, call, false)),
                 Field.id("after"), Field.integer("limit")),
-            Route.post("/api/v1/admin/withdrawals/{id}", CUSTODY, one(Finished.class, this::finish), Field.text("outcome")),
+            Route.post("/api/v1/admin/withdrawals/{id}", CUSTODY, one(Finished.class, this::finish), Field.text("outcome"),
+                Field.text("transaction_id")),
             Route.get(PAUSE, INSPECT, one(Pause.class, this::pause)),
             Route.delete(PAUSE, OPERATE, one(Pause.class, this::resume)));
     }
@@ -70,10 +73,8 @@ final class CustodyResource {
         call.parameters().required("quantity");
         final Asset asset = services.catalogue().asset(call.parameters().required("asset"));
         final Users.User user = UserLookup.byId(services, UserLookup.id(call.parameters().required("id")));
-        final long amount = FundsResource.amount(call, asset);
-        final Command.Pay pay =
-            new Command.Pay(IdempotencyIds.of(Command.Pay.kind(isOfFees), asset.symbol(), reference), isOfFees,
-            user.userId(), asset.assetId(), amount, reference, IdempotencyIds.plain(reference), call.principal().user().userId());
+        final Command.Pay pay = pay(call, asset, user, isOfFees);
+        final long amount = pay.amount();
         if (isOfFees) {
             send(call, asset, pay);
         } else {
@@ -82,6 +83,14 @@ final class CustodyResource {
         }
         return new Paid(isOfFees ? "Transferred Fees" : "Deposited", user.userId().toString(), asset.symbol(),
             asset.amountText(amount), reference);
+    }
+
+    /** The payment with the reference and the quantity of a request. */
+    static Command.Pay pay(final HttpCall call, final Asset asset, final Users.User user, final boolean isOfFees) {
+        final String reference = reference(call);
+        return new Command.Pay(IdempotencyIds.of(Command.Pay.kind(isOfFees), asset.symbol(), reference), isOfFees, user.userId(),
+            asset.assetId(), FundsResource.amount(call, asset), reference, IdempotencyIds.plain(reference),
+            call.principal().user().userId());
     }
 
     /** The request counts as an approval of a large deposit, and fails while it is the only one. */
@@ -149,9 +158,11 @@ final class CustodyResource {
             case "reject" -> WithdrawalOutcome.REJECTED;
             default -> throw RequestError.badRequest("INVALID_OUTCOME", "The outcome must be settle or reject.");
         };
-        services.registry().execute(new Command.Finish(id, outcome == WithdrawalOutcome.SETTLED, services.isDemo()));
-        return new Finished(
-            outcome == WithdrawalOutcome.SETTLED ? "Settled Withdrawal" : "Rejected Withdrawal", Long.toString(id));
+        final boolean isSettled = outcome == WithdrawalOutcome.SETTLED;
+        final String transactionId = call.parameters().text("transaction_id");
+        final Outcome done = services.registry().execute(new Command.Finish(id, isSettled, services.isDemo(), transactionId));
+        return new Finished(isSettled ? "Settled Withdrawal" : done.count() == 1 ? "Asked the Wallet to Cancel"
+            : "Rejected Withdrawal", Long.toString(id));
     }
 
     static long withdrawalId(final HttpCall call) {

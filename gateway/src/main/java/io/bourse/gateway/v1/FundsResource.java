@@ -2,13 +2,15 @@ package io.bourse.gateway.v1;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.bourse.accounts.data.Command;
-import io.bourse.accounts.data.Refusal;
 import io.bourse.accounts.data.Row;
 import io.bourse.client.Asset;
 import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.client.cluster.ClusterRequests.Balance;
 import io.bourse.client.cluster.ClusterRequests.Balances;
 import io.bourse.client.cluster.Outcome;
+import io.bourse.gateway.core.AssetTerms;
+import io.bourse.gateway.core.Custody;
+import io.bourse.gateway.core.IdempotencyIds;
 import io.bourse.gateway.core.ReadYourWrites;
 import io.bourse.gateway.core.Services;
 import io.bourse.gateway.http.HttpCall;
@@ -16,7 +18,6 @@ import io.bourse.gateway.http.Route;
 import io.bourse.gateway.limits.TransferLimit;
 import io.bourse.gateway.request.Field;
 import io.bourse.gateway.request.OrNull;
-import io.bourse.gateway.request.Refusals;
 import io.bourse.gateway.request.RequestError;
 import io.bourse.gateway.request.RequestErrors;
 import io.bourse.gateway.users.RefusedException;
@@ -100,7 +101,8 @@ final class FundsResource {
         final long address = addressId == null ? 0 : WithdrawalAddressResource.id(addressId);
         final Result result = transfers.once(withdrawal, address, () -> {
             final Outcome outcome =
-                send(withdrawal.asset(), new Command.Withdraw(withdrawal.id(), call.principal().user().userId(),
+                new Custody(services)
+                    .debit(withdrawal.asset(), new Command.Withdraw(withdrawal.id(), call.principal().user().userId(),
                 withdrawal.asset().assetId(), withdrawal.amount(), address, isSettled.get()));
             isSettled.set(outcome.count() == 1);
             return outcome;
@@ -120,7 +122,7 @@ final class FundsResource {
                 transfer.asset().assetId(), transfer.amount(), services.isDemo());
             final AssetTerms terms = new AssetTerms(services, transfer.asset());
             try {
-                return send(transfer.asset(), command);
+                return new Custody(services).debit(transfer.asset(), command);
             } catch (final RefusedException refused) {
                 throw switch (refused.refusal()) {
                     case UNKNOWN_ADDRESS -> RequestError.notFound("UNKNOWN_ADDRESS", "Save the address " + Row.Address.OF_USER +
@@ -133,12 +135,6 @@ final class FundsResource {
             }
         });
         return new Transferred(answer("Transferred", call, transfer, result), toUserId.toString());
-    }
-
-    private Outcome send(final Asset asset, final Command command) {
-        return Refusals.explain(Refusal.TOO_MANY, () -> RequestError.of(422, "LIMIT_REACHED", "A user can have at most " +
-            Row.Target.PER_USER_MAX + " withdrawals and transfers to others that are pending or less than 24 hours old."),
-            () -> new AssetTerms(services, asset).debit(() -> services.registry().execute(command)));
     }
 
     private Transfer read(final String kind, final HttpCall call, final long toAccountId) {

@@ -1,5 +1,7 @@
 package io.bourse.gateway.v1;
 
+import io.bourse.accounts.data.Codec;
+import io.bourse.accounts.data.Row;
 import io.bourse.client.cluster.ClusterEventListener;
 import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.gateway.core.Catalogue;
@@ -7,7 +9,9 @@ import io.bourse.gateway.core.ReportDecoder;
 import io.bourse.gateway.request.Json;
 import io.bourse.gateway.websocket.Update;
 import io.bourse.gateway.websocket.WebSocketSession;
+import io.bourse.schema.RowChangedDecoder;
 import io.bourse.wire.EventFrame;
+import io.bourse.wire.RowEvents;
 import org.agrona.DirectBuffer;
 
 import java.util.List;
@@ -26,11 +30,14 @@ public final class PrivateStreams implements ClusterEventListener {
     private final Map<Long, Readers> readersByAccountId = new ConcurrentHashMap<>();
     private final ClusterRequests cluster;
     private final ReportDecoder decoder;
+    private final Catalogue catalogue;
+    private final RowEvents rows = new RowEvents();
     private long lastEventSequence;
 
     /** Takes the catalogue to format numbers, and the cluster to read the orders that are open before a subscription. */
     public PrivateStreams(final Catalogue catalogue, final ClusterRequests cluster) {
         this.cluster = cluster;
+        this.catalogue = catalogue;
         decoder = new ReportDecoder(new PrivateEventAdapter(catalogue, this));
     }
 
@@ -38,12 +45,35 @@ public final class PrivateStreams implements ClusterEventListener {
     public void onEvent(final DirectBuffer buffer, final int offset, final int length) {
         final long eventSequence = EventFrame.eventSequence(buffer, offset);
         if (lastEventSequence != 0 && eventSequence != lastEventSequence + 1) {
+            rows.reset();
             readersByAccountId.values().forEach(readers -> readers.sessions.forEach(WebSocketSession::onMissedEvents));
         }
         lastEventSequence = eventSequence;
-        if (!readersByAccountId.isEmpty()) {
+        if (EventFrame.templateId(buffer, offset) == RowChangedDecoder.TEMPLATE_ID) {
+            final byte[] row = rows.onEvent(buffer, offset);
+            if (row != null && !readersByAccountId.isEmpty()) {
+                onRow(Codec.decode(row, Row.class), eventSequence);
+            }
+        } else if (!readersByAccountId.isEmpty()) {
             decoder.onEvent(buffer, offset);
         }
+    }
+
+    private void onRow(final Row row, final long eventSequence) {
+        if (row instanceof final Row.Deposit it && hasReaders(it.accountId())) {
+            catalogue.findAsset(it.asset()).ifPresent(asset ->
+                publish(it.accountId(), "deposit", eventSequence, WalletAnswers.Deposit.of(asset, it)));
+        } else if (row instanceof final Row.Payout it && hasReaders(it.accountId())) {
+            catalogue.findAsset(it.asset()).ifPresent(asset ->
+                publish(it.accountId(), "withdrawal", eventSequence, WalletAnswers.Payout.of(asset, it)));
+        }
+    }
+
+    private void publish(final long accountId, final String kind, final long eventSequence, final Record fields) {
+        final Map<String, Object> report = Json.object("e", kind, "E", eventSequence);
+        final Map<?, ?> named = Json.convert(fields, Map.class);
+        named.forEach((name, value) -> report.put(name.toString(), value));
+        publish(accountId, report);
     }
 
     void subscribe(final long accountId, final WebSocketSession session) {

@@ -2,6 +2,7 @@ package io.bourse.gateway.v1;
 
 import io.bourse.accounts.data.Refusal;
 import io.bourse.client.Asset;
+import io.bourse.gateway.core.IdempotencyIds;
 import io.bourse.gateway.core.Services;
 import io.bourse.gateway.http.HttpCall;
 import io.bourse.gateway.http.Route;

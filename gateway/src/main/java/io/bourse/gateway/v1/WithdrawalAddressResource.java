@@ -4,15 +4,20 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.bourse.accounts.data.Command;
 import io.bourse.accounts.data.Index;
 import io.bourse.accounts.data.Refusal;
+import io.bourse.accounts.data.Row;
 import io.bourse.accounts.data.Row.Address;
 import io.bourse.accounts.data.Row.Limit;
 import io.bourse.client.Asset;
 import io.bourse.client.cluster.Outcome;
+import io.bourse.gateway.core.AddressFormat;
+import io.bourse.gateway.core.AssetTerms;
+import io.bourse.gateway.core.Custody;
 import io.bourse.gateway.core.Services;
 import io.bourse.gateway.http.HttpCall;
 import io.bourse.gateway.http.Route;
 import io.bourse.gateway.request.Field;
 import io.bourse.gateway.request.Json;
+import io.bourse.gateway.request.OrMissing;
 import io.bourse.gateway.request.OrNull;
 import io.bourse.gateway.request.Refusals;
 import io.bourse.gateway.request.RequestError;
@@ -46,7 +51,8 @@ final class WithdrawalAddressResource {
     List<Route> routes() {
         return List.of(
             Route.get(PATH, WITHDRAW, many(Saved.class, this::list)),
-            Route.post(PATH, LOGIN, one(Saved.class, this::add), Field.text("asset"), Field.text("address"), Field.text("name")),
+            Route.post(PATH, LOGIN, one(Saved.class, this::add), Field.text("asset"), Field.text("address"), Field.text("name"),
+                Field.text("network"), Field.text("memo")),
             Route.delete(PATH + "/{id}", LOGIN, one(Removed.class, this::remove)),
             Route.post("/api/v1/admin/assets/{symbol}/withdrawal-limit", OPERATE, one(LimitsSet.class, this::limit),
             Field.decimal("per_day"),
@@ -69,7 +75,15 @@ final class WithdrawalAddressResource {
         }
         final Asset asset = services.catalogue().asset(call.parameters().required("asset"));
         final UUID userId = call.principal().user().userId();
-        final Command add = new Command.AddAddress(userId, asset.assetId(), address, name, services.addressDelay().toMillis());
+        final Row.Network network = address.startsWith(Address.OF_USER) && call.parameters().text("network") == null ? null
+            : new Custody(services).network(asset, call.parameters().text("network"));
+        final String memo = call.parameters().text("memo");
+        if (memo != null && (network == null || !network.hasMemo() || !memo.matches("[ -~]{1,64}"))) {
+            throw RequestError.badRequest("BAD_MEMO", "Only some networks have a memo, of up to 64 ASCII characters.");
+        }
+        final Command add = new Command.AddAddress(userId, asset.assetId(),
+            network == null ? address : AddressFormat.canonical(network, address), name, services.addressDelay().toMillis(),
+            network == null ? null : network.network(), memo);
         final Outcome added = Refusals.explain(Refusal.TOO_MANY, () -> RequestError.conflict("TOO_MANY_ADDRESSES",
             "A user can have at most " + Address.PER_USER_MAX + " addresses; remove one first."),
             () -> services.registry().execute(add));
@@ -111,7 +125,7 @@ final class WithdrawalAddressResource {
     }
 
     /** The amount in minor units; null if the field is missing. */
-    private static Long amount(final HttpCall call, final Asset asset, final String name) {
+    static Long amount(final HttpCall call, final Asset asset, final String name) {
         final String text = call.parameters().text(name);
         if (text != null && text.startsWith("-")) {
             throw RequestError.badRequest("INVALID_AMOUNT", "The " + name + " must not be negative.");
@@ -133,10 +147,12 @@ final class WithdrawalAddressResource {
 
     private static Saved text(final Address address) {
         return new Saved(Long.toString(address.addressId()), address.asset(), address.address(), address.name(),
-            address.usable().toEpochMilli());
+            address.usable().toEpochMilli(), address.network(), address.memo());
     }
 
-    record Saved(String addressId, String asset, String address, String name, long usable) {
+    record Saved(
+        String addressId, String asset, String address, String name, long usable, @OrMissing String network,
+        @OrMissing String memo) {
     }
 
     record Removed(String status, String addressId) {

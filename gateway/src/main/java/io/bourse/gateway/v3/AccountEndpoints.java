@@ -1,9 +1,11 @@
 package io.bourse.gateway.v3;
 
+import io.bourse.accounts.data.Row;
 import io.bourse.client.Asset;
 import io.bourse.client.Instrument;
 import io.bourse.client.cluster.ClusterRequests.Balance;
 import io.bourse.client.cluster.ClusterRequests.Balances;
+import io.bourse.gateway.core.Custody;
 import io.bourse.gateway.core.ReadYourWrites;
 import io.bourse.gateway.core.Services;
 import io.bourse.gateway.http.HttpAnswer;
@@ -21,6 +23,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 
 import static io.bourse.gateway.v3.MarketEndpoints.OPEN_ORDERS_MAX;
@@ -120,11 +123,17 @@ final class AccountEndpoints {
             "takerCommission", rate(rates.apply(instrument).takerPpm()))).toList());
     }
 
-    /** The exchange charges no fee for withdrawals; a custodian may. */
+    /** The format has room for one network: it is the first. */
     private HttpAnswer assetDetail(final Call call) {
         final Map<String, Object> details = new LinkedHashMap<>();
-        services.catalogue().assets().forEach(asset -> details.put(asset.symbol(), Json.object(
-            "minWithdrawAmount", Spelling.amount(asset, 1), "depositStatus", true, "withdrawFee", "0", "withdrawStatus", true)));
+        final List<Row.Network> networks = new Custody(services).networks();
+        for (final Asset asset : services.catalogue().assets()) {
+            final Optional<Row.Network> first = networks.stream().filter(each -> each.asset().equals(asset.symbol())).findFirst();
+            final boolean isOpen = first.map(Row.Network::isOpen).orElse(true);
+            details.put(asset.symbol(), Json.object("depositStatus", isOpen, "withdrawStatus", isOpen,
+                "minWithdrawAmount", Spelling.amount(asset, first.map(Row.Network::minWithdrawal).orElse(1L)),
+                "withdrawFee", first.map(each -> Spelling.amount(asset, each.withdrawalFee())).orElse("0")));
+        }
         return HttpAnswer.ok(details);
     }
 
@@ -158,13 +167,15 @@ final class AccountEndpoints {
 
     private HttpAnswer assets(final Call call) {
         final Balances balances = balances(call);
+        final List<Row.Network> networks = new Custody(services).networks();
         return HttpAnswer.ok(services.catalogue().assets().stream().map(asset -> {
             final Balance balance = balances.of(asset.assetId());
             return Json.object("coin", asset.symbol(), "name", asset.symbol(), "depositAllEnable", true,
                 "withdrawAllEnable", true, "free", Spelling.amount(asset, balance.available()),
                 "locked", Spelling.amount(asset, balance.locked()), "freeze", "0", "withdrawing", "0", "ipoing", "0", "ipoable",
                     "0",
-                "storage", "0", "isLegalMoney", false, "trading", true, "networkList", List.of());
+                "storage", "0", "isLegalMoney", false, "trading", true, "networkList",
+                CapitalEndpoints.networkList(asset, networks));
         }).toList());
     }
 

@@ -115,6 +115,7 @@ public final class CompatibleApi {
         new MarketEndpoints(services).addTo(endpoints);
         new TickerEndpoints(services).addTo(endpoints);
         new AccountEndpoints(services).addTo(endpoints);
+        new CapitalEndpoints(services).addTo(endpoints);
         new OrderEndpoints(services, limits).addTo(endpoints);
         new OrderListEndpoints(services, limits).addTo(endpoints);
         new PastEndpoints(services).addTo(endpoints);

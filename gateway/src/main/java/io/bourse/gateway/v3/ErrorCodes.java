@@ -66,6 +66,9 @@ final class ErrorCodes {
             case "ACCOUNT_BLOCKED" -> of(400, -2010, "This action is disabled on this account.");
             case "ORDER_ALREADY_TRADED" -> of(400, -2011, OrderEndpoints.restricted().getMessage());
             case "NOT_LOWER" -> of(400, -2038, error.getMessage());
+            case "UNKNOWN_ADDRESS", "ADDRESS_TOO_NEW" -> of(400, -4035, error.getMessage());
+            case "BAD_ADDRESS" -> of(400, -4007, error.getMessage());
+            case "UNKNOWN_NETWORK", "UNKNOWN_ASSET" -> of(400, -4018, error.getMessage());
             case "NOT_FOUND" -> of(404, -1000, error.getMessage());
             default -> of(400, -2010, error.getMessage());
         };

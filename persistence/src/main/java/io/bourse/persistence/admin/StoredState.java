@@ -1,5 +1,7 @@
 package io.bourse.persistence.admin;
 
+import io.bourse.accounts.data.Row;
+import io.bourse.persistence.database.AccountTable;
 import io.bourse.persistence.database.Postgres;
 import io.bourse.persistence.query.Consistency;
 import org.jooq.DSLContext;
@@ -16,9 +18,11 @@ import java.util.HashMap;
 import java.util.Map;
 
 import static io.bourse.persistence.jooq.Tables.ARCHIVED_TRADES;
+import static io.bourse.persistence.jooq.Tables.ASSETS;
 import static io.bourse.persistence.jooq.Tables.BALANCES;
 import static io.bourse.persistence.jooq.Tables.ORDERS;
 import static io.bourse.persistence.jooq.Tables.TRADES;
+import static io.bourse.persistence.jooq.Tables.WALLET_STATEMENTS;
 import static io.bourse.persistence.jooq.enums.OrderStatus.NEW;
 import static io.bourse.persistence.jooq.enums.OrderStatus.PARTIALLY_FILLED;
 
@@ -29,9 +33,11 @@ import static io.bourse.persistence.jooq.enums.OrderStatus.PARTIALLY_FILLED;
  * @param balances    non-zero balances; columns: account, asset, available, locked; sorted by account and asset
  * @param openOrders  open orders; columns: order, account, instrument, price, quantity and executed lots; sorted by order
  * @param trades      by instrument id
+ * @param statements  the newest of each wallet, with the decimals of its asset
  */
 public record StoredState(
-    Consistency consistency, Columns balances, Columns openOrders, Map<Integer, Trades> trades) {
+    Consistency consistency, Columns balances, Columns openOrders, Map<Integer, Trades> trades,
+    Map<Row.Statement, Integer> statements) {
     private static final int FETCH_ROWS = 10_000;
     private static final int PARALLEL_WORKERS = 2;
 
@@ -107,7 +113,10 @@ public record StoredState(
             dsl.fetch(ARCHIVED_TRADES).forEach(month -> trades.merge(
                 month.getInstrumentId(), new Trades(month.getTradeCount(), month.getLastTradeId()),
                 (one, other) -> new Trades(one.count + other.count, Math.max(one.lastTradeId, other.lastTradeId))));
-            return new StoredState(Consistency.read(dsl), balances, openOrders, trades);
+            return new StoredState(Consistency.read(dsl), balances, openOrders, trades,
+                dsl.select(WALLET_STATEMENTS.fields()).select(ASSETS.DECIMALS).from(WALLET_STATEMENTS)
+                    .join(ASSETS).on(ASSETS.SYMBOL.eq(WALLET_STATEMENTS.ASSET))
+                    .fetchMap(row -> AccountTable.read(Row.Statement.class, row), row -> row.get(ASSETS.DECIMALS, int.class)));
         } catch (final DataAccessException failure) {
             throw Postgres.plain(failure);
         }

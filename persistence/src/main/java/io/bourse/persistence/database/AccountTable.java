@@ -34,7 +34,9 @@ public record AccountTable<R extends Row>(Class<R> type, Table<?> table, List<Fi
         of(Row.DepositApproval.class, Tables.DEPOSIT_APPROVALS), of(Row.Correction.class, Tables.CORRECTIONS),
         of(Row.AuditEntry.class, Tables.AUDIT_LOG), of(Row.AuditOutcome.class, Tables.AUDIT_OUTCOMES),
         of(Row.Erasure.class, Tables.ERASURES), of(Row.Status.class, Tables.ACCOUNTS_STATUS),
-        of(Row.Restore.class, Tables.RESTORES));
+        of(Row.Restore.class, Tables.RESTORES), of(Row.Network.class, Tables.NETWORKS),
+        of(Row.DepositAddress.class, Tables.DEPOSIT_ADDRESSES), of(Row.Deposit.class, Tables.DEPOSITS),
+        of(Row.Payout.class, Tables.PAYOUTS), of(Row.Statement.class, Tables.WALLET_STATEMENTS));
     public static final List<String> NAMES = ALL.stream().map(each -> each.table.getName()).toList();
 
     private static <R extends Row> AccountTable<R> of(final Class<R> type, final Table<?> table) {

@@ -408,7 +408,8 @@ public final class History implements AutoCloseable {
      * @param isHeld true for those that need approval, are paused or whose account is blocked, false for those that may be paid
      */
     public List<TransferRow> pendingWithdrawals(final long afterWithdrawalId, final int limit, final boolean isHeld) {
-        return pendingWithdrawals(TRANSFERS.WITHDRAWAL_ID.gt(afterWithdrawalId).and(isHeld ? HELD : HELD.not()), limit);
+        return pendingWithdrawals(TRANSFERS.WITHDRAWAL_ID.gt(afterWithdrawalId)
+            .and(isHeld ? HELD : HELD.not().and(WITHDRAWAL_ADDRESSES.NETWORK.isNull())), limit);
     }
 
     /** The withdrawals that may be paid and of which the custodian's wallet service has to be told now, oldest first. */

@@ -112,6 +112,11 @@ public final class Overview implements AutoCloseable {
             .fetch(row -> Map.entry(row.get(ACCOUNTS.EXTERNAL_ID), AccountTable.read(Row.Correction.class, row)));
     }
 
+    /** Deposits and withdrawals on networks. */
+    public WalletHistory wallets() {
+        return new WalletHistory(dsl);
+    }
+
     /** The id of the address of a withdrawal; 0 if it has none. */
     public long addressOf(final UUID idempotencyId) {
         return dsl.select(WITHDRAWAL_TARGETS.ADDRESS_ID).from(WITHDRAWAL_TARGETS)

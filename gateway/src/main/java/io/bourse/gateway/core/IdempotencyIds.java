@@ -1,4 +1,4 @@
-package io.bourse.gateway.v1;
+package io.bourse.gateway.core;
 
 import io.bourse.gateway.request.RequestError;
 
@@ -12,7 +12,7 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 
 /** Derives exchange-wide ids from the idempotency keys of clients, so that two accounts never share one. */
-final class IdempotencyIds {
+public final class IdempotencyIds {
     private static final int LENGTH_MAX = 128;
     private static final Pattern INVISIBLE = Pattern.compile("[\\x01-\\x20\\x7f-\\xa0\\xad\\u034f\\u061c\\u1680\\u180e" +
         "\\u2000-\\u200f\\u2028-\\u202f\\u205f-\\u206f\\u3000\\ufe00-\\ufe0f\\ufeff]");
@@ -23,7 +23,7 @@ final class IdempotencyIds {
     }
 
     /** Checks an idempotency key of a client; 400 if it is too long. */
-    static String checked(final String name, final String key) {
+    public static String checked(final String name, final String key) {
         if (key.length() > LENGTH_MAX) {
             throw RequestError.badRequest("BAD_IDEMPOTENCY_KEY",
                 "The " + name + " has more than " + LENGTH_MAX + " characters.");
@@ -32,12 +32,12 @@ final class IdempotencyIds {
     }
 
     /** A reference without blanks and invisible characters, with one width, one dash, and a to z for A to Z. */
-    static String plain(final String reference) {
+    public static String plain(final String reference) {
         final String visible = INVISIBLE.matcher(Normalizer.normalize(reference, Normalizer.Form.NFKC)).replaceAll("");
         return CAPITAL.matcher(DASH.matcher(visible).replaceAll("-")).replaceAll(match -> match.group().toLowerCase(Locale.ROOT));
     }
 
-    static UUID of(final String kind, final String owner, final String key) {
+    public static UUID of(final String kind, final String owner, final String key) {
         try {
             final byte[] digest = MessageDigest.getInstance("SHA-256")
                 .digest((kind + '\n' + owner + '\n' + key).getBytes(StandardCharsets.UTF_8));

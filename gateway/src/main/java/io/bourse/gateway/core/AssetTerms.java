@@ -1,10 +1,9 @@
-package io.bourse.gateway.v1;
+package io.bourse.gateway.core;
 
 import io.bourse.accounts.data.Index;
 import io.bourse.accounts.data.Row;
 import io.bourse.client.Asset;
 import io.bourse.client.cluster.Outcome;
-import io.bourse.gateway.core.Services;
 import io.bourse.gateway.request.RequestError;
 import io.bourse.gateway.users.RefusedException;
 import io.bourse.schema.Limit;
@@ -13,25 +12,25 @@ import io.bourse.schema.ResultCode;
 import java.util.function.Supplier;
 
 /** The limits of an asset, and the errors that name them in coins. Its methods ask the cluster. */
-record AssetTerms(Services services, Asset asset) {
+public record AssetTerms(Services services, Asset asset) {
     /** The most that the engine holds of an asset, in minor units. */
-    static final long EXCHANGE_HOLDING_MAX = Long.MAX_VALUE / 2;
+    public static final long EXCHANGE_HOLDING_MAX = Long.MAX_VALUE / 2;
 
-    Row.Limit limit() {
+    public Row.Limit limit() {
         return services.registry().get(Row.Limit.class, Index.LIMIT.path(asset.symbol())).orElse(Row.Limit.none(asset.symbol()));
     }
 
     /** The holding up to which a user can deposit, in minor units. */
-    long userHoldingMax() {
+    public long userHoldingMax() {
         return EXCHANGE_HOLDING_MAX / services.cluster().limit(Limit.SUPPLY_SHARES).join().value();
     }
 
-    String coins(final long amount) {
+    public String coins(final long amount) {
         return asset.amountText(amount) + " " + asset.symbol();
     }
 
     /** Sends a command that takes money from a user. */
-    Outcome debit(final Supplier<Outcome> command) {
+    public Outcome debit(final Supplier<Outcome> command) {
         try {
             return command.get();
         } catch (final RefusedException refused) {
@@ -45,7 +44,7 @@ record AssetTerms(Services services, Asset asset) {
     }
 
     /** Sends a command that brings money into the exchange. */
-    Outcome credit(final Supplier<Outcome> command) {
+    public Outcome credit(final Supplier<Outcome> command) {
         try {
             return debit(command);
         } catch (final RefusedException refused) {
@@ -55,11 +54,11 @@ record AssetTerms(Services services, Asset asset) {
         }
     }
 
-    RequestError offStep() {
+    public RequestError offStep() {
         return RequestError.badRequest("INVALID_AMOUNT", "The quantity must be a multiple of " + coins(limit().step()) + ".");
     }
 
-    static String exchangeHolding(final Asset asset) {
+    public static String exchangeHolding(final Asset asset) {
         return "The exchange can hold at most " + asset.amountText(EXCHANGE_HOLDING_MAX) + " " + asset.symbol() + ".";
     }
 }

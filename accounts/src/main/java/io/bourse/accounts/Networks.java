@@ -1,0 +1,131 @@
+package io.bourse.accounts;
+
+import io.bourse.accounts.data.Codec;
+import io.bourse.accounts.data.Command;
+import io.bourse.accounts.data.Index;
+import io.bourse.accounts.data.Refusal;
+import io.bourse.accounts.data.Row;
+import io.bourse.accounts.data.Row.Deposit;
+import io.bourse.accounts.data.Row.DepositAddress;
+import io.bourse.accounts.data.Row.Network;
+import io.bourse.accounts.data.Row.Statement;
+import io.bourse.engine.Funds;
+import io.bourse.engine.RejectReason;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/** What wallets and the exchange agree on: the terms of networks, deposit addresses, deposits and statements. */
+final class Networks {
+    private static final int TEXT_LENGTH_MAX = 256;
+
+    private final Rows rows;
+    private final Owners owners;
+    private final Payments payments;
+
+    Networks(final Rows rows, final Owners owners, final Payments payments) {
+        this.rows = rows;
+        this.owners = owners;
+        this.payments = payments;
+    }
+
+    static Network of(final Rows rows, final String network, final String asset) {
+        return Refused.found(rows.get(Network.class, Index.NETWORK.path(network, asset)), Refusal.UNKNOWN_NETWORK);
+    }
+
+    /** Counts a deposit, or with a negative amount a withdrawal. */
+    static void add(final Rows rows, final Network network, final long amount) {
+        rows.put(network.withNetDeposits(network.netDeposits() + amount));
+    }
+
+    /** Texts are parts of paths and of keys in the history. */
+    static void requireShort(final Stream<String> texts) {
+        Refused.require(texts.allMatch(text -> text.length() <= TEXT_LENGTH_MAX), RejectReason.MALFORMED);
+    }
+
+    void set(final Command.SetNetwork it) {
+        final Network terms = it.terms();
+        requireShort(Stream.of(terms.network()));
+        Refused.require(terms.asset().equals(owners.symbol(it.assetId())) && terms.step() >= 1 && terms.minDeposit() >= 0 &&
+            terms.withdrawalFee() >= 0 && terms.minWithdrawal() > terms.withdrawalFee() &&
+            terms.withdrawalFee() % terms.step() == 0, RejectReason.INVALID_AMOUNT);
+        final Network was = rows.get(Network.class, terms.paths().getFirst());
+        Refused.require(was != null || rows.from(Index.NETWORK.path(), null).count() < Network.COUNT_MAX, Refusal.TOO_MANY);
+        rows.put(terms.withNetDeposits(was == null ? 0 : was.netDeposits()));
+    }
+
+    void supply(final Command.SupplyAddresses it) {
+        Refused.require(rows.from(Index.NETWORK.path(it.network()), null).findAny().isPresent(), Refusal.UNKNOWN_NETWORK);
+        requireShort(it.addresses().stream());
+        Refused.require(it.firstNumber() >= 0 && it.firstNumber() <= Integer.MAX_VALUE &&
+            it.addresses().stream().distinct().count() == it.addresses().size(), RejectReason.MALFORMED);
+        final List<DepositAddress> added = new ArrayList<>();
+        for (int i = 0; i < it.addresses().size(); i++) {
+            final DepositAddress address = new DepositAddress(it.network(), it.firstNumber() + i, it.addresses().get(i), null);
+            final DepositAddress known = rows.get(DepositAddress.class, address.paths().getFirst());
+            Refused.require(known == null ? rows.get(DepositAddress.class, address.paths().get(1)) == null
+                : known.address().equals(address.address()), Refusal.ALREADY_KNOWN);
+            if (known == null) {
+                added.add(address);
+            }
+        }
+        Refused.require(rows.from(Index.FREE_DEPOSIT_ADDRESS.path(it.network()), null).count() + added.size() <=
+            DepositAddress.FREE_MAX, Refusal.TOO_MANY);
+        added.forEach(rows::put);
+    }
+
+    long take(final Command.TakeAddress it) {
+        final Row.User user = owners.trader(it.userId());
+        requireShort(Stream.of(it.network()));
+        final DepositAddress own = rows.get(DepositAddress.class, Index.DEPOSIT_ADDRESS_OF_USER.path(it.userId(), it.network()));
+        if (own != null) {
+            return own.number();
+        }
+        owners.requireRoom(user);
+        final DepositAddress free = Refused.found(rows.from(Index.FREE_DEPOSIT_ADDRESS.path(it.network()), null).findFirst()
+            .map(entry -> Codec.decode(entry.getValue(), DepositAddress.class)).orElse(null), Refusal.NO_FREE_ADDRESS);
+        rows.put(new DepositAddress(free.network(), free.number(), free.address(), it.userId()));
+        return free.number();
+    }
+
+    /** An address that is unused here may have been given to somebody in the lost part of the log. */
+    void onRestored() {
+        rows.list(DepositAddress.class, Index.FREE_DEPOSIT_ADDRESS.path()).forEach(rows::remove);
+    }
+
+    /** Whether it was credited is known here, even if the wallet has not seen the answer. */
+    String note(final Command.NoteDeposit it, final Funds funds) {
+        final Command.Pay pay = it.pay();
+        requireShort(Stream.of(it.network(), it.address(), it.transactionId()));
+        Refused.require(!pay.isOfFees() && pay.amount() > 0 &&
+            List.of(Deposit.PENDING, Deposit.CREDITED, Deposit.BELOW_MINIMUM, Deposit.DROPPED).contains(it.status()),
+            RejectReason.MALFORMED);
+        final Network network = of(rows, it.network(), owners.symbol(pay.assetId()));
+        final long accountId = owners.trader(pay.userId()).accountId();
+        final UUID id = pay.idempotencyId();
+        final boolean wasCredited = funds.isUsed(accountId, id.getMostSignificantBits(), id.getLeastSignificantBits());
+        final String status;
+        if (it.status().equals(Deposit.CREDITED)) {
+            status = payments.pay(pay, funds) == 0 ? Deposit.CREDITED : Deposit.HELD;
+        } else {
+            status = !wasCredited ? it.status() : it.status().equals(Deposit.DROPPED) ? Deposit.REVERSED : Deposit.CREDITED;
+        }
+        // The second operator has credited a held one.
+        final boolean isNew = wasCredited ? rows.get(Deposit.class, Index.DEPOSIT.path(id)) != null
+            : status.equals(Deposit.CREDITED);
+        if (isNew) {
+            add(rows, network, pay.amount());
+        }
+        rows.put(new Deposit(id, accountId, it.network(), network.asset(), pay.amount(), it.address(), it.transactionId(),
+            pay.reference(), it.confirmations(), status, it.seen()));
+        return status;
+    }
+
+    void note(final Statement it) {
+        requireShort(Stream.of(it.network(), it.asset()));
+        rows.put(new Statement(it.network(), it.asset(), it.height(), it.onChain(), it.operatorFloat(), it.uncredited(),
+            it.networkFees(), it.unsettled(), of(rows, it.network(), it.asset()).netDeposits(), rows.now()));
+    }
+}

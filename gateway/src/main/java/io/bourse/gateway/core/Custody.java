@@ -1,0 +1,88 @@
+package io.bourse.gateway.core;
+
+import io.bourse.accounts.data.Command;
+import io.bourse.accounts.data.Index;
+import io.bourse.accounts.data.Refusal;
+import io.bourse.accounts.data.Row;
+import io.bourse.client.Asset;
+import io.bourse.client.cluster.Outcome;
+import io.bourse.gateway.identity.Principal;
+import io.bourse.gateway.request.Refusals;
+import io.bourse.gateway.request.RequestError;
+import io.bourse.gateway.users.RefusedException;
+import io.bourse.persistence.query.WalletHistory;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+/** Networks, deposit addresses and withdrawals, for both REST APIs. All methods ask the cluster. */
+public record Custody(Services services) {
+    private static final long YEAR_9999_MS = 253_370_764_800_000L;
+
+    /** The networks of all assets. */
+    public List<Row.Network> networks() {
+        return services.registry().list(Row.Network.class, Index.NETWORK.path());
+    }
+
+    /**
+     * A network of an asset.
+     *
+     * @param name null for the only one
+     * @return null if the name is null and the asset has none
+     */
+    public Row.Network network(final Asset asset, final String name) {
+        final List<Row.Network> all = networks().stream().filter(each -> each.asset().equals(asset.symbol())).toList();
+        if (name == null && all.size() > 1) {
+            throw RequestError.badRequest("MISSING_FIELD", "Give the network: " + asset.symbol() + " is on " +
+                all.stream().map(Row.Network::network).collect(Collectors.joining(", ")) + ".");
+        }
+        return name == null && all.isEmpty() ? null : all.stream().filter(each -> name == null || each.network().equals(name))
+            .findFirst().orElseThrow(() -> Refusals.of(Refusal.UNKNOWN_NETWORK));
+    }
+
+    /** The user's address for an asset, which is the same for all assets of its network. */
+    public Row.DepositAddress depositAddress(final Principal caller, final Asset asset, final String networkName) {
+        final Row.Network network = network(asset, networkName);
+        if (network == null) {
+            throw Refusals.of(Refusal.UNKNOWN_NETWORK);
+        }
+        final UUID userId = caller.user().userId();
+        final byte[] path = Index.DEPOSIT_ADDRESS_OF_USER.path(userId, network.network());
+        return services.registry().get(Row.DepositAddress.class, path).orElseGet(() -> {
+            services.registry().execute(new Command.TakeAddress(userId, network.network()));
+            return services.registry().get(Row.DepositAddress.class, path).orElseThrow();
+        });
+    }
+
+    /** Sends a withdrawal or a transfer, and explains its refusal in coins. */
+    public Outcome debit(final Asset asset, final Command command) {
+        final AssetTerms terms = new AssetTerms(services, asset);
+        try {
+            return terms.debit(() -> services.registry().execute(command));
+        } catch (final RefusedException refused) {
+            if (refused.refusal() == Refusal.OFF_NETWORK_TERMS && command instanceof final Command.Withdraw withdrawal) {
+                final Row.Network network = network(asset, services.registry()
+                    .get(Row.Address.class, Index.ADDRESS.path(withdrawal.userId(), withdrawal.addressId()))
+                    .orElseThrow(() -> refused).network());
+                throw RequestError.badRequest("INVALID_AMOUNT", "On " + network.network() + " the quantity must be at least " +
+                    terms.coins(network.minWithdrawal()) + ", and a multiple of " + terms.coins(network.step()) + ".");
+            }
+            throw refused.refusal() != Refusal.TOO_MANY ? refused : RequestError.of(422, "LIMIT_REACHED",
+                "A user can have at most " + Row.Target.PER_USER_MAX +
+                " withdrawals and transfers to others that are pending or less than 24 hours old.");
+        }
+    }
+
+    /** The history, once it has all that happened before this call. */
+    public WalletHistory history() {
+        ReadYourWrites.awaitAll(services);
+        return services.overview().wallets();
+    }
+
+    /** A time of a query in ms since 1970, within the range of the history. */
+    public static Instant time(final long timeMs) {
+        return Instant.ofEpochMilli(Math.min(timeMs, YEAR_9999_MS));
+    }
+}

@@ -1,0 +1,70 @@
+package io.bourse.gateway.v1;
+
+import io.bourse.accounts.data.Row;
+import io.bourse.client.Asset;
+import io.bourse.gateway.core.Custody;
+import io.bourse.gateway.core.Services;
+import io.bourse.gateway.http.HttpCall;
+import io.bourse.gateway.http.Route;
+import io.bourse.gateway.request.Field;
+import io.bourse.gateway.request.Parameters;
+import io.bourse.gateway.v1.WalletAnswers.Deposit;
+import io.bourse.gateway.v1.WalletAnswers.Network;
+import io.bourse.gateway.v1.WalletAnswers.Payout;
+import io.bourse.persistence.query.WalletHistory;
+
+import java.time.Instant;
+import java.util.List;
+
+import static io.bourse.gateway.http.Answering.many;
+import static io.bourse.gateway.http.Answering.one;
+import static io.bourse.gateway.identity.Access.PUBLIC;
+import static io.bourse.gateway.identity.Access.READ;
+
+/** The networks, and the caller's deposits and withdrawals on them. */
+final class NetworkResource {
+    private static final int ROWS = 100;
+    private static final int ROWS_MAX = 1_000;
+
+    private final Services services;
+    private final Custody custody;
+
+    NetworkResource(final Services services) {
+        this.services = services;
+        custody = new Custody(services);
+    }
+
+    List<Route> routes() {
+        final Field asset = Field.text("asset");
+        final Field[] page = {asset, Field.integer("before_time"), Field.integer("offset"), Field.integer("limit")};
+        return List.of(
+            Route.get("/api/v1/networks", PUBLIC, many(Network.class, call ->
+                custody.networks().stream().map(row -> Network.of(asset(row.asset()), row)).toList())),
+            Route.get("/api/v1/user/deposit-address", READ, one(Address.class, this::address), asset, Field.text("network")),
+            Route.get("/api/v1/user/deposits", READ, many(Deposit.class, call ->
+                custody.history().deposits(query(call)).stream().map(row -> Deposit.of(asset(row.asset()), row)).toList()), page),
+            Route.get("/api/v1/user/withdrawals", READ, many(Payout.class, call ->
+                custody.history().payouts(query(call)).stream().map(row -> Payout.of(asset(row.asset()), row)).toList()), page));
+    }
+
+    private Address address(final HttpCall call) {
+        final Asset asset = asset(call.parameters().required("asset"));
+        final Row.DepositAddress own = custody.depositAddress(call.principal(), asset, call.parameters().text("network"));
+        return new Address(asset.symbol(), own.network(), own.address());
+    }
+
+    private WalletHistory.Query query(final HttpCall call) {
+        final Parameters parameters = call.parameters();
+        return new WalletHistory.Query(call.principal().accountId(),
+            parameters.text("asset") == null ? null : asset(parameters.text("asset")).symbol(), List.of(), Instant.EPOCH,
+            Custody.time(parameters.number("before_time", Long.MAX_VALUE)),
+            (int) Math.min(parameters.number("offset", 0), Integer.MAX_VALUE), parameters.count("limit", ROWS, ROWS_MAX));
+    }
+
+    private Asset asset(final String symbol) {
+        return services.catalogue().asset(symbol);
+    }
+
+    record Address(String asset, String network, String address) {
+    }
+}

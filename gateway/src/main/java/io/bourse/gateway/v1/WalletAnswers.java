@@ -1,0 +1,44 @@
+package io.bourse.gateway.v1;
+
+import io.bourse.accounts.data.Row;
+import io.bourse.client.Asset;
+import io.bourse.gateway.request.OrMissing;
+import io.bourse.gateway.request.OrNull;
+
+/** Networks, deposits and payouts in answers and on the private stream. */
+final class WalletAnswers {
+    private WalletAnswers() {
+    }
+
+    record Network(
+        String network, String asset, String addressFormat, boolean hasMemo, int confirmations, String minDeposit,
+        String minWithdrawal, String withdrawalFee, String withdrawalStep, boolean isOpen) {
+
+        static Network of(final Asset asset, final Row.Network row) {
+            return new Network(row.network(), row.asset(), row.addressFormat(), row.hasMemo(), row.confirmations(),
+                asset.amountText(row.minDeposit()), asset.amountText(row.minWithdrawal()), asset.amountText(row.withdrawalFee()),
+                asset.amountText(row.step()), row.isOpen());
+        }
+    }
+
+    record Deposit(
+        String network, String asset, String quantity, String address, String transactionId, String reference,
+        int confirmations, String depositStatus, long timestamp) {
+
+        static Deposit of(final Asset asset, final Row.Deposit row) {
+            return new Deposit(row.network(), row.asset(), asset.amountText(row.amount()), row.address(), row.transactionId(),
+                row.reference(), row.confirmations(), row.status(), row.seen().toEpochMilli());
+        }
+    }
+
+    record Payout(
+        String withdrawalId, String network, String asset, String quantity, String withdrawalFee, String address,
+        @OrMissing String memo, String withdrawalStatus, @OrNull String transactionId, long timestamp) {
+
+        static Payout of(final Asset asset, final Row.Payout row) {
+            return new Payout(Long.toString(row.withdrawalId()), row.network(), row.asset(), asset.amountText(row.amount()),
+                asset.amountText(row.fee()), row.address(), row.memo(), row.status(), row.transactionId(),
+                row.requested().toEpochMilli());
+        }
+    }
+}

@@ -1,0 +1,153 @@
+package io.bourse.system;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.bourse.client.rest.RestClient;
+import org.junit.jupiter.api.Test;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+import static io.bourse.system.WalletRig.assertCoins;
+import static io.bourse.system.WalletRig.status;
+import static io.bourse.system.WalletRig.withdraw;
+import static io.bourse.system.WalletRig.withdrawal;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+
+abstract class EvmWithdrawalCases extends EvmCases {
+    private static final String BLOCKED = "0x000000000000000000000000000000000000b10c";
+
+    private final String outside = Anvil.newAddress();
+
+    @Test
+    void shouldRefuseWrongAddressesAndQuantitiesAndPayTheRestOnceItIsFinal() throws IOException {
+        openWithCoins(anvil.token);
+        for (final String wrong : List.of("0x5aAeb6053F3E94C9b9A09f33669435E7Ef1BeAeD", "0x" + "0".repeat(40), "0x5aaeb6",
+            "bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4", bob.depositAddress(gold))) {
+            alice.session().post("/api/v1/user/addresses", Map.of("asset", gold, "address", wrong)).refused(400);
+        }
+        alice.session().post("/api/v1/user/addresses", Map.of("asset", gold, "address", outside, "memo", "7")).refused(400);
+        alice.withdraw(gold, alice.save(gold, "0x5aAeb6053F3E94C9b9A09f33669435E7Ef1BeAed"), "1.9").refused(400);
+        final String id = withdraw(alice, gold, outside, "10");
+        wallet.work();
+        wallet.blocks(2);
+        assertEquals("PAYING", status(alice, id));
+        wallet.assertBooksAgree();
+        // The node forgets it, so the wallet has to send it again.
+        anvil.rollBack(2);
+        anvil.chain.mine(2);
+        wallet.until("the payment", () -> status(alice, id).equals("SETTLED"));
+        assertCoins("9", anvil.chain.balance(anvil.token, outside));
+        assertCoins("90", alice.balance(gold));
+        assertEquals("0x1", anvil.call("eth_getTransactionReceipt", transactionId(id)).get("status").asText());
+        wallet.assertBooksAgree();
+    }
+
+    @Test
+    void shouldRaiseAFeeThatIsTooLowAndSendAMissingNonceAgain() throws IOException {
+        openWithCoins(anvil.token);
+        final String first = withdraw(alice, ether, outside, "1");
+        final String second = withdraw(alice, ether, outside, "2");
+        wallet.work();
+        final String cheap = transactionId(first);
+        anvil.call("anvil_dropTransaction", cheap);
+        anvil.chain.mine(2);
+        assertCoins("0", anvil.chain.balance(null, outside));
+        wallet.until("both payments", () -> status(alice, second).equals("SETTLED") && status(alice, first).equals("SETTLED"));
+        assertNotEquals(cheap, transactionId(first));
+        assertCoins("2.98", anvil.chain.balance(null, outside));
+        wallet.assertBooksAgree();
+    }
+
+    @Test
+    void shouldUnlockACancelledPaymentOnlyWhenAnotherHasTakenItsNonce() throws IOException {
+        openWithCoins(anvil.token);
+        final String id = withdraw(alice, gold, outside, "100");
+        wallet.work();
+        rig.operator().post("/api/v1/admin/withdrawals/" + id, Map.of("outcome", "reject")).ok();
+        wallet.work();
+        wallet.blocks(2);
+        assertEquals("CANCELLING", status(alice, id));
+        assertEquals("INSUFFICIENT_FUNDS", alice.withdraw(gold, alice.save(gold, outside), "2").text("code"));
+        wallet.blocks(1);
+        assertEquals("REJECTED", status(alice, id));
+        assertCoins("0", anvil.chain.balance(anvil.token, outside));
+        assertCoins("100", alice.balance(gold));
+        wallet.assertBooksAgree();
+    }
+
+    @Test
+    void shouldSettleAPaymentThatIsMinedBeforeItsCancellation() throws IOException {
+        openWithCoins(anvil.token);
+        final String id = withdraw(alice, gold, outside, "100");
+        wallet.work();
+        anvil.mine();
+        rig.operator().post("/api/v1/admin/withdrawals/" + id, Map.of("outcome", "reject")).ok();
+        wallet.blocks(2);
+        assertEquals("SETTLED", status(alice, id));
+        assertCoins("0", alice.balance(gold));
+    }
+
+    @Test
+    void shouldRejectAPaymentThatFailsOnTheChain() throws IOException {
+        openWithCoins(anvil.oddToken);
+        final String id = withdraw(alice, gold, BLOCKED, "10");
+        wallet.blocks(4);
+        assertEquals("REJECTED", status(alice, id));
+        assertCoins("100", alice.balance(gold));
+        wallet.assertBooksAgree();
+    }
+
+    @Test
+    void shouldMoveTheSurplusAndWaitWhenShortOrAboveItsCap() throws IOException {
+        openWithCoins(anvil.token);
+        final String cold = Anvil.newAddress();
+        wallet.settings().put("cold_address", cold).withObject("/assets/" + gold).put("hot_max", "30").put("per_day", "50");
+        wallet.restart();
+        wallet.blocks(5);
+        assertCoins("70", anvil.chain.balance(anvil.token, cold));
+        final String id = withdraw(alice, gold, outside, "41");
+        wallet.assertProblem("the hot wallet is short of " + gold);
+        anvil.send(anvil.token, wallet.hot(), "30");
+        wallet.until("the payment", () -> status(alice, id).equals("SETTLED"));
+        wallet.assertBooksAgree();
+        final String tooMuch = withdraw(alice, gold, outside, "12");
+        wallet.restoreRecords(new byte[0]);
+        wallet.assertProblem("would exceed per_day");
+        assertEquals("WAITING", status(alice, tooMuch));
+    }
+
+    @Test
+    void shouldPayNothingAfterCoinsHaveLeftWithoutAWithdrawal() throws IOException {
+        openWithCoins(anvil.token);
+        anvil.call("anvil_impersonateAccount", wallet.hot());
+        final String theft = anvil.chain.send(wallet.hot(), anvil.token, outside, "1");
+        anvil.mine();
+        final String id = withdraw(alice, gold, outside, "10");
+        wallet.assertProblem("the transaction " + theft + " has paid");
+        assertEquals("WAITING", status(alice, id));
+    }
+
+    @Test
+    void shouldServeCcxt() throws IOException {
+        openWithCoins(anvil.token);
+        alice.save(gold, outside);
+        final RestClient.Answer key =
+            alice.session().post("/api/v1/keys", Map.of("scopes", "READ,WITHDRAW")).ok();
+        final Function<String, JsonNode> ccxt = action -> assertDoesNotThrow(() -> RestClient.JSON.readTree(rig.exchange().run(
+            List.of("node", Anvil.PACKAGES.folder().resolve("ccxt-wallet.js").toString(), rig.exchange().url(),
+                key.text("api_key"), key.text("api_secret"), gold, outside, action)).ok().output()));
+        final String id = ccxt.apply("withdraw").get("id").asText();
+        wallet.blocks(4);
+        assertEquals(RestClient.JSON.readTree("""
+            {"network": [true, true, 1, 2], "address": "%s", "deposits": [[100, "ok"]], "withdrawals": [[9, 1, "ok", "%s"]]}"""
+            .formatted(alice.depositAddress(gold), transactionId(id))), ccxt.apply("read"));
+    }
+
+    private String transactionId(final String withdrawalId) {
+        return withdrawal(alice, withdrawalId).get("transaction_id").asText();
+    }
+}

@@ -1,0 +1,74 @@
+package io.bourse.system;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Pattern;
+
+/** Stands between a wallet and its node or exchange, and can cut the wallet off before or after any request. */
+final class FaultyProxy implements AutoCloseable {
+    private static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private static final Pattern PASSED = Pattern.compile("(?i)x-.*|authorization|content-type");
+
+    private final HttpServer server;
+    private volatile String refusedMethod;
+
+    /** @param steps how many requests and answers may still pass */
+    FaultyProxy(final URI target, final AtomicLong steps) throws IOException {
+        System.setProperty("sun.net.httpserver.nodelay", "true");
+        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", call -> {
+            try (call) {
+                pass(call, target, steps);
+            } catch (final InterruptedException ex) {
+                Thread.currentThread().interrupt();
+            }
+        });
+        server.start();
+    }
+
+    private void pass(final HttpExchange call, final URI target, final AtomicLong steps)
+        throws IOException, InterruptedException {
+        final byte[] body = call.getRequestBody().readAllBytes();
+        if (refusedMethod != null && new String(body, StandardCharsets.UTF_8).contains('"' + refusedMethod + '"')) {
+            answer(call, 200, "{\"error\":{\"code\":-32005,\"message\":\"limit exceeded\"}}".getBytes(StandardCharsets.UTF_8));
+        } else if (steps.decrementAndGet() >= 0) {
+            final HttpRequest.Builder request = HttpRequest.newBuilder(target.resolve(call.getRequestURI()))
+                .method(call.getRequestMethod(), HttpRequest.BodyPublishers.ofByteArray(body));
+            call.getRequestHeaders().keySet().stream().filter(PASSED.asMatchPredicate())
+                .forEach(name -> request.header(name, call.getRequestHeaders().getFirst(name)));
+            final HttpResponse<byte[]> response = HTTP.send(request.build(), HttpResponse.BodyHandlers.ofByteArray());
+            if (steps.decrementAndGet() >= 0) {
+                answer(call, response.statusCode(), response.body());
+            }
+        }
+    }
+
+    private static void answer(final HttpExchange call, final int status, final byte[] body) throws IOException {
+        call.sendResponseHeaders(status, body.length == 0 ? -1 : body.length);
+        call.getResponseBody().write(body);
+    }
+
+    /** Answers a method of JSON-RPC with an error, as a provider with limits does; null for none. */
+    void refuse(final String method) {
+        refusedMethod = method;
+    }
+
+    String url() {
+        return "http://127.0.0.1:" + server.getAddress().getPort();
+    }
+
+    @Override
+    public void close() {
+        server.stop(0);
+    }
+}

@@ -1,0 +1,178 @@
+package io.bourse.wallet;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.PropertyNamingStrategies;
+import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
+import com.fasterxml.jackson.databind.exc.ValueInstantiationException;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.bourse.config.FileSync;
+import io.bourse.wallet.chain.ChainSettings;
+import org.bouncycastle.crypto.generators.SCrypt;
+import org.web3j.crypto.MnemonicUtils;
+
+import javax.crypto.AEADBadTagException;
+import javax.crypto.Cipher;
+import javax.crypto.spec.GCMParameterSpec;
+import javax.crypto.spec.SecretKeySpec;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * The files of a wallet: {@code chains.json}, the encrypted {@code keys.json}, and the records of each network. Its methods throw
+ * {@link IllegalArgumentException} with a message for the operator.
+ */
+public final class WalletFolder {
+    /** The file whose presence makes a wallet start. */
+    public static final String CHAINS = "chains.json";
+
+    private static final String KEYS = "keys.json";
+    private static final int ENTROPY_LENGTH = 32;
+    private static final int PASSPHRASE_LENGTH_MIN = 12;
+    /** The cost of scrypt: 64 MiB. */
+    private static final int COST = 1 << 16;
+    private static final int SCRYPT_BLOCK_SIZE = 8;
+    private static final int NONCE_LENGTH = 12;
+    private static final int TAG_BITS = 128;
+    private static final ObjectMapper JSON = JsonMapper.builder().propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
+        .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS, DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+        .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT).enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build();
+
+    private final Path path;
+    private final String passphrase;
+    private String words;
+
+    /** @param passphraseFile has the passphrase in its first line */
+    public WalletFolder(final Path path, final Path passphraseFile) {
+        this.path = path;
+        passphrase = secret(passphraseFile);
+        if (passphrase.length() < PASSPHRASE_LENGTH_MIN) {
+            throw new IllegalArgumentException(
+                "the passphrase in " + passphraseFile + " must have at least " + PASSPHRASE_LENGTH_MIN + " characters");
+        }
+    }
+
+    /** The first line of a file that only its owner may read. */
+    public static String secret(final Path file) {
+        try {
+            if (!PosixFilePermissions.toString(Files.getPosixFilePermissions(file)).endsWith("------")) {
+                throw new IllegalArgumentException("others can read " + file + ": chmod 600 " + file);
+            }
+            return Files.readString(file).replace("\uFEFF", "").lines().findFirst().orElse("").strip();
+        } catch (final IOException ex) {
+            throw new IllegalArgumentException("cannot read " + file + " as UTF-8 text: " + ex, ex);
+        }
+    }
+
+    /** The networks by name. */
+    public Map<String, ChainSettings> chains() {
+        final Path file = path.resolve(CHAINS);
+        try {
+            final Map<String, ChainSettings> chains = JSON.readValue(Files.readAllBytes(file), new TypeReference<>() { });
+            if (chains == null || chains.isEmpty() || chains.containsValue(null) ||
+                !chains.keySet().stream().allMatch(name -> name.matches("[A-Z0-9]{1,16}"))) {
+                throw new IllegalArgumentException(file + " needs networks with names of up to 16 capitals and digits");
+            }
+            // They would have the same addresses, and credit each deposit twice.
+            if (chains.values().stream().map(each -> each.chain() + each.addressFormat()).distinct().count() < chains.size()) {
+                throw new IllegalArgumentException(file + " has the same chain twice");
+            }
+            return chains;
+        } catch (final JsonProcessingException ex) {
+            final String cause = ex instanceof final UnrecognizedPropertyException unknown
+                ? "there is no field " + unknown.getPropertyName()
+                : ex instanceof ValueInstantiationException ? ex.getCause().getMessage() : ex.getOriginalMessage();
+            throw new IllegalArgumentException(file + ", line " + ex.getLocation().getLineNr() + ": " + cause, ex);
+        } catch (final IOException ex) {
+            throw new IllegalArgumentException("cannot read " + file + ": " + ex, ex);
+        }
+    }
+
+    /** Makes new keys, and returns the 24 words from which they can be restored. */
+    public String createKeys() {
+        final String created = MnemonicUtils.generateMnemonic(random(ENTROPY_LENGTH));
+        restoreKeys(created);
+        return created;
+    }
+
+    /** Writes the keys of 24 words. It never replaces keys. */
+    public void restoreKeys(final String text) {
+        final String given = text.toLowerCase(Locale.ROOT).replaceAll("[^a-z]+", " ").strip();
+        if (!MnemonicUtils.validateMnemonic(given) || MnemonicUtils.generateEntropy(given).length != ENTROPY_LENGTH) {
+            throw new IllegalArgumentException(
+                "these are not the 24 words of a wallet: one is missing, misspelt or out of order");
+        }
+        final Path file = path.resolve(KEYS);
+        try {
+            final byte[] salt = random(ENTROPY_LENGTH);
+            final byte[] nonce = random(NONCE_LENGTH);
+            final byte[] content = JSON.writeValueAsBytes(
+                new Sealed(salt, nonce, cipher(Cipher.ENCRYPT_MODE, salt, nonce).doFinal(MnemonicUtils.generateEntropy(given))));
+            Files.createDirectories(path, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            Files.write(
+                Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))),
+                content, StandardOpenOption.SYNC);
+            FileSync.sync(path);
+        } catch (final FileAlreadyExistsException ex) {
+            throw new IllegalArgumentException(file + " exists, and keys are never replaced", ex);
+        } catch (final IOException | GeneralSecurityException ex) {
+            throw new IllegalArgumentException("cannot write " + file + ": " + ex, ex);
+        }
+    }
+
+    synchronized String words() {
+        final Path file = path.resolve(KEYS);
+        try {
+            if (words == null) {
+                final Sealed sealed = JSON.readValue(Files.readAllBytes(file), Sealed.class);
+                words = MnemonicUtils.generateMnemonic(
+                    cipher(Cipher.DECRYPT_MODE, sealed.salt(), sealed.nonce()).doFinal(sealed.entropy()));
+            }
+            return words;
+        } catch (final AEADBadTagException ex) {
+            throw new IllegalArgumentException("the passphrase does not open " + file, ex);
+        } catch (final IOException | GeneralSecurityException ex) {
+            throw new IllegalArgumentException(
+                "cannot read " + file + ": make keys with \"bourse wallet init\", or restore them with \"bourse wallet restore\"",
+                ex);
+        }
+    }
+
+    String passphrase() {
+        return passphrase;
+    }
+
+    Path records(final String network) {
+        return path.resolve(network + ".sqlite");
+    }
+
+    private Cipher cipher(final int mode, final byte[] salt, final byte[] nonce) throws GeneralSecurityException {
+        final byte[] key =
+            SCrypt.generate(passphrase.getBytes(StandardCharsets.UTF_8), salt, COST, SCRYPT_BLOCK_SIZE, 1, ENTROPY_LENGTH);
+        final Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
+        cipher.init(mode, new SecretKeySpec(key, "AES"), new GCMParameterSpec(TAG_BITS, nonce));
+        return cipher;
+    }
+
+    private static byte[] random(final int length) {
+        final byte[] bytes = new byte[length];
+        new SecureRandom().nextBytes(bytes);
+        return bytes;
+    }
+
+    /** The content of the key file. */
+    private record Sealed(byte[] salt, byte[] nonce, byte[] entropy) {
+    }
+}

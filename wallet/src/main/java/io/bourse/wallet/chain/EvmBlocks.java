@@ -1,0 +1,171 @@
+package io.bourse.wallet.chain;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.bourse.wallet.store.Block;
+import io.bourse.wallet.store.Holdings;
+import io.bourse.wallet.store.Transfer;
+import org.web3j.crypto.Hash;
+
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Finds the wallet's transfers in the blocks of an EVM chain. Call data never counts, only what was executed. */
+final class EvmBlocks {
+    private static final String TRANSFER = Hash.sha3String("Transfer(address,address,uint256)");
+    private static final int WORD_LENGTH = 66;
+    private static final int ADDRESS_DIGITS = 40;
+    private static final int TOPICS = 3;
+
+    private final JsonRpc node;
+    private final ChainSettings settings;
+    private final Holdings holdings;
+    private final Map<String, String> assetByContract = new HashMap<>();
+
+    EvmBlocks(final JsonRpc node, final ChainSettings settings, final Holdings holdings) {
+        this.node = node;
+        this.settings = settings;
+        this.holdings = holdings;
+        settings.assets().forEach((symbol, coin) -> {
+            if (coin.contract() != null) {
+                assetByContract.put(coin.contract().toLowerCase(Locale.ROOT), symbol);
+            }
+        });
+    }
+
+    static BigInteger number(final JsonNode hex) {
+        return hex.asText("").length() <= 2 ? BigInteger.ZERO : new BigInteger(hex.asText().substring(2), 16);
+    }
+
+    static String hex(final long number) {
+        return "0x" + Long.toHexString(number);
+    }
+
+    static String slot(final String address, final long nonce) {
+        return address.toLowerCase(Locale.ROOT) + ":" + nonce;
+    }
+
+    Block read(final long height) {
+        final JsonNode whole = node.require("eth_getBlockByNumber", hex(height), true);
+        final Block block = new Block(whole.get("hash").asText(), whole.get("parentHash").asText());
+        final JsonNode transactions = whole.get("transactions");
+        if (transactions.isEmpty()) {
+            return block;
+        }
+        final Predicate<String> hasLogs = logged(block.hash());
+        final JsonNode traces =
+            settings.traces() ? traces(block.hash(), transactions.size()) : JsonNodeFactory.instance.arrayNode();
+        for (int i = 0; i < transactions.size(); i++) {
+            final JsonNode transaction = transactions.get(i);
+            final String id = transaction.get("hash").asText();
+            final List<Transfer> moved = new ArrayList<>();
+            addEther(moved, id, transaction);
+            traces.path(i).path("result").path("calls").forEach(call -> addCall(moved, id, call));
+            final long sender = holdings.number(transaction.get("from").asText());
+            if (!moved.isEmpty() || sender != Transfer.OUTSIDE || hasLogs.test(id)) {
+                addExecuted(block, transaction, sender, moved);
+            }
+        }
+        return block;
+    }
+
+    private void addExecuted(final Block block, final JsonNode transaction, final long sender, final List<Transfer> moved) {
+        final String id = transaction.get("hash").asText();
+        final JsonNode receipt = node.require("eth_getTransactionReceipt", id);
+        if (!receipt.get("blockHash").asText().equals(block.hash())) {
+            throw new Problem("the node has replaced the block " + block.hash() + " while it was read");
+        }
+        if (number(receipt.get("status")).signum() != 0) {
+            receipt.get("logs").forEach(log -> addLog(moved, id, log));
+            block.transfers().addAll(moved);
+        }
+        if (sender != Transfer.OUTSIDE) {
+            // Rollups charge for their data in a field of its own.
+            final BigInteger fee = number(receipt.get("gasUsed")).multiply(number(receipt.get("effectiveGasPrice")))
+                .add(number(receipt.path("l1Fee")));
+            block.transfers().add(Transfer.fee(id, settings.ownCoin(), sender, coins(settings.ownCoin(), fee)));
+            block.spends().put(slot(transaction.get("from").asText(), number(transaction.get("nonce")).longValueExact()), id);
+        }
+    }
+
+    /** Which transactions may move tokens of the wallet. If one block has more logs than the node gives, all may. */
+    private Predicate<String> logged(final String blockHash) {
+        final List<Transfer> moved = new ArrayList<>();
+        try {
+            if (!assetByContract.isEmpty()) {
+                node.require("eth_getLogs",
+                    Map.of("blockHash", blockHash, "address", assetByContract.keySet(), "topics", List.of(TRANSFER)))
+                    .forEach(log -> addLog(moved, log.get("transactionHash").asText(), log));
+            }
+        } catch (final Problem.Refused tooMany) {
+            return id -> true;
+        }
+        return moved.stream().map(Transfer::transactionId).collect(Collectors.toSet())::contains;
+    }
+
+    private JsonNode traces(final String blockHash, final int count) {
+        try {
+            final JsonNode traces = node.require("debug_traceBlockByHash", blockHash, Map.of("tracer", "callTracer"));
+            if (traces.size() != count || !traces.valueStream().allMatch(trace -> trace.hasNonNull("result"))) {
+                throw new Problem("the node has not traced all transactions of the block " + blockHash);
+            }
+            return traces;
+        } catch (final Problem.Refused refused) {
+            throw new Problem(refused.getMessage() + "; with \"traces\": false, ether that contracts send is not seen");
+        }
+    }
+
+    /** A call that is reverted takes back all calls in it. The value of a DELEGATECALL or CALLCODE stays where it is. */
+    private void addCall(final List<Transfer> moved, final String id, final JsonNode call) {
+        if (!call.hasNonNull("error")) {
+            if (call.path("type").asText().matches("CALL|SELFDESTRUCT")) {
+                addEther(moved, id, call);
+            }
+            call.path("calls").forEach(inner -> addCall(moved, id, inner));
+        }
+    }
+
+    private void addEther(final List<Transfer> moved, final String id, final JsonNode call) {
+        final BigInteger value = number(call.path("value"));
+        if (value.signum() > 0) {
+            add(moved, id, settings.ownCoin(), call.path("from").asText(), call.path("to").asText(""), value);
+        }
+    }
+
+    /** The Transfer of ERC-721 has the same signature and a fourth topic. */
+    private void addLog(final List<Transfer> moved, final String id, final JsonNode log) {
+        final String asset = assetByContract.get(log.get("address").asText().toLowerCase(Locale.ROOT));
+        final JsonNode topics = log.get("topics");
+        if (asset != null && topics.size() == TOPICS && topics.get(0).asText().equals(TRANSFER) &&
+            log.get("data").asText().length() == WORD_LENGTH) {
+            add(moved, id, asset, address(topics.get(1)), address(topics.get(2)), number(log.get("data")));
+        }
+    }
+
+    /** Anybody can make a token log a transfer of nothing from any address, so that is no payment of the wallet. */
+    private void add(
+        final List<Transfer> moved, final String id, final String asset, final String from, final String to,
+        final BigInteger units) {
+        final long sender = holdings.number(from);
+        final long receiver = holdings.number(to);
+        if (receiver != Transfer.OUTSIDE || sender != Transfer.OUTSIDE && units.signum() > 0) {
+            final long before = moved.stream().filter(each -> each.receiver() == receiver && each.asset().equals(asset)).count();
+            moved.add(new Transfer(id, receiver + "." + before, asset, sender, receiver, to, coins(asset, units)));
+        }
+    }
+
+    private BigDecimal coins(final String asset, final BigInteger units) {
+        return new BigDecimal(units, settings.assets().get(asset).decimals());
+    }
+
+    private static String address(final JsonNode topic) {
+        return "0x" + topic.asText().substring(WORD_LENGTH - ADDRESS_DIGITS);
+    }
+}

@@ -1,0 +1,105 @@
+package io.bourse.wallet.chain;
+
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** A client of a node. Its messages never show the URL, which may contain a key. */
+public final class JsonRpc {
+    private static final ObjectMapper JSON =
+        JsonMapper.builder().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS).build();
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final int ANSWER_BYTES_MAX = 64 << 20;
+    private static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+    private final URI url;
+    private final Path cookieFile;
+
+    /** @param cookieFile has {@code user:password} and is read for each call, because nodes write it anew; null for none */
+    public JsonRpc(final URI url, final Path cookieFile) {
+        this.url = url;
+        this.cookieFile = cookieFile;
+    }
+
+    /**
+     * Calls a method and returns its result, which may be JSON's null.
+     *
+     * @throws Problem.Refused if the node answers with an error
+     * @throws Problem         if the outcome is unknown
+     */
+    public JsonNode call(final String method, final Object... parameters) {
+        final HttpResponse<byte[]> response = send(method, parameters);
+        final JsonNode answer;
+        try {
+            answer = JSON.readTree(response.body());
+        } catch (final IOException notJson) {
+            throw unexpected(method, response);
+        }
+        if (answer.hasNonNull("error")) {
+            throw new Problem.Refused(answer.path("error").path("code").asText(),
+                "the node refuses " + method + ": " + answer.path("error").path("message").asText());
+        }
+        if (!answer.has("result")) {
+            throw unexpected(method, response);
+        }
+        return answer.get("result");
+    }
+
+    /** Like {@link #call}, for what must exist. A node that has just replaced a block answers null. */
+    public JsonNode require(final String method, final Object... parameters) {
+        final JsonNode result = call(method, parameters);
+        if (result.isNull()) {
+            throw new Problem("the node has no answer to " + method + " " + Arrays.toString(parameters));
+        }
+        return result;
+    }
+
+    private HttpResponse<byte[]> send(final String method, final Object... parameters) {
+        try {
+            final HttpRequest.Builder request = HttpRequest.newBuilder(url).header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofByteArray(
+                    JSON.writeValueAsBytes(Map.of("jsonrpc", "2.0", "id", 1, "method", method, "params", parameters))));
+            if (cookieFile != null) {
+                request.header("Authorization", "Basic " +
+                    Base64.getEncoder().encodeToString(Files.readString(cookieFile).strip().getBytes(StandardCharsets.UTF_8)));
+            }
+            // The timeout of a request would end with the headers of the answer.
+            final Future<HttpResponse<byte[]>> answer = HTTP.sendAsync(request.build(),
+                HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofByteArray(), ANSWER_BYTES_MAX));
+            try {
+                return answer.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+            } finally {
+                answer.cancel(true);
+            }
+        } catch (final IOException | ExecutionException | TimeoutException ex) {
+            throw new Problem("the node does not answer: " + Objects.requireNonNullElse(ex.getCause(), ex));
+        } catch (final InterruptedException ex) {
+            Thread.currentThread().interrupt();
+            throw new Problem("interrupted");
+        }
+    }
+
+    private static Problem unexpected(final String method, final HttpResponse<?> response) {
+        return new Problem("the node answers " + method + " with status " + response.statusCode() +
+            " and no result: check url and cookie_file");
+    }
+}

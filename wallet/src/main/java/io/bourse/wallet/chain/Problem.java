@@ -1,0 +1,29 @@
+package io.bourse.wallet.chain;
+
+/** Why the wallet cannot go on with a network at present. The message is for the operator and has no secret. */
+public class Problem extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    /** The message says what is wrong and, if waiting does not help, what to do. */
+    public Problem(final String message) {
+        super(message, null, false, false);
+    }
+
+    /** A node or the exchange has answered, and has not done what was asked. */
+    public static final class Refused extends Problem {
+        private static final long serialVersionUID = 1L;
+
+        private final String code;
+
+        /** With the code of the answer. */
+        public Refused(final String code, final String message) {
+            super(message);
+            this.code = code;
+        }
+
+        /** The code of the answer. */
+        public String code() {
+            return code;
+        }
+    }
+}
