@@ -134,6 +134,11 @@
         <groupId>org.bitcoinj</groupId><artifactId>bitcoinj-core</artifactId><version>0.17</version>
         <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
       </dependency>
+      <dependency><groupId>org.eclipse.angus</groupId><artifactId>angus-mail</artifactId><version>2.0.5</version></dependency>
+      <dependency>
+        <groupId>com.icegreen</groupId><artifactId>greenmail</artifactId><version>2.1.13</version>
+        <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+      </dependency>
       <dependency><groupId>org.xerial</groupId><artifactId>sqlite-jdbc</artifactId><version>3.53.4.0</version></dependency>
       <dependency><groupId>io.bourse</groupId><artifactId>bourse-deploy</artifactId><version>${project.version}</version></dependency>
 

@@ -10,11 +10,12 @@
   <properties><forkCount>3</forkCount></properties>
 
   <dependencies>
-    <dependency><groupId>org.web3j</groupId><artifactId>crypto</artifactId></dependency>
-    <dependency><groupId>org.bitcoinj</groupId><artifactId>bitcoinj-core</artifactId></dependency>
     <dependency><groupId>io.bourse</groupId><artifactId>bourse-accounts</artifactId></dependency>
     <dependency><groupId>io.bourse</groupId><artifactId>bourse-client</artifactId></dependency>
     <dependency><groupId>io.bourse</groupId><artifactId>bourse-market-data</artifactId></dependency>
+    <dependency><groupId>org.web3j</groupId><artifactId>crypto</artifactId></dependency>
+    <dependency><groupId>org.bitcoinj</groupId><artifactId>bitcoinj-core</artifactId></dependency>
+    <dependency><groupId>org.eclipse.angus</groupId><artifactId>angus-mail</artifactId></dependency>
     <dependency><groupId>io.bourse</groupId><artifactId>bourse-persistence</artifactId></dependency>
     <dependency><groupId>io.aeron</groupId><artifactId>aeron-cluster</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-codec-http</artifactId></dependency>

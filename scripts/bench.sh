@@ -12,6 +12,7 @@ run_bench() { # a JVM tuned for speed: both compilers, a fixed heap with large p
     jmh)
       shift
       main=org.openjdk.jmh.Main ;;
+    wallet) heap=(-Xmx512m) ;; # the memory budget under test
     capacity) heap=(-Xms2g -Xmx2g) ;; # the memory budget under test
   esac
   [[ "$OSTYPE" != linux* ]] || heap+=(-XX:+UseTransparentHugePages)

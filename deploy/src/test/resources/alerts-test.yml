@@ -24,6 +24,7 @@ tests:
       - {series: 'bourse_aeron_nak_messages_sent_total{instance="a:9401"}', values: '0+5000x90'}
       - {series: 'bourse_counter{instance="a:9401",what="sessions rejected: ingress"}', values: '0+1x90'}
       - {series: 'logback_events_total{instance="a:9401",level="error"}', values: '0+1x90'}
+      - {series: 'bourse_gateway_unsent_mail_seconds{instance="a:9402"}', values: '0+10x90'}
       - {series: 'bourse_reconcile_differences{instance="a:9100"}', values: '2x90'}
       - {series: 'bourse_reconcile_timestamp_seconds{instance="a:9100"}', values: '-20000x90'}
       - {series: 'bourse_gateway_unreported_withdrawal_seconds{instance="a:9402"}', values: '0+10x90'}
@@ -32,7 +33,7 @@ tests:
     promql_expr_test:
       - expr: count(count by (alertname) (ALERTS{alertstate="firing"}))
         eval_time: 12m
-        exp_samples: [{labels: '{}', value: 19}]
+        exp_samples: [{labels: '{}', value: 20}]
   - name: a wallet service fails for a quarter of an hour, and later receives a withdrawal that waited a day for approvals
     interval: 10s
     input_series:

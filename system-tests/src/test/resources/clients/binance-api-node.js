@@ -89,6 +89,6 @@ const tests = {
 
 const isOfOthers = /futures|delivery|portfolio|papi|margin|sub|universal|dust|savings|funding|convert|rebate|pay|mining|bnb/i;
 await run(tests, [...Object.keys(plain), ...Object.keys(plain.ws)].filter((name) => name !== 'ws' && !isOfOthers.test(name)), [
-  [/withdraw|deposit|accountSnapshot|apiRestrictions/, 'money enters and leaves by /api/v1'],
+  [/withdraw|deposit|accountSnapshot|apiRestrictions/, 'needs a chain, or is a part of /api/v1'],
   [/getInfo|privateRequest|publicRequest/, 'no requests of their own'],
 ]);

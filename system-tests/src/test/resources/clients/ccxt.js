@@ -225,6 +225,6 @@ const known = Object.entries(plain.has).filter(([name, has]) => has && /[a-z][A-
 await run(tests, known, [
   [/Funding|Greeks|Leverage|Liquidation|LongShort|Margin|Mark[OP]|Mark(Price)|OpenInterest|Option|Position|Premium|Settlement|Index|ADL|Borrow|Interest|ReduceOnly/, 'not for spot trading'],
   [/^(createOrders|editOrders|cancelOrders|fetchOpenOrder|fetchOrderBookWs|fetchTickerWs)$/, 'the library does this for contracts only'],
-  [/Convert|Deposit|Withdraw|withdraw|transfer|Transfer|Ledger|TransactionFee$/, 'money enters and leaves by /api/v1'],
+  [/Convert|Deposit|Withdraw|withdraw|transfer|Transfer|Ledger|TransactionFee$/, 'needs a chain (chains/ccxt-wallet.js), or is a part of /api/v1'],
   [/^watchOrdersForSymbols$/, 'the library does not implement it'],
 ]);

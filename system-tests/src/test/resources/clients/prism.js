@@ -138,6 +138,22 @@ const tests = {
     await api['DELETE /api/v1/admin/users/{id}/keys']({ id }, operator);
     await api['POST /api/v1/admin/users/{id}/block']({ id, blocked: true }, operator);
   },
+  async levelsAndNetworks() {
+    const login = { username: `prism-level-${Date.now()}`, password: 'correct horse' };
+    const { user_id: id } = await api['POST /api/v1/users'](login, () => ({}));
+    const person = withToken((await api['POST /api/v1/session'](login, () => ({}))).token);
+    await api['POST /api/v1/admin/levels/{level}'](
+      { level: 1, name: 'checked', may_trade: true, may_deposit: true, may_withdraw: true }, operator);
+    await api['POST /api/v1/admin/levels/{level}/limit']({ level: 1, asset: 'SOL', per_day: '5' }, operator);
+    assert.equal((await api['GET /api/v1/admin/users/{id}/level']({ id }, operator)).level, 0);
+    await api['POST /api/v1/admin/users/{id}/level']({ id, level: 1, case_id: 'c-1' }, operator);
+    assert.deepEqual(await api['GET /api/v1/user/level']({}, person), (await api['GET /api/v1/levels']())[1]);
+    assert.equal((await api['GET /api/v1/user/mail']({}, person)).has_mail, false);
+    for (const path of ['networks', 'user/deposits', 'user/withdrawals']) {
+      assert.deepEqual(await api[`GET /api/v1/${path}`](), []);
+    }
+    assert.deepEqual(await api['GET /api/v1/admin/wallet-statements']({}, operator), []);
+  },
   async operators() {
     await api['POST /api/v1/admin/assets/{symbol}/withdrawal-limit']({ symbol: 'SOL', per_day: '1000000' }, operator);
     const { symbol, state, maker_fee_ppm, taker_fee_ppm } =
@@ -166,6 +182,9 @@ await run(tests, Object.keys(plain), [
   [/(POST|DELETE) .*passkeys/, 'needs an authenticator'],
   [/withdraw$|withdrawals.{id}|approvals.{id}/, 'an address may be used after a day'],
   [/admin.(assets|markets)(.{symbol})?$/, 'the tests of other clients know all markets'],
+  [/admin.networks/, 'needs a chain'],
+  [/mail/, 'needs a mail server'],
+  [/reserves/, 'needs a round of bourse reserves'],
   [/users.{id}.erase/, 'needs a user without money'],
   [/users.{id}.fees/, 'needs fees that the exchange has earned'],
 ]);

@@ -33,6 +33,7 @@ public final class Accounts {
     private final Engine engine;
     private final Rows rows;
     private final Register register;
+    private final Owners owners;
     private final Users users;
     private final Credentials credentials;
     private final Sessions sessions;
@@ -41,20 +42,27 @@ public final class Accounts {
     private final Withdrawals withdrawals;
     private final Payments payments;
     private final Networks networks;
+    private final Levels levels;
+    private final Notices notices;
+    private final Mailboxes mailboxes;
 
     /** Creates the state without rows. */
     public Accounts(final Engine engine, final AccountsListener listener) {
         this.engine = engine;
         rows = new Rows(listener);
         register = new Register(rows);
-        final Owners owners = new Owners(rows, engine);
-        addresses = new Addresses(rows, owners, register);
+        owners = new Owners(rows, engine);
+        levels = new Levels(rows, owners);
+        engine.accounts().restrictTrading(levels::mayTrade);
+        notices = new Notices(rows, owners);
+        addresses = new Addresses(rows, owners, register, notices);
+        mailboxes = new Mailboxes(rows, owners, addresses, notices);
         assets = new Assets(rows, owners);
-        sessions = new Sessions(rows, owners);
-        credentials = new Credentials(rows, owners, addresses);
-        users = new Users(rows, owners, credentials, sessions, addresses);
-        withdrawals = new Withdrawals(rows, owners, register, addresses, assets);
-        payments = new Payments(rows, owners, assets);
+        sessions = new Sessions(rows, owners, notices);
+        credentials = new Credentials(rows, owners, addresses, notices);
+        users = new Users(rows, owners, credentials, sessions, addresses, mailboxes, levels);
+        withdrawals = new Withdrawals(rows, owners, register, addresses, assets, notices);
+        payments = new Payments(rows, owners, assets, notices);
         networks = new Networks(rows, owners, payments);
     }
 
@@ -119,7 +127,9 @@ public final class Accounts {
      * @throws IllegalArgumentException if the bytes are not a row
      */
     public void load(final byte[] encoded) {
-        rows.store(Codec.decode(encoded, Row.class), encoded);
+        final Row row = Codec.decode(encoded, Row.class);
+        rows.store(row, encoded);
+        levels.onRow(row);
     }
 
     /** A hash of all rows; 0 if there are none. It costs nothing. */
@@ -180,6 +190,16 @@ public final class Accounts {
             case final Command.NoteDeposit it -> result.subjectId = Command.NoteDeposit.RESULTS.indexOf(networks.note(it, funds));
             case final Command.NoteTransaction it -> withdrawals.noteTransaction(it, funds);
             case final Command.NoteStatement it -> networks.note(it.statement());
+            case final Command.SetLevel it -> levels.define(it.level());
+            case final Command.SetLevelLimit it -> levels.setLimit(it);
+            case final Command.Verify it -> levels.verify(it);
+            case final Command.OfferMailbox it -> mailboxes.offer(it);
+            case final Command.ConfirmMailbox it -> mailboxes.confirm(it);
+            case final Command.RemoveMailbox it -> mailboxes.remove(it);
+            case final Command.OfferReset it -> mailboxes.offerReset(it);
+            case final Command.ResetByMail it -> users.resetByMail(it);
+            case final Command.BeginNotice it -> notices.begin(it);
+            case final Command.EndNotice it -> notices.end(it);
         }
     }
 
@@ -201,7 +221,7 @@ public final class Accounts {
         found.removeIf(rows::hasExpired);
         final Row.User owner = !find.isWithOwner() || found.isEmpty() || found.getFirst().userId() == null ? null
             : rows.get(Row.User.class, Index.USER.path(found.getFirst().userId()));
-        return new Page(true, found, isFull ? last : null, owner, owner == null ? null : Owners.standing(engine, owner));
+        return new Page(true, found, isFull ? last : null, owner, owner == null ? null : owners.standing(owner));
     }
 
     private static <M extends Message> M decode(final byte[] encoded, final Class<M> type) {

@@ -20,8 +20,10 @@ final class Addresses {
     private final Rows rows;
     private final Owners owners;
     private final Register register;
+    private final Notices notices;
 
-    Addresses(final Rows rows, final Owners owners, final Register register) {
+    Addresses(final Rows rows, final Owners owners, final Register register, final Notices notices) {
+        this.notices = notices;
         this.rows = rows;
         this.owners = owners;
         this.register = register;
@@ -45,6 +47,7 @@ final class Addresses {
         rows.put(
             new Address(addressId, it.userId(), asset, it.address(), it.name(), rows.now(), after(rows.now(), it.delayMs()),
                 null, it.network(), it.memo()));
+        notices.tell(owners.user(it.userId()), Row.Notice.Kind.ADDRESS, asset, it.address(), it.name());
         return addressId;
     }
 

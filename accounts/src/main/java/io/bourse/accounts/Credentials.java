@@ -3,6 +3,7 @@ package io.bourse.accounts;
 import io.bourse.accounts.data.Command;
 import io.bourse.accounts.data.Index;
 import io.bourse.accounts.data.Refusal;
+import io.bourse.accounts.data.Row;
 import io.bourse.accounts.data.Row.Challenge;
 import io.bourse.accounts.data.Row.Factor;
 import io.bourse.accounts.data.Row.Key;
@@ -24,8 +25,10 @@ final class Credentials {
     private final Rows rows;
     private final Owners owners;
     private final Addresses addresses;
+    private final Notices notices;
 
-    Credentials(final Rows rows, final Owners owners, final Addresses addresses) {
+    Credentials(final Rows rows, final Owners owners, final Addresses addresses, final Notices notices) {
+        this.notices = notices;
         this.rows = rows;
         this.owners = owners;
         this.addresses = addresses;
@@ -36,6 +39,7 @@ final class Credentials {
         requireNew(it);
         Refused.require(keys(it.userId()).size() < Key.PER_USER_MAX, Refusal.TOO_MANY);
         add(it);
+        notices.tell(owners.user(it.userId()), Row.Notice.Kind.KEY, it.name(), String.join(", ", it.scopes()));
     }
 
     void requireNew(final Command.CreateKey it) {

@@ -79,6 +79,7 @@ final class Networks {
     long take(final Command.TakeAddress it) {
         final Row.User user = owners.trader(it.userId());
         requireShort(Stream.of(it.network()));
+        Refused.require(owners.standing(user).level().mayDeposit(), Refusal.LEVEL_TOO_LOW);
         final DepositAddress own = rows.get(DepositAddress.class, Index.DEPOSIT_ADDRESS_OF_USER.path(it.userId(), it.network()));
         if (own != null) {
             return own.number();

@@ -13,6 +13,7 @@ import io.bourse.engine.ExchangeKind;
 import io.bourse.engine.Limit;
 import io.bourse.engine.RejectReason;
 
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;
@@ -33,13 +34,6 @@ final class Owners {
     Owners(final Rows rows, final Engine engine) {
         this.rows = rows;
         this.engine = engine;
-    }
-
-    static Standing standing(final Engine engine, final User user) {
-        final Account account = engine.account(user.accountId());
-        return account == null ? new Standing(false, false, user.accountId()) : new Standing(
-            account.block() == AccountBlock.FROZEN, account.block() == AccountBlock.TRADING,
-            account.masterAccountId() == 0 ? account.accountId() : account.masterAccountId());
     }
 
     User user(final UUID userId) {
@@ -65,7 +59,20 @@ final class Owners {
     }
 
     Standing standing(final User user) {
-        return standing(engine, user);
+        final Account account = engine.account(user.accountId());
+        if (account == null) {
+            return new Standing(false, false, user.accountId(), null);
+        }
+        final long master = account.masterAccountId() == 0 ? account.accountId() : account.masterAccountId();
+        final Row.Verification verified = rows.get(Row.Verification.class, Index.VERIFICATION.path(master));
+        return new Standing(account.block() == AccountBlock.FROZEN, account.block() == AccountBlock.TRADING, master,
+            level(verified == null ? 0 : verified.level()));
+    }
+
+    /** Null if it is not defined. */
+    Row.Level level(final long level) {
+        final Row.Level defined = rows.get(Row.Level.class, Index.LEVEL.path(level));
+        return defined == null && level == 0 ? Row.Level.FIRST : defined;
     }
 
     boolean hasMoney(final User user) {
@@ -77,6 +84,11 @@ final class Owners {
         final Asset asset = engine.asset(assetId);
         Refused.require(asset != null, RejectReason.UNKNOWN_ASSET);
         return asset.symbol();
+    }
+
+    /** An amount in coins. */
+    String coins(final int assetId, final long amount) {
+        return BigDecimal.valueOf(amount, engine.asset(assetId).decimals()).stripTrailingZeros().toPlainString();
     }
 
     boolean isDemo() {

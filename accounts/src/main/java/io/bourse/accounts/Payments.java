@@ -3,6 +3,7 @@ package io.bourse.accounts;
 import io.bourse.accounts.data.Command;
 import io.bourse.accounts.data.Index;
 import io.bourse.accounts.data.Refusal;
+import io.bourse.accounts.data.Row;
 import io.bourse.accounts.data.Row.Approval;
 import io.bourse.accounts.data.Row.Correction;
 import io.bourse.accounts.data.Row.DepositApproval;
@@ -23,8 +24,10 @@ final class Payments {
     private final Rows rows;
     private final Owners owners;
     private final Assets assets;
+    private final Notices notices;
 
-    Payments(final Rows rows, final Owners owners, final Assets assets) {
+    Payments(final Rows rows, final Owners owners, final Assets assets, final Notices notices) {
+        this.notices = notices;
         this.rows = rows;
         this.owners = owners;
         this.assets = assets;
@@ -57,6 +60,10 @@ final class Payments {
         if (needed == 0) {
             Refused.requireDone(it.isOfFees() ? funds.transfer(FEE_ACCOUNT, accountId, it.assetId(), it.amount(), high, low)
                 : funds.deposit(accountId, it.assetId(), it.amount(), high, low));
+        }
+        if (needed == 0 && !isRepeat && !it.isOfFees()) {
+            notices.tell(owners.user(it.userId()), Row.Notice.Kind.DEPOSIT, owners.coins(it.assetId(), it.amount()), asset,
+                it.reference());
         }
         if (isLarge) {
             rows.put(new DepositApproval(it.idempotencyId(), it.amount(), it.operatorId(), rows.now()));

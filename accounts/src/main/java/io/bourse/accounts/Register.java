@@ -31,7 +31,9 @@ final class Register {
 
     /** Several gateways may import at once, and one may begin again: they all send the same rows. */
     void take(final Command.Import command) {
-        Refused.require(command.rows().stream().noneMatch(row -> row instanceof Status || row instanceof Counters),
+        Refused.require(command.rows().stream().noneMatch(row -> row instanceof Status || row instanceof Counters ||
+            row instanceof Row.Level || row instanceof Row.Verification || row instanceof Row.MailCode ||
+            row instanceof Row.Notice),
             RejectReason.MALFORMED);
         for (final Row row : command.rows()) {
             rows.put(row);

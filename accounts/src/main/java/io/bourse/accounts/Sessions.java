@@ -3,6 +3,7 @@ package io.bourse.accounts;
 import io.bourse.accounts.data.Command;
 import io.bourse.accounts.data.Index;
 import io.bourse.accounts.data.Refusal;
+import io.bourse.accounts.data.Row;
 import io.bourse.accounts.data.Row.Session;
 import io.bourse.accounts.data.Row.User;
 import io.bourse.engine.RejectReason;
@@ -16,8 +17,10 @@ final class Sessions {
 
     private final Rows rows;
     private final Owners owners;
+    private final Notices notices;
 
-    Sessions(final Rows rows, final Owners owners) {
+    Sessions(final Rows rows, final Owners owners, final Notices notices) {
+        this.notices = notices;
         this.rows = rows;
         this.owners = owners;
     }
@@ -33,6 +36,7 @@ final class Sessions {
         open.subList(0, Math.max(0, open.size() - kept)).forEach(rows::remove);
         rows.put(new Session(
             it.tokenHash(), it.sessionId(), it.userId(), it.sessionEpoch(), it.address(), it.client(), rows.now(), rows.now()));
+        notices.tell(owners.user(it.userId()), Row.Notice.Kind.LOG_IN, it.address(), it.client());
     }
 
     void use(final Command.UseSession it) {

@@ -22,9 +22,14 @@ final class Users {
     private final Credentials credentials;
     private final Sessions sessions;
     private final Addresses addresses;
+    private final Mailboxes mailboxes;
+    private final Levels levels;
 
     Users(
-        final Rows rows, final Owners owners, final Credentials credentials, final Sessions sessions, final Addresses addresses) {
+        final Rows rows, final Owners owners, final Credentials credentials, final Sessions sessions, final Addresses addresses,
+        final Mailboxes mailboxes, final Levels levels) {
+        this.mailboxes = mailboxes;
+        this.levels = levels;
         this.rows = rows;
         this.owners = owners;
         this.credentials = credentials;
@@ -92,7 +97,10 @@ final class Users {
         sessions.endAll(user, it.passwordHash());
         // A thief of the former password may know them.
         credentials.removeRecoveryCodes(user.userId());
+        mailboxes.removeCodes(user.userId());
         if (it.removesFactors()) {
+            // Whoever has taken over the account may have set a mail address of its own, too.
+            mailboxes.erase(user.userId());
             credentials.removeFactors(user.userId());
         }
     }
@@ -105,6 +113,12 @@ final class Users {
         sessions.endAll(user, it.passwordHash());
     }
 
+    void resetByMail(final Command.ResetByMail it) {
+        final User user = Refused.found(rows.get(User.class, Index.USER_BY_NAME.path(it.usernameKey())), Refusal.USED);
+        mailboxes.use(user.userId(), Row.Notice.Kind.RESET, it.codeId());
+        setPassword(new Command.SetPassword(user.userId(), it.passwordHash(), false, it.delayMs()));
+    }
+
     /** The id and the account stay, because the ledger refers to them. */
     void erase(final Command.Erase it) {
         final User master = owners.user(it.userId());
@@ -115,6 +129,8 @@ final class Users {
             sessions.endAll(user, null);
             credentials.removeAll(user);
             addresses.removeAll(user.userId());
+            mailboxes.erase(user.userId());
+            levels.erase(user);
             // While the history still has the name, by which it finds the attempts to log in.
             rows.put(new Row.Erasure(user.userId(), rows.now()));
             rows.put(new User(user.userId(), null, null, null, user.accountId(), user.role(), user.demo(), user.created(),

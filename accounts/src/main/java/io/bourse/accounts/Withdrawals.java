@@ -31,8 +31,12 @@ final class Withdrawals {
     private final Register register;
     private final Addresses addresses;
     private final Assets assets;
+    private final Notices notices;
 
-    Withdrawals(final Rows rows, final Owners owners, final Register register, final Addresses addresses, final Assets assets) {
+    Withdrawals(
+        final Rows rows, final Owners owners, final Register register, final Addresses addresses, final Assets assets,
+        final Notices notices) {
+        this.notices = notices;
         this.rows = rows;
         this.owners = owners;
         this.register = register;
@@ -72,6 +76,7 @@ final class Withdrawals {
         if (hasAddress) {
             rows.put(new Target(id, user.userId(), it.addressId(), asset, it.amount(), rows.now(), needsApproval, 0,
                 network == null ? rows.now() : null, funds.result().subjectId, isSettled ? Target.SETTLED : Target.PENDING));
+            notices.tell(user, Row.Notice.Kind.WITHDRAWAL, owners.coins(it.assetId(), it.amount()), asset, address.address());
         }
         if (network != null) {
             rows.put(new Payout(funds.result().subjectId, user.accountId(), network.network(), asset, it.amount(),
@@ -99,6 +104,8 @@ final class Withdrawals {
             rows.put(
                 new Target(it.idempotencyId(), user.userId(), addressId, asset, it.amount(), rows.now(), false, 0, null, null,
                 Target.SETTLED));
+            notices.tell(user, Row.Notice.Kind.WITHDRAWAL, owners.coins(it.assetId(), it.amount()), asset,
+                Row.Address.OF_USER + payee.userId());
         }
     }
 
@@ -198,7 +205,10 @@ final class Withdrawals {
         Refused.require(same == null || same.userId().equals(user.userId()), RejectReason.IDEMPOTENCY_MISMATCH);
         Refused.require(rows.from(Index.TARGET_OF_USER.path(user.userId()), null).count() < Target.PER_USER_MAX,
             Refusal.TOO_MANY);
-        final Long perDay = assets.limit(asset).perDay();
+        final Row.Level level = owners.standing(user).level();
+        Refused.require(level.mayWithdraw(), Refusal.LEVEL_TOO_LOW);
+        final Row.LevelLimit ofLevel = rows.get(Row.LevelLimit.class, Index.LEVEL_LIMIT.path(level.level(), asset));
+        final Long perDay = ofLevel == null ? assets.limit(asset).perDay() : Long.valueOf(ofLevel.perDay());
         if (perDay != null) {
             long left = perDay - amount;
             for (final Target other : rows.list(Target.class, Index.TARGET_OF_USER.path(user.userId(), asset))) {

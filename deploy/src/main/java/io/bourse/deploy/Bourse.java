@@ -8,6 +8,7 @@ import io.bourse.deploy.history.ExportCommand;
 import io.bourse.deploy.history.ImportCommand;
 import io.bourse.deploy.history.RebuildCommand;
 import io.bourse.deploy.history.ReconcileCommand;
+import io.bourse.deploy.history.ReservesCommand;
 import io.bourse.deploy.history.SqlCommand;
 import io.bourse.deploy.maintenance.SnapshotCommand;
 import io.bourse.deploy.process.StartupException;
@@ -29,7 +30,7 @@ import picocli.CommandLine.Spec;
     subcommands = {UpCommand.class, DownCommand.class, StatusCommand.class, TopCommand.class, ClusterCommand.class,
         LoadCommand.class, SnapshotCommand.class, SqlCommand.class, ReconcileCommand.class, RebuildCommand.class,
         ExportCommand.class, ImportCommand.class, BookCommand.class, RunCommand.class, OperatorCommand.class, ApiCommand.class,
-        DemoCommand.class, ArchiveCommand.class, WalletCommand.class, HelpCommand.class},
+        DemoCommand.class, ArchiveCommand.class, WalletCommand.class, ReservesCommand.class, HelpCommand.class},
     footer = "%nIn the script: ./bourse test builds and tests everything.")
 public final class Bourse implements Runnable {
     /** System property that selects the Logback configuration; must be set before the first log statement. */

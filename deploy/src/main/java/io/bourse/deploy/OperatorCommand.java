@@ -61,16 +61,23 @@ final class OperatorCommand implements Runnable {
             description = "A viewer only reads; a custodian also credits deposits and finishes withdrawals. "
                 + "Default: ${DEFAULT-VALUE}") final Users.Role role,
         @Option(names = "--custodian", description = "For a wallet service: no log-in, and a key that only credits deposits "
-            + "and finishes withdrawals.") final boolean isWalletService) {
+            + "and finishes withdrawals.") final boolean isWalletService,
+        @Option(names = "--verifier", description = "For a provider of identity checks: no log-in, and a key that only sets "
+            + "verification levels.") final boolean isVerifier) {
+        if (isWalletService && isVerifier) {
+            throw new StartupException("give --custodian or --verifier, not both");
+        }
+        final boolean isService = isWalletService || isVerifier;
         if (Files.exists(out)) {
             throw new StartupException(out + " is there already, and may hold the only copy of a key: choose another name");
         }
-        audited(target, "add --role " + (isWalletService ? "wallet-service" : role), name, users -> {
-            final ObjectNode text = isWalletService ? addWalletService(users, name) : addPerson(users, name, role);
+        audited(target, "add --role " + (isWalletService ? "wallet-service" : isVerifier ? "verifier" : role), name, users -> {
+            final ObjectNode text = isService
+                ? addService(users, name, isVerifier ? Users.Scope.VERIFY : Users.Scope.CUSTODY) : addPerson(users, name, role);
             try {
                 DataFolder.writeAtomically(out.toAbsolutePath(), text.toPrettyString() + "\n", "rw-------");
             } catch (final IOException e) {
-                end(users, isWalletService ? text.path("api_key").asText() : name);
+                end(users, isService ? text.path("api_key").asText() : name);
                 throw new StartupException("no key was made, since " + out + " cannot be written: " + e, e);
             }
         });
@@ -128,9 +135,9 @@ final class OperatorCommand implements Runnable {
             .put("name", name).put("password", password);
     }
 
-    private static ObjectNode addWalletService(final Users users, final String name) {
+    private static ObjectNode addService(final Users users, final String name, final Users.Scope scope) {
         return text(OperatorAccount.USER_ID,
-            OperatorAccount.newKey(users, new Users.KeyTerms(name, EnumSet.of(Users.Scope.CUSTODY), null)));
+            OperatorAccount.newKey(users, new Users.KeyTerms(name, EnumSet.of(scope), null)));
     }
 
     private static ObjectNode text(final UUID userId, final Users.NewKey key) {

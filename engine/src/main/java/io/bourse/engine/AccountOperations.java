@@ -9,10 +9,12 @@ public final class AccountOperations {
     private final Rules rules;
     private final CommandResult result;
     private final Funds funds;
+    private final OrderValidator validator;
 
     AccountOperations(
         final CommandCycle cycle, final Ledger ledger, final AccountCommands accountCommands, final Transfers transfers,
-        final Rules rules, final Funds funds) {
+        final Rules rules, final Funds funds, final OrderValidator validator) {
+        this.validator = validator;
         this.cycle = cycle;
         this.ledger = ledger;
         this.accountCommands = accountCommands;
@@ -36,6 +38,14 @@ public final class AccountOperations {
         }
         cycle.end(header, step.run(funds));
         return result;
+    }
+
+    /**
+     * Refuses the new orders of some accounts with ACCOUNT_BLOCKED. Their open orders stay, and can be cancelled. The permission
+     * is no part of the engine's state.
+     */
+    public void restrictTrading(final TradingPermission permission) {
+        validator.restrict(permission);
     }
 
     /**

@@ -117,7 +117,7 @@ public final class Engine {
         limitCommands = new LimitCommands(
             limits, ledger, instruments, orders, gateways, transfers, blockedSessions, clientSessions, quoteSets);
         accounts = new AccountOperations(cycle, ledger, accountCommands, transfers, rules,
-            new Funds(cycle, ledger, accountCommands, transfers, definitions, matcher, instruments));
+            new Funds(cycle, ledger, accountCommands, transfers, definitions, matcher, instruments), validator);
         markets = new MarketOperations(cycle, definitions, instrumentCommands, limitCommands, rules);
         state = new EngineState(ledger, instruments, orders, matcher, transfers, gateways,
             blockedSessions, clientSessions, storage, nonces, rules, limits);

@@ -13,6 +13,7 @@ final class OrderValidator {
     private final Capacity capacity;
     private final BlockedSessions blockedSessions;
     private final DiskSpaceReports storage;
+    private TradingPermission permission = masterAccountId -> true;
     private long limitTicks;
     private long triggerTicks;
     private long lockAmount;
@@ -28,6 +29,10 @@ final class OrderValidator {
         this.capacity = capacity;
         this.blockedSessions = blockedSessions;
         this.storage = storage;
+    }
+
+    void restrict(final TradingPermission newPermission) {
+        permission = newPermission;
     }
 
     /** Worst price at which the accepted order may trade; for market orders the end of the price range. */
@@ -127,7 +132,7 @@ final class OrderValidator {
 
     /** Checks 5 and 6. */
     RejectReason checkBlocked(final Account account, final long sessionId) {
-        if (account.isBlocked()) {
+        if (account.isBlocked() || !permission.allows(account.master.accountId)) {
             return RejectReason.ACCOUNT_BLOCKED;
         }
         return sessionId != 0 && blockedSessions.contains(account.accountId, sessionId) ? RejectReason.SESSION_BLOCKED : null;

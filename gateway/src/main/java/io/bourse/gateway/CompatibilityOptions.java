@@ -21,11 +21,6 @@ public final class CompatibilityOptions {
             "Default: ${DEFAULT-VALUE}")
     private String clientOrderIds;
 
-    /** Whether an argument, in the form {@code --name=value}, is one of these options. */
-    public static boolean isOption(final String argument) {
-        return argument.startsWith(MONTH_INTERVAL + "=") || argument.startsWith(CLIENT_ORDER_IDS + "=");
-    }
-
     /** The options that differ from their defaults, as arguments. */
     public List<String> arguments() {
         final List<String> arguments = new ArrayList<>();

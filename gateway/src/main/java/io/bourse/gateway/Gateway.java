@@ -23,6 +23,7 @@ import io.bourse.gateway.identity.UserChanges;
 import io.bourse.gateway.limits.LoginDelays;
 import io.bourse.gateway.limits.SignUpLimit;
 import io.bourse.gateway.limits.Workers;
+import io.bourse.gateway.mail.MailAgent;
 import io.bourse.gateway.session.ClientSessions;
 import io.bourse.gateway.tcp.ListeningPort;
 import io.bourse.gateway.tcp.ReloadingTls;
@@ -214,7 +215,8 @@ public final class Gateway implements AutoCloseable {
             catalogue, workers, authenticator, new Audit(new AuditLog(registry)), new LoginDelays(clockMs),
             new SignUpLimit(options.signUpsPerHour(), clockMs), freshness, isDemo, options.isAutoSettle(),
             options.addressDelay(), options.compatibility().isMonth1m(),
-            options.compatibility().isClientOrderIdUsedOnce() ? open(history.clientIdLocks()) : null);
+            options.compatibility().isClientOrderIdUsedOnce() ? open(history.clientIdLocks()) : null,
+            options.mail().isOn(), options.reservesFile());
         final PrivateStreams privateStreams = new PrivateStreams(catalogue, cluster.requests());
         final AccountEvents accountEvents = new AccountEvents(services);
         List.of(new UserChanges(authenticator), catalogue, privateStreams, accountEvents, freshness)
@@ -245,9 +247,7 @@ public final class Gateway implements AutoCloseable {
         if (options.operatorAddress() != null) {
             openOperatorPort(options, cluster, services, kind, loops);
         }
-        if (options.custodyWebhook() != null) {
-            openCustodyWebhook(options, services);
-        }
+        openSenders(options, cluster, services);
         cluster.start();
         polled.start();
         reader.subscribe((stream, data) -> {
@@ -270,7 +270,13 @@ public final class Gateway implements AutoCloseable {
         LOG.info("the operator's page is at {}:{}", options.operatorAddress().getHostString(), server.port());
     }
 
-    private void openCustodyWebhook(final GatewayOptions options, final Services services) {
+    private void openSenders(final GatewayOptions options, final ClusterAgent cluster, final Services services) {
+        if (options.mail().isOn()) {
+            cluster.addEventListener(open(new MailAgent(services.registry(), services.users().mailboxes(), options.mail())));
+        }
+        if (options.custodyWebhook() == null) {
+            return;
+        }
         try {
             open(new CustodyWebhook(
                 services, URI.create(options.custodyWebhook()), SecretFile.readText(options.custodyWebhookSecretFile())));

@@ -4,6 +4,7 @@ import io.bourse.client.ClientOptions;
 import io.bourse.gateway.http.Proxies;
 import io.bourse.gateway.http.RateLimits;
 import io.bourse.gateway.identity.Identity;
+import io.bourse.gateway.mail.MailOptions;
 import io.bourse.media.DedicatedCores;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
@@ -141,6 +142,13 @@ public final class GatewayOptions extends ClientOptions {
             "instance 10000")
     private int signUpsPerHour;
 
+    @Option(names = "--reserves-file", paramLabel = "FILE",
+        description = "File of \"bourse reserves\", from which users get their proofs. It may come later. Default: none")
+    private Path reservesFile;
+
+    @Mixin
+    private MailOptions mail = new MailOptions();
+
     @Mixin
     private CompatibilityOptions compatibility = new CompatibilityOptions();
 
@@ -205,6 +213,7 @@ public final class GatewayOptions extends ClientOptions {
             throw new IllegalArgumentException("--custody-webhook needs --custody-webhook-secret-file");
         }
         compatibility.validate();
+        mail.validate();
     }
 
     int gatewayId() {
@@ -304,6 +313,14 @@ public final class GatewayOptions extends ClientOptions {
 
     int signUpsPerHour() {
         return signUpsPerHour > 0 ? signUpsPerHour : identity == Identity.DEMO ? DEMO_SIGN_UPS : SIGN_UPS;
+    }
+
+    Path reservesFile() {
+        return reservesFile;
+    }
+
+    MailOptions mail() {
+        return mail;
     }
 
     CompatibilityOptions compatibility() {

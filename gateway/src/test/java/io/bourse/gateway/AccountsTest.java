@@ -367,15 +367,15 @@ class AccountsTest {
         RestClient otherSession = null;
         RestClient otherKey = null;
         for (final Route route : Api.routes(new Services(
-            null, null, null, null, null, null, null, null, null, null, null, null, null, false, false, null, false, null))) {
+            null, null, null, null, null, null, null, null, null, null, null, null, null, false, false, null, false, null, false,
+            null))) {
             if (route.access() == Access.PUBLIC) {
                 continue;
             }
-            final boolean isOfOperators =
-                List.of(Access.INSPECT, Access.CUSTODY, Access.OPERATE).contains(route.access());
+            final boolean isOfOperators = route.path().startsWith("/api/v1/admin/");
             final String target = route.path().replace("{api_key}", owner.key.apiKey())
                 .replace("{id}", route.path().contains("sessions") ? sessionId : route.path().contains("admin/users") ?
-                    owner.userId : addressId).replace("{symbol}", MARKET).replace("{name}", "nonces");
+                    owner.userId : addressId).replace("{symbol}", MARKET).replaceAll("[{](name|level|network)}", "nonces");
             final boolean isAnothers = route.path().contains("{") || route.fields().containsKey("order_id") ||
                 "/api/v1/user/withdraw".equals(route.path());
             // Some routes end the session.

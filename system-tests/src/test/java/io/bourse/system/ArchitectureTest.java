@@ -67,7 +67,7 @@ final class ArchitectureTest {
     @Test
     void shouldKeepTheRulesOfAccountsInTheMembers() {
         check(classes().that().resideInAPackage(ACCOUNTS).should().onlyDependOnClassesThat()
-            .resideInAnyPackage(ACCOUNTS, ENGINE, "java.."));
+            .resideInAnyPackage(ACCOUNTS, ENGINE, "java..", "org.agrona.collections"));
         check(noClasses().that().resideOutsideOfPackages(ACCOUNTS_RULES, SERVICE).should().dependOnClassesThat()
             .resideInAPackage(ACCOUNTS_RULES));
         check(noClasses().that().resideInAPackage("io.bourse.accounts.data").should().dependOnClassesThat()

@@ -71,7 +71,7 @@ abstract class EvmWithdrawalCases extends EvmCases {
         wallet.work();
         wallet.blocks(2);
         assertEquals("CANCELLING", status(alice, id));
-        assertEquals("INSUFFICIENT_FUNDS", alice.withdraw(gold, alice.save(gold, outside), "2").text("code"));
+        assertEquals("INSUFFICIENT_BALANCE", alice.withdraw(gold, alice.save(gold, outside), "2").text("code"));
         wallet.blocks(1);
         assertEquals("REJECTED", status(alice, id));
         assertCoins("0", anvil.chain.balance(anvil.token, outside));
@@ -129,6 +129,33 @@ abstract class EvmWithdrawalCases extends EvmCases {
         final String id = withdraw(alice, gold, outside, "10");
         wallet.assertProblem("the transaction " + theft + " has paid");
         assertEquals("WAITING", status(alice, id));
+    }
+
+    @Test
+    void shouldRecogniseAVersionThatNobodyRemembersByItsNonceAndWhatItPays() throws IOException {
+        openWithCoins(anvil.token);
+        final String id = withdraw(alice, gold, outside, "10");
+        wallet.work();
+        anvil.call("anvil_dropTransaction", transactionId(id));
+        anvil.call("anvil_impersonateAccount", wallet.hot());
+        final String forgotten = anvil.chain.send(wallet.hot(), anvil.token, outside, "9");
+        wallet.blocks(3);
+        assertEquals(List.of("SETTLED", forgotten), List.of(status(alice, id), transactionId(id)));
+        wallet.restoreRecords(new byte[0]);
+        wallet.assertBooksAgree();
+    }
+
+    @Test
+    void shouldGoOnWhenAnOperatorHasSettledAPaymentThatNobodyRemembers() throws IOException {
+        openWithCoins(anvil.token);
+        final String id = withdraw(alice, gold, outside, "10");
+        anvil.call("anvil_impersonateAccount", wallet.hot());
+        final String forgotten = anvil.chain.send(wallet.hot(), anvil.token, outside, "9");
+        anvil.chain.mine(3);
+        wallet.assertProblem("the transaction " + forgotten + " has paid");
+        rig.operator().post("/api/v1/admin/withdrawals/" + id, Map.of("outcome", "settle", "transaction_id", forgotten)).ok();
+        wallet.assertBooksAgree();
+        assertCoins("9", anvil.chain.balance(anvil.token, outside));
     }
 
     @Test

@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;
+import java.util.stream.Stream;
 
 import static io.bourse.system.WalletRig.assertCoins;
 import static io.bourse.system.WalletRig.status;
@@ -72,6 +73,8 @@ abstract class WalletCampaignCases extends EvmCases {
             .findValuesAsText("withdrawal_status").equals(Collections.nCopies(ROUNDS, "SETTLED")));
         wallet.blocks(3);
         recipients.values().forEach(address -> assertCoins("2", anvil.chain.balance(anvil.token, address)));
+        assertEquals(Stream.concat(Stream.of("100 CREDITED"), Collections.nCopies(ROUNDS, "3 CREDITED").stream()).toList(),
+            WalletRig.deposits(alice, gold));
         assertCoins("100", alice.balance(gold));
         assertEquals(ROUNDS, bob.balance(ether).multiply(BigDecimal.TWO).intValueExact());
         wallet.assertBooksAgree();

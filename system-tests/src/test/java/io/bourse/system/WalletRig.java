@@ -8,7 +8,6 @@ import io.bourse.deploy.config.Secrets;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -34,10 +33,6 @@ record WalletRig(ExchangeProcess exchange, RestClient operator, RestClient custo
 
     Path passphraseFile() {
         return new Secrets(exchange.data().resolve("secrets")).walletPassphraseFile();
-    }
-
-    void block(final Customer customer, final boolean isBlocked) {
-        operator.post("/api/v1/admin/users/" + customer.key().userId() + "/block", Map.of("blocked", isBlocked)).ok();
     }
 
     /** Quantity and status of each, sorted. */

@@ -86,4 +86,9 @@ final class WalletSystemTest {
     @Execution(ExecutionMode.SAME_THREAD)
     final class Campaign extends WalletCampaignCases {
     }
+
+    @Nested
+    @Execution(ExecutionMode.SAME_THREAD)
+    final class AsProcess extends WalletProcessCases {
+    }
 }

@@ -38,6 +38,11 @@ final class Custodian {
         Payment.Order order() {
             return new Payment.Order(Transfer.HOT, asset, address, quantity);
         }
+
+        /** The same, paid by its newest transaction with a slot. */
+        Withdrawal withSlot(final String used) {
+            return new Withdrawal(id, asset, quantity, fee, address, status, used, List.of(newestId), newestId, requestedMs);
+        }
     }
 
     /** @param withdrawals the open ones by id, oldest first */

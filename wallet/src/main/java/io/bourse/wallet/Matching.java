@@ -37,15 +37,34 @@ final class Matching {
 
     private void explain(final String transactionId) {
         if (!isSigned(transactionId)) {
-            link.exchange().withdrawalsOf(transactionId).forEach(withdrawal -> adopt(withdrawal, withdrawal.requestedMs()));
+            findPayment(transactionId);
         }
         final String elsewhere = link.sql().text("select address from transfers where transaction_id = ? and sender >= 0 " +
             "and receiver = -1 and address is not ?", transactionId, link.settings().coldAddress());
         if (!isSigned(transactionId) && elsewhere != null && !link.settings().accepted().contains(transactionId)) {
             throw new Problem("the transaction " + transactionId + " has paid " + elsewhere + ", and no withdrawal has it: " +
-                "find out who made it, and add it to \"accepted\"");
+                "find out who made it, and settle its withdrawal with this transaction_id or add it to \"accepted\"");
         }
         link.sql().run("update transfers set is_matched = 1 where transaction_id = ?", transactionId);
+    }
+
+    /** After a restore the exchange may lack the slot or a version too. The chain shows which slots a transaction has used. */
+    private void findPayment(final String transactionId) {
+        final List<String> slots =
+            link.sql().list(row -> row.getString(1), "select slot from spends where transaction_id = ?", transactionId);
+        for (final Withdrawal each : link.exchange().withdrawalsOf(transactionId)) {
+            adopt(each.slot() != null || slots.isEmpty() ? each : each.withSlot(slots.getFirst()), each.requestedMs());
+        }
+        slots.stream().flatMap(slot -> payments.withSlot(slot).stream())
+            .filter(payment -> !isSigned(transactionId) && paysExactly(transactionId, payment.order())).findFirst()
+            .ifPresent(payment -> payments.addVersion(payment.id(),
+                new Payment.Version(transactionId, null, payment.newest().fee(), false, link.holdings().tip(), true), List.of()));
+    }
+
+    private boolean paysExactly(final String transactionId, final Payment.Order order) {
+        final String left = "from transfers where transaction_id = ? and sender >= 0 and receiver = -1";
+        return link.sql().sum("select quantity " + left, transactionId).compareTo(order.quantity()) == 0 && link.sql().text(
+            "select 1 " + left + " and (asset != ? or address != ?)", transactionId, order.asset(), order.address()) == null;
     }
 
     private boolean isSigned(final String transactionId) {

@@ -113,6 +113,8 @@ final class Payer {
             send(payments.withId(payment.id()), withdrawal);
         } else if (spend.height() <= link.holdings().finalHeight()) {
             finish(payment, withdrawal, spend.transactionId());
+        } else if (withdrawal != null && withdrawal.slot() == null) {
+            send(payment, withdrawal);
         }
     }
 

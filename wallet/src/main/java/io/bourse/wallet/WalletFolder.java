@@ -14,10 +14,6 @@ import io.bourse.wallet.chain.ChainSettings;
 import org.bouncycastle.crypto.generators.SCrypt;
 import org.web3j.crypto.MnemonicUtils;
 
-import javax.crypto.AEADBadTagException;
-import javax.crypto.Cipher;
-import javax.crypto.spec.GCMParameterSpec;
-import javax.crypto.spec.SecretKeySpec;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
@@ -29,6 +25,10 @@ import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.Locale;
 import java.util.Map;
+import javax.crypto.AEADBadTagException;
+import javax.crypto.Cipher;
+import javax.crypto.spec.GCMParameterSpec;
+import javax.crypto.spec.SecretKeySpec;
 
 /**
  * The files of a wallet: {@code chains.json}, the encrypted {@code keys.json}, and the records of each network. Its methods throw

@@ -43,7 +43,12 @@ public final class Codec {
         Command.EndAudit.class, Command.DefineAsset.class, Command.RemoveAsset.class, Row.Restore.class,
         Row.Network.class, Row.DepositAddress.class, Row.Deposit.class, Row.Payout.class, Row.Statement.class,
         Command.SetNetwork.class, Command.SupplyAddresses.class, Command.TakeAddress.class, Command.NoteDeposit.class,
-        Command.NoteTransaction.class, Command.NoteStatement.class);
+        Command.NoteTransaction.class, Command.NoteStatement.class,
+        Row.Level.class, Row.LevelLimit.class, Row.Verification.class,
+        Command.SetLevel.class, Command.SetLevelLimit.class, Command.Verify.class,
+        Row.Mailbox.class, Row.MailCode.class, Row.Notice.class,
+        Command.OfferMailbox.class, Command.ConfirmMailbox.class, Command.RemoveMailbox.class, Command.OfferReset.class,
+        Command.ResetByMail.class, Command.BeginNotice.class, Command.EndNotice.class);
 
     /** The end of the year 9999, so that sums of times do not overflow. */
     private static final long MICROS_MAX = 253_402_300_800_000_000L;
@@ -77,6 +82,11 @@ public final class Codec {
         } catch (final BufferUnderflowException cut) {
             throw new IllegalArgumentException("the message is cut short", cut);
         }
+    }
+
+    /** The type of an encoded message, without decoding it. */
+    public static Class<? extends Message> typeOf(final byte[] bytes) {
+        return TYPES.get((int) readUpTo(TYPES.size() - 1, ByteBuffer.wrap(bytes)));
     }
 
     /** The components of a message, in their order. */

@@ -36,7 +36,7 @@ public sealed interface Command extends Message {
     record RemoveOperator(UUID userId) implements Command {
     }
 
-    /** Sets a password, and ends all sessions and recovery codes; on request also second factor and passkeys. */
+    /** Sets a password, and ends all sessions and recovery codes; on request also second factor, passkeys and mail address. */
     record SetPassword(UUID userId, String passwordHash, boolean removesFactors, long delayMs) implements Command {
     }
 
@@ -248,5 +248,45 @@ public sealed interface Command extends Message {
 
     /** Records what a wallet has counted; its sum of deposits and its time are not read. */
     record NoteStatement(Row.Statement statement) implements Command {
+    }
+
+    /** Defines or changes a verification level. */
+    record SetLevel(Row.Level level) implements Command {
+    }
+
+    /** Sets the daily limit of a level for an asset; null leaves it to the asset again. */
+    record SetLevelLimit(long level, int assetId, @Nullable Long perDay) implements Command {
+    }
+
+    /** Sets the level of a user. */
+    record Verify(UUID userId, long level, String reference) implements Command {
+    }
+
+    /** Mails a code to an address, which becomes the user's when the code comes back. */
+    record OfferMailbox(UUID userId, String address, UUID codeId) implements Command {
+    }
+
+    /** Uses up the code of {@link OfferMailbox}. */
+    record ConfirmMailbox(UUID userId, UUID codeId, long delayMs) implements Command {
+    }
+
+    /** Removes the mail address of a user. */
+    record RemoveMailbox(UUID userId, long delayMs) implements Command {
+    }
+
+    /** Mails a code for a new password to the confirmed address of a user. */
+    record OfferReset(String usernameKey, UUID codeId) implements Command {
+    }
+
+    /** Uses up the code of {@link OfferReset}, sets a password and ends all sessions. */
+    record ResetByMail(String usernameKey, UUID codeId, String passwordHash, long delayMs) implements Command {
+    }
+
+    /** Lets one gateway send a notice, if it is due. */
+    record BeginNotice(UUID userId, long number) implements Command {
+    }
+
+    /** Ends an attempt: with the pause until the next one, or without if there is to be none. */
+    record EndNotice(UUID userId, long number, @Nullable Long pauseMs) implements Command {
     }
 }

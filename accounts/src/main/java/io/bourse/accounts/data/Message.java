@@ -38,10 +38,12 @@ public sealed interface Message permits Row, Command, Message.Find, Message.Page
     }
 
     /**
-     * What the engine knows about the account of a user.
+     * What the account of a user may do.
      *
      * @param masterAccountId the master of a sub-account, otherwise the account itself
+     * @param level           of the master; null for operators
      */
-    record Standing(boolean isFrozen, boolean isTradingBlocked, long masterAccountId) implements Message {
+    record Standing(boolean isFrozen, boolean isTradingBlocked, long masterAccountId,
+        @Nullable Row.Level level) implements Message {
     }
 }

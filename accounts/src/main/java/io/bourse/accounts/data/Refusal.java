@@ -50,5 +50,8 @@ public enum Refusal {
     /** The amount is below the minimum of its network, or finer than its step. */
     OFF_NETWORK_TERMS,
     /** The transaction does not replace the newest one of its payout. */
-    OTHER_TRANSACTION
+    OTHER_TRANSACTION,
+    UNKNOWN_LEVEL,
+    /** The verification level of the user does not allow it. */
+    LEVEL_TOO_LOW
 }

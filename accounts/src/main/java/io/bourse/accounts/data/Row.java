@@ -506,4 +506,120 @@ public sealed interface Row extends Message {
             return List.of(Index.STATEMENT.path(network, asset));
         }
     }
+
+    /** What the users of a verification level may do. */
+    record Level(long level, String name, boolean mayTrade, boolean mayDeposit, boolean mayWithdraw) implements Row {
+        /** The highest one. */
+        public static final int MAX = 9;
+        /** That of new users, until an operator defines it. */
+        public static final Level FIRST = new Level(0, "", true, true, true);
+
+        @Override
+        public List<byte[]> paths() {
+            return List.of(Index.LEVEL.path(level));
+        }
+    }
+
+    /** Takes the place of {@link Limit#perDay} for the users of a level. */
+    record LevelLimit(long level, String asset, long perDay) implements Row {
+        @Override
+        public List<byte[]> paths() {
+            return List.of(Index.LEVEL_LIMIT.path(level, asset));
+        }
+    }
+
+    /** The level of a user and its sub-accounts. The reference names the case at whoever has checked the documents. */
+    record Verification(long accountId, UUID userId, long level, String reference, Instant changed) implements Row {
+        @Override
+        public List<byte[]> paths() {
+            return List.of(Index.VERIFICATION.path(accountId));
+        }
+    }
+
+    /** The confirmed mail address of a user. */
+    record Mailbox(UUID userId, String address, Instant confirmed) implements Row {
+        /** Longest address, by RFC 5321. */
+        public static final int LENGTH_MAX = 254;
+
+        @Override
+        public List<byte[]> paths() {
+            return List.of(Index.MAILBOX.path(userId));
+        }
+    }
+
+    /**
+     * An unused code that was mailed. The code is its id with a tag that only gateways can compute.
+     *
+     * @param kind {@link Notice.Kind#CONFIRM} or {@link Notice.Kind#RESET}
+     */
+    record MailCode(UUID userId, String kind, UUID codeId, String address, Instant created) implements Row {
+        /** Time in which it can be used. */
+        public static final Duration LIFE = Duration.ofHours(1);
+        /** Time in which a user gets no other one of its kind. */
+        public static final Duration INTERVAL = Duration.ofMinutes(5);
+
+        @Override
+        public List<byte[]> paths() {
+            return List.of(Index.MAIL_CODE.path(userId, kind));
+        }
+
+        @Override
+        public Instant expires() {
+            return created.plus(LIFE);
+        }
+
+        @Override
+        public boolean isHistory() {
+            return false;
+        }
+    }
+
+    /** A mail that no mail server has taken yet. A gateway may send it from {@code due} on. */
+    record Notice(
+        UUID userId, long number, String kind, String address, List<String> details, Instant created, int attempts, Instant due)
+        implements Row {
+        /** Maximum number of a user. The last one counts those that have no room. */
+        public static final int PER_USER_MAX = 200;
+        /** Time for which it is tried. */
+        public static final Duration LIFE = Duration.ofDays(30);
+        /** Time in which no other gateway sends it. */
+        public static final Duration SENDING = Duration.ofMinutes(2);
+
+        /** What it tells; each comment names the details. Quantities are in coins. */
+        public enum Kind {
+            /** Id of the code. */
+            CONFIRM,
+            /** Id of the code. */
+            RESET,
+            /** The new mail address, or nothing if it was removed. It goes to the former one. */
+            MAILBOX,
+            /** Address and program of the client. */
+            LOG_IN,
+            /** Name and scopes. */
+            KEY,
+            /** Asset, address and name. */
+            ADDRESS,
+            /** Quantity, asset and reference. */
+            DEPOSIT,
+            /** Quantity, asset and address. */
+            WITHDRAWAL,
+            /** Number of notices that had no room. */
+            MORE
+        }
+
+        @Override
+        public List<byte[]> paths() {
+            return List.of(Index.NOTICE.path(userId, number), Index.NOTICE_BY_DUE.path(due, userId, number));
+        }
+
+        @Override
+        public Instant expires() {
+            return created.plus(LIFE);
+        }
+
+        @Override
+        public boolean isHistory() {
+            return false;
+        }
+    }
 }

@@ -82,8 +82,10 @@ public final class LocalChain implements AutoCloseable {
     /** Sends ether, or the coins of a token with 18 decimals, and returns the id of the transaction. */
     public String send(final String from, final String token, final String to, final String coins) {
         final String units = new BigDecimal(coins).movePointRight(ETHER_DECIMALS).toBigIntegerExact().toString(16);
+        // An estimate of the gas would be too low if a sweep empties the address first.
         return node.call("eth_sendTransaction", token == null ? Map.of("from", from, "to", to, "value", "0x" + units)
-            : Map.of("from", from, "to", token, "data", Erc20.transfer(to, new BigInteger(units, 16)))).asText();
+            : Map.of("from", from, "to", token, "gas", "0x20000", "data", Erc20.transfer(to, new BigInteger(units, 16))))
+                .asText();
     }
 
     /** The ether of an address, or its coins of a token with 18 decimals. */

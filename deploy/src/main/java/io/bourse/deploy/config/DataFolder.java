@@ -95,6 +95,10 @@ public final class DataFolder {
         return root.resolve("demo-credentials.json");
     }
 
+    public Path reserves() {
+        return root.resolve("reserves.bin");
+    }
+
     public Path wallet() {
         return root.resolve("wallet");
     }

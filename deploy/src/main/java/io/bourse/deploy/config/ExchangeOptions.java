@@ -2,8 +2,11 @@ package io.bourse.deploy.config;
 
 import io.bourse.deploy.process.StartupException;
 import io.bourse.gateway.CompatibilityOptions;
+import io.bourse.gateway.GatewayOptions;
 import io.bourse.gateway.identity.Identity;
+import io.bourse.gateway.mail.MailOptions;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 import java.nio.file.Path;
@@ -62,11 +65,20 @@ public final class ExchangeOptions {
     private Integer addressDelayHours;
 
     @Mixin
+    private MailOptions mail = new MailOptions();
+
+    @Mixin
     private CompatibilityOptions compatibility = new CompatibilityOptions();
+
+    /** Whether an argument is one of {@link #gatewayOptions}. */
+    static boolean isOfGateways(final String argument) {
+        return CommandSpec.forAnnotatedObject(new GatewayOptions()).findOption(argument.split("=")[0]) != null;
+    }
 
     /** Additional options of each gateway, as arguments. */
     public List<String> gatewayOptions() {
         final List<String> arguments = new ArrayList<>(compatibility.arguments());
+        arguments.addAll(mail.arguments());
         if (addressDelayHours != null) {
             arguments.add("--address-delay=" + addressDelayHours);
         }
@@ -111,6 +123,7 @@ public final class ExchangeOptions {
         Ports.metricsPort();
         try {
             compatibility.validate();
+            mail.validate();
         } catch (final IllegalArgumentException wrong) {
             throw new StartupException(wrong.getMessage(), wrong);
         }

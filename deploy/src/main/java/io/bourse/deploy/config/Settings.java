@@ -173,7 +173,7 @@ public record Settings(
         try {
             final List<String> lines = inPresentFormat(Files.readAllLines(file(folder)));
             final Map<Boolean, List<String>> options =
-                lines.subList(10, lines.size()).stream().collect(Collectors.partitioningBy(CompatibilityOptions::isOption));
+                lines.subList(10, lines.size()).stream().collect(Collectors.partitioningBy(ExchangeOptions::isOfGateways));
             return new Settings(folder, Integer.parseInt(lines.get(0)), Integer.parseInt(lines.get(1)),
                 Integer.parseInt(lines.get(2)), Integer.parseInt(lines.get(3)), Boolean.parseBoolean(lines.get(4)),
                 Integer.parseInt(lines.get(5)), Boolean.parseBoolean(lines.get(6)), Boolean.parseBoolean(lines.get(7)),

@@ -82,6 +82,7 @@ public record RoleConfiguration(String name, List<String> jvmOptions, String mai
                 settings.identity().name().toLowerCase(Locale.ROOT))
             .set("withdrawals are settled at once, without an operator", "--auto-settle", settings.identity() == Identity.DEMO)
             .set("file with the key that encrypts API secrets", "--master-key-file", secrets(settings).masterKeyFile())
+            .set("file of ./bourse reserves", "--reserves-file", settings.folder().reserves())
             .playWallet(settings).passed(settings.gatewayOptions())
             .cluster(settings).aeron(aeronDir).redis(settings, servers)
             .postgres(servers, PostgresServer.USER + PostgresServer.GATEWAY_SUFFIX, secrets(settings).gatewayPasswordFile())

@@ -115,7 +115,7 @@ record Defect(String name, String file, String original, String replacement) {
             "quote.bidPriceTicks >= ask.priceTicks", "quote.bidPriceTicks > ask.priceTicks"),
         new Defect("fees are paid out that nobody has paid", "Transfers",
             "amount > ledger.asset(assetId).feesCollected", "amount > ledger.asset(assetId).depositsTotal"),
-        new Defect("a blocked account trades on", "OrderValidator", "if (account.isBlocked()) {", "if (account == null) {"),
+        new Defect("a blocked account trades on", "OrderValidator", "if (account.isBlocked() ||", "if (account == null ||"),
         new Defect("a transfer again moves the money again", "Transfers",
             "window.find(payer, high, low);\n        if (known != null) {",
             "window.find(payer, high, low);\n        if (known != null && known.amount != amount) {"),

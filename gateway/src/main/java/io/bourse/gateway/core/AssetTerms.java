@@ -1,6 +1,7 @@
 package io.bourse.gateway.core;
 
 import io.bourse.accounts.data.Index;
+import io.bourse.accounts.data.Refusal;
 import io.bourse.accounts.data.Row;
 import io.bourse.client.Asset;
 import io.bourse.client.cluster.Outcome;
@@ -20,6 +21,12 @@ public record AssetTerms(Services services, Asset asset) {
         return services.registry().get(Row.Limit.class, Index.LIMIT.path(asset.symbol())).orElse(Row.Limit.none(asset.symbol()));
     }
 
+    /** What a user of a level may send out in 24 hours; null for no limit. */
+    public Long perDay(final Row.Level level) {
+        return services.registry().get(Row.LevelLimit.class, Index.LEVEL_LIMIT.path(level.level(), asset.symbol()))
+            .map(Row.LevelLimit::perDay).orElseGet(() -> limit().perDay());
+    }
+
     /** The holding up to which a user can deposit, in minor units. */
     public long userHoldingMax() {
         return EXCHANGE_HOLDING_MAX / services.cluster().limit(Limit.SUPPLY_SHARES).join().value();
@@ -34,12 +41,7 @@ public record AssetTerms(Services services, Asset asset) {
         try {
             return command.get();
         } catch (final RefusedException refused) {
-            throw switch (refused.refusal()) {
-                case OFF_STEP -> offStep();
-                case DAILY_LIMIT -> RequestError.of(422, "DAILY_LIMIT",
-                    "The quantity would exceed the user's limit of " + coins(limit().perDay()) + " in 24 hours.");
-                case null, default -> refused;
-            };
+            throw refused.refusal() == Refusal.OFF_STEP ? offStep() : refused;
         }
     }
 

@@ -48,6 +48,9 @@ public record Custody(Services services) {
         if (network == null) {
             throw Refusals.of(Refusal.UNKNOWN_NETWORK);
         }
+        if (caller.user().level() != null && !caller.user().level().mayDeposit()) {
+            throw Refusals.of(Refusal.LEVEL_TOO_LOW);
+        }
         final UUID userId = caller.user().userId();
         final byte[] path = Index.DEPOSIT_ADDRESS_OF_USER.path(userId, network.network());
         return services.registry().get(Row.DepositAddress.class, path).orElseGet(() -> {
@@ -57,11 +60,16 @@ public record Custody(Services services) {
     }
 
     /** Sends a withdrawal or a transfer, and explains its refusal in coins. */
-    public Outcome debit(final Asset asset, final Command command) {
+    public Outcome debit(final Principal caller, final Asset asset, final Command command) {
         final AssetTerms terms = new AssetTerms(services, asset);
         try {
             return terms.debit(() -> services.registry().execute(command));
         } catch (final RefusedException refused) {
+            final Long perDay = refused.refusal() == Refusal.DAILY_LIMIT ? terms.perDay(caller.user().level()) : null;
+            if (perDay != null) {
+                throw RequestError.of(422, "DAILY_LIMIT",
+                    "The quantity would exceed the user's limit of " + terms.coins(perDay) + " in 24 hours.");
+            }
             if (refused.refusal() == Refusal.OFF_NETWORK_TERMS && command instanceof final Command.Withdraw withdrawal) {
                 final Row.Network network = network(asset, services.registry()
                     .get(Row.Address.class, Index.ADDRESS.path(withdrawal.userId(), withdrawal.addressId()))

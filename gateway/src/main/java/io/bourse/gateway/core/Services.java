@@ -13,6 +13,7 @@ import io.bourse.persistence.query.ClientIdLocks;
 import io.bourse.persistence.query.History;
 import io.bourse.persistence.query.Overview;
 
+import java.nio.file.Path;
 import java.time.Duration;
 
 /**
@@ -36,10 +37,12 @@ import java.time.Duration;
  * @param addressDelay  until money may go to a new address
  * @param isMonth1m     whether the interval 1m is a month, as in the original API
  * @param clientIdLocks null if a client order id may be used again after its order has ended, see {@link OrderEntry}
+ * @param hasMail       whether this gateway has a mail server
+ * @param reservesFile  with the proof of liabilities; null for none
  */
 public record Services(
     ClusterRequests cluster, MarketDataReader reader, History history, Overview overview, Registry registry, Users users,
     Catalogue catalogue, Workers workers, Authenticator authenticator, Audit audit, LoginDelays loginDelays,
     SignUpLimit signUpLimit, Freshness freshness, boolean isDemo, boolean isAutoSettle, Duration addressDelay, boolean isMonth1m,
-    ClientIdLocks clientIdLocks) {
+    ClientIdLocks clientIdLocks, boolean hasMail, Path reservesFile) {
 }

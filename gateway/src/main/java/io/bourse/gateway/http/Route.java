@@ -75,7 +75,8 @@ public record Route(
 
     /** Whether calls are audited: they change accounts or the exchange, not only orders and money of the caller. */
     public boolean isAudited() {
-        return !"GET".equals(method) && (access == Access.LOGIN || access == Access.CUSTODY || access == Access.OPERATE);
+        return !"GET".equals(method) && (access == Access.LOGIN || access == Access.CUSTODY ||
+            access == Access.VERIFY || access == Access.OPERATE);
     }
 
     /** Whether it is a route of orders or quotes. Their handlers send all commands on their own thread. */
@@ -90,7 +91,7 @@ public record Route(
             case TRADE -> "DELETE".equals(method) || path.endsWith("/cancel") || path.endsWith("/countdown") ?
                 Work.CANCEL : Work.ORDER;
             case READ, WITHDRAW, LOGIN -> Work.ACCOUNT;
-            case INSPECT, CUSTODY, OPERATE -> Work.OPERATOR;
+            case INSPECT, CUSTODY, VERIFY, OPERATE -> Work.OPERATOR;
         };
     }
 

@@ -16,6 +16,8 @@ public enum Access {
     INSPECT,
     /** An operator, or a custodian with a key that an operator has made. */
     CUSTODY,
+    /** An operator, or a provider of identity checks with a key that an operator has made. */
+    VERIFY,
     /** An operator. */
     OPERATE
 }

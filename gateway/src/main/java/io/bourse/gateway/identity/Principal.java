@@ -49,6 +49,7 @@ public record Principal(Users.User user, Set<Scope> scopes, boolean isFreshLogin
             }
             case INSPECT -> requireOperator(scopes.contains(Scope.OPERATE) ? Scope.OPERATE : Scope.READ);
             case CUSTODY -> requireOperator(Scope.CUSTODY);
+            case VERIFY -> requireOperator(scopes.contains(Scope.OPERATE) ? Scope.OPERATE : Scope.VERIFY);
             case OPERATE -> requireOperator(Scope.OPERATE);
             default -> {
                 // Everybody may.

@@ -47,6 +47,10 @@ public final class UserChanges implements ClusterEventListener {
     private void onRow(final Row row) {
         if (row instanceof final Row.Key key) {
             authenticator.forgetKey(key.apiKey());
+        } else if (row instanceof Row.Level) {
+            authenticator.forgetIf(user -> true);
+        } else if (row instanceof final Row.Verification verified) {
+            authenticator.forgetIf(user -> user.masterAccountId() == verified.accountId());
         } else if (row instanceof Row.User || row instanceof Row.Session && rows.isRemoved()) {
             authenticator.forgetUser(row.userId());
         }

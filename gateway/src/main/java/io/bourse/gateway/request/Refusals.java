@@ -52,6 +52,9 @@ public final class Refusals {
             case OFF_NETWORK_TERMS -> RequestError.badRequest("INVALID_AMOUNT", "The quantity is not possible on this network.");
             case OTHER_TRANSACTION ->
                 RequestError.conflict("OTHER_TRANSACTION", "The withdrawal has another transaction or slot: do not broadcast.");
+            case UNKNOWN_LEVEL -> RequestError.notFound("UNKNOWN_LEVEL", "There is no such level; /api/v1/levels has all.");
+            case LEVEL_TOO_LOW ->
+                RequestError.forbidden("LEVEL_TOO_LOW", "The verification level does not allow this; see /api/v1/user/level.");
             case ALREADY_KNOWN, TOO_MANY, UNKNOWN, USED, NOT_DUE, OTHER_SPELLING ->
                 RequestError.conflict("INVALID_STATE", "That is not possible in the present state: " + refusal + ".");
         };

@@ -108,7 +108,7 @@ public final class RequestErrors {
             case UNKNOWN_INSTRUMENT -> "There is no such market.";
             case INSTRUMENT_NOT_TRADING -> "The market does not accept this order in its current state.";
             case UNKNOWN_ACCOUNT -> "The account does not exist.";
-            case ACCOUNT_BLOCKED -> "The account is blocked.";
+            case ACCOUNT_BLOCKED -> "The account is blocked, or its verification level does not allow trading.";
             case INVALID_PRICE -> "The price is invalid for this kind of order.";
             case INVALID_QUANTITY -> "The quantity is invalid.";
             case QUANTITY_BELOW_MINIMUM -> "The quantity is below the market's minimum.";

@@ -52,7 +52,7 @@ public final class Users {
         }
     }
 
-    /** Permissions of an API key. {@code CUSTODY} and {@code OPERATE} apply to operators only. */
+    /** Permissions of an API key. {@code CUSTODY}, {@code OPERATE} and {@code VERIFY} apply to operators only. */
     public enum Scope {
         /** Read orders, balances and reports. */
         READ,
@@ -63,7 +63,9 @@ public final class Users {
         /** Credit deposits and settle or reject withdrawals. */
         CUSTODY,
         /** All other operator functions. */
-        OPERATE
+        OPERATE,
+        /** Set the verification levels of users, which {@code OPERATE} also may. */
+        VERIFY
     }
 
     /**
@@ -75,13 +77,15 @@ public final class Users {
      * @param tradingBlocked  whether an operator has blocked only its orders
      * @param masterAccountId the account whose limits apply: the master of a sub-account, otherwise {@code accountId}
      * @param sessionEpoch    sessions opened with another value are invalid
+     * @param level           its verification level; null for an operator
      */
     public record User(
         UUID userId, String username, long accountId, Role role, boolean demo, boolean blocked, boolean tradingBlocked,
-        long masterAccountId, int sessionEpoch) {
+        long masterAccountId, int sessionEpoch, Row.Level level) {
         /** Creates a user that is not blocked and has session epoch 0. */
         public User(final UUID userId, final String username, final long accountId, final Role role, final boolean demo) {
-            this(userId, username, accountId, role, demo, false, false, accountId, 0);
+            this(userId, username, accountId, role, demo, false, false, accountId, 0,
+                role == Role.USER ? Row.Level.FIRST : null);
         }
     }
 
@@ -179,6 +183,11 @@ public final class Users {
     /** Recovery codes of users. */
     public RecoveryCodes recoveryCodes() {
         return new RecoveryCodes(registry, delayMs);
+    }
+
+    /** Mail addresses of users. */
+    public Mailboxes mailboxes() {
+        return new Mailboxes(registry, this, delayMs);
     }
 
     /** Replacement of the master key. */
@@ -304,7 +313,7 @@ public final class Users {
         final Row.User row = page.owner();
         return new User(row.userId(), row.username(), row.accountId(), Role.valueOf(row.role()), row.demo(),
             page.standing().isFrozen(), page.standing().isTradingBlocked(), page.standing().masterAccountId(),
-                row.sessionEpoch());
+            row.sessionEpoch(), page.standing().level());
     }
 
     static boolean isUsername(final String text) {

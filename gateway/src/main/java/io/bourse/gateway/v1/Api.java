@@ -58,6 +58,9 @@ public final class Api {
         routes.addAll(new KeyResource(services).routes());
         routes.addAll(new SecurityResource(services).routes());
         routes.addAll(new PasskeyResource(services).routes());
+        routes.addAll(new MailResource(services).routes());
+        routes.addAll(new LevelResource(services).routes());
+        routes.addAll(new ReservesResource(services).routes());
         routes.addAll(new WithdrawalAddressResource(services).routes());
         routes.addAll(new FundsResource(services).routes());
         routes.addAll(new CustodyResource(services).routes());

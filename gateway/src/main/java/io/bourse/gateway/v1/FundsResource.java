@@ -102,7 +102,8 @@ final class FundsResource {
         final Result result = transfers.once(withdrawal, address, () -> {
             final Outcome outcome =
                 new Custody(services)
-                    .debit(withdrawal.asset(), new Command.Withdraw(withdrawal.id(), call.principal().user().userId(),
+                    .debit(call.principal(), withdrawal.asset(),
+                        new Command.Withdraw(withdrawal.id(), call.principal().user().userId(),
                 withdrawal.asset().assetId(), withdrawal.amount(), address, isSettled.get()));
             isSettled.set(outcome.count() == 1);
             return outcome;
@@ -122,7 +123,7 @@ final class FundsResource {
                 transfer.asset().assetId(), transfer.amount(), services.isDemo());
             final AssetTerms terms = new AssetTerms(services, transfer.asset());
             try {
-                return new Custody(services).debit(transfer.asset(), command);
+                return new Custody(services).debit(call.principal(), transfer.asset(), command);
             } catch (final RefusedException refused) {
                 throw switch (refused.refusal()) {
                     case UNKNOWN_ADDRESS -> RequestError.notFound("UNKNOWN_ADDRESS", "Save the address " + Row.Address.OF_USER +

@@ -216,6 +216,7 @@ final class OpenApi {
             case LOGIN -> "session opened in the last 10 minutes";
             case INSPECT -> "operator's key with scope READ or OPERATE";
             case CUSTODY -> "operator's key with scope CUSTODY";
+            case VERIFY -> "operator's key with scope VERIFY or OPERATE";
             case OPERATE -> "operator's key with scope OPERATE";
         };
     }

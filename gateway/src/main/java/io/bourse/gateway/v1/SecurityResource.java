@@ -36,8 +36,7 @@ final class SecurityResource {
             Route.post("/api/v1/user/recovery-codes", LOGIN, one(Codes.class, this::renewRecoveryCodes),
                 Field.secret("password")),
             Route.post(RESET, PUBLIC, one(Done.ForUser.class, this::resetPassword), Field.text("username"),
-                Field.secret("recovery_code"),
-                Field.secret("new_password")),
+                Field.secret("recovery_code"), Field.secret("mail_code"), Field.secret("new_password")),
             Route.get("/api/v1/user/second-factor", LOGIN, one(SecondFactor.class, this::offerSecondFactor)),
             Route.post("/api/v1/user/second-factor", LOGIN, one(Done.ForUser.class, this::setSecondFactor),
             Field.secret("secret"),
@@ -70,7 +69,11 @@ final class SecurityResource {
     /** A code replaces only the password: the next log-in still needs the second factor. */
     private Done.ForUser resetPassword(final HttpCall call) {
         final String username = call.parameters().required("username");
-        final String code = call.parameters().required("recovery_code");
+        final String mailCode = call.parameters().text("mail_code");
+        final String code = mailCode == null ? call.parameters().required("recovery_code") : mailCode;
+        if (mailCode != null && call.parameters().text("recovery_code") != null) {
+            throw RequestError.badRequest("UNKNOWN_FIELD", "Give recovery_code or mail_code, not both.");
+        }
         final String newPassword = SignUpResource.checkedPassword(call.parameters().required("new_password"));
         final String network = call.request().network();
         // Counted apart from log-ins: a user who has forgotten the password has usually tried several.
@@ -79,8 +82,9 @@ final class SecurityResource {
         return services.audit().around(new Audit.Demand(new AuditLog.Actor(null, null, call.request().remoteAddress()),
             "POST " + RESET, Row.User.keyOf(username), Map.of("username", username)), Map.of(), () -> {
                 final String hash = services.workers().hashPassword(network, () -> services.users().hash(newPassword));
-                final UUID userId = services.users().recoveryCodes().resetPassword(username, code, hash).orElseThrow(() ->
-                    RequestError.of(401, "WRONG_RECOVERY_CODE",
+                final UUID userId = (mailCode == null ? services.users().recoveryCodes().resetPassword(username, code, hash)
+                    : services.users().mailboxes().resetPassword(username, code, hash))
+                    .orElseThrow(() -> RequestError.of(401, "WRONG_RECOVERY_CODE",
                         "The username or the code is wrong, or the code was used before."));
                 services.authenticator().forgetUser(userId);
                 services.loginDelays().onSuccess(attempt, network);

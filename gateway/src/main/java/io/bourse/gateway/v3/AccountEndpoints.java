@@ -153,13 +153,15 @@ final class AccountEndpoints {
         final int makerPpm = rates.stream().mapToInt(FeeRates::makerPpm).max().orElse(0);
         final int takerPpm = rates.stream().mapToInt(FeeRates::takerPpm).max().orElse(0);
         final boolean isActive = !call.principal().user().blocked();
+        final Row.Level level = call.principal().user().level();
         return HttpAnswer.ok(Json.object(
             "makerCommission", makerPpm / 100, "takerCommission", takerPpm / 100,
             "buyerCommission", 0, "sellerCommission", 0,
             "commissionRates", text(new FeeRates(makerPpm, takerPpm)),
-            "canTrade", isActive && !call.principal().user().tradingBlocked() &&
+            "canTrade", isActive && level.mayTrade() && !call.principal().user().tradingBlocked() &&
                 call.principal().scopes().contains(Scope.TRADE),
-            "canWithdraw", isActive && call.principal().scopes().contains(Scope.WITHDRAW), "canDeposit", isActive,
+            "canWithdraw", isActive && level.mayWithdraw() && call.principal().scopes().contains(Scope.WITHDRAW),
+            "canDeposit", isActive && level.mayDeposit(),
             "brokered", false, "requireSelfTradePrevention", false, "preventSor", false,
             "updateTime", System.currentTimeMillis(), "accountType", "SPOT", "balances", texts,
             "permissions", List.of("SPOT"), "uid", call.accountId()));

@@ -110,7 +110,7 @@ final class CapitalEndpoints {
         final UUID id = key == null ? UUID.randomUUID()
             : IdempotencyIds.of("withdrawal", userId.toString(), IdempotencyIds.checked("withdrawOrderId", key));
         final Command command = new Command.Withdraw(id, userId, asset.assetId(), amount(form, asset), saved.addressId(), false);
-        return HttpAnswer.ok(Json.object("id", Long.toString(custody.debit(asset, command).subjectId())));
+        return HttpAnswer.ok(Json.object("id", Long.toString(custody.debit(call.principal(), asset, command).subjectId())));
     }
 
     private static long amount(final Form form, final Asset asset) {

@@ -63,7 +63,7 @@ final class ErrorCodes {
             case "WOULD_TRIGGER_IMMEDIATELY" -> of(400, -2010, "Order would trigger immediately.");
             case "DUPLICATE_CLIENT_ORDER_ID", "ALREADY_RECEIVED" -> of(400, -2010, "Duplicate order sent.");
             case "INSTRUMENT_NOT_TRADING" -> of(400, -2010, "Market is closed.");
-            case "ACCOUNT_BLOCKED" -> of(400, -2010, "This action is disabled on this account.");
+            case "ACCOUNT_BLOCKED", "LEVEL_TOO_LOW" -> of(400, -2010, "This action is disabled on this account.");
             case "ORDER_ALREADY_TRADED" -> of(400, -2011, OrderEndpoints.restricted().getMessage());
             case "NOT_LOWER" -> of(400, -2038, error.getMessage());
             case "UNKNOWN_ADDRESS", "ADDRESS_TOO_NEW" -> of(400, -4035, error.getMessage());

@@ -36,7 +36,10 @@ public record AccountTable<R extends Row>(Class<R> type, Table<?> table, List<Fi
         of(Row.Erasure.class, Tables.ERASURES), of(Row.Status.class, Tables.ACCOUNTS_STATUS),
         of(Row.Restore.class, Tables.RESTORES), of(Row.Network.class, Tables.NETWORKS),
         of(Row.DepositAddress.class, Tables.DEPOSIT_ADDRESSES), of(Row.Deposit.class, Tables.DEPOSITS),
-        of(Row.Payout.class, Tables.PAYOUTS), of(Row.Statement.class, Tables.WALLET_STATEMENTS));
+        of(Row.Payout.class, Tables.PAYOUTS), of(Row.Statement.class, Tables.WALLET_STATEMENTS),
+        of(Row.Level.class, Tables.LEVELS), of(Row.LevelLimit.class, Tables.LEVEL_LIMITS),
+        of(Row.Verification.class, Tables.VERIFICATIONS), of(Row.Mailbox.class, Tables.MAILBOXES),
+        of(Row.MailCode.class, Tables.MAIL_CODES), of(Row.Notice.class, Tables.NOTICES));
     public static final List<String> NAMES = ALL.stream().map(each -> each.table.getName()).toList();
 
     private static <R extends Row> AccountTable<R> of(final Class<R> type, final Table<?> table) {

@@ -20,6 +20,7 @@ create index if not exists balances_about on balances (asset, about);
 
 create table if not exists spends (slot text primary key, transaction_id text not null, height integer not null);
 create index if not exists spends_height on spends (height);
+create index if not exists spends_transaction on spends (transaction_id);
 
 create table if not exists coins (
     slot text primary key, number integer not null, quantity text not null, about real not null, height integer not null,

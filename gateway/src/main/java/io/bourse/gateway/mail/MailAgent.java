@@ -1,0 +1,192 @@
+package io.bourse.gateway.mail;
+
+import io.bourse.accounts.data.Codec;
+import io.bourse.accounts.data.Command;
+import io.bourse.accounts.data.Index;
+import io.bourse.accounts.data.Refusal;
+import io.bourse.accounts.data.Row.Notice;
+import io.bourse.client.cluster.ClusterEventListener;
+import io.bourse.gateway.request.RequestErrors;
+import io.bourse.gateway.users.Mailboxes;
+import io.bourse.gateway.users.Registry;
+import io.bourse.schema.RowChangedDecoder;
+import io.bourse.wire.EventFrame;
+import io.bourse.wire.RowEvents;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Metrics;
+import jakarta.mail.Message;
+import jakarta.mail.MessagingException;
+import jakarta.mail.SendFailedException;
+import jakarta.mail.Session;
+import jakarta.mail.Transport;
+import jakarta.mail.internet.InternetAddress;
+import jakarta.mail.internet.MimeMessage;
+import org.agrona.DirectBuffer;
+import org.eclipse.angus.mail.smtp.SMTPAddressFailedException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Date;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+
+/**
+ * Hands the notices of the log to a mail server, on a thread of its own. The cluster gives each to one gateway at a time, and
+ * keeps it until a server has taken it. After a crash in between it is sent again, with the same Message-ID.
+ */
+public final class MailAgent implements ClusterEventListener, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(MailAgent.class);
+    private static final int BATCH = 50;
+    /** Without events it still looks, for notices that another gateway has begun and not ended. */
+    private static final long LOOK_MS = 30_000;
+    private static final long PAUSE_MS_MIN = 1_000;
+    /** After a server has refused one mail for the time being, for each attempt so far. */
+    private static final Duration DEFERRAL = Duration.ofMinutes(1);
+    private static final Duration DEFERRAL_MAX = Duration.ofHours(1);
+    /** RFC 5321: there is no such mailbox. Other codes may be about the sender's log-in, which an operator can correct. */
+    private static final Pattern NO_MAILBOX = Pattern.compile("(?s)5[0-9]{2}[ -]5[.]1[.][1236]\\b.*");
+
+    private final RowEvents rows = new RowEvents();
+    private final Semaphore news = new Semaphore(0);
+    private final Registry registry;
+    private final Mailboxes mailboxes;
+    private final MailOptions options;
+    private final Session session;
+    private final Gauge age;
+    private final Thread thread = Thread.ofPlatform().daemon().name("mail").unstarted(this::run);
+    /** When the oldest waiting notice became due; null for none. */
+    private volatile Instant waitingSince;
+    private String problem;
+
+    /** Starts the thread. */
+    public MailAgent(final Registry registry, final Mailboxes mailboxes, final MailOptions options) {
+        this.registry = registry;
+        this.mailboxes = mailboxes;
+        this.options = options;
+        session = options.session();
+        age = Gauge.builder("bourse.gateway.unsent.mail.seconds", this::waitingSeconds)
+            .description("Age of the oldest mail that is to be sent next; else 0").register(Metrics.globalRegistry);
+        thread.start();
+    }
+
+    @Override
+    public void onEvent(final DirectBuffer buffer, final int offset, final int length) {
+        if (EventFrame.templateId(buffer, offset) == RowChangedDecoder.TEMPLATE_ID) {
+            final byte[] row = rows.onEvent(buffer, offset);
+            if (row != null && Codec.typeOf(row) == Notice.class && !rows.isRemoved() && news.availablePermits() == 0) {
+                news.release();
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        thread.interrupt();
+        Metrics.globalRegistry.remove(age);
+    }
+
+    private long waitingSeconds() {
+        final Instant since = waitingSince;
+        return since == null ? 0 : Math.max(0, Duration.between(since, Instant.now()).toSeconds());
+    }
+
+    private void run() {
+        long pauseMs = PAUSE_MS_MIN;
+        try {
+            while (true) {
+                try {
+                    final long waitMs = sendDue();
+                    onProblem(null);
+                    pauseMs = PAUSE_MS_MIN;
+                    news.tryAcquire(waitMs, TimeUnit.MILLISECONDS);
+                } catch (final MessagingException | RuntimeException failure) {
+                    // An outage of the cluster has warnings of its own.
+                    if (failure instanceof MessagingException || RequestErrors.of(failure).status() != 503) {
+                        onProblem(failure.toString());
+                    }
+                    Thread.sleep(pauseMs);
+                    pauseMs = Math.min(LOOK_MS, 2 * pauseMs);
+                }
+            }
+        } catch (final InterruptedException closed) {
+            LOG.debug("mail stops");
+        }
+    }
+
+    /** Connects first, so that a server that is down adds nothing to the log. Returns the time until it should look again. */
+    private long sendDue() throws MessagingException {
+        final List<Notice> next = registry.list(Notice.class, Index.NOTICE_BY_DUE.path(), null, BATCH);
+        waitingSince = next.stream().map(Notice::created).min(Instant::compareTo).orElse(null);
+        final Instant now = Instant.now();
+        final List<Notice> due = next.stream().filter(each -> !each.due().isAfter(now)).toList();
+        if (due.isEmpty()) {
+            return next.isEmpty() ? LOOK_MS : Math.min(LOOK_MS, Duration.between(now, next.getFirst().due()).toMillis() + 1);
+        }
+        boolean hasSent = false;
+        try (Transport server = session.getTransport("smtp")) {
+            server.connect();
+            for (final Notice notice : due) {
+                if (registry.executeUnless(Refusal.NOT_DUE, new Command.BeginNotice(notice.userId(), notice.number()))) {
+                    send(server, notice);
+                    hasSent = true;
+                }
+            }
+        }
+        return hasSent ? 0 : PAUSE_MS_MIN;
+    }
+
+    private void send(final Transport server, final Notice notice) throws MessagingException {
+        Long pauseMs = Math.min(DEFERRAL_MAX.toMillis(), DEFERRAL.toMillis() * (notice.attempts() + 1));
+        try {
+            final MimeMessage message = message(notice);
+            server.sendMessage(message, message.getAllRecipients());
+            pauseMs = null;
+        } catch (final SendFailedException refused) {
+            final Exception cause = Objects.requireNonNullElse(refused.getNextException(), refused);
+            final boolean isFinal =
+                cause instanceof SMTPAddressFailedException && NO_MAILBOX.matcher(cause.getMessage()).matches();
+            LOG.warn("the mail server has refused a mail to the user {}, which is {}: {}", notice.userId(),
+                isFinal ? "dropped" : "sent again later",
+                String.valueOf(cause.getMessage()).replace(notice.address(), "...").strip());
+            pauseMs = isFinal ? null : pauseMs;
+        } finally {
+            registry.execute(new Command.EndNotice(notice.userId(), notice.number(), pauseMs));
+        }
+    }
+
+    private MimeMessage message(final Notice notice) throws MessagingException {
+        final Letter letter = Letter.of(notice, mailboxes::code);
+        final InternetAddress sender = options.sender();
+        final MimeMessage message = new MimeMessage(session) {
+            @Override
+            protected void updateMessageID() throws MessagingException {
+                setHeader("Message-ID", "<" + UUID.nameUUIDFromBytes(notice.paths().getFirst()) +
+                    sender.getAddress().substring(sender.getAddress().lastIndexOf('@')) + ">");
+            }
+        };
+        message.setFrom(sender);
+        message.setRecipient(Message.RecipientType.TO, new InternetAddress(notice.address(), true));
+        message.setSubject(letter.subject());
+        message.setSentDate(Date.from(notice.created()));
+        message.setHeader("Auto-Submitted", "auto-generated");
+        message.setText(letter.text(), StandardCharsets.UTF_8.name());
+        message.saveChanges();
+        return message;
+    }
+
+    private void onProblem(final String now) {
+        if (now != null && !now.equals(problem)) {
+            LOG.warn("mails wait, because {} does not take them: {}", options.url(), now);
+        } else if (now == null && problem != null) {
+            LOG.info("{} takes mails again", options.url());
+        }
+        problem = now;
+    }
+}

@@ -1,0 +1,121 @@
+package io.bourse.gateway.mail;
+
+import io.bourse.persistence.database.SecretFile;
+import jakarta.mail.Authenticator;
+import jakarta.mail.PasswordAuthentication;
+import jakarta.mail.Session;
+import jakarta.mail.internet.AddressException;
+import jakarta.mail.internet.InternetAddress;
+import picocli.CommandLine.Option;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.io.UnsupportedEncodingException;
+import java.net.URI;
+import java.net.URL;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.stream.Stream;
+
+/** The mail server. The options are given to each gateway or to the command that starts all. */
+public final class MailOptions {
+    private static final String URL = "--mail-url";
+    private static final String FROM = "--mail-from";
+    private static final String USER = "--mail-user";
+    private static final String PASSWORD_FILE = "--mail-password-file";
+    private static final int SUBMISSION_PORT = 587;
+    private static final int TLS_PORT = 465;
+    private static final String TIMEOUT_MS = "10000";
+
+    @Option(names = URL, paramLabel = "URL",
+        description = "smtp://HOST[:587], which needs STARTTLS unless the host is this machine, or smtps://HOST[:465]. " +
+            "Default: no mail")
+    private URI url;
+
+    @Option(names = FROM, paramLabel = "ADDRESS", description = "Sender of mails, such as 'Bourse <mail@example.org>'.")
+    private String from;
+
+    @Option(names = USER, paramLabel = "NAME", description = "User at the mail server. Default: none")
+    private String user;
+
+    @Option(names = PASSWORD_FILE, paramLabel = "FILE", description = "File with its password, readable by its owner only.")
+    private Path passwordFile;
+
+    /** Whether a mail server is given. */
+    public boolean isOn() {
+        return url != null;
+    }
+
+    /** The options that are given, as arguments. */
+    public List<String> arguments() {
+        return Stream.of(argument(URL, url), argument(FROM, from), argument(USER, user),
+            argument(PASSWORD_FILE, passwordFile == null ? null : passwordFile.toAbsolutePath())).flatMap(Optional::stream)
+            .toList();
+    }
+
+    /**
+     * Checks the values.
+     *
+     * @throws IllegalArgumentException if one is invalid; the message names the option
+     */
+    public void validate() {
+        if (arguments().isEmpty()) {
+            return;
+        }
+        if (url == null || from == null || (user == null) != (passwordFile == null)) {
+            throw new IllegalArgumentException(
+                "mail needs " + URL + " and " + FROM + ", and for a log-in both " + USER + " and " + PASSWORD_FILE);
+        }
+        if (url.getHost() == null || !url.toString().matches("smtps?://[^/?#@]+/?")) {
+            throw new IllegalArgumentException(URL + " must be like smtp://HOST:PORT or smtps://HOST:PORT, without a user");
+        }
+        sender();
+    }
+
+    InternetAddress sender() {
+        try {
+            final InternetAddress parsed = new InternetAddress(from, true);
+            return new InternetAddress(parsed.getAddress(), parsed.getPersonal(), StandardCharsets.UTF_8.name());
+        } catch (final AddressException | UnsupportedEncodingException wrong) {
+            throw new IllegalArgumentException(FROM + " " + from + ": " + wrong.getMessage(), wrong);
+        }
+    }
+
+    URI url() {
+        return url;
+    }
+
+    /** Reads the password. */
+    Session session() {
+        final boolean isTls = "smtps".equals(url.getScheme());
+        final boolean isLocal = url.getHost().matches("localhost|127([.][0-9]+){3}|\\[::1]");
+        final Properties settings = new Properties();
+        Map.of("host", url.getHost(), "port", url.getPort() > 0 ? url.getPort() : isTls ? TLS_PORT : SUBMISSION_PORT,
+            "ssl.enable", isTls, "starttls.required", !isTls && !isLocal, "ssl.checkserveridentity", true, "auth", user != null,
+            "connectiontimeout", TIMEOUT_MS, "timeout", TIMEOUT_MS, "writetimeout", TIMEOUT_MS)
+            .forEach((name, value) -> settings.setProperty("mail.smtp." + name, value.toString()));
+        return Session.getInstance(settings, user == null ? null : logIn());
+    }
+
+    private Authenticator logIn() {
+        try {
+            final PasswordAuthentication logIn = new PasswordAuthentication(user, SecretFile.readText(passwordFile));
+            return new Authenticator() {
+                @Override
+                protected PasswordAuthentication getPasswordAuthentication() {
+                    return logIn;
+                }
+            };
+        } catch (final IOException ex) {
+            throw new UncheckedIOException(ex.getMessage(), ex);
+        }
+    }
+
+    private static Optional<String> argument(final String name, final Object value) {
+        return Optional.ofNullable(value).map(given -> name + "=" + given);
+    }
+}

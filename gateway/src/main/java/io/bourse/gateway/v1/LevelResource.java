@@ -1,0 +1,125 @@
+package io.bourse.gateway.v1;
+
+import io.bourse.accounts.data.Command;
+import io.bourse.accounts.data.Index;
+import io.bourse.accounts.data.Refusal;
+import io.bourse.accounts.data.Row;
+import io.bourse.client.Asset;
+import io.bourse.gateway.core.Services;
+import io.bourse.gateway.http.HttpCall;
+import io.bourse.gateway.http.Route;
+import io.bourse.gateway.request.Field;
+import io.bourse.gateway.request.OrNull;
+import io.bourse.gateway.request.Parameters;
+import io.bourse.gateway.request.Refusals;
+import io.bourse.gateway.request.RequestError;
+import io.bourse.gateway.users.Users;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+import static io.bourse.gateway.http.Answering.many;
+import static io.bourse.gateway.http.Answering.one;
+import static io.bourse.gateway.identity.Access.INSPECT;
+import static io.bourse.gateway.identity.Access.OPERATE;
+import static io.bourse.gateway.identity.Access.PUBLIC;
+import static io.bourse.gateway.identity.Access.READ;
+import static io.bourse.gateway.identity.Access.VERIFY;
+
+/** Verification levels, and the level of each user. */
+final class LevelResource {
+    private static final String LEVEL = "/api/v1/admin/levels/{level}";
+    private static final String OF_USER = "/api/v1/admin/users/{id}/level";
+
+    private final Services services;
+
+    LevelResource(final Services services) {
+        this.services = services;
+    }
+
+    List<Route> routes() {
+        return List.of(
+            Route.get("/api/v1/levels", PUBLIC, many(Level.class, call -> levels().stream().map(this::text).toList())),
+            Route.get("/api/v1/user/level", READ, one(Level.class, call -> text(trader(call.principal().userId()).level()))),
+            Route.post(LEVEL, OPERATE, one(Level.class, this::define), Field.text("name"), Field.flag("may_trade"),
+                Field.flag("may_deposit"), Field.flag("may_withdraw")),
+            Route.post(LEVEL + "/limit", OPERATE, one(Level.class, this::limit), Field.text("asset"), Field.decimal("per_day")),
+            Route.get(OF_USER, INSPECT, one(Verified.class, call -> verified(trader(call.parameters().required("id"))))),
+            Route.post(OF_USER, VERIFY, one(Verified.class, this::verify), Field.integer("level"), Field.text("case_id")));
+    }
+
+    private Level define(final HttpCall call) {
+        final Parameters given = call.parameters();
+        final Row.Level level = new Row.Level(number(call), shortText(given.required("name"), "name"),
+            Boolean.parseBoolean(given.required("may_trade")), Boolean.parseBoolean(given.required("may_deposit")),
+            Boolean.parseBoolean(given.required("may_withdraw")));
+        services.registry().execute(new Command.SetLevel(level));
+        return text(level);
+    }
+
+    private Level limit(final HttpCall call) {
+        final long number = number(call);
+        final Asset asset = services.catalogue().asset(call.parameters().required("asset"));
+        services.registry().execute(
+            new Command.SetLevelLimit(number, asset.assetId(), WithdrawalAddressResource.amount(call, asset, "per_day")));
+        return text(levels().stream().filter(each -> each.level() == number).findFirst().orElseThrow());
+    }
+
+    private Verified verify(final HttpCall call) {
+        final Users.User user = trader(call.parameters().required("id"));
+        call.was("level", user.level().level());
+        final Command command =
+            new Command.Verify(user.userId(), number(call), shortText(call.parameters().text("case_id", ""), "case_id"));
+        Refusals.explain(Refusal.NO_MASTER, () -> RequestError.conflict("INVALID_STATE", "A sub-account has its master's level."),
+            () -> services.registry().execute(command));
+        services.authenticator().forgetFamily(user);
+        return verified(user);
+    }
+
+    private Verified verified(final Users.User user) {
+        final String userId = user.userId().toString();
+        return services.registry().get(Row.Verification.class, Index.VERIFICATION.path(user.masterAccountId()))
+            .map(row -> new Verified(userId, row.level(), row.reference(), row.changed().toEpochMilli()))
+            .orElse(new Verified(userId, 0, "", null));
+    }
+
+    private List<Row.Level> levels() {
+        final List<Row.Level> defined = services.registry().list(Row.Level.class, Index.LEVEL.path());
+        return !defined.isEmpty() && defined.getFirst().level() == 0 ? defined
+            : Stream.concat(Stream.of(Row.Level.FIRST), defined.stream()).toList();
+    }
+
+    private Level text(final Row.Level row) {
+        return new Level(row.level(), row.name(), row.mayTrade(), row.mayDeposit(), row.mayWithdraw(),
+            services.registry().list(Row.LevelLimit.class, Index.LEVEL_LIMIT.path(row.level())).stream()
+                .map(it -> new PerDay(it.asset(), services.catalogue().asset(it.asset()).amountText(it.perDay()))).toList());
+    }
+
+    private Users.User trader(final String userId) {
+        return UserLookup.byId(services, UserLookup.id(userId));
+    }
+
+    private static long number(final HttpCall call) {
+        final String text = call.parameters().required("level");
+        if (!text.matches("[0-9]{1,9}") || Long.parseLong(text) > Row.Level.MAX) {
+            throw RequestError.badRequest("OUT_OF_RANGE", "The level must be 0 to " + Row.Level.MAX + ".");
+        }
+        return Long.parseLong(text);
+    }
+
+    private static String shortText(final String text, final String field) {
+        if (!text.matches("\\P{C}{0,64}")) {
+            throw RequestError.badRequest("OUT_OF_RANGE", "The " + field + " has up to 64 characters, and no control ones.");
+        }
+        return text;
+    }
+
+    record PerDay(String asset, String perDay) {
+    }
+
+    record Level(long level, String name, boolean mayTrade, boolean mayDeposit, boolean mayWithdraw, List<PerDay> dailyLimits) {
+    }
+
+    record Verified(String userId, long level, String caseId, @OrNull Long timestamp) {
+    }
+}

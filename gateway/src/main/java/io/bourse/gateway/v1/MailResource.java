@@ -1,0 +1,93 @@
+package io.bourse.gateway.v1;
+
+import io.bourse.accounts.data.Index;
+import io.bourse.accounts.data.Refusal;
+import io.bourse.accounts.data.Row;
+import io.bourse.gateway.core.Services;
+import io.bourse.gateway.http.HttpCall;
+import io.bourse.gateway.http.Route;
+import io.bourse.gateway.request.Field;
+import io.bourse.gateway.request.OrNull;
+import io.bourse.gateway.request.Refusals;
+import io.bourse.gateway.request.RequestError;
+
+import java.util.List;
+import java.util.regex.Pattern;
+
+import static io.bourse.gateway.http.Answering.one;
+import static io.bourse.gateway.identity.Access.LOGIN;
+import static io.bourse.gateway.identity.Access.PUBLIC;
+
+/** The caller's mail address, and the request for a code with which a password is reset. */
+final class MailResource {
+    private static final String PATH = "/api/v1/user/mail";
+    /** The usual ones of RFC 5321. Quotes, comments and lists would mean something in a header. */
+    private static final Pattern ADDRESS = Pattern.compile(
+        "[A-Za-z0-9#$&'*+/=?^_`{|}~-]+([.][A-Za-z0-9#$&'*+/=?^_`{|}~-]+)*@[A-Za-z0-9-]+([.][A-Za-z0-9-]+)+");
+
+    private final Services services;
+
+    MailResource(final Services services) {
+        this.services = services;
+    }
+
+    List<Route> routes() {
+        return List.of(
+            Route.get(PATH, LOGIN, one(Mailbox.class, this::show)),
+            Route.post(PATH, LOGIN, one(Done.ForUser.class, this::offer), Field.text("mail_address")),
+            Route.post(PATH + "/confirm", LOGIN, one(Mailbox.class, this::confirm), Field.secret("mail_code")),
+            Route.delete(PATH, LOGIN, one(Mailbox.class, this::remove)),
+            Route.post("/api/v1/password-reset/mail", PUBLIC, one(Done.class, this::offerReset), Field.text("username")));
+    }
+
+    private Mailbox show(final HttpCall call) {
+        return new Mailbox(services.hasMail(), services.registry()
+            .get(Row.Mailbox.class, Index.MAILBOX.path(call.principal().user().userId())).map(Row.Mailbox::address).orElse(null));
+    }
+
+    private Done.ForUser offer(final HttpCall call) {
+        final String address = call.parameters().required("mail_address").strip();
+        if (address.length() > Row.Mailbox.LENGTH_MAX || !ADDRESS.matcher(address).matches()) {
+            throw RequestError.badRequest("BAD_MAIL_ADDRESS", "A mail address looks like name@example.org, in ASCII.");
+        }
+        requireMail();
+        return Refusals.explain(Refusal.NOT_DUE, () -> RequestError.tooMany("TOO_MANY_MAILS",
+            "A code was sent in the last " + Row.MailCode.INTERVAL.toMinutes() + " minutes.", Row.MailCode.INTERVAL.toSeconds()),
+            () -> {
+                services.users().mailboxes().offer(call.principal().user().userId(), address);
+                return new Done.ForUser("Sending Code", call.principal().userId());
+            });
+    }
+
+    private Mailbox confirm(final HttpCall call) {
+        if (!services.users().mailboxes().confirm(call.principal().user().userId(), call.parameters().required("mail_code"))) {
+            throw RequestError.badRequest("WRONG_CODE", "The code is wrong, used, or older than an hour.");
+        }
+        return show(call);
+    }
+
+    private Mailbox remove(final HttpCall call) {
+        if (!services.users().mailboxes().remove(call.principal().user().userId())) {
+            throw RequestError.notFound("NO_MAIL_ADDRESS", "The user has no mail address.");
+        }
+        return show(call);
+    }
+
+    private Done offerReset(final HttpCall call) {
+        final String username = call.parameters().required("username");
+        requireMail();
+        // Counted like wrong passwords, so that one client cannot have mails sent to all users.
+        services.loginDelays().onAttempt("mail " + username, call.request().network());
+        services.users().mailboxes().offerReset(username);
+        return new Done("Sending Code If The User Has An Address");
+    }
+
+    private void requireMail() {
+        if (!services.hasMail()) {
+            throw RequestError.conflict("MAIL_OFF", "This exchange sends no mail.");
+        }
+    }
+
+    record Mailbox(boolean hasMail, @OrNull String mailAddress) {
+    }
+}

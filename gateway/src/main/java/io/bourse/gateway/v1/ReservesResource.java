@@ -1,0 +1,52 @@
+package io.bourse.gateway.v1;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.bourse.gateway.core.Services;
+import io.bourse.gateway.http.Route;
+import io.bourse.gateway.identity.Principal;
+import io.bourse.gateway.request.RequestError;
+import io.bourse.gateway.reserves.ReservesFile;
+import io.bourse.gateway.reserves.Round;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+
+import static io.bourse.gateway.http.Answering.one;
+import static io.bourse.gateway.identity.Access.PUBLIC;
+import static io.bourse.gateway.identity.Access.READ;
+
+/** The newest round of the proof of liabilities. The file is opened for each request, so a new one counts at once. */
+final class ReservesResource {
+    private static final Logger LOG = LoggerFactory.getLogger(ReservesResource.class);
+
+    private final Services services;
+
+    ReservesResource(final Services services) {
+        this.services = services;
+    }
+
+    List<Route> routes() {
+        return List.of(
+            Route.get("/api/v1/reserves", PUBLIC, one(Round.class, call -> read(null).round())),
+            Route.get("/api/v1/user/reserves", READ, one(Proof.class, call -> read(call.principal()))));
+    }
+
+    /** @param owner null for nobody */
+    private Proof read(final Principal owner) {
+        if (services.reservesFile() == null || !Files.exists(services.reservesFile())) {
+            throw RequestError.notFound("NO_RESERVES", "The exchange has published no proof of its liabilities.");
+        }
+        try (ReservesFile file = new ReservesFile(services.reservesFile())) {
+            return new Proof(file.round(), owner == null ? List.of() : file.leaves(owner.accountId()));
+        } catch (final IOException failure) {
+            LOG.warn("cannot read --reserves-file: {}", failure.getMessage());
+            throw RequestError.unavailable("RESERVES_UNAVAILABLE", "The proof cannot be read at this moment.");
+        }
+    }
+
+    record Proof(@JsonUnwrapped Round round, List<Round.Leaf> leaves) {
+    }
+}

@@ -1,0 +1,104 @@
+package io.bourse.system;
+
+import io.bourse.client.rest.RestClient;
+import io.bourse.deploy.coins.Customer;
+import io.bourse.persistence.database.SecretFile;
+import io.bourse.testing.FreePorts;
+import org.junit.jupiter.api.Test;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+
+import static io.bourse.system.WalletRig.assertCoins;
+import static io.bourse.system.WalletRig.status;
+import static io.bourse.system.WalletRig.withdraw;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** The wallet as operators run it, with the runbook for a lost host. */
+abstract class WalletProcessCases {
+    private static final Duration LIMIT = Duration.ofSeconds(90);
+
+    private final WalletRig rig = WalletSystemTest.rig();
+    private final Anvil anvil = WalletSystemTest.anvil();
+    private final ExchangeProcess exchange = rig.exchange();
+    private final Customer alice = rig.alice();
+
+    @Test
+    void shouldGoOnFromItsWordsAloneAfterItsHostIsLost() throws Exception {
+        Stream.of("HOSTE", "HOSTG").forEach(asset ->
+            rig.operator().post("/api/v1/admin/assets", Map.of("symbol", asset, "decimals", 8)).ok());
+        final String chains = "{\"HOST\": " + anvil.settings("HOSTE", "HOSTG", anvil.token)
+            .replace("\"kind\"", "\"poll_ms\": 100, \"statement_seconds\": 0, \"kind\"") + "}";
+        final Path host = Files.createDirectory(rig.folder().resolve("host"));
+        final int metricsPort = FreePorts.tcp();
+        final String config = configure(host, metricsPort);
+        final String words =
+            exchange.bourse("wallet", "init", "--config", config).ok().output().lines().findFirst().orElseThrow();
+        Files.writeString(host.resolve("wallet/chains.json"), chains);
+        exchange.run(
+            List.of("bash", "-c", "./bourse run wallet --config \"$1\" > \"$2\" 2>&1 & echo $! > \"$2.pid\"", "-", config,
+            host.resolve("log").toString())).ok();
+        awaitMining("the network", () -> rig.operator().get("/api/v1/networks").ok().json().valueStream()
+            .anyMatch(it -> it.get("network").asText().equals("HOST") && it.get("is_open").asBoolean()));
+        anvil.send(null, alice.depositAddress("HOSTE"), "5");
+        awaitMining("the deposit", () -> alice.balance("HOSTE").signum() > 0);
+        final String outside = Anvil.newAddress();
+        final String first = withdraw(alice, "HOSTE", outside, "1");
+        awaitMining("the payment", () -> !status(alice, first).equals("WAITING"));
+        final String metrics = RestClient.anonymous("http://127.0.0.1:" + metricsPort).get("/metrics").ok().body();
+        assertTrue(metrics.matches("(?s).*bourse_wallet_difference\\{asset=\"HOSTE\"[^}]*} 0.0\n.*"), metrics);
+        final ProcessHandle wallet =
+            ProcessHandle.of(Long.parseLong(Files.readString(host.resolve("log.pid")).strip())).orElseThrow();
+        wallet.destroyForcibly();
+        wallet.onExit().get();
+        for (final String file : List.of("log", "wallet/keys.json", "wallet/HOST.sqlite")) {
+            assertFalse(Files.readString(host.resolve(file), StandardCharsets.ISO_8859_1).contains(words.substring(0, 20)), file);
+        }
+
+        final String second = withdraw(alice, "HOSTE", outside, "2");
+        exchange.run(
+            List.of("bash", "-c", "./bourse wallet restore --data \"$1\" <<< \"$2\"", "-", exchange.data().toString(), words))
+            .ok();
+        final Path settings = Files.writeString(exchange.data().resolve("wallet/chains.json"), chains);
+        exchange.down();
+        exchange.up();
+        awaitMining("both payments", () -> status(alice, first).equals("SETTLED") && status(alice, second).equals("SETTLED"));
+        assertCoins("2.98", anvil.chain.balance(null, outside));
+        assertCoins("2", alice.balance("HOSTE"));
+        Files.delete(settings);
+        exchange.down();
+        exchange.up();
+        final String report = exchange.command("reconcile").output();
+        assertTrue(report.contains("coins: chains = ledger"), report);
+        assertFalse(report.contains(" on HOST "), report);
+    }
+
+    private String configure(final Path host, final int metricsPort) throws IOException {
+        SecretFile.createIfAbsent(host.resolve("passphrase"), "a long passphrase\n".getBytes(StandardCharsets.UTF_8));
+        SecretFile.createIfAbsent(host.resolve("secret"), rig.custodian().apiSecret().getBytes(StandardCharsets.UTF_8));
+        return Files.writeString(host.resolve("bourse.conf"), """
+            [wallet]
+            wallet-dir = wallet
+            passphrase-file = passphrase
+            exchange-url = %s
+            api-key = %s
+            api-secret-file = secret
+            metrics-port = %d
+            """.formatted(exchange.url(), rig.custodian().apiKey(), metricsPort)).toString();
+    }
+
+    private void awaitMining(final String what, final BooleanSupplier condition) {
+        Await.until(what, LIMIT, () -> {
+            anvil.mine();
+            return condition.getAsBoolean();
+        });
+    }
+}
