@@ -116,13 +116,6 @@ groups:
         annotations:
           summary: 'The wallet service has not confirmed a withdrawal that is more than ten minutes old'
           description: 'The logs of the gateways have the reason. Runbook: Stuck withdrawal.'
-      - alert: BourseMailUnsent
-        expr: max(bourse_gateway_unsent_mail_seconds > 600)
-        for: 1m
-        labels: {severity: page}
-        annotations:
-          summary: 'The mail server has not taken a mail that is more than ten minutes old'
-          description: 'The logs of the gateways have the reason. Mails wait for 30 days.'
       - alert: BourseErrorsLogged
         # increase() misses errors that a process logs before its first scrape.
         expr: >

@@ -4,7 +4,7 @@ global:
   evaluation_interval: 10s
 rule_files:
   - bourse-alerts.yml
-  - wallet-alerts.yml
+  - optional-alerts.yml
 scrape_configs:
   - job_name: bourse
     static_configs:

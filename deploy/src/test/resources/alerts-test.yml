@@ -1,5 +1,5 @@
-# Checks the thresholds and durations of the alerts with promtool. InstallationSystemTest causes their real faults.
-rule_files: [../../package/monitoring/bourse-alerts.yml, ../../package/monitoring/wallet-alerts.yml]
+# Checks the thresholds and durations of the alerts with promtool. InstallationSystemTest causes the real faults of bourse-alerts.yml.
+rule_files: [../../package/monitoring/bourse-alerts.yml, ../../package/monitoring/optional-alerts.yml]
 evaluation_interval: 10s
 tests:
   - name: everything is wrong

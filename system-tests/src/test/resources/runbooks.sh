@@ -53,7 +53,7 @@ start_prometheus() { # with the files of the package, scaled to seconds and to 1
   sed -E 's/for: .*/for: 0s/; s/\[1m\]/[8s]/g; s/\[5m\]/[40s]/g; s/\b10m\b/10s/g; s/> 3 \* 3600$/> 20/; s/> 3$/> 0/
     s/> 67108864$/> 20000/; s/> 10000$/> 200/; s/> 100$/> 0.5/; s/< 300$/< 40/; s/> 0\.25/> 2/; s/> 600\)$/> 0)/' \
     "$MONITORING/bourse-alerts.yml" > "$WORK/bourse-alerts.yml"
-  cp "$MONITORING/wallet-alerts.yml" "$WORK"
+  cp "$MONITORING/optional-alerts.yml" "$WORK"
   sed 's/: 10s/: 2s/' "$MONITORING/prometheus.yml" > "$WORK/prometheus.yml"
   nsenter --net=/run/netns/10.0.0.11 prometheus-node-exporter --collector.disable-defaults --collector.textfile \
     --collector.textfile.directory="$ADMIN" > "$WORK/node-exporter.log" 2>&1 &

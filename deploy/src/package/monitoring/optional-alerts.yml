@@ -1,4 +1,4 @@
-# Alerts for an installation with a wallet. docs/WALLET.md says what to do.
+# Alerts for an installation with a wallet or with mail. docs/OPERATIONS.md says what to do.
 groups:
   - name: bourse-wallet
     rules:
@@ -17,3 +17,12 @@ groups:
         annotations:
           summary: 'The {{ $labels.asset }} on {{ $labels.network }} differ from the books by {{ $value }}'
           description: 'GET /api/v1/admin/wallet-statements has the figures.'
+  - name: bourse-mail
+    rules:
+      - alert: BourseMailUnsent
+        expr: max(bourse_gateway_unsent_mail_seconds > 600)
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: 'The mail server has not taken a mail that is more than ten minutes old'
+          description: 'The logs of the gateways have the reason. Mails wait for 30 days.'
