@@ -27,6 +27,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -77,8 +78,13 @@ class BinaryLoadTest {
             assertTrue(bytes.size() >= 4, bytes::toString);
             bytes.values().forEach(each -> assertTrue(each < (Epoll.isAvailable() ? 16 : 128), bytes::toString));
             trader.exchangeOrders(ORDERS, 1);
-            final Map<String, Double> single =
-                cost(THREADS::getThreadAllocatedBytes, threads, ORDERS, () -> trader.exchangeOrders(ORDERS, 1));
+            // A median, because one buffer that grows once would count as much as an object for each of so few requests.
+            final List<Map<String, Double>> series = new ArrayList<>();
+            for (int i = 0; i < 3; i++) {
+                series.add(cost(THREADS::getThreadAllocatedBytes, threads, ORDERS, () -> trader.exchangeOrders(ORDERS, 1)));
+            }
+            final Map<String, Double> single = series.getFirst().keySet().stream().collect(Collectors.toMap(
+                thread -> thread, thread -> series.stream().map(each -> each.get(thread)).sorted().toList().get(1)));
             System.out.println("figure: bytes per request with a system call for each: " + single);
             single.forEach((thread, each) ->
                 assertTrue(each < 32 || !thread.startsWith("gateway-http") || !Epoll.isAvailable(), single::toString));
