@@ -1,5 +1,6 @@
 package io.bourse.accounts;
 
+import io.bourse.accounts.data.Codec;
 import io.bourse.accounts.data.Command;
 import io.bourse.accounts.data.Index;
 import io.bourse.accounts.data.Refusal;
@@ -7,7 +8,6 @@ import io.bourse.accounts.data.Row;
 import io.bourse.accounts.data.Row.Notice;
 
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -34,13 +34,13 @@ final class Notices {
             return;
         }
         final List<Notice> waiting = of(userId);
-        final Notice last = waiting.isEmpty() ? null : waiting.getLast();
         if (waiting.size() < room() - 1) {
-            add(userId, mailbox.address(), kind, details);
+            append(waiting, userId, mailbox.address(), kind, details);
         } else {
+            final Notice last = waiting.getLast();
             final boolean isCounting = last.kind().equals(Notice.Kind.MORE.name());
             // With a new number, so that a gateway which is sending the former count does not end the new one.
-            add(userId, mailbox.address(), Notice.Kind.MORE,
+            append(waiting, userId, mailbox.address(), Notice.Kind.MORE,
                 Long.toString(isCounting ? Long.parseLong(last.details().getFirst()) + 1 : 1));
             if (isCounting) {
                 rows.remove(last);
@@ -54,10 +54,13 @@ final class Notices {
     }
 
     void add(final UUID userId, final String address, final Notice.Kind kind, final String... details) {
-        final List<Notice> waiting = of(userId);
+        append(of(userId), userId, address, kind, details);
+    }
+
+    private void append(
+        final List<Notice> waiting, final UUID userId, final String address, final Notice.Kind kind, final String... details) {
         // The time keeps it apart from those that were sent.
-        final long number = Math.max(ChronoUnit.MICROS.between(Instant.EPOCH, rows.now()),
-            waiting.isEmpty() ? 0 : waiting.getLast().number() + 1);
+        final long number = Math.max(Codec.micros(rows.now()), waiting.isEmpty() ? 0 : waiting.getLast().number() + 1);
         rows.put(new Notice(userId, number, kind.name(), address,
             Stream.of(details).map(text -> text.substring(0, Math.min(text.length(), DETAIL_LENGTH_MAX))).toList(), rows.now(), 0,
             rows.now()));

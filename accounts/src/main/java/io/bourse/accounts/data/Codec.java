@@ -111,7 +111,8 @@ public final class Codec {
         }
     }
 
-    static long micros(final Instant time) {
+    /** Microseconds since 1970. */
+    public static long micros(final Instant time) {
         return time.getEpochSecond() * 1_000_000 + time.getNano() / 1_000;
     }
 

@@ -61,7 +61,7 @@ public final class MailAgent implements ClusterEventListener, AutoCloseable {
     private final Session session;
     private final Gauge age;
     private final Thread thread = Thread.ofPlatform().daemon().name("mail").unstarted(this::run);
-    /** When the oldest waiting notice became due; null for none. */
+    /** When the oldest of the next notices was made; null for none. */
     private volatile Instant waitingSince;
     private String problem;
 
@@ -111,6 +111,7 @@ public final class MailAgent implements ClusterEventListener, AutoCloseable {
                     if (failure instanceof MessagingException || RequestErrors.of(failure).status() != 503) {
                         onProblem(failure.toString());
                     }
+                    // New notices must not shorten the pause after a failure.
                     Thread.sleep(pauseMs);
                     pauseMs = Math.min(LOOK_MS, 2 * pauseMs);
                 }
