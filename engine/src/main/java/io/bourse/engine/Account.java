@@ -153,16 +153,16 @@ public final class Account extends Keyed {
 
     /** Available balance, minor units. */
     long available(final int assetId) {
-        return assetId < balances.length / 2 ? balances[2 * assetId] : 0;
+        return 2 * assetId < balances.length ? balances[2 * assetId] : 0;
     }
 
     /** Balance reserved by orders and withdrawals, minor units. */
     long locked(final int assetId) {
-        return assetId < balances.length / 2 ? balances[2 * assetId + 1] : 0;
+        return 2 * assetId + 1 < balances.length ? balances[2 * assetId + 1] : 0;
     }
 
     void balance(final int assetId, final long newAvailable, final long newLocked) {
-        if (assetId >= balances.length / 2) {
+        if (2 * assetId + 1 >= balances.length) {
             balances = Arrays.copyOf(balances, 2 * Math.max(assetId + 1, Math.max(INITIAL_ASSETS, balances.length)));
         }
         balances[2 * assetId] = newAvailable;

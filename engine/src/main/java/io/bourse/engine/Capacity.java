@@ -32,15 +32,14 @@ final class Capacity {
     /** Whether the account may have one more open order. */
     boolean hasOrder(final Account account, final Order original) {
         final int limit = account.maxOpenOrders == 0
-            ? limits.of(Limit.OPEN_ORDERS_PER_ACCOUNT)
-                : Math.min(account.maxOpenOrders, limits.of(Limit.OPEN_ORDERS_PER_ACCOUNT));
+            ? limits.openOrdersPerAccount : Math.min(account.maxOpenOrders, limits.openOrdersPerAccount);
         return account.master.openOrderCount + listedOrders - (original == null ? 0 : 1) < limit;
     }
 
     /** Whether the exchange may hold one more open order of this account. */
     boolean hasOrderInTotal(final Account account, final Order original) {
-        return original != null ? orders.count() - 1 < limits.of(Limit.OPEN_ORDERS)
-            : allows(account, orders.count() + listedOrders, limits.of(Limit.OPEN_ORDERS));
+        return original != null ? orders.count() - 1 < limits.openOrders
+            : allows(account, orders.count() + listedOrders, limits.openOrders);
     }
 
     /** Whether the book has a level of this price, or a new one is possible. */
@@ -80,12 +79,11 @@ final class Capacity {
 
     /** A family's share of orders and of levels is measured by its open orders. */
     private boolean allows(final Account account, final int count, final int limit) {
-        return shares.allows(count, limit, account.master.openOrderCount + listedOrders,
-            limits.of(Limit.OPEN_ORDERS_PER_ACCOUNT));
+        return shares.allows(count, limit, account.master.openOrderCount + listedOrders, limits.openOrdersPerAccount);
     }
 
     private boolean hasRoom(final Account account, final Order original) {
-        return allows(account, orders.books.levelCount() + listedOrders, limits.of(Limit.LEVELS)) ||
+        return allows(account, orders.books.levelCount() + listedOrders, limits.levels) ||
             original != null && original.isInLevel() && isAloneInLevel(original);
     }
 

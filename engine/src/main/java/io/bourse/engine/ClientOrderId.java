@@ -29,7 +29,8 @@ public final class ClientOrderId {
 
     /** Copies another id and returns this object. */
     public ClientOrderId set(final ClientOrderId other) {
-        return set(other.word0, other.word1, other.word2, other.word3);
+        // A command copies its id several times, and stores are dearer than loads.
+        return this != NONE && isSame(other) ? this : set(other.word0, other.word1, other.word2, other.word3);
     }
 
     /** Characters 1 to 9. */

@@ -139,7 +139,7 @@ final class ClientSessions {
 
     /** If the table is half full, removes the sessions that are disconnected and were not used after a time. */
     void reclaim(final long untilNs) {
-        if (count() < limits.of(Limit.CLIENT_SESSIONS) / 2 || unusedSinceNs > untilNs) {
+        if (count() < limits.clientSessions >> 1 || unusedSinceNs > untilNs) {
             return;
         }
         unusedSinceNs = Long.MAX_VALUE;

@@ -8,6 +8,11 @@ final class DeadManTimers {
     static final long NONE = 0;
 
     private final IndexedHeap<Account> heap = new IndexedHeap<>();
+    private final Alarm alarm;
+
+    DeadManTimers(final Alarm alarm) {
+        this.alarm = alarm;
+    }
 
     int count() {
         return heap.size();
@@ -29,6 +34,7 @@ final class DeadManTimers {
                 account.deadManEntry = new IndexedHeap.Entry<>();
             }
             heap.add(account, account.deadManEntry, deadlineNs, account.accountId);
+            alarm.include(deadlineNs);
         }
     }
 

@@ -35,12 +35,12 @@ final class DueWork {
     /** Processes the work that is due at engine time, up to the limit per command. The next command continues. */
     void run() {
         final long nowNs = expiries.nowNs;
-        if (expiries.firstDue() != null || accountCommands.nextDeadManDeadlineNs() <= nowNs ||
-            clientSessions.nextDeadlineNs() <= nowNs) {
+        if (expiries.alarm.dueNs <= nowNs) {
             endOrders();
-        }
-        if (instruments.nextDeadlineNs() <= nowNs) {
-            instrumentCommands.runDue();
+            if (instruments.nextDeadlineNs() <= nowNs) {
+                instrumentCommands.runDue();
+            }
+            expiries.alarm.dueNs = firstDeadlineNs();
         }
         if (rules.since(RuleLevel.V0_9)) {
             clientSessions.reclaim(nowNs - UNUSED_NS);
@@ -66,11 +66,12 @@ final class DueWork {
 
     /** When there is work again, ns; engine time if work was left over, Long.MAX_VALUE for never. */
     long nextDeadlineNs() {
-        final long nowNs = expiries.nowNs;
-        if (expiries.hasEndedSessions() || triggered.isReady()) {
-            return nowNs;
-        }
-        return Math.max(nowNs, Math.min(Math.min(clientSessions.nextDeadlineNs(), instruments.nextDeadlineNs()),
-            Math.min(expiries.firstExpiryNs(), accountCommands.nextDeadManDeadlineNs())));
+        return triggered.isReady() ? expiries.nowNs : Math.max(expiries.nowNs, firstDeadlineNs());
+    }
+
+    private long firstDeadlineNs() {
+        return expiries.hasEndedSessions() ? expiries.nowNs : Math.min(
+            Math.min(clientSessions.nextDeadlineNs(), instruments.nextDeadlineNs()),
+            Math.min(expiries.firstExpiryNs(), accountCommands.nextDeadManDeadlineNs()));
     }
 }

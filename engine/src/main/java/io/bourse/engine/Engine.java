@@ -48,7 +48,7 @@ public final class Engine {
     private final BlockedSessions blockedSessions;
     private final ClientSessions clientSessions;
     private final QuoteSets quoteSets;
-    private final DeadManTimers deadManTimers = new DeadManTimers();
+    private final DeadManTimers deadManTimers = new DeadManTimers(expiries.alarm);
     private final DiskSpaceReports storage = new DiskSpaceReports();
     private final Transfers transfers;
     private final Nonces nonces;
@@ -75,7 +75,7 @@ public final class Engine {
         rules = new Rules(level);
         final Shares shares = new Shares(rules);
         instruments = new InstrumentTable(limits, orders, listener, expiries);
-        gateways = new Gateways(limits);
+        gateways = new Gateways(limits, expiries.alarm);
         ledger = new Ledger(limits, listener, hashing, shares);
         triggered = new TriggeredStops(instruments, limits);
         final TouchedBooks touched = new TouchedBooks();

@@ -13,12 +13,14 @@ final class Expiries {
     private DayOrders free;
     /** Engine time, ns; set by the engine at the start of each command. */
     long nowNs;
+    final Alarm alarm = new Alarm();
 
     /** Adds an order that has become open. */
     void add(final Order order) {
         if (order.timeInForce == TimeInForce.GTD) {
             order.details.dueNs = order.details.expireTimeNs;
             byTime.add(order, order.details.expiryEntry, order.details.dueNs, order.orderId);
+            alarm.include(order.details.dueNs);
         } else if (order.timeInForce == TimeInForce.DAY) {
             append(order, DayOrders.OPEN);
         }
@@ -113,6 +115,7 @@ final class Expiries {
         final Order first = day.orders.first();
         first.details.dueNs = day.endNs;
         endedSessions.add(first, first.details.expiryEntry, day.endNs, first.orderId);
+        alarm.include(nowNs);
     }
 
     private DayOrders take(final long endNs) {

@@ -87,14 +87,16 @@ final class Fees {
     private static long charge(final Order order, final boolean inQuote, final long amount, final int ratePpm) {
         final boolean inReceived = inQuote == (order.side == Side.SELL);
         final int prepaidPpm = inReceived ? order.prepaidFeePpm : order.prepaidOtherFeePpm;
-        final int roundedPpm = Math.floorMod(prepaidPpm - amount % RATE_MAX_PPM * ratePpm, RATE_MAX_PPM);
+        final long fee = fee(amount, ratePpm, prepaidPpm);
+        // The products may overflow, but the result is below a million, so it is exact.
+        final int roundedPpm = (int) (fee * RATE_MAX_PPM - amount * ratePpm + prepaidPpm);
         if (inReceived) {
             order.prepaidFeePpm = roundedPpm;
         } else {
             order.prepaidOtherFeePpm = roundedPpm;
         }
         order.isFeeInQuote = inQuote;
-        return fee(amount, ratePpm, prepaidPpm);
+        return fee;
     }
 
     private static long fee(final long amount, final int ratePpm, final int prepaidPpm) {

@@ -11,6 +11,7 @@ final class Gateways {
     static final long NO_ORPHANS = 0;
 
     private final Limits limits;
+    private final Alarm alarm;
     private int[] gatewayIds = {};
     private long[] epochs = {};
     private long[] lastInSequences = {};
@@ -23,8 +24,9 @@ final class Gateways {
     private long firstOrphansDueNs = Long.MAX_VALUE;
     private int lastIndex;
 
-    Gateways(final Limits limits) {
+    Gateways(final Limits limits, final Alarm alarm) {
         this.limits = limits;
+        this.alarm = alarm;
     }
 
     int count() {
@@ -53,6 +55,7 @@ final class Gateways {
         for (final long eachNs : orphansDueNs) {
             firstOrphansDueNs = eachNs == NO_ORPHANS ? firstOrphansDueNs : Math.min(firstOrphansDueNs, eachNs);
         }
+        alarm.include(firstOrphansDueNs);
     }
 
     /** When clients of gateways that are gone are treated as disconnected, ns; Long.MAX_VALUE: never. */

@@ -147,6 +147,7 @@ final class InstrumentTable {
     private void includeDeadline(final long deadlineNs) {
         if (deadlineNs != 0) {
             nextDeadlineNs = Math.min(nextDeadlineNs, deadlineNs);
+            clock.alarm.include(deadlineNs);
         }
     }
 

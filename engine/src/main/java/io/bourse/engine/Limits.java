@@ -10,6 +10,13 @@ final class Limits {
     private final int[] values;
     /** Only these are state, so that a snapshot still loads into an engine that is created with higher limits. */
     private final boolean[] isSet = new boolean[Limit.ALL.length];
+    /** Copies of those that every order reads. */
+    int openOrders;
+    int openOrdersPerAccount;
+    int levels;
+    int triggersPerCommand;
+    int clientSessions;
+    int quoteSets;
 
     Limits(final EngineLimits first) {
         values = new int[] {first.accounts(), first.assets(), first.instruments(), first.openOrders(),
@@ -18,6 +25,7 @@ final class Limits {
             first.blockedSessions(), first.trailingOrders(), first.expiriesPerCommand(), first.triggersPerCommand(),
             first.subAccounts(), first.pendingWithdrawalsPerAccount(), first.trailingOrdersPerAccount(), first.supplyShares(),
             first.nonces(), first.noncesPerAccount(), SESSIONS, SESSIONS, SESSIONS_PER_ACCOUNT, SESSIONS_PER_ACCOUNT};
+        copy();
     }
 
     int of(final Limit limit) {
@@ -35,6 +43,16 @@ final class Limits {
         }
         values[limit.ordinal()] = value;
         isSet[limit.ordinal()] = true;
+        copy();
         return true;
+    }
+
+    private void copy() {
+        openOrders = of(Limit.OPEN_ORDERS);
+        openOrdersPerAccount = of(Limit.OPEN_ORDERS_PER_ACCOUNT);
+        levels = of(Limit.LEVELS);
+        triggersPerCommand = of(Limit.TRIGGERS_PER_COMMAND);
+        clientSessions = of(Limit.CLIENT_SESSIONS);
+        quoteSets = of(Limit.QUOTE_SETS);
     }
 }

@@ -115,7 +115,7 @@ final class Matcher implements BookListener {
         result.executedLots = order.executedLots;
         result.executedQuote = order.executedQuote;
         result.remainingLots = order.remainingLots;
-        result.clientOrderId.set(order.clientOrderId);
+        result.clientOrderId.set(order.hasClientOrderId() ? order.clientOrderId : ClientOrderId.NONE);
     }
 
     /** If two orders must not trade, the maker is removed or reduced, or the taker is left without quantity. */

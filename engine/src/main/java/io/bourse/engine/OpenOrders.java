@@ -78,6 +78,16 @@ final class OpenOrders {
         return slot == OrderBook.NONE ? null : bySlot[slot];
     }
 
+    /** Like {@link #get(long)}, for an order that is about to be changed. */
+    Order fetch(final long orderId) {
+        final int slot = orderId > 0 ? books.slot(orderId) : OrderBook.NONE;
+        if (slot == OrderBook.NONE) {
+            return null;
+        }
+        books.prefetch(slot);
+        return bySlot[slot];
+    }
+
     /** The open order of a slot. */
     Order order(final int slot) {
         return bySlot[slot];
@@ -110,7 +120,8 @@ final class OpenOrders {
             byName.remove(order);
             firstNames.add(order, order.clientOrderId);
         }
-        byName.add(order, order.clientOrderId.set(id).hash(hashing, order.account));
+        order.name(id);
+        byName.add(order, id.hash(hashing, order.account));
     }
 
     /** The open order of a side of a quote, or null. */

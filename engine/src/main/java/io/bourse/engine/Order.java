@@ -42,6 +42,8 @@ public final class Order extends Keyed {
     boolean open;
     /** A stop that has entered the market. */
     boolean triggered;
+    /** Whether it has a client order id. That is another object, whose cache line an order without one never loads. */
+    private boolean isNamed;
     /** Location of an open order. */
     OrderLocation location;
     /** Its own details or {@link OrderDetails#NONE}; never null. */
@@ -224,7 +226,7 @@ public final class Order extends Keyed {
         sessionId = request.sessionId;
         cancelOnDisconnect = request.cancelOnDisconnect;
         timestampNs = timestamp;
-        clientOrderId.set(request.clientOrderId);
+        name(request.clientOrderId);
         open = false;
         triggered = false;
         location = null;
@@ -282,7 +284,14 @@ public final class Order extends Keyed {
     }
 
     boolean hasClientOrderId() {
-        return !clientOrderId.isEmpty();
+        return isNamed;
+    }
+
+    /** Sets its client order id. */
+    void name(final ClientOrderId id) {
+        if (isNamed || !id.isEmpty()) {
+            isNamed = !clientOrderId.set(id).isEmpty();
+        }
     }
 
     /** Status of an order that is still open. */

@@ -205,7 +205,7 @@ final class OrderCommands {
             final Account account = ledger.account(accountId);
             return account == null ? null : orders.get(account, clientOrderId);
         }
-        final Order order = orders.get(orderId);
+        final Order order = orders.fetch(orderId);
         return order == null || accountId != 0 && order.account.accountId != accountId ? null : order;
     }
 

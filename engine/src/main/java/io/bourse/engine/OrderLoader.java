@@ -149,7 +149,7 @@ final class OrderLoader extends RecordReader {
     }
 
     private void readClientOrderId(final Order order) {
-        order.clientOrderId.set(next(), next(), next(), next());
+        order.name(order.clientOrderId.set(next(), next(), next(), next()));
         order.content = next();
         if (isFormer) {
             skip(ANSWER_FIELDS);

@@ -13,7 +13,8 @@ final class OrderValidator {
     private final Capacity capacity;
     private final BlockedSessions blockedSessions;
     private final DiskSpaceReports storage;
-    private TradingPermission permission = masterAccountId -> true;
+    /** Null if all may. */
+    private TradingPermission permission;
     private long limitTicks;
     private long triggerTicks;
     private long lockAmount;
@@ -132,7 +133,7 @@ final class OrderValidator {
 
     /** Checks 5 and 6. */
     RejectReason checkBlocked(final Account account, final long sessionId) {
-        if (account.isBlocked() || !permission.allows(account.master.accountId)) {
+        if (account.isBlocked() || permission != null && !permission.allows(account.master.accountId)) {
             return RejectReason.ACCOUNT_BLOCKED;
         }
         return sessionId != 0 && blockedSessions.contains(account.accountId, sessionId) ? RejectReason.SESSION_BLOCKED : null;

@@ -105,7 +105,7 @@ final class QuoteSets {
 
     /** If the table is half full, removes the sets that have no quotes and were not used after a time. */
     void reclaim(final long untilNs) {
-        if (count() < limits.of(Limit.QUOTE_SETS) / 2 || unusedSinceNs > untilNs) {
+        if (count() < limits.quoteSets >> 1 || unusedSinceNs > untilNs) {
             return;
         }
         unusedSinceNs = clock.nowNs;

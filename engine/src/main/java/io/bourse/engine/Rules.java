@@ -10,6 +10,6 @@ final class Rules {
 
     /** Whether the rules that came with a level are in force. */
     boolean since(final RuleLevel first) {
-        return level.code() >= first.code();
+        return level == first || level.code() > first.code();
     }
 }

@@ -13,7 +13,7 @@ final class TriggeredStops {
     }
 
     void beginCommand() {
-        activationsLeft = limits.of(Limit.TRIGGERS_PER_COMMAND);
+        activationsLeft = limits.triggersPerCommand;
     }
 
     /** Queues the stops that the trades of an order have triggered. Called when its matching has finished. */

@@ -16,7 +16,7 @@ class DeadManTimersTest {
     private static final int COMMANDS = 200_000;
     private static final long SEED = Seeds.seed();
 
-    private final DeadManTimers timers = new DeadManTimers();
+    private final DeadManTimers timers = new DeadManTimers(new Alarm());
     private final TreeSet<Account> expected = new TreeSet<>(
         Comparator.<Account>comparingLong(account -> account.deadManDeadlineNs).thenComparing(account -> account.accountId));
 

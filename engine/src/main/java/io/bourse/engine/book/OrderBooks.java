@@ -10,6 +10,8 @@ public final class OrderBooks {
     private final OrderSlots slots = new OrderSlots();
     private final OrderIndex index = new OrderIndex(slots);
     private final PriceLevels levels;
+    /** Keeps the compiler from dropping the loads of {@link #prefetch}. */
+    private int prefetched;
 
     /** Prices are chosen by clients, so they are hashed with the salted function of the engine. */
     public OrderBooks(final Hashing hashing) {
@@ -34,6 +36,14 @@ public final class OrderBooks {
     /** The slot of an order id; {@link OrderBook#NONE} if it has none. */
     public int slot(final long orderId) {
         return index.get(orderId);
+    }
+
+    /**
+     * Starts to load the records of a slot and of its level, for a caller that is about to change the order. Their cache misses
+     * then overlap with those of the caller's own record, instead of following them.
+     */
+    public void prefetch(final int slot) {
+        prefetched = levels.first(slots.level(slot));
     }
 
     /** The order id of an allocated slot. */
