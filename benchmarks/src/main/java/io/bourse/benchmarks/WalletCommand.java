@@ -44,10 +44,9 @@ final class WalletCommand implements Callable<Integer> {
     /** Above the numbers that the wallet has given to the exchange. */
     private static final int FIRST_NUMBER = 1_000;
     private static final String OUTSIDE = "0x00000000000000000000000000000000000a11ce";
-    /** Without traces, for which the node needs so long that it would hide the wallet's own time. */
     private static final String CHAINS = """
         {"%s": {"kind": "evm", "url": "%s", "chain": "31337", "first_block": 1, "confirmations": 3, "max_fee_rate": "0.000001",
-          "traces": false, "assets": {"%1$sE": {%4$s}, "%1$sG": {"contract": "%3$s", %4$s}}}}""";
+          "traces": %5$s, "assets": {"%1$sE": {%4$s}, "%1$sG": {"contract": "%3$s", %4$s}}}}""";
 
     @Option(names = "--anvil", defaultValue = "anvil", paramLabel = "PROGRAM", description = "Default: ${DEFAULT-VALUE}.")
     private String anvil;
@@ -60,6 +59,9 @@ final class WalletCommand implements Callable<Integer> {
 
     @Option(names = "--withdrawals", defaultValue = "1000", description = "Default: ${DEFAULT-VALUE}.")
     private int withdrawals;
+
+    @Option(names = "--no-traces", description = "Leave out the traces of blocks, which take the node most of the time.")
+    private boolean isUntraced;
 
     private final Progress progress = new Progress(System.out);
     private final Random random = new Random(1);
@@ -109,7 +111,7 @@ final class WalletCommand implements Callable<Integer> {
         wallet.createKeys();
         Files.writeString(path.resolve(WalletFolder.CHAINS), CHAINS.formatted(network, chain.url(), token, """
             "decimals": 18, "min_deposit": "0.01", "min_withdrawal": "0.1", "withdrawal_fee": "0", "per_day": "10000",
-            "min_sweep": "1000000\""""));
+            "min_sweep": "1000000\"""", !isUntraced));
         final RestClient custodian = exchange.client(DemoSetup.CUSTODIAN);
         try (NetworkAgent first = new NetworkAgent(wallet, network, wallet.chains().get(network), custodian)) {
             round(first);

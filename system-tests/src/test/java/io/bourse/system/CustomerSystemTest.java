@@ -38,6 +38,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 final class CustomerSystemTest {
     private static final Duration LIMIT = Duration.ofSeconds(90);
     private static final int MAIL_PORT = FreePorts.tcp();
+    private static final int METRICS_PORT = FreePorts.clusterBlock(1);
     private static final Map<String, String> BID = Map.of("market", "GOLD_EUR", "side", "BUY", "price", "1", "quantity", "1");
 
     private static ExchangeProcess exchange;
@@ -51,6 +52,7 @@ final class CustomerSystemTest {
         exchange = ExchangeProcess.allInOne("customers", "--identity", "signed", "--members", "1", "--address-delay", "0",
             "--mail-url", "smtp://127.0.0.1:" + MAIL_PORT, "--mail-from", "The Exchange <mail@example.org>",
             "--mail-user", "exchange", "--mail-password-file", folder.resolve("password").toString());
+        exchange.environment("BOURSE_METRICS_PORT", Integer.toString(METRICS_PORT));
         exchange.up();
         operator = exchange.operator();
         Stream.of("GOLD", "EUR", "TIN").forEach(asset ->
@@ -83,10 +85,13 @@ final class CustomerSystemTest {
         alice.withdraw("EUR", alice.save("EUR", "<b>%s</b>"), "2.5").ok();
         alice.session().post("/api/v1/keys", Map.of("name", "Bcc: b@example.org")).ok();
         Stream.of("alice", "nobody").forEach(name -> anybody.post("/api/v1/password-reset/mail", Map.of("username", name)).ok());
+        final AlertedGauge unsent = new AlertedGauge(METRICS_PORT, "bourse_gateway_unsent_mail_seconds", "");
+        unsent.await("waiting mail", seconds -> seconds > 0);
         exchange.killAll();
         startServer();
         exchange.up();
         final List<MimeMessage> mails = awaitMails(5);
+        unsent.await("that all is sent", seconds -> seconds == 0);
         assertEquals(List.of("Deposit credited", "New withdrawal address", "Withdrawal requested", "New API key",
             "Reset your password"), mails.stream().map(mail -> assertDoesNotThrow(mail::getSubject)).toList());
         assertTrue(text(mails.get(2)).startsWith("A withdrawal of 2.5 EUR was requested.\n\nAddress: <b>%s</b>\n"));

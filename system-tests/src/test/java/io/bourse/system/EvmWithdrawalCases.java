@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Test;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 
 import static io.bourse.system.WalletRig.assertCoins;
@@ -59,6 +60,39 @@ abstract class EvmWithdrawalCases extends EvmCases {
         wallet.until("both payments", () -> status(alice, second).equals("SETTLED") && status(alice, first).equals("SETTLED"));
         assertNotEquals(cheap, transactionId(first));
         assertCoins("2.98", anvil.chain.balance(null, outside));
+        wallet.assertBooksAgree();
+    }
+
+    @Test
+    void shouldStoreOnePaymentForAWithdrawalThatArrivesTwice() throws IOException {
+        openWithCoins(anvil.token);
+        final String id = withdraw(alice, gold, outside, "10");
+        wallet.exchange().lose("/transactions");
+        for (int arrival = 0; arrival < 2; arrival++) {
+            wallet.assertProblem("the exchange");
+            assertEquals("WAITING", status(alice, id));
+            assertEquals(1, wallet.slots().size());
+        }
+        wallet.exchange().lose(null);
+        wallet.until("the payment", () -> status(alice, id).equals("SETTLED"));
+        assertEquals(1, wallet.slots().size());
+        assertCoins("9", anvil.chain.balance(anvil.token, outside));
+    }
+
+    @Test
+    void shouldGiveTwoPaymentsTwoNoncesWhileTheNodeKnowsNeither() throws IOException {
+        openWithCoins(anvil.token);
+        wallet.work();
+        wallet.node().refuse("eth_sendRawTransaction");
+        final String first = withdraw(alice, gold, outside, "10");
+        wallet.assertProblem("limit exceeded");
+        wallet.restart();
+        final String second = withdraw(alice, gold, outside, "20");
+        wallet.assertProblem("limit exceeded");
+        assertEquals(2, Set.copyOf(wallet.slots()).size());
+        wallet.node().refuse(null);
+        wallet.until("both payments", () -> status(alice, first).equals("SETTLED") && status(alice, second).equals("SETTLED"));
+        assertCoins("28", anvil.chain.balance(anvil.token, outside));
         wallet.assertBooksAgree();
     }
 

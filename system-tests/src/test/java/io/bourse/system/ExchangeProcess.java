@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +53,7 @@ final class ExchangeProcess implements AutoCloseable {
     private static final Duration SERVES_AGAIN_LIMIT = Duration.ofSeconds(25);
     private static final Duration END_LIMIT = Duration.ofSeconds(60);
 
+    private final Map<String, String> environment = new HashMap<>();
     private final String mark = UUID.randomUUID().toString();
     private final Path folder;
     private final Path data;
@@ -95,6 +97,11 @@ final class ExchangeProcess implements AutoCloseable {
     /** An exchange in one JVM, plus PostgreSQL and Redis. Call {@link #up} to start it. */
     static ExchangeProcess allInOne(final String name, final String... options) {
         return new ExchangeProcess(name, false, 3, Arrays.asList(options));
+    }
+
+    /** Sets a variable for all later commands. */
+    void environment(final String variable, final String value) {
+        environment.put(variable, value);
     }
 
     /** Starts the exchange and waits until it is ready. Returns the duration in ms. */
@@ -148,6 +155,7 @@ final class ExchangeProcess implements AutoCloseable {
             .redirectInput(Path.of("/dev/null").toFile()).redirectOutput(output.toFile());
         builder.environment().put(OwnProcesses.MARK_NAME, mark);
         QuickStarts.configure(builder.environment());
+        builder.environment().putAll(environment);
         final long startNs = System.nanoTime();
         try {
             final Process process = builder.start();

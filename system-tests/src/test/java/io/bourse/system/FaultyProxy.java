@@ -18,9 +18,11 @@ import java.util.regex.Pattern;
 final class FaultyProxy implements AutoCloseable {
     private static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private static final Pattern PASSED = Pattern.compile("(?i)x-.*|authorization|content-type");
+    private static final String NO_PATH = " ";
 
     private final HttpServer server;
     private volatile String refusedMethod;
+    private volatile String lostPath = NO_PATH;
 
     /** @param steps how many requests and answers may still pass */
     FaultyProxy(final URI target, final AtomicLong steps) throws IOException {
@@ -41,7 +43,7 @@ final class FaultyProxy implements AutoCloseable {
         final byte[] body = call.getRequestBody().readAllBytes();
         if (refusedMethod != null && new String(body, StandardCharsets.UTF_8).contains('"' + refusedMethod + '"')) {
             answer(call, 200, "{\"error\":{\"code\":-32005,\"message\":\"limit exceeded\"}}".getBytes(StandardCharsets.UTF_8));
-        } else if (steps.decrementAndGet() >= 0) {
+        } else if (!call.getRequestURI().getPath().endsWith(lostPath) && steps.decrementAndGet() >= 0) {
             final HttpRequest.Builder request = HttpRequest.newBuilder(target.resolve(call.getRequestURI()))
                 .method(call.getRequestMethod(), HttpRequest.BodyPublishers.ofByteArray(body));
             call.getRequestHeaders().keySet().stream().filter(PASSED.asMatchPredicate())
@@ -61,6 +63,11 @@ final class FaultyProxy implements AutoCloseable {
     /** Answers a method of JSON-RPC with an error, as a provider with limits does; null for none. */
     void refuse(final String method) {
         refusedMethod = method;
+    }
+
+    /** Drops the requests whose path has this end; null for none. */
+    void lose(final String pathEnd) {
+        lostPath = pathEnd == null ? NO_PATH : pathEnd;
     }
 
     String url() {

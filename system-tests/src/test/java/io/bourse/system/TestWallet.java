@@ -5,11 +5,13 @@ import io.bourse.client.rest.RestClient;
 import io.bourse.wallet.NetworkAgent;
 import io.bourse.wallet.NetworkAgent.Round;
 import io.bourse.wallet.WalletFolder;
+import io.bourse.wallet.store.Sql;
 
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
@@ -59,6 +61,21 @@ final class TestWallet implements AutoCloseable {
 
     FaultyProxy node() {
         return node;
+    }
+
+    FaultyProxy exchange() {
+        return exchange;
+    }
+
+    /** The nonces or coins of the stored payments for withdrawals. */
+    List<String> slots() throws IOException {
+        stop();
+        final List<String> slots = new ArrayList<>();
+        try (Sql records = new Sql(path.resolve(name + ".sqlite"))) {
+            records.visit(row -> row.getString(1), slots::add, "select slot from payments where withdrawal_id is not null");
+        }
+        restart();
+        return slots;
     }
 
     void restart() throws IOException {

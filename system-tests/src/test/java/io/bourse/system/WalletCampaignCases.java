@@ -18,7 +18,10 @@ import static io.bourse.system.WalletRig.withdraw;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Faults at random points. {@code -Dwallet.rounds=200} is the long campaign. */
+/**
+ * Each round has kills at random points, a reorganisation and a restore of the records. {@code -Dwallet.rounds=200} is the long
+ * campaign.
+ */
 abstract class WalletCampaignCases extends EvmCases {
     private static final int ROUNDS = Integer.getInteger("wallet.rounds", 10);
     private static final int ROUNDS_PER_RESTORE = 20;
@@ -58,12 +61,12 @@ abstract class WalletCampaignCases extends EvmCases {
             anvil.send(null, bob.depositAddress(ether), "0.5");
             final String outside = Anvil.newAddress();
             recipients.put(withdraw(alice, gold, outside, "3"), outside);
-            disturb();
-            switch (random.nextInt(4)) {
-                case 0 -> records = wallet.copyRecords();
-                case 1 -> wallet.restoreRecords(records);
-                default -> disturb();
+            if (random.nextBoolean()) {
+                records = wallet.copyRecords();
             }
+            disturb(true);
+            wallet.restoreRecords(records);
+            disturb(random.nextBoolean());
             if (round % ROUNDS_PER_RESTORE == 0 || round == ROUNDS) {
                 restoreExchange();
             }
@@ -82,12 +85,12 @@ abstract class WalletCampaignCases extends EvmCases {
     }
 
     /** The outside's transactions return after a reorganisation; the wallet has to look after its own. */
-    private void disturb() throws IOException {
+    private void disturb(final boolean reorganises) throws IOException {
         kills += wallet.killAfter(random.nextInt(STEPS_MAX)) ? 1 : 0;
         final int depth = 1 + random.nextInt(2);
         anvil.chain.mine(depth);
         kills += wallet.killAfter(random.nextInt(STEPS_MAX)) ? 1 : 0;
-        if (random.nextBoolean()) {
+        if (reorganises) {
             anvil.call("anvil_dropAllTransactions");
             anvil.resend(anvil.rollBack(depth).stream().filter(anvil::isOfOwner).toList());
             anvil.chain.mine(depth);
@@ -103,7 +106,7 @@ abstract class WalletCampaignCases extends EvmCases {
             wallet.round();
             anvil.chain.mine(3);
         }
-        disturb();
+        disturb(random.nextBoolean());
         exchange.down();
         exchange.bourse("cluster", "restore", "--from", backup, "--data", exchange.data().toString()).ok();
         exchange.up();

@@ -1,24 +1,30 @@
 package io.bourse.system;
 
-import io.bourse.client.rest.RestClient;
 import io.bourse.deploy.coins.Customer;
 import io.bourse.persistence.database.SecretFile;
 import io.bourse.testing.FreePorts;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.web3j.utils.Numeric;
 
 import java.io.IOException;
+import java.math.BigInteger;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 import static io.bourse.system.WalletRig.assertCoins;
 import static io.bourse.system.WalletRig.status;
 import static io.bourse.system.WalletRig.withdraw;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -30,13 +36,25 @@ abstract class WalletProcessCases {
     private final Anvil anvil = WalletSystemTest.anvil();
     private final ExchangeProcess exchange = rig.exchange();
     private final Customer alice = rig.alice();
+    private FaultyProxy node;
+
+    @BeforeEach
+    void openProxy() throws IOException {
+        node = new FaultyProxy(URI.create(anvil.chain.url().toString()), new AtomicLong(Long.MAX_VALUE));
+    }
+
+    @AfterEach
+    void closeProxy() {
+        node.close();
+    }
 
     @Test
     void shouldGoOnFromItsWordsAloneAfterItsHostIsLost() throws Exception {
         Stream.of("HOSTE", "HOSTG").forEach(asset ->
             rig.operator().post("/api/v1/admin/assets", Map.of("symbol", asset, "decimals", 8)).ok());
         final String chains = "{\"HOST\": " + anvil.settings("HOSTE", "HOSTG", anvil.token)
-            .replace("\"kind\"", "\"poll_ms\": 100, \"statement_seconds\": 0, \"kind\"") + "}";
+            .replace(anvil.chain.url().toString(), node.url())
+                .replace("\"kind\"", "\"poll_ms\": 100, \"statement_seconds\": 0, \"kind\"") + "}";
         final Path host = Files.createDirectory(rig.folder().resolve("host"));
         final int metricsPort = FreePorts.tcp();
         final String config = configure(host, metricsPort);
@@ -53,8 +71,7 @@ abstract class WalletProcessCases {
         final String outside = Anvil.newAddress();
         final String first = withdraw(alice, "HOSTE", outside, "1");
         awaitMining("the payment", () -> !status(alice, first).equals("WAITING"));
-        final String metrics = RestClient.anonymous("http://127.0.0.1:" + metricsPort).get("/metrics").ok().body();
-        assertTrue(metrics.matches("(?s).*bourse_wallet_difference\\{asset=\"HOSTE\"[^}]*} 0.0\n.*"), metrics);
+        assertAlertsOnFaults(metricsPort);
         final ProcessHandle wallet =
             ProcessHandle.of(Long.parseLong(Files.readString(host.resolve("log.pid")).strip())).orElseThrow();
         wallet.destroyForcibly();
@@ -79,6 +96,30 @@ abstract class WalletProcessCases {
         final String report = exchange.command("reconcile").output();
         assertTrue(report.contains("coins: chains = ledger"), report);
         assertFalse(report.contains(" on HOST "), report);
+    }
+
+    /** Ether that appears without a transaction, and a node that refuses. */
+    private void assertAlertsOnFaults(final int metricsPort) throws IOException {
+        final AlertedGauge difference = new AlertedGauge(metricsPort, "bourse_wallet_difference", "HOSTE");
+        final AlertedGauge problems = new AlertedGauge(metricsPort, "bourse_wallet_problems", "HOST");
+        difference.await("agreement", value -> value == 0);
+        problems.await("no problem", value -> value == 0);
+        final String hot = rig.custodian().get("/api/v1/admin/networks/HOST/addresses").ok().json().at("/0/address").asText();
+        addWei(hot, BigInteger.TEN.pow(18));
+        difference.await("one ether", value -> Math.abs(value) == 1);
+        assertEquals(4, exchange.command("reconcile").exitCode());
+        addWei(hot, BigInteger.TEN.pow(18).negate());
+        difference.await("agreement again", value -> value == 0);
+        node.refuse("eth_chainId");
+        problems.await("the refusal", value -> value > 0);
+        node.refuse(null);
+        problems.await("the recovery", value -> value == 0);
+    }
+
+    private void addWei(final String address, final BigInteger wei) {
+        anvil.call("anvil_setBalance", address,
+            "0x" + Numeric.toBigInt(anvil.call("eth_getBalance", address, "latest").asText()).add(wei).toString(16));
+        anvil.mine();
     }
 
     private String configure(final Path host, final int metricsPort) throws IOException {
