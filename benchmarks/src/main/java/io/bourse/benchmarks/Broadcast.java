@@ -61,7 +61,7 @@ record Broadcast(int port, Consumer<String> publisher) {
         final StreamHub hub = new StreamHub(loops);
         final Streams streams = new NativeStreams(
             new Services(null, null, null, null, null, null, catalogue, null, null, null, null, null, null, false, false, null,
-                false, null, false, null), null, null);
+                false, null, false, null, null), null, null);
         final Origins origins = new Origins(Set.of(), true);
         final WebSocketServer sockets =
             new WebSocketServer(new SocketServices(hub, catalogue, null, List.of(streams), null), origins);

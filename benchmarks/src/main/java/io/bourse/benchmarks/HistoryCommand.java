@@ -6,6 +6,7 @@ import io.bourse.persistence.admin.HistoryQueries;
 import io.bourse.persistence.admin.StoredState;
 import io.bourse.persistence.database.Postgres;
 import io.bourse.persistence.query.History;
+import io.bourse.persistence.query.Overview;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import org.agrona.IoUtil;
 import picocli.CommandLine.Command;
@@ -143,13 +144,16 @@ final class HistoryCommand implements Callable<Integer> {
 
     private void measure(final GeneratedHistory past, final String url) throws IOException, SQLException {
         out.printf("%n%-28s %8s %9s %9s %16s%n", "query", "runs", "p50 ms", "p99 ms", "p99 ms, quietest");
-        try (History history = History.connect(url, USER, null)) {
+        try (History history = History.connect(url, USER, null);
+            Overview overview = new Overview(Postgres.of(url, USER, null))) {
             final Map<String, Runnable> queries = HistoryQueries.of(history, past, new Random(1));
+            queries.putAll(HistoryQueries.ofBackOffice(history, overview, past, new Random(1)));
             final Map<String, long[][]> times = new LinkedHashMap<>();
             // Other load on the machine disturbs some rounds and not others. The first round is a warm-up.
             for (int round = -1; round < ROUNDS; round++) {
                 for (final Map.Entry<String, Runnable> query : queries.entrySet()) {
-                    final long[] each = new long[query.getKey().startsWith("klines") ? Math.max(10, runs / 10) : runs];
+                    final long[] each =
+                        new long[query.getKey().matches("(klines|page|statement).*") ? Math.max(10, runs / 10) : runs];
                     for (int i = 0; i < each.length; i++) {
                         final long begin = System.nanoTime();
                         query.getValue().run();

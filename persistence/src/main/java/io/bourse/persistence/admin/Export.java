@@ -27,6 +27,12 @@ import java.util.List;
  * numbers, names, and times in UTC.
  */
 public final class Export {
+    private static final String CSV_COLUMNS = """
+        select format(case when atttypid = 'text'::regtype
+            then $$case when left(%%1$I, 1) in ('=', '+', '-', '@') then '''' || %%1$I else %%1$I end as %%1$I$$ else '%%I' end,
+            attname)
+        from pg_attribute where attrelid = '%s'::regclass and attnum > 0 order by attnum""";
+
     /** The data to export. */
     public enum Kind {
         /** Orders, sorted by order id. */
@@ -71,23 +77,28 @@ public final class Export {
     private Export() {
     }
 
-    /** Writes the selected rows as CSV with a header line, read in one database snapshot, and returns their number. */
+    /**
+     * Writes the selected rows as CSV with a header line, read in one database snapshot, and returns their number. Text that a
+     * spreadsheet would calculate gets an apostrophe in front.
+     */
     public static long writeCsv(final Postgres postgres, final Selection selection, final OutputStream out)
         throws IOException, SQLException {
         try (Connection connection = postgres.openForLongWork("bourse-export");
             Statement statement = connection.createStatement()) {
             statement.execute("set timezone = 'UTC'");
-            return connection.unwrap(PGConnection.class).getCopyAPI()
-                .copyOut("copy (" + query(Postgres.dsl(connection), selection) + ") to stdout (format csv, header)", out);
+            final String columns = String.join(", ", Postgres.texts(statement, CSV_COLUMNS.formatted(selection.kind.view)));
+            return connection.unwrap(PGConnection.class).getCopyAPI().copyOut("copy (select " + columns + " from (" +
+                query(Postgres.dsl(connection), selection) + ") sorted) to stdout (format csv, header)", out);
         }
     }
 
     /** Writes the selected rows as a Parquet file, read in one database snapshot, and returns their number. */
-    public static long writeParquet(final Postgres postgres, final Selection selection, final Path file)
+    public static long writeParquet(
+        final Postgres postgres, final Selection selection, final Path file, final Runnable onRow)
         throws IOException, SQLException {
         try (Connection connection = postgres.openForLongWork("bourse-export")) {
             connection.setAutoCommit(false);
-            return ParquetFile.write(connection, query(Postgres.dsl(connection), selection), file);
+            return ParquetFile.write(connection, query(Postgres.dsl(connection), selection), file, onRow);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.bourse.persistence.admin;
 
+import io.bourse.persistence.database.AccountTable;
 import io.bourse.persistence.database.Migrations;
 import io.bourse.persistence.database.Postgres;
 
@@ -80,6 +81,7 @@ public record GeneratedHistory(long trades, long accounts, int instruments, long
                 " from ledger_entries group by account_id, asset_id");
             statement.execute("insert into balances select account_id, 1, 1000, 0, 0 from accounts on conflict do nothing");
             bars(statement, progress);
+            statement.execute("select add_market_days(instrument_id, 0, 0) from instruments");
             statement.execute("vacuum analyze");
             progress.accept("vacuum and statistics");
         }
@@ -98,6 +100,10 @@ public record GeneratedHistory(long trades, long accounts, int instruments, long
             " 1000000000, 0, 0, 0, 'TRADING', 0 from generate_series(1, " + instruments + ") g");
         statement.execute("insert into accounts (account_id, external_id, created_ns)" +
             " select g, md5(g::text)::uuid, 0 from generate_series(1, " + accounts + ") g");
+        statement.execute("set " + AccountTable.WRITER + " = on");
+        statement.execute(
+            "insert into users (user_id, username, username_key, account_id, role, demo) select md5(g::text)::uuid," +
+            " 'u' || g, 'u' || g, g, 'USER', false from generate_series(1, " + accounts + ") g");
         statement.execute("insert into transfers (event_sequence, kind, idempotency_id, account_id, asset_id, amount, status," +
             " requested_ns, finished_ns) select g, 'DEPOSIT', md5(g::text)::uuid, g, 1, 1000, 'SETTLED', " + beginNs + ", " +
             beginNs + " from generate_series(1, " + accounts + ") g");

@@ -3,6 +3,7 @@ package io.bourse.persistence.admin;
 import io.bourse.persistence.database.KlineInterval;
 import io.bourse.persistence.query.History;
 import io.bourse.persistence.query.History.OwnTradesQuery;
+import io.bourse.persistence.query.Overview;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,6 +43,46 @@ public final class HistoryQueries {
         return all.queries;
     }
 
+    /** All queries of each page of the back office, one after the other. */
+    public static Map<String, Runnable> ofBackOffice(
+        final History history, final Overview overview, final GeneratedHistory past, final RandomGenerator random) {
+        final HistoryQueries any = new HistoryQueries(history, past, random);
+        final long fromMs = past.timeNs(0) / 1_000_000;
+        final long toMs = fromMs + TimeUnit.DAYS.toMillis(366);
+        final Map<String, Runnable> pages = new LinkedHashMap<>();
+        pages.put("page: search by name", () -> overview.traders("u" + any.account(), Long.MAX_VALUE, PAGE_ROWS));
+        pages.put("page: search by order", () -> {
+            final long orderId = any.id();
+            overview.traders(Long.toString(orderId), Long.MAX_VALUE, PAGE_ROWS);
+            overview.accountOfOrder(orderId).ifPresent(account -> history.orders().find(account, orderId, null));
+        });
+        pages.put("page: customer's orders", () -> history.orders().newest(any.account(), 0, Long.MAX_VALUE, PAGE_ROWS));
+        pages.put("page: customer's trades", () -> {
+            final long account = any.account();
+            overview.reports().tradedInstruments(account).forEach(instrument ->
+                history.ownTrades(OwnTradesQuery.before(account, instrument, Long.MAX_VALUE), PAGE_ROWS));
+        });
+        pages.put("page: customer's ledger", () -> history.ledger(any.account(), 0, Long.MAX_VALUE, PAGE_ROWS));
+        pages.put("page: customer's transfers", () -> history.transfers(any.account(), Long.MAX_VALUE, PAGE_ROWS));
+        pages.put("page: payments", () -> {
+            overview.people(overview.credits(PAGE_ROWS).stream().map(History.TransferRow::accountId).toList());
+            overview.wallets().openDeposits(PAGE_ROWS);
+            overview.wallets().payouts(true, PAGE_ROWS);
+            overview.wallets().payouts(false, PAGE_ROWS);
+        });
+        pages.put("page: reports of a year", () -> {
+            overview.reports().assetDays(fromMs, toMs);
+            overview.reports().marketSums(0, fromMs, toMs);
+            overview.reports().marketSums(any.instrument(), fromMs, toMs);
+        });
+        pages.put("page: related accounts", () -> overview.reports().pairs(any.instrument(), past.timeNs(any.id()), PAGE_ROWS));
+        pages.put("statement of a month", () -> {
+            final long fromNs = past.timeNs(any.id());
+            overview.reports().statement(any.account(), fromNs, fromNs + 31 * DAY_NS);
+        });
+        return pages;
+    }
+
     private void addTrades() {
         queries.put("ownTrades: newest",
             () -> history.ownTrades(OwnTradesQuery.before(account(), instrument(), Long.MAX_VALUE), PAGE_ROWS));
@@ -73,6 +114,7 @@ public final class HistoryQueries {
         queries.put("orders.hasReplaced: by id", () -> anOrder().forEach(order -> history.orders().hasReplaced(order, id(), "")));
         queries.put("orders.hasReplaced: by client order id",
             () -> anOrder().forEach(order -> history.orders().hasReplaced(order, 0, "order-" + id() / 2 * 2)));
+        queries.put("orders.firstOrderId", () -> history.orders().firstOrderId(past.timeNs(id())));
         queries.put("orders.newest: newest", () -> history.orders().newest(account(), 0, Long.MAX_VALUE, PAGE_ROWS));
         queries.put("orders.newest: a page", () -> history.orders().newest(account(), 0, id(), PAGE_ROWS));
         queries.put("orders.newest: of a market", () -> history.orders().newest(account(), instrument(), id(), PAGE_ROWS));

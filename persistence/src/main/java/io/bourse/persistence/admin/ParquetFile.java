@@ -45,7 +45,8 @@ final class ParquetFile {
      *
      * @param connection without autocommit, so that the rows are fetched in parts
      */
-    static long write(final Connection connection, final String query, final Path file) throws IOException, SQLException {
+    static long write(final Connection connection, final String query, final Path file, final Runnable onRow) throws IOException,
+        SQLException {
         try (Statement statement = connection.createStatement()) {
             statement.setFetchSize(FETCH_ROWS);
             final ResultSet rows = statement.executeQuery(query);
@@ -64,6 +65,7 @@ final class ParquetFile {
                         add(row, i, rows.getObject(i + 1));
                     }
                     writer.write(row);
+                    onRow.run();
                 }
             }
             return rowCount;

@@ -4,6 +4,7 @@ import io.bourse.client.Asset;
 import io.bourse.client.Instrument;
 import io.bourse.persistence.database.CheckpointTable;
 import io.bourse.persistence.database.KlineInterval;
+import io.bourse.persistence.database.Layout;
 import io.bourse.persistence.database.Postgres;
 import io.bourse.persistence.jooq.Routines;
 import io.bourse.persistence.jooq.tables.records.InstrumentsRecord;
@@ -14,7 +15,6 @@ import org.jooq.DSLContext;
 import org.jooq.exception.DataAccessException;
 import org.jooq.impl.DSL;
 
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -54,7 +54,7 @@ public final class PastBars {
         IMPORTED_KLINES.TRADE_COUNT);
     private final Connection connection;
     private final int instrumentId;
-    private long firstMs;
+    private long firstMs = Long.MAX_VALUE;
     private long lastMs;
 
     private PastBars(final Connection connection, final int instrumentId) {
@@ -88,17 +88,61 @@ public final class PastBars {
         }
     }
 
+    /** The bars of an import, in any order. */
+    public interface Source {
+        /**
+         * Passes each bar to the store. Whatever it throws ends the import without a change.
+         *
+         * @param endMs no bar may end later
+         * @param why   the reason of that limit
+         */
+        void read(Instrument market, long endMs, String why, Store store) throws SQLException;
+    }
+
+    /** Takes the bars of a {@link Source}. */
+    public interface Store {
+        /** Adds a bar whose start no other one has. */
+        void add(KlineRow bar) throws SQLException;
+    }
+
     /**
-     * Imports the bars of one market from lines that {@link Export} has written: all of them, or none if a line is wrong. They
-     * must be older than all bars of the market.
+     * Imports bars of one market that are older than all that it has: all of them, or none.
      *
-     * @param symbol of the market that gets the bars; the lines may name it differently
-     * @return the number of bars
-     * @throws IllegalArgumentException if a line is wrong or the market is unknown; the message says which and why
-     * @throws IOException              if the lines cannot be read
+     * @throws IllegalArgumentException if the market is unknown
      */
-    public static long importCsv(final Postgres postgres, final String symbol, final BufferedReader lines)
-        throws IOException, SQLException {
+    public static void importAll(final Postgres postgres, final String symbol, final Source source) throws SQLException {
+        change(postgres, symbol, (connection, market) -> {
+            final DSLContext dsl = Postgres.dsl(connection);
+            // Read first: every trade that is not in the bars yet is newer than this.
+            final long completeUntilMs = TimeUnit.NANOSECONDS.toMillis(CheckpointTable.row(dsl).getCompleteUntilNs());
+            final Long oldestMs = dsl.select(DSL.min(KLINES.START_MS)).from(KLINES)
+                .where(KLINES.INSTRUMENT_ID.eq(market.instrumentId()))
+                .and(KLINES.BAR_INTERVAL.eq(DSL.inline(KlineInterval.MINUTE_1.text())))
+                .fetchSingle().value1();
+            final PastBars past = new PastBars(connection, market.instrumentId());
+            source.read(market, oldestMs == null ? KlineInterval.MINUTE_1.startMs(completeUntilMs) : oldestMs,
+                oldestMs == null ? "the bar has not ended yet" :
+                    symbol + " has bars from " + Instant.ofEpochMilli(oldestMs) + " on, and only older ones can be imported",
+                past::add);
+            past.end();
+            return 0;
+        });
+    }
+
+    /** Removes all imported bars of a market, and returns their number. Throws like {@link #importAll}. */
+    public static long removeAll(final Postgres postgres, final String symbol) throws SQLException {
+        return change(postgres, symbol, (connection, market) -> {
+            // Persistence waits, because it adds to the longer bars that are made again.
+            Postgres.dsl(connection).execute("select 1 from " + Layout.CHECKPOINT + " for update");
+            return Routines.removeEarlierBars(Postgres.dsl(connection).configuration(), market.instrumentId());
+        });
+    }
+
+    private interface Change {
+        long make(Connection connection, Instrument market) throws SQLException;
+    }
+
+    private static long change(final Postgres postgres, final String symbol, final Change change) throws SQLException {
         try (Connection connection = postgres.openForLongWork("bourse-import")) {
             connection.setAutoCommit(false);
             final DSLContext dsl = Postgres.dsl(connection);
@@ -109,26 +153,9 @@ public final class PastBars {
             if (!Rebuild.exclude(dsl)) {
                 throw new SQLException("a rebuild or archiving runs on this database: wait for its end");
             }
-            // Read first: every trade that is not in the bars yet is newer than this.
-            final long completeUntilMs = TimeUnit.NANOSECONDS.toMillis(CheckpointTable.row(dsl).getCompleteUntilNs());
-            final Long oldestMs = dsl.select(DSL.min(KLINES.START_MS)).from(KLINES)
-                .where(KLINES.INSTRUMENT_ID.eq(market.instrumentId()))
-                .and(KLINES.BAR_INTERVAL.eq(DSL.inline(KlineInterval.MINUTE_1.text())))
-                .fetchSingle().value1();
-            final long endMs = oldestMs == null ? KlineInterval.MINUTE_1.startMs(completeUntilMs) : oldestMs;
-            final String end = oldestMs == null ? "the bar has not ended yet" :
-                symbol + " has bars from " + Instant.ofEpochMilli(oldestMs) + " on, and only older ones can be imported";
-            final PastBars past = new PastBars(connection, market.instrumentId());
-            final BarLines bars = new BarLines(market, lines);
-            for (KlineRow bar = bars.next(); bar != null; bar = bars.next()) {
-                if (bar.startMs() >= endMs) {
-                    throw bars.wrong(end);
-                }
-                past.add(bar);
-            }
-            past.end();
+            final long result = change.make(connection, market);
             connection.commit();
-            return bars.count();
+            return result;
         } catch (final DataAccessException failure) {
             throw Postgres.plain(failure);
         }
@@ -145,8 +172,8 @@ public final class PastBars {
     }
 
     private void add(final KlineRow bar) throws SQLException {
-        firstMs = firstMs == 0 ? bar.startMs() : firstMs;
-        lastMs = bar.startMs();
+        firstMs = Math.min(firstMs, bar.startMs());
+        lastMs = Math.max(lastMs, bar.startMs());
         rows.row().putInt(instrumentId).putLong(bar.startMs()).putLong(bar.openTicks()).putLong(bar.highTicks())
             .putLong(bar.lowTicks()).putLong(bar.closeTicks()).putLong(bar.volumeLots()).putLong(bar.quoteVolume())
             .putLong(bar.tradeCount());

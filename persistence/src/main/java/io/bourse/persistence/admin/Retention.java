@@ -85,7 +85,7 @@ public final class Retention {
         for (final Map.Entry<String, String> table : conditions.entrySet()) {
             final Path file = folder.resolve(table.getKey() + ".parquet");
             final long rowCount = ParquetFile.write(
-                statement.getConnection(), "select * from " + table.getKey() + " where " + table.getValue(), file);
+                statement.getConnection(), "select * from " + table.getKey() + " where " + table.getValue(), file, () -> { });
             FileSync.sync(file);
             progress.accept(String.format(Locale.ROOT, "%s: %,d rows", file, rowCount));
         }

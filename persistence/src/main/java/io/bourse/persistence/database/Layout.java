@@ -9,7 +9,7 @@ public final class Layout {
         "months", "archived_trades", "archived_ledger", "definition_history", "order_amendments",
         "assets", "instruments", "accounts", "blocked_sessions", "fee_rates",
         "order_lists", "orders", "trades", "prevented_matches", "ledger_singles", "ledger_runs", "balances", "transfers",
-        "klines");
+        "klines", "market_days");
     /** The view of the ledger. How its entries are divided into its two tables depends on the batches. */
     public static final String LEDGER = "ledger_entries";
     /** The table of {@link CheckpointTable}. */

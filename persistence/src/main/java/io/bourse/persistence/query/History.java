@@ -504,7 +504,7 @@ public final class History implements AutoCloseable {
             row.getTimestampNs());
     }
 
-    private static TransferRow transferRow(final TransfersRecord row, final UUID userId, final String target) {
+    static TransferRow transferRow(final TransfersRecord row, final UUID userId, final String target) {
         return new TransferRow(
             row.getIdempotencyId(), row.getWithdrawalId() == null ? 0 : row.getWithdrawalId(), row.getAccountId(), userId,
             row.getToAccountId() == null ? 0 : row.getToAccountId(), row.getAssetId(), row.getAmount(), row.getRequestedNs(),

@@ -180,7 +180,8 @@ public final class OrderHistory {
             orders.getOrDefault(list.getOrderListId(), List.of()))).toList();
     }
 
-    private long firstOrderId(final long fromNs) {
+    /** The id from which on orders were entered at or after a time. No order needs to have it. */
+    public long firstOrderId(final long fromNs) {
         return Routines.firstOrderId(dsl.configuration(), fromNs);
     }
 

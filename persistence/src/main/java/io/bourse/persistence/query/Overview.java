@@ -2,30 +2,45 @@ package io.bourse.persistence.query;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.bourse.accounts.data.Row;
+import io.bourse.client.Asset;
 import io.bourse.persistence.database.AccountTable;
 import io.bourse.persistence.database.Postgres;
+import io.bourse.persistence.jooq.enums.TransferKind;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Record;
+import org.jooq.Record1;
+import org.jooq.Select;
+import org.jooq.TableField;
 import org.jooq.impl.DSL;
 
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 
 import static io.bourse.persistence.jooq.Tables.ACCOUNTS;
 import static io.bourse.persistence.jooq.Tables.API_KEYS;
+import static io.bourse.persistence.jooq.Tables.ASSETS;
 import static io.bourse.persistence.jooq.Tables.AUDIT_LOG;
 import static io.bourse.persistence.jooq.Tables.AUDIT_OUTCOMES;
 import static io.bourse.persistence.jooq.Tables.CORRECTIONS;
+import static io.bourse.persistence.jooq.Tables.DEPOSITS;
+import static io.bourse.persistence.jooq.Tables.DEPOSIT_ADDRESSES;
 import static io.bourse.persistence.jooq.Tables.FEE_RATES;
 import static io.bourse.persistence.jooq.Tables.INSTRUMENTS;
+import static io.bourse.persistence.jooq.Tables.ORDERS;
+import static io.bourse.persistence.jooq.Tables.PAYOUTS;
 import static io.bourse.persistence.jooq.Tables.SESSIONS;
 import static io.bourse.persistence.jooq.Tables.TRANSFERS;
 import static io.bourse.persistence.jooq.Tables.USERS;
+import static io.bourse.persistence.jooq.Tables.WITHDRAWAL_ADDRESSES;
 import static io.bourse.persistence.jooq.Tables.WITHDRAWAL_APPROVALS;
 import static io.bourse.persistence.jooq.Tables.WITHDRAWAL_TARGETS;
 
@@ -38,6 +53,8 @@ public final class Overview implements AutoCloseable {
     public static final int ENTRIES_MAX = 1_000;
 
     private static final int CONNECTIONS_MAX = 4;
+    /** Inline, as in the index of the account ids. */
+    private static final Condition HAS_ACCOUNT = USERS.ACCOUNT_ID.gt(DSL.inline(0L));
 
     private final HikariDataSource pool;
     private final DSLContext dsl;
@@ -67,11 +84,12 @@ public final class Overview implements AutoCloseable {
     /**
      * Traders with an account id below {@code beforeAccountId}, newest first.
      *
-     * @param search the start of a name, or a whole user id, account id or API key; null for all
+     * @param search the start of a name, or a whole user id, account id, order id, API key, address or transaction id; null for
+     * all
      */
     public List<Person> traders(final String search, final long beforeAccountId, final int limit) {
         return dsl.select().from(USERS).leftJoin(ACCOUNTS).on(ACCOUNTS.ACCOUNT_ID.eq(USERS.ACCOUNT_ID))
-            .where(USERS.ACCOUNT_ID.gt(DSL.inline(0L))).and(USERS.ACCOUNT_ID.lt(beforeAccountId))
+            .where(HAS_ACCOUNT).and(USERS.ACCOUNT_ID.lt(beforeAccountId))
             .and(search == null ? DSL.noCondition() : matches(search))
             .orderBy(USERS.ACCOUNT_ID.desc()).limit(limit).fetch(Overview::person);
     }
@@ -117,6 +135,33 @@ public final class Overview implements AutoCloseable {
         return new WalletHistory(dsl);
     }
 
+    /** Statements, revenue and liabilities. */
+    public Reports reports() {
+        return new Reports(dsl);
+    }
+
+    /** Users by the ids of their accounts. */
+    public Map<Long, Person> people(final Collection<Long> accountIds) {
+        return dsl.select().from(USERS).join(ACCOUNTS).on(ACCOUNTS.ACCOUNT_ID.eq(USERS.ACCOUNT_ID))
+            .where(HAS_ACCOUNT, USERS.ACCOUNT_ID.in(accountIds)).fetchMap(USERS.ACCOUNT_ID, Overview::person);
+    }
+
+    /** All assets. */
+    public List<Asset> assets() {
+        return dsl.selectFrom(ASSETS).fetch(row -> new Asset(row.getAssetId(), row.getSymbol(), row.getDecimals()));
+    }
+
+    /** The account of an order. */
+    public Optional<Long> accountOfOrder(final long orderId) {
+        return dsl.select(ORDERS.ACCOUNT_ID).from(ORDERS).where(ORDERS.ORDER_ID.eq(orderId)).fetchOptional(ORDERS.ACCOUNT_ID);
+    }
+
+    /** The newest deposits of all users that were credited, from a network or by an operator. */
+    public List<History.TransferRow> credits(final int limit) {
+        return dsl.selectFrom(TRANSFERS).where(TRANSFERS.KIND.eq(TransferKind.DEPOSIT)).orderBy(TRANSFERS.EVENT_SEQUENCE.desc())
+            .limit(limit).fetch(row -> History.transferRow(row, null, null));
+    }
+
     /** The id of the address of a withdrawal; 0 if it has none. */
     public long addressOf(final UUID idempotencyId) {
         return dsl.select(WITHDRAWAL_TARGETS.ADDRESS_ID).from(WITHDRAWAL_TARGETS)
@@ -156,11 +201,30 @@ public final class Overview implements AutoCloseable {
             Boolean.TRUE.equals(row.get(ACCOUNTS.BLOCKED)), Boolean.TRUE.equals(row.get(ACCOUNTS.TRADING_BLOCKED)));
     }
 
+    /** Each kind of text has its own index, which one condition with "or" would not use. */
     private Condition matches(final String search) {
-        final boolean isUserId = search.matches("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
-        return USERS.USERNAME_KEY.startsWith(Row.User.keyOf(search))
-            .or(USERS.USER_ID.eq(dsl.select(API_KEYS.USER_ID).from(API_KEYS).where(API_KEYS.API_KEY.eq(search))))
-            .or(search.matches("[0-9]{1,18}") ? USERS.ACCOUNT_ID.eq(Long.parseLong(search)) : DSL.noCondition())
-            .or(isUserId ? USERS.USER_ID.eq(UUID.fromString(search)) : DSL.noCondition());
+        final String lower = search.toLowerCase(Locale.ROOT);
+        final List<Select<Record1<UUID>>> found = new ArrayList<>(List.of(
+            DSL.select(USERS.USER_ID).from(USERS).where(USERS.USERNAME_KEY.like(
+                DSL.inline(DSL.escape(Row.User.keyOf(search), '\\') + "%"))),
+            DSL.select(API_KEYS.USER_ID).from(API_KEYS).where(API_KEYS.API_KEY.eq(search)),
+            DSL.select(DEPOSIT_ADDRESSES.USER_ID).from(DEPOSIT_ADDRESSES).where(DSL.lower(DEPOSIT_ADDRESSES.ADDRESS).eq(lower)),
+            DSL.select(WITHDRAWAL_ADDRESSES.USER_ID).from(WITHDRAWAL_ADDRESSES)
+                .where(DSL.lower(WITHDRAWAL_ADDRESSES.ADDRESS).eq(lower)),
+            owners(DEPOSITS.ACCOUNT_ID, DEPOSITS.TRANSACTION_ID.in(search, lower)),
+            owners(PAYOUTS.ACCOUNT_ID, PAYOUTS.TRANSACTION_ID.in(search, lower))));
+        if (search.matches("[0-9]{1,18}")) {
+            found.add(owners(USERS.ACCOUNT_ID, USERS.ACCOUNT_ID.eq(Long.parseLong(search)).and(HAS_ACCOUNT)));
+            found.add(owners(ORDERS.ACCOUNT_ID, ORDERS.ORDER_ID.eq(Long.parseLong(search))));
+        }
+        if (search.matches("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}")) {
+            found.add(DSL.select(DSL.val(UUID.fromString(search))));
+        }
+        return USERS.USER_ID.in(found.stream().reduce(Select::unionAll).orElseThrow());
+    }
+
+    private static Select<Record1<UUID>> owners(final TableField<?, Long> accountId, final Condition wanted) {
+        return DSL.select(ACCOUNTS.EXTERNAL_ID).from(accountId.getTable()).join(ACCOUNTS).on(ACCOUNTS.ACCOUNT_ID.eq(accountId))
+            .where(wanted);
     }
 }

@@ -48,6 +48,19 @@ public final class WalletHistory {
             .fetch(row -> AccountTable.read(Row.Payout.class, row));
     }
 
+    /** Of all users: the oldest deposits that wait or were reversed. */
+    public List<Row.Deposit> openDeposits(final int limit) {
+        return dsl.selectFrom(DEPOSITS).where("status in ('PENDING', 'HELD', 'REVERSED')").orderBy(DEPOSITS.SEEN).limit(limit)
+            .fetch(row -> AccountTable.read(Row.Deposit.class, row));
+    }
+
+    /** Of all users: the oldest payouts that have not ended, or the newest that have. */
+    public List<Row.Payout> payouts(final boolean areOpen, final int limit) {
+        return dsl.selectFrom(PAYOUTS).where("status " + (areOpen ? "not in" : "in") + " ('SETTLED', 'REJECTED')")
+            .orderBy(areOpen ? PAYOUTS.WITHDRAWAL_ID.asc() : PAYOUTS.WITHDRAWAL_ID.desc()).limit(limit)
+            .fetch(row -> AccountTable.read(Row.Payout.class, row));
+    }
+
     /** The payouts whose newest or final transaction this is. */
     public List<Row.Payout> payoutsOf(final String network, final String transactionId) {
         return dsl.selectFrom(PAYOUTS).where(PAYOUTS.TRANSACTION_ID.eq(transactionId), PAYOUTS.NETWORK.eq(network))

@@ -20,10 +20,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -116,8 +114,9 @@ class LongHistoryTest {
         final Path export = folder.resolve("export.zip");
         final long exported = DatabaseExport.write(database, export).eventSequence();
         assertEquals(List.of(), rebuild(export, exported));
-        PastBars.importCsv(database, "SOL_USDC", new BufferedReader(new StringReader(
-            BarLines.HEADER + "\nSOL_USDC,1m,2030-01-02T00:00:00Z,1,1,1,1,1,1,1")));
+        final long startMs = Instant.parse("2030-01-02T00:00:00Z").toEpochMilli();
+        PastBars.importAll(database, "SOL_USDC",
+            (_, _, _, store) -> store.add(new History.KlineRow(startMs, 0, 1, 1, 1, 1, 1, 1, 1)));
         log.at(ns("2030-05-02T00:00:00Z"));
         market.run(500);
         AgentSteps.apply(database, log);
@@ -207,7 +206,7 @@ class LongHistoryTest {
         final Path file = folder.resolve("out.parquet");
         for (final Export.Kind kind : Export.Kind.values()) {
             final Export.Selection all = new Export.Selection(kind, null, null, null, "1m");
-            Export.writeParquet(database, all, file);
+            Export.writeParquet(database, all, file, () -> { });
             assertEquals(Export.writeCsv(database, all, OutputStream.nullOutputStream()), rowCount(file));
         }
         final Map<String, String> highest = ParquetReader.readMetadata(file.toFile()).getBlocks().getFirst().getColumns().stream()

@@ -8,13 +8,7 @@ import io.bourse.persistence.query.History.KlineRow;
 import io.bourse.persistence.write.KlineRows;
 import io.bourse.testing.Seeds;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
-import java.io.BufferedReader;
-import java.io.ByteArrayOutputStream;
-import java.io.StringReader;
-import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -53,7 +47,7 @@ class PastBarsTest {
     }
 
     @Test
-    void shouldImportWhatWasExportedNewestFileFirstAndNextToTrades() throws Exception {
+    void shouldImportTheNewestFirstNextToTradesAndUndoIt() throws Exception {
         final List<KlineRow> minutes = new ArrayList<>();
         final Random random = new Random(Seeds.seed());
         long startMs = Instant.parse("2025-10-30T20:00:00Z").toEpochMilli();
@@ -72,43 +66,19 @@ class PastBarsTest {
         final Postgres database = withMarket();
         trade(old, tradeMs);
         trade(database, tradeMs);
-        final Instant middle = Instant.ofEpochMilli(minutes.get(20_000).startMs());
-
-        assertEquals(5_000, importCsv(database, export(old, middle, Instant.ofEpochMilli(tradeMs))));
-        final String older = export(old, null, middle);
-        assertEquals(20_000, importCsv(database, older));
-
+        final String traded = digest(database);
+        importAll(database, minutes.subList(20_000, 25_000));
+        importAll(database, minutes.subList(0, 20_000).reversed());
         assertEquals(digest(old), digest(database));
-        final IllegalArgumentException again =
-            assertThrows(IllegalArgumentException.class, () -> importCsv(database, older));
-        assertEquals("line 2: SOL_USDC has bars from 2025-10-30T20:00:00Z on, and only older ones can be imported",
-            again.getMessage());
-        assertEquals(digest(old), digest(database));
-    }
+        PastBars.importAll(database, "SOL_USDC", (_, endMs, why, _) -> assertEquals(
+            List.of(minutes.getFirst().startMs(),
+            "SOL_USDC has bars from 2025-10-30T20:00:00Z on, and only older ones can be imported"),
+            List.of(endMs, why)));
 
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {
-        "SOL_USDC,1m,2026-01-01 00:00:00+00,1,1,1,1,1,1 | line 3: expected 10 fields, found 9",
-        "BTC_USDC,1m,2026-01-01 00:01:00+00,1,1,1,1,1,1,1 | line 3: a bar of BTC_USDC after those of X",
-        "X,1h,2026-01-01 00:01:00+00,1,1,1,1,1,1,1 | line 3: a bar of 1h; only bars of 1m",
-        "X,1m,2026-01-01 00:01:30+00,1,1,1,1,1,1,1 | line 3: a bar of 1m must start at a full minute",
-        "X,1m,2026-01-01 00:00:00+00,1,1,1,1,1,1,1 | line 3: the bar does not start after the one before it",
-        "X,1m,yesterday,1,1,1,1,1,1,1 | line 3: Text 'yesterday' could not be parsed",
-        "X,1m,2026-01-01 00:01:00+00,1,1,1,1.0000001,1,1,1 | line 3: ",
-        "X,1m,2026-01-01 00:01:00+00,1,2,1.5,1.7,1,1,1 | line 3: open and close must be from low to high",
-        "X,1m,2026-01-01 00:01:00+00,1,1,1,1,0,1,1 | line 3: volume, quote_volume and trade_count must be above 0",
-        "X,1m,2026-01-01 00:01:00+00,1,1,1,1,1,1,one | line 3: ",
-        "X,1m,2026-01-01 00:10:00+00,1,1,1,1,1,1,1 | line 3: the bar has not ended yet"})
-    void shouldImportNothingIfALineIsWrong(final String line, final String reason) throws Exception {
-        final Postgres database = withMarket();
-        final String good = BarLines.HEADER + "\nX,1m,2026-01-01T00:00:00Z,1,1,1,1,1,1,1\n";
-
-        final IllegalArgumentException wrong =
-            assertThrows(IllegalArgumentException.class, () -> importCsv(database, good + line + "\n"));
-
-        assertTrue(wrong.getMessage().startsWith(reason), wrong.getMessage());
-        assertEquals(0, TestPostgres.count(database, "select (select count(*) from klines) + count(*) from imported_klines"));
-        assertEquals(1, importCsv(database, good));
+        assertEquals(25_000, PastBars.removeAll(database, "SOL_USDC"));
+        assertEquals(traded, digest(database));
+        assertEquals(0, PastBars.removeAll(database, "SOL_USDC"));
+        assertEquals(traded, digest(database));
     }
 
     @Test
@@ -116,18 +86,7 @@ class PastBarsTest {
         final Postgres database = withMarket();
         try (Connection rebuild = database.open("test"); Statement statement = rebuild.createStatement()) {
             Rebuild.lock(statement);
-            assertThrows(SQLException.class,
-                () -> importCsv(database, BarLines.HEADER + "\nX,1m,2026-01-01T00:00:00Z,1,1,1,1,1,1,1\n"));
-        }
-    }
-
-    @Test
-    void shouldRefuseOtherFiles() throws Exception {
-        final Postgres database = withMarket();
-        for (final String text : List.of("", "time,price\n1,2\n", BarLines.HEADER + "\n")) {
-            final IllegalArgumentException wrong =
-                assertThrows(IllegalArgumentException.class, () -> importCsv(database, text));
-            assertTrue(wrong.getMessage().startsWith("line 1: "), wrong.getMessage());
+            assertThrows(SQLException.class, () -> importAll(database, List.of()));
         }
     }
 
@@ -147,15 +106,12 @@ class PastBarsTest {
         }
     }
 
-    private static String export(final Postgres database, final Instant from, final Instant to) throws Exception {
-        final ByteArrayOutputStream out = new ByteArrayOutputStream();
-        Export.writeCsv(database,
-            new Export.Selection(Export.Kind.BARS, "SOL_USDC", from, to, "1m"), out);
-        return out.toString(StandardCharsets.UTF_8);
-    }
-
-    private static long importCsv(final Postgres database, final String text) throws Exception {
-        return PastBars.importCsv(database, "SOL_USDC", new BufferedReader(new StringReader(text)));
+    private static void importAll(final Postgres database, final List<KlineRow> bars) throws SQLException {
+        PastBars.importAll(database, "SOL_USDC", (_, _, _, store) -> {
+            for (final KlineRow bar : bars) {
+                store.add(bar);
+            }
+        });
     }
 
     private static String digest(final Postgres database) throws Exception {

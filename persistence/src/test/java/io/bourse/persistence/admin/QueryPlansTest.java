@@ -75,7 +75,8 @@ class QueryPlansTest {
             PAST.fill(connection, step -> { });
             TestPostgres.execute(database, "set bourse.projection = on;" +
                 "insert into users (user_id, username, username_key, account_id, role, demo)" +
-                " select md5(g::text)::uuid, 'u' || g, 'u' || g, g, 'USER', false from generate_series(1, 20000) g;" +
+                " select md5(g::text)::uuid, 'u' || g, 'u' || g, g, 'USER', false from generate_series(1, 20000) g" +
+                " on conflict do nothing;" +
                 "insert into api_keys (api_key, user_id, secret_nonce, secret_ciphertext) select 'k' || g, md5(g::text)::uuid," +
                 " '123456789012', '12345678901234567890' from generate_series(1, 20000) g; analyze");
             largeTables = new HashSet<>(Postgres.dsl(connection)
@@ -111,6 +112,8 @@ class QueryPlansTest {
             final UUID user = UUID.fromString(TestPostgres.text(database, "select md5('77')::uuid"));
             assertPlans(dslOf(overview), Map.of(
                 "traders", () -> overview.traders(null, Long.MAX_VALUE, 100),
+                "search", () -> overview.traders("177", Long.MAX_VALUE, 100),
+                "statement", () -> overview.reports().statement(77, PAST.timeNs(1), PAST.timeNs(TRADE_COUNT / 2)),
                 "usernames", () -> overview.usernames(List.of(user))));
         }
     }
