@@ -41,6 +41,8 @@ final class Users {
         Refused.require(ROLES.contains(it.role()) && (it.username() == null) == (it.usernameKey() == null) &&
             (it.usernameKey() == null || it.usernameKey().length() <= NAME_LENGTH_MAX) &&
             (it.key() == null || it.key().userId().equals(it.userId())), RejectReason.MALFORMED);
+        Refused.require(it.mailAddress() == null || it.mailAddress().length() <= Row.Mailbox.LENGTH_MAX &&
+            it.username() != null && it.role().equals(User.TRADER), RejectReason.MALFORMED);
         Refused.require(it.usernameKey() == null || rows.get(User.class, Index.USER_BY_NAME.path(it.usernameKey())) == null,
             Refusal.USERNAME_TAKEN);
         requireNew(it.userId());
@@ -56,6 +58,9 @@ final class Users {
             it.isDemo(), rows.now(), 0, null, null));
         if (it.key() != null) {
             credentials.add(it.key());
+        }
+        if (it.mailAddress() != null) {
+            rows.put(new Row.Mailbox(it.userId(), it.mailAddress(), rows.now()));
         }
     }
 

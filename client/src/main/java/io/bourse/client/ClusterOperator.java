@@ -20,10 +20,12 @@ import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.ToIntBiFunction;
 import java.util.stream.IntStream;
 
 /**
@@ -51,6 +53,8 @@ public final class ClusterOperator implements AutoCloseable {
 
     private static final long MESSAGE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long ANSWER_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
+    /** The leader drops replies that do not fit into the buffer of the session. */
+    private static final int UNANSWERED_MAX = 64;
     private static final long REQUEST_ID = 1;
     private static final long NEWEST_RECORDING = -1;
 
@@ -129,9 +133,16 @@ public final class ClusterOperator implements AutoCloseable {
      * @throws IllegalStateException if no leader answers; one of release 0.8 never does
      */
     public AccountsReply queryAccounts(final byte[] find) {
-        final QueryAccountsEncoder query = new QueryAccountsEncoder().wrapAndApplyHeader(request, 0, new MessageHeaderEncoder());
-        query.header().correlationId(++accountsAnswers.awaited);
-        return ask(query.putFind(find, 0, find.length).limit());
+        return queryAccounts(List.of(find)).getFirst();
+    }
+
+    /** The same for several queries, which do not wait for each other. */
+    public List<AccountsReply> queryAccounts(final List<byte[]> finds) {
+        return ask(finds, (find, correlationId) -> {
+            final var query = new QueryAccountsEncoder().wrapAndApplyHeader(request, 0, new MessageHeaderEncoder());
+            query.header().correlationId(correlationId);
+            return query.putFind(find, 0, find.length).limit();
+        });
     }
 
     /**
@@ -140,10 +151,16 @@ public final class ClusterOperator implements AutoCloseable {
      * @throws IllegalStateException if no leader answers; the command may have been executed
      */
     public AccountsReply changeAccounts(final byte[] command) {
-        final AccountsCommandEncoder change =
-            new AccountsCommandEncoder().wrapAndApplyHeader(request, 0, new MessageHeaderEncoder());
-        change.header().correlationId(++accountsAnswers.awaited);
-        return ask(change.putCommand(command, 0, command.length).limit());
+        return changeAccounts(List.of(command)).getFirst();
+    }
+
+    /** The same for several commands, which are executed in their order and do not wait for each other. */
+    public List<AccountsReply> changeAccounts(final List<byte[]> commands) {
+        return ask(commands, (command, correlationId) -> {
+            final var change = new AccountsCommandEncoder().wrapAndApplyHeader(request, 0, new MessageHeaderEncoder());
+            change.header().correlationId(correlationId);
+            return change.putCommand(command, 0, command.length).limit();
+        });
     }
 
     @Override
@@ -152,17 +169,23 @@ public final class ClusterOperator implements AutoCloseable {
         connection.close();
     }
 
-    private AccountsReply ask(final int length) {
-        accountsAnswers.reply = null;
+    /** @param encoder writes a message with a correlation id into the request, and returns its length */
+    private List<AccountsReply> ask(final List<byte[]> messages, final ToIntBiFunction<byte[], Long> encoder) {
+        final List<AccountsReply> replies = new ArrayList<>();
+        accountsAnswers.replies = replies;
+        final long firstId = accountsAnswers.awaited;
         try {
             if (accountsSession == null) {
                 accountsSession = open(accountsAnswers);
             }
-            if (await(() -> accountsSession.offer(request, 0, length) > 0) && await(() -> {
-                accountsSession.pollEgress();
-                return accountsAnswers.reply != null;
-            })) {
-                return accountsAnswers.reply;
+            boolean isSent = true;
+            for (int i = 0; i < messages.size() && isSent; i++) {
+                final int length = encoder.applyAsInt(messages.get(i), firstId + i);
+                final int sentCount = i;
+                isSent = await(() -> hasReplies(sentCount - UNANSWERED_MAX) && accountsSession.offer(request, 0, length) > 0);
+            }
+            if (isSent && await(() -> hasReplies(messages.size()))) {
+                return replies;
             }
         } catch (final AeronException nobodyLeads) {
             throw new IllegalStateException("no leader answers: " + nobodyLeads.getMessage(), nobodyLeads);
@@ -170,6 +193,13 @@ public final class ClusterOperator implements AutoCloseable {
         CloseHelper.quietClose(accountsSession);
         accountsSession = null;
         throw new IllegalStateException("the leader does not answer; it must be of release 0.9 or later");
+    }
+
+    private boolean hasReplies(final int count) {
+        while (accountsSession.pollEgress() > 0) {
+            Thread.onSpinWait();
+        }
+        return accountsAnswers.replies.size() >= count;
     }
 
     private AeronCluster open(final Answers answers) {
@@ -211,8 +241,8 @@ public final class ClusterOperator implements AutoCloseable {
     private static final class Answers implements EgressListener {
         private AdminResponseCode code;
         private String message = "";
-        private long awaited;
-        private AccountsReply reply;
+        private long awaited = 1;
+        private List<AccountsReply> replies;
 
         @Override
         public void onMessage(
@@ -221,7 +251,8 @@ public final class ClusterOperator implements AutoCloseable {
             final AccountsReplyDecoder answer =
                 new AccountsReplyDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder());
             if (answer.correlationId() == awaited) {
-                reply = AccountsReply.of(answer);
+                replies.add(AccountsReply.of(answer));
+                awaited++;
             }
         }
 

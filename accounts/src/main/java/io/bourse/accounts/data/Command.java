@@ -21,7 +21,13 @@ public sealed interface Command extends Message {
     /** Adds a user, and for a trader an account, which is the subject. */
     record CreateUser(
         UUID userId, @Nullable String username, @Nullable String usernameKey, @Nullable String passwordHash, String role,
-        boolean isDemo, @Nullable CreateKey key) implements Command {
+        boolean isDemo, @Nullable CreateKey key, @Nullable String mailAddress) implements Command {
+        /** Only an imported user begins with a mail address, which its former exchange has confirmed. */
+        public CreateUser(
+            final UUID userId, final String username, final String usernameKey, final String passwordHash, final String role,
+            final boolean isDemo, final CreateKey key) {
+            this(userId, username, usernameKey, passwordHash, role, isDemo, key, null);
+        }
     }
 
     /** Adds a sub-account unless it exists. The subject is its account. */

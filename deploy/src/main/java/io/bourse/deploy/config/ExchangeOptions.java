@@ -3,6 +3,7 @@ package io.bourse.deploy.config;
 import io.bourse.deploy.process.StartupException;
 import io.bourse.gateway.CompatibilityOptions;
 import io.bourse.gateway.GatewayOptions;
+import io.bourse.gateway.core.Brand;
 import io.bourse.gateway.identity.Identity;
 import io.bourse.gateway.mail.MailOptions;
 import picocli.CommandLine.Mixin;
@@ -68,6 +69,9 @@ public final class ExchangeOptions {
     private MailOptions mail = new MailOptions();
 
     @Mixin
+    private Brand brand = new Brand();
+
+    @Mixin
     private CompatibilityOptions compatibility = new CompatibilityOptions();
 
     /** Whether an argument is one of {@link #gatewayOptions}. */
@@ -79,6 +83,7 @@ public final class ExchangeOptions {
     public List<String> gatewayOptions() {
         final List<String> arguments = new ArrayList<>(compatibility.arguments());
         arguments.addAll(mail.arguments());
+        arguments.addAll(brand.arguments());
         if (addressDelayHours != null) {
             arguments.add("--address-delay=" + addressDelayHours);
         }
@@ -124,6 +129,7 @@ public final class ExchangeOptions {
         try {
             compatibility.validate();
             mail.validate();
+            brand.validate();
         } catch (final IllegalArgumentException wrong) {
             throw new StartupException(wrong.getMessage(), wrong);
         }

@@ -2,6 +2,7 @@ package io.bourse.deploy.history;
 
 import io.bourse.deploy.config.DataFolder;
 import io.bourse.deploy.config.TargetOption;
+import io.bourse.deploy.process.RowProgress;
 import io.bourse.deploy.process.StartupException;
 import io.bourse.deploy.servers.Stores;
 import io.bourse.persistence.admin.DatabaseExport;
@@ -102,27 +103,30 @@ public final class ExportCommand implements Callable<Integer> {
         if (kind == Kind.DATABASE) {
             return String.format(Locale.ROOT, "all tables at event %,d", DatabaseExport.write(postgres, file).eventSequence());
         }
+        final RowProgress progress = new RowProgress(System.err, "written");
         if (file != null && file.toString().endsWith(".parquet")) {
-            return String.format(Locale.ROOT, "%,d rows", Export.writeParquet(postgres, selection, file));
+            return String.format(Locale.ROOT, "%,d rows", Export.writeParquet(postgres, selection, file, progress));
         }
-        try (OutputStream out = open()) {
+        try (OutputStream out = open(progress)) {
             return String.format(Locale.ROOT, "%,d rows", Export.writeCsv(postgres, selection, out));
         }
     }
 
-    private OutputStream open() throws IOException {
-        if (file != null) {
-            return new BufferedOutputStream(Files.newOutputStream(file));
-        }
-        return new FilterOutputStream(System.out) {
+    /** PostgreSQL hands over one row with each write. */
+    private OutputStream open(final Runnable onRow) throws IOException {
+        return new FilterOutputStream(new BufferedOutputStream(file == null ? System.out : Files.newOutputStream(file))) {
             @Override
-            public void write(final byte[] bytes, final int offset, final int length) {
-                System.out.write(bytes, offset, length);
+            public void write(final byte[] bytes, final int offset, final int length) throws IOException {
+                out.write(bytes, offset, length);
+                onRow.run();
             }
 
             @Override
-            public void close() {
-                System.out.flush();
+            public void close() throws IOException {
+                flush();
+                if (file != null) {
+                    out.close();
+                }
             }
         };
     }

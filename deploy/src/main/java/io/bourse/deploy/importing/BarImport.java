@@ -1,0 +1,207 @@
+package io.bourse.deploy.importing;
+
+import io.bourse.client.Instrument;
+import io.bourse.deploy.importing.Sheet.Column;
+import io.bourse.deploy.importing.Sheet.Line;
+import io.bourse.persistence.admin.PastBars;
+import io.bourse.persistence.query.History.KlineRow;
+
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+
+/** The bars of a file: Bourse's own export, the dumps of Binance and Kraken, or any table that names its columns. */
+final class BarImport implements PastBars.Source {
+    private static final Column START = Column.required("start opentime starttime timestamp unix datetime date time");
+    private static final Column CLOCK = Column.optional("time");
+    private static final Column OPEN = Column.required("open openprice o");
+    private static final Column HIGH = Column.required("high highprice h");
+    private static final Column LOW = Column.required("low lowprice l");
+    private static final Column CLOSE = Column.required("close closeprice closelast c");
+    private static final Column VOLUME = Column.required("volume basevolume vol v");
+    private static final Column VALUE = Column.optional("quotevolume quoteassetvolume turnover");
+    private static final Column COUNT = Column.optional("tradecount count trades numberoftrades");
+    private static final Column SYMBOL = Column.optional("symbol market pair");
+    private static final Column INTERVAL = Column.optional("barinterval interval");
+    private static final List<Column> NUMBERS = List.of(OPEN, HIGH, LOW, CLOSE, VOLUME, VALUE, COUNT);
+    private static final List<Sheet.Layout> HEADLESS = List.of(
+        new Sheet.Layout("Binance's klines", List.of("open_time", "open", "high", "low", "close", "volume", "close_time",
+            "quote_volume", "count", "taker_buy_volume", "taker_buy_quote_volume", "ignore")),
+        new Sheet.Layout("Kraken's OHLCVT", List.of("timestamp", "open", "high", "low", "close", "volume", "trades")));
+    private static final List<String> INTERVALS = List.of("1d 12h 8h 6h 4h 2h 1h 30m 15m 5m 3m 1m".split(" "));
+    private static final long MINUTE_MS = TimeUnit.MINUTES.toMillis(1);
+    /** A price that the grid of the market changes by more than this share is hardly of this market. */
+    private static final BigDecimal ROUNDING_MAX = new BigDecimal("0.01");
+
+    private final Sheet sheet;
+    private final Numbers numbers;
+    private final Times times;
+    private final String named;
+    private final boolean isDryRun;
+    private Instrument market;
+    private long rowCount;
+    private long barCount;
+    private long roundedCount;
+    private long firstMs = Long.MAX_VALUE;
+    private long lastMs;
+    private BigDecimal volume = BigDecimal.ZERO;
+    /** The longest one at whose start all bars begin, unless the file names it. */
+    private String interval = INTERVALS.getFirst();
+
+    /** @param named what the file may call the market; null for its symbol */
+    BarImport(final Path file, final Spellings spellings, final String named, final boolean isDryRun) {
+        sheet = new Sheet(file, List.of(START, CLOCK, OPEN, HIGH, LOW, CLOSE, VOLUME, VALUE, COUNT, SYMBOL, INTERVAL),
+            cells -> HEADLESS.stream().filter(each -> each.header().size() == cells.size() &&
+                cells.getFirst().matches("[0-9]{9,19}")).findFirst().orElse(null));
+        numbers = new Numbers(sheet, spellings);
+        times = new Times(spellings);
+        this.named = named;
+        this.isDryRun = isDryRun;
+    }
+
+    @Override
+    public void read(final Instrument target, final long endMs, final String why,
+        final PastBars.Store store) throws SQLException {
+        market = target;
+        sheet.forEach("read", line -> {
+            rowCount++;
+            times.survey(timeText(line));
+            NUMBERS.forEach(column -> numbers.survey(line, column));
+        });
+        final Line[] newest = new Line[1];
+        try (SeenKeys seen = new SeenKeys(rowCount)) {
+            sheet.forEach(isDryRun ? "checked" : "stored", line -> {
+                final long startMs = startMs(line);
+                seen.requireNew(line, START, Long.toString(startMs), "time");
+                newest[0] = startMs == lastMs ? line : newest[0];
+                add(line, startMs, store);
+            });
+        } catch (final StoreFailure failure) {
+            throw (SQLException) failure.getCause();
+        }
+        interval = rowCount == 1 && !sheet.has(INTERVAL) && lastMs % lengthMs("1d") != 0 ? "1m" : interval;
+        if (lastMs + lengthMs(interval) > endMs) {
+            throw newest[0].wrong(START, why);
+        }
+    }
+
+    String summary() {
+        return String.format(Locale.ROOT, "read as %s, bars of %s, %s%n%,d bars %s: %s to %s, volume %s %s", sheet.layout(),
+            interval, times.reading(), rowCount, isDryRun ? "can be imported" : "imported", Instant.ofEpochMilli(firstMs),
+            Instant.ofEpochMilli(lastMs), volume.stripTrailingZeros().toPlainString(), market.base().symbol()) +
+            (barCount == rowCount ? "" : String.format(Locale.ROOT, "%n%,d have no trades", rowCount - barCount)) +
+            (roundedCount == 0 ? "" : String.format(Locale.ROOT, "%n%,d numbers were rounded to the steps of %s", roundedCount,
+                market.symbol()));
+    }
+
+    private static String timeText(final Line line) {
+        final boolean isApart = line.text(CLOCK).matches("[0-9]{1,2}:.*") && !line.text(START).matches(".*:.*|[0-9]{9,}");
+        return line.text(START) + (isApart ? " " + line.text(CLOCK) : "");
+    }
+
+    private long startMs(final Line line) {
+        final String symbol = line.text(SYMBOL);
+        if (!symbol.isEmpty() && !letters(symbol).equals(letters(named == null ? market.symbol() : named))) {
+            throw line.wrong(SYMBOL, "the bar is of " + symbol + ", not of " + market.symbol() +
+                ". If that is the same market, say --named " + symbol);
+        }
+        line.required(START);
+        final long startMs = times.read(line, START, timeText(line));
+        if (startMs <= 0 || startMs % MINUTE_MS != 0) {
+            throw line.wrong(START, "a bar starts at a full minute after 1970; shorter bars cannot be imported");
+        }
+        final String own = line.text(INTERVAL).toLowerCase(Locale.ROOT);
+        if (!own.isEmpty() && !INTERVALS.contains(own) || "1M".equals(line.text(INTERVAL))) {
+            throw line.wrong(INTERVAL, "only bars of " + String.join(" ", INTERVALS.reversed()) + " can be imported");
+        }
+        while (startMs % lengthMs(interval) != 0 || INTERVALS.indexOf(own) > INTERVALS.indexOf(interval)) {
+            interval = INTERVALS.get(INTERVALS.indexOf(interval) + 1);
+        }
+        firstMs = Math.min(firstMs, startMs);
+        lastMs = Math.max(lastMs, startMs);
+        return startMs;
+    }
+
+    /** A bar without trades is not stored: queries give it the close before it. */
+    private void add(final Line line, final long startMs, final PastBars.Store store) {
+        if (List.of(OPEN, HIGH, LOW, CLOSE).stream().allMatch(column -> line.text(column).matches("(?i)|null|nan"))) {
+            return;
+        }
+        final long open = ticks(line, OPEN);
+        final long high = ticks(line, HIGH);
+        final long low = ticks(line, LOW);
+        final long close = ticks(line, CLOSE);
+        if (low > Math.min(open, close) || high < Math.max(open, close)) {
+            throw line.wrong(low > Math.min(open, close) ? LOW : HIGH, "open and close must be from low to high");
+        }
+        if (low == high && numbers.read(line, VOLUME).signum() == 0) {
+            return;
+        }
+        final BigDecimal lot = BigDecimal.valueOf(market.lotBaseUnits(), market.base().decimals());
+        final long lots = steps(line, VOLUME, lot);
+        final long value = line.text(VALUE).isEmpty()
+            ? BigDecimal.valueOf(close).multiply(BigDecimal.valueOf(lots))
+                .multiply(BigDecimal.valueOf(market.quoteUnitsPerTickLot()))
+                .min(BigDecimal.valueOf(Long.MAX_VALUE)).longValueExact()
+            : steps(line, VALUE, BigDecimal.valueOf(1, market.quote().decimals()));
+        final long tradeCount = line.text(COUNT).isEmpty() ? 1 : steps(line, COUNT, BigDecimal.ONE);
+        barCount++;
+        volume = volume.add(lot.multiply(BigDecimal.valueOf(lots)));
+        try {
+            if (!isDryRun) {
+                store.add(new KlineRow(startMs, 0, open, high, low, close, lots, value, tradeCount));
+            }
+        } catch (final SQLException failure) {
+            throw new StoreFailure(failure);
+        }
+    }
+
+    private long ticks(final Line line, final Column column) {
+        final BigDecimal tick = BigDecimal.valueOf(market.tickQuoteUnits(), market.quote().decimals());
+        final BigDecimal price = numbers.read(line, column);
+        final long ticks = steps(line, column, price, tick);
+        if (tick.multiply(BigDecimal.valueOf(ticks)).subtract(price).abs().compareTo(price.multiply(ROUNDING_MAX)) > 0) {
+            throw line.wrong(column,
+                line.text(column) + " does not fit the price step " + market.priceText(1) + " of the market");
+        }
+        return ticks;
+    }
+
+    private long steps(final Line line, final Column column, final BigDecimal step) {
+        return steps(line, column, numbers.read(line, column), step);
+    }
+
+    /** Rounds to the nearest step, but to no less than one. */
+    private long steps(final Line line, final Column column, final BigDecimal number, final BigDecimal step) {
+        final BigDecimal steps = number.divide(step, 0, RoundingMode.HALF_EVEN).max(BigDecimal.ONE);
+        if (steps.toBigInteger().bitLength() >= Long.SIZE) {
+            throw line.wrong(column, line.text(column) + " is too large");
+        }
+        roundedCount += steps.multiply(step).compareTo(number) == 0 ? 0 : 1;
+        return steps.longValueExact();
+    }
+
+    private static long lengthMs(final String name) {
+        final long minutes =
+            name.endsWith("d") ? TimeUnit.DAYS.toMinutes(1) : name.endsWith("h") ? TimeUnit.HOURS.toMinutes(1) : 1;
+        return Long.parseLong(name.substring(0, name.length() - 1)) * minutes * MINUTE_MS;
+    }
+
+    private static String letters(final String symbol) {
+        return symbol.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]", "");
+    }
+
+    /** Carries a failure of the store through {@link Sheet#forEach}. */
+    private static final class StoreFailure extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        StoreFailure(final SQLException cause) {
+            super(cause);
+        }
+    }
+}

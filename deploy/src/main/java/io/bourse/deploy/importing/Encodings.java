@@ -1,0 +1,60 @@
+package io.bourse.deploy.importing;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.Reader;
+import java.io.UncheckedIOException;
+import java.io.Writer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Finds the encoding of a text file. */
+final class Encodings {
+    private static final int START_LENGTH = 64;
+    private static final char BYTE_ORDER_MARK = '\uFEFF';
+
+    private Encodings() {
+    }
+
+    /** UTF-16 or UTF-8, or else what Excel writes in western Europe and America. */
+    static Charset of(final Path file) {
+        try (InputStream bytes = Files.newInputStream(file)) {
+            if (!Files.isRegularFile(file)) {
+                throw new IllegalArgumentException("it is no plain file, but is read several times: save it first");
+            }
+            final String start = new String(bytes.readNBytes(START_LENGTH), StandardCharsets.ISO_8859_1);
+            if (start.matches("(?s)(PK\\x03|\\x1f\\x8b|\\xd0\\xcf|PAR1).*")) {
+                throw new IllegalArgumentException("it is a workbook or a packed file: unpack it, or save it as CSV");
+            }
+            if (start.startsWith("\u00ff\u00fe") || start.indexOf(0) % 2 == 1 && !start.startsWith("\u00fe\u00ff")) {
+                return StandardCharsets.UTF_16LE;
+            }
+            if (start.startsWith("\u00fe\u00ff") || start.indexOf(0) >= 0) {
+                return StandardCharsets.UTF_16BE;
+            }
+            try (Reader strict = Files.newBufferedReader(file)) {
+                strict.transferTo(Writer.nullWriter());
+                return StandardCharsets.UTF_8;
+            } catch (final CharacterCodingException other) {
+                return Charset.forName("windows-1252");
+            }
+        } catch (final IOException ex) {
+            throw new UncheckedIOException(ex);
+        }
+    }
+
+    /** Begins after a byte-order mark. */
+    static Reader reader(final Path file, final Charset charset) throws IOException {
+        final Reader reader = new BufferedReader(new InputStreamReader(Files.newInputStream(file), charset));
+        reader.mark(1);
+        if (reader.read() != BYTE_ORDER_MARK) {
+            reader.reset();
+        }
+        return reader;
+    }
+}

@@ -1,0 +1,64 @@
+package io.bourse.deploy.importing;
+
+import io.bourse.deploy.importing.Sheet.Column;
+import io.bourse.deploy.importing.Sheet.Line;
+import io.bourse.deploy.importing.Spellings.Mark;
+
+import java.math.BigDecimal;
+import java.text.Normalizer;
+import java.util.regex.Pattern;
+
+/** Reads the numbers of a file. All have the same decimal mark, so one that is clear settles those that are not. */
+final class Numbers {
+    private static final String FORM = "[-+]?" +
+        "([0-9]{0,40}|[1-9][0-9]{0,2}([%s '\u2019][0-9]{2,3})*[%1$s '\u2019][0-9]{3})([%s][0-9]{0,40})?([eE][-+]?[0-9]{1,2})?";
+    private static final Pattern WITH_POINT = Pattern.compile(FORM.formatted(",", "."));
+    private static final Pattern WITH_COMMA = Pattern.compile(FORM.formatted(".", ","));
+    private static final Pattern DIGIT = Pattern.compile("^[-+]?[.,]?[0-9]");
+
+    private final boolean isSeparatedByCommas;
+    private Mark mark;
+
+    Numbers(final Sheet sheet, final Spellings spellings) {
+        isSeparatedByCommas = sheet.isSeparatedByCommas();
+        mark = spellings.decimal;
+    }
+
+    /** To be called for each number before the first is read. */
+    void survey(final Line line, final Column column) {
+        if (mark == null) {
+            final String text = plain(line.text(column));
+            final boolean fitsPoint = WITH_POINT.matcher(text).matches();
+            mark = fitsPoint == WITH_COMMA.matcher(text).matches() ? null : fitsPoint ? Mark.POINT : Mark.COMMA;
+        }
+    }
+
+    /** Reads a number that is not negative. */
+    BigDecimal read(final Line line, final Column column) {
+        final String text = plain(line.required(column));
+        if (!DIGIT.matcher(text).find() || !(mark == Mark.COMMA ? WITH_COMMA : WITH_POINT).matcher(text).matches()) {
+            throw line.wrong(column, line.text(column) + " is no number" +
+                (mark == null ? "" : mark == Mark.COMMA ? " with a decimal comma" : " with a decimal point"));
+        }
+        if (mark == null && (text.contains(",") || text.contains(".") && !isSeparatedByCommas)) {
+            throw line.wrong(column, text + " can be read two ways: say --decimal point or --decimal comma");
+        }
+        final StringBuilder digits = new StringBuilder();
+        text.chars().filter(c -> (mark == Mark.COMMA ? ". '\u2019" : ", '\u2019").indexOf(c) < 0)
+            .forEach(c -> digits.append(c == ',' ? '.' : (char) c));
+        final BigDecimal number = new BigDecimal(digits.toString());
+        if (number.signum() < 0) {
+            throw line.wrong(column, text + " is negative");
+        }
+        return number;
+    }
+
+    /** Whether a spreadsheet may have cut digits off, as it does with numbers that are wider than their column. */
+    static boolean mayBeShortened(final String text) {
+        return text.matches(".*E[+](1[1-9]|[2-9][0-9])");
+    }
+
+    private static String plain(final String text) {
+        return Normalizer.normalize(text, Normalizer.Form.NFKC).replace('\u2212', '-');
+    }
+}
