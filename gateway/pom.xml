@@ -27,6 +27,7 @@
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>com.webauthn4j</groupId><artifactId>webauthn4j-core</artifactId></dependency>
     <dependency><groupId>com.password4j</groupId><artifactId>password4j</artifactId></dependency>
+    <dependency><groupId>com.nulab-inc</groupId><artifactId>zxcvbn</artifactId></dependency>
     <dependency><groupId>com.eatthepath</groupId><artifactId>java-otp</artifactId></dependency>
     <dependency><groupId>commons-codec</groupId><artifactId>commons-codec</artifactId></dependency>
     <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId></dependency>

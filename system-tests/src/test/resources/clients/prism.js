@@ -89,6 +89,9 @@ const tests = {
     assert((await api['GET /api/v1/trades']({ symbol: market, before: 1000000 })).length > 0);
     assert((await api['GET /api/v1/user/balances']()).length > 0);
     assert((await api['GET /api/v1/user/transfers']()).length > 0);
+    assert((await api['GET /api/v1/user/ledger']()).length > 0);
+    assert((await api['GET /api/v1/user/markets']()).some((each) => each.has_traded));
+    assert((await api['GET /api/v1/user/statement']({ from_time: Date.now() - 3600000, before_time: Date.now() })).length > 0);
     await api['POST /api/v1/user/countdown']({ timeout_ms: 60000 });
     await api['POST /api/v1/user/countdown']({ timeout_ms: 0 });
   },

@@ -216,7 +216,7 @@ public final class Gateway implements AutoCloseable {
             new SignUpLimit(options.signUpsPerHour(), clockMs), freshness, isDemo, options.isAutoSettle(),
             options.addressDelay(), options.compatibility().isMonth1m(),
             options.compatibility().isClientOrderIdUsedOnce() ? open(history.clientIdLocks()) : null,
-            options.mail().isOn(), options.reservesFile());
+            options.mail().isOn(), options.reservesFile(), options.brand());
         final PrivateStreams privateStreams = new PrivateStreams(catalogue, cluster.requests());
         final AccountEvents accountEvents = new AccountEvents(services);
         List.of(new UserChanges(authenticator), catalogue, privateStreams, accountEvents, freshness)
@@ -262,7 +262,8 @@ public final class Gateway implements AutoCloseable {
         final OverviewResource overview = new OverviewResource(
             services, new ClusterSurvey(cluster, options)::read, limit -> clients == null ? List.of() : clients.describe(limit));
         final Origins origins = new Origins(Set.of(), false);
-        final Router router = new Router(kind.guarded(Api.operatorRoutes(services, overview)), WebPages.loadForOperators(),
+        final Router router =
+            new Router(kind.guarded(Api.operatorRoutes(services, overview)), WebPages.loadForOperators(options.brand()),
             services.authenticator(), origins, request -> null, services.workers(), options.rateLimits());
         final HttpServer server = open(HttpServer.startForOperators(loops, options.operatorAddress(), router, origins,
             options.connectionsPerAddress(), options.proxies(),
@@ -272,7 +273,8 @@ public final class Gateway implements AutoCloseable {
 
     private void openSenders(final GatewayOptions options, final ClusterAgent cluster, final Services services) {
         if (options.mail().isOn()) {
-            cluster.addEventListener(open(new MailAgent(services.registry(), services.users().mailboxes(), options.mail())));
+            cluster.addEventListener(
+                open(new MailAgent(services.registry(), services.users().mailboxes(), options.mail(), options.brand())));
         }
         if (options.custodyWebhook() == null) {
             return;
@@ -304,7 +306,7 @@ public final class Gateway implements AutoCloseable {
     }
 
     private static Map<String, WebFile> files(final GatewayOptions options) {
-        final Map<String, WebFile> files = new HashMap<>(WebPages.load(options.identity()));
+        final Map<String, WebFile> files = new HashMap<>(WebPages.load(options.identity(), options.brand()));
         if (options.fixPort() >= 0) {
             files.put(Dictionary.PATH, WebPages.file(Dictionary.PATH, Dictionary.xml()));
         }

@@ -1,6 +1,7 @@
 package io.bourse.gateway;
 
 import io.bourse.client.ClientOptions;
+import io.bourse.gateway.core.Brand;
 import io.bourse.gateway.http.Proxies;
 import io.bourse.gateway.http.RateLimits;
 import io.bourse.gateway.identity.Identity;
@@ -150,6 +151,9 @@ public final class GatewayOptions extends ClientOptions {
     private MailOptions mail = new MailOptions();
 
     @Mixin
+    private Brand brand = new Brand();
+
+    @Mixin
     private CompatibilityOptions compatibility = new CompatibilityOptions();
 
     @Option(names = "--master-key-file", required = true, paramLabel = "FILE",
@@ -214,6 +218,7 @@ public final class GatewayOptions extends ClientOptions {
         }
         compatibility.validate();
         mail.validate();
+        brand.validate();
     }
 
     int gatewayId() {
@@ -317,6 +322,10 @@ public final class GatewayOptions extends ClientOptions {
 
     Path reservesFile() {
         return reservesFile;
+    }
+
+    Brand brand() {
+        return brand;
     }
 
     MailOptions mail() {

@@ -30,6 +30,7 @@ import java.util.stream.Collectors;
 
 import static io.bourse.gateway.testing.TestExchange.ok;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -273,6 +274,33 @@ class AccountsTest {
     }
 
     @Test
+    void shouldAskForACodeBeforeTheSecondFactorIsRemovedOrReplaced() throws Exception {
+        final RestClient session = person().logIn();
+        final String path = "/api/v1/user/second-factor";
+        final String secret = ok(session.get(path)).text("secret");
+        final long nowMs = System.currentTimeMillis();
+        ok(session.post(path, Map.of("secret", secret, "code", SecondFactors.code(secret, nowMs))));
+        final String other = ok(session.get(path)).text("secret");
+        refused(400, "CODE_NEEDED", session.post(path, Map.of("secret", other, "code", SecondFactors.code(other, nowMs))));
+        refused(400, "CODE_NEEDED", session.delete(path));
+        refused(400, "WRONG_CODE", session.send("DELETE", path, "{\"present_code\": \"12345\"}"));
+        ok(session.send("DELETE", path, "{\"present_code\": \"" + SecondFactors.code(secret, nowMs + 30_000) + "\"}"));
+        assertFalse(ok(session.get(path)).json().get("is_set").asBoolean());
+    }
+
+    @Test
+    void shouldRefuseCommonPasswordsAndMakeAKeyOnlyIfWanted() throws Exception {
+        final String name = "keyless" + System.nanoTime();
+        for (final String common : List.of("password", "PassWord", "12345678")) {
+            refused(400, "COMMON_PASSWORD", anybody.post("/api/v1/users", Map.of("username", name, "password", common)));
+        }
+        assertFalse(ok(anybody.post("/api/v1/users", Map.of("username", name, "password", PASSWORD, "with_key", false))).json()
+            .has("api_key"));
+        final String token = ok(anybody.post("/api/v1/session", Map.of("username", name, "password", PASSWORD))).text("token");
+        assertEquals(0, ok(anybody.withToken(token).get("/api/v1/keys")).json().size());
+    }
+
+    @Test
     void shouldListAndEndSessionsAtEveryGateway() throws Exception {
         final Person person = person();
         final RestClient first = person.logIn();
@@ -368,7 +396,7 @@ class AccountsTest {
         RestClient otherKey = null;
         for (final Route route : Api.routes(new Services(
             null, null, null, null, null, null, null, null, null, null, null, null, null, false, false, null, false, null, false,
-            null))) {
+            null, null))) {
             if (route.access() == Access.PUBLIC) {
                 continue;
             }

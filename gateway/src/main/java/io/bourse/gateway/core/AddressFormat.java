@@ -27,6 +27,12 @@ public final class AddressFormat {
     private AddressFormat() {
     }
 
+    /** An IBAN is printed in groups of four. Returns any other text as it is. */
+    public static String withoutBlanksOfIban(final String text) {
+        return text.matches("[A-Za-z]{2}[0-9]{2}(\\h[A-Za-z0-9]{4}){2,7}(\\h[A-Za-z0-9]{1,3})?")
+            ? text.replaceAll("\\h", "").toUpperCase(Locale.ROOT) : text;
+    }
+
     /**
      * The one spelling of an address.
      *

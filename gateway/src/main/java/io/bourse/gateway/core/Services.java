@@ -39,10 +39,11 @@ import java.time.Duration;
  * @param clientIdLocks null if a client order id may be used again after its order has ended, see {@link OrderEntry}
  * @param hasMail       whether this gateway has a mail server
  * @param reservesFile  with the proof of liabilities; null for none
+ * @param brand         of the exchange
  */
 public record Services(
     ClusterRequests cluster, MarketDataReader reader, History history, Overview overview, Registry registry, Users users,
     Catalogue catalogue, Workers workers, Authenticator authenticator, Audit audit, LoginDelays loginDelays,
     SignUpLimit signUpLimit, Freshness freshness, boolean isDemo, boolean isAutoSettle, Duration addressDelay, boolean isMonth1m,
-    ClientIdLocks clientIdLocks, boolean hasMail, Path reservesFile) {
+    ClientIdLocks clientIdLocks, boolean hasMail, Path reservesFile, Brand brand) {
 }

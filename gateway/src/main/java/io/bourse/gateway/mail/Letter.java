@@ -1,6 +1,7 @@
 package io.bourse.gateway.mail;
 
 import io.bourse.accounts.data.Row.Notice;
+import io.bourse.gateway.core.Brand;
 
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -16,7 +17,7 @@ record Letter(String subject, String text) {
         DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     /** @param code turns the id of a code into the code */
-    static Letter of(final Notice notice, final UnaryOperator<String> code) {
+    static Letter of(final Notice notice, final UnaryOperator<String> code, final Brand brand) {
         final Object[] details = notice.details().stream().map(text -> text.replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", " ")).toArray();
         final Letter letter = switch (Notice.Kind.valueOf(notice.kind())) {
             case CONFIRM -> new Letter("Confirm your mail address",
@@ -34,7 +35,10 @@ record Letter(String subject, String text) {
             case MORE -> warning("More has happened",
                 "%s more log-ins, keys, addresses or payments came while mails were waiting. Your account shows them.", details);
         };
-        return new Letter(letter.subject, letter.text + "\n\n" + TIME.format(notice.created()) + "\n");
+        return new Letter(brand.name() + ": " + letter.subject,
+            letter.text + "\n\n" + TIME.format(notice.created()) + "\n\n-- \n" + brand.name() + "\n" +
+                brand.support().map(url -> "Support: " + url + "\n").orElse("") +
+                brand.terms().map(url -> "Terms: " + url + "\n").orElse(""));
     }
 
     private static Letter warning(final String subject, final String pattern, final Object... details) {

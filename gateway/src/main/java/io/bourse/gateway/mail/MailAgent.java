@@ -6,6 +6,7 @@ import io.bourse.accounts.data.Index;
 import io.bourse.accounts.data.Refusal;
 import io.bourse.accounts.data.Row.Notice;
 import io.bourse.client.cluster.ClusterEventListener;
+import io.bourse.gateway.core.Brand;
 import io.bourse.gateway.request.RequestErrors;
 import io.bourse.gateway.users.Mailboxes;
 import io.bourse.gateway.users.Registry;
@@ -58,6 +59,7 @@ public final class MailAgent implements ClusterEventListener, AutoCloseable {
     private final Registry registry;
     private final Mailboxes mailboxes;
     private final MailOptions options;
+    private final Brand brand;
     private final Session session;
     private final Gauge age;
     private final Thread thread = Thread.ofPlatform().daemon().name("mail").unstarted(this::run);
@@ -66,7 +68,8 @@ public final class MailAgent implements ClusterEventListener, AutoCloseable {
     private String problem;
 
     /** Starts the thread. */
-    public MailAgent(final Registry registry, final Mailboxes mailboxes, final MailOptions options) {
+    public MailAgent(final Registry registry, final Mailboxes mailboxes, final MailOptions options, final Brand brand) {
+        this.brand = brand;
         this.registry = registry;
         this.mailboxes = mailboxes;
         this.options = options;
@@ -163,7 +166,7 @@ public final class MailAgent implements ClusterEventListener, AutoCloseable {
     }
 
     private MimeMessage message(final Notice notice) throws MessagingException {
-        final Letter letter = Letter.of(notice, mailboxes::code);
+        final Letter letter = Letter.of(notice, mailboxes::code, brand);
         final InternetAddress sender = options.sender();
         final MimeMessage message = new MimeMessage(session) {
             @Override
@@ -174,7 +177,7 @@ public final class MailAgent implements ClusterEventListener, AutoCloseable {
         };
         message.setFrom(sender);
         message.setRecipient(Message.RecipientType.TO, new InternetAddress(notice.address(), true));
-        message.setSubject(letter.subject());
+        message.setSubject(letter.subject(), StandardCharsets.UTF_8.name());
         message.setSentDate(Date.from(notice.created()));
         message.setHeader("Auto-Submitted", "auto-generated");
         message.setText(letter.text(), StandardCharsets.UTF_8.name());

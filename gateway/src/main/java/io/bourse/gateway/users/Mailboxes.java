@@ -9,10 +9,14 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.regex.Pattern;
 
 /** Mail addresses, and the codes that are mailed. A code is an id and its tag, so the log is not enough to know it. */
 public final class Mailboxes {
     private static final int ID_LENGTH = 36;
+    /** The usual ones of RFC 5321. Quotes, comments and lists would mean something in a header. */
+    private static final Pattern ADDRESS = Pattern.compile(
+        "[A-Za-z0-9#$&'*+/=?^_`{|}~-]+([.][A-Za-z0-9#$&'*+/=?^_`{|}~-]+)*@[A-Za-z0-9-]+([.][A-Za-z0-9-]+)+");
 
     private final Registry registry;
     private final Users users;
@@ -22,6 +26,11 @@ public final class Mailboxes {
         this.registry = registry;
         this.users = users;
         this.delayMs = delayMs;
+    }
+
+    /** Whether mail can be sent to it. */
+    public static boolean isAddress(final String text) {
+        return text.length() <= Row.Mailbox.LENGTH_MAX && ADDRESS.matcher(text).matches();
     }
 
     /** The code of an id. */

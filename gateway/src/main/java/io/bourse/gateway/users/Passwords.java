@@ -1,10 +1,13 @@
 package io.bourse.gateway.users;
 
 import com.password4j.Argon2Function;
+import com.password4j.BcryptFunction;
 import com.password4j.SaltGenerator;
 import com.password4j.types.Argon2;
 
 import java.nio.charset.StandardCharsets;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Password hashes: argon2id in PHC string format, so that the cost can be raised without changing stored hashes. */
 final class Passwords {
@@ -24,9 +27,19 @@ final class Passwords {
     private static final String NOBODY = "$argon2id$v=19$m=19456,t=2,p=1$" +
         "VjV1iCBnqHBnrUdJ098cBhzhs7LPwDAz/55vPHDQ8i4FGFwW9K1RzeooUAvjWtiuh5f5NLZmPhERIWmVp9eLmQ$" +
         "42TGwvidTc7LOmIjOAhsdKeqn1CqM4G0YvhSDf5EIag";
+    /** The forms of imported hashes. A cost of 14 takes about a second. */
+    private static final Pattern BCRYPT = Pattern.compile("[$]2[aby][$](0[4-9]|1[0-4])[$][./A-Za-z0-9]{53}");
+    private static final Pattern ARGON2 =
+        Pattern.compile("[$]argon2(?:id|i)[$]v=19[$]m=([0-9]{2,6}),t=(?:[1-9]|10),p=[1-8]([$][A-Za-z0-9+/]{11,171}){2}");
+    private static final int IMPORTED_KIB_MAX = 64 * 1024;
 
     private final Argon2Function argon2 =
         Argon2Function.getInstance(MEMORY_KIB, ITERATIONS, PARALLELISM, HASH_LENGTH, Argon2.ID);
+
+    static boolean isUsable(final String hash) {
+        final Matcher argon = ARGON2.matcher(hash);
+        return BCRYPT.matcher(hash).matches() || argon.matches() && Integer.parseInt(argon.group(1)) <= IMPORTED_KIB_MAX;
+    }
 
     String hash(final String password) {
         return argon2.hash(password.getBytes(StandardCharsets.UTF_8), SaltGenerator.generate(SALT_LENGTH)).getResult();
@@ -35,7 +48,8 @@ final class Passwords {
     /** Whether the password matches the hash. A null hash never matches but takes as long to check. */
     boolean matches(final String password, final String hash) {
         final String compared = hash == null ? NOBODY : hash;
-        final boolean matches = Argon2Function.getInstanceFromHash(compared).check(password, compared);
+        final boolean matches = (BCRYPT.matcher(compared).matches() ? BcryptFunction.getInstanceFromHash(compared)
+            : Argon2Function.getInstanceFromHash(compared)).check(password, compared);
         return matches && hash != null;
     }
 }

@@ -9,6 +9,7 @@ import org.apache.commons.codec.binary.Base32;
 
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
+import java.text.Normalizer;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.UUID;
@@ -84,8 +85,10 @@ public final class SecondFactors {
     }
 
     private static long step(final byte[] secret, final String code, final long nowMs) {
+        // Apps show a blank in the middle, and some keyboards have wide digits.
+        final String digits = Normalizer.normalize(code, Normalizer.Form.NFKC).replace(" ", "");
         for (long step = nowMs / STEP_MS - 1; step <= nowMs / STEP_MS + 1; step++) {
-            if (code(secret, step).equals(code)) {
+            if (code(secret, step).equals(digits)) {
                 return step;
             }
         }

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.regex.Pattern;
 
 /**
  * Users and their credentials. Every call may wait for the cluster, so call it on worker threads; it fails like those of
@@ -29,6 +30,8 @@ public final class Users {
     public static final int USERNAME_LENGTH_MAX = 64;
     /** Maximum length of a password in characters. */
     public static final int PASSWORD_LENGTH_MAX = Passwords.LENGTH_MAX;
+    /** The names that traders can choose. */
+    public static final Pattern TRADER_NAME = Pattern.compile("[A-Za-z0-9_.@+-]{3,64}");
 
     private static final KeyTerms SIGN_UP = new KeyTerms("sign-up", Role.USER.scopes(), null);
 
@@ -248,6 +251,11 @@ public final class Users {
             key -> registry.execute(creation(userId, username, passwordHash, Role.USER, demo, key)));
     }
 
+    /** Like {@link #signUp}, without a key. */
+    public void signUpWithoutKey(final UUID userId, final String username, final String passwordHash, final boolean demo) {
+        registry.execute(creation(userId, username, passwordHash, Role.USER, demo, null));
+    }
+
     /** Whether this username, or one that counts as equal, is taken. */
     public boolean isTaken(final String username) {
         return registry.get(Row.User.class, Index.USER_BY_NAME.path(Row.User.keyOf(username))).isPresent();
@@ -280,6 +288,11 @@ public final class Users {
      */
     public String tag(final String text) {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(secrets.tag(text));
+    }
+
+    /** Whether log-ins can check this hash of another exchange: argon2 or bcrypt, at a cost that a gateway can bear. */
+    public static boolean isUsableHash(final String hash) {
+        return Passwords.isUsable(hash);
     }
 
     /** Finds a user by id. */

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 public final class Api {
     /** What the operator's port has of this API. */
     private static final Pattern OF_OPERATORS =
-        Pattern.compile("/api/v1/(admin/.*|markets|assets|sessions?|user/password|user/second-factor)");
+        Pattern.compile("/api/v1/(admin/.*|markets|assets|networks|levels|order|sessions?|user/password|user/second-factor)");
 
     private Api() {
     }
@@ -35,8 +35,10 @@ public final class Api {
 
     /** The routes of the operator's port. */
     public static List<Route> operatorRoutes(final Services services, final OverviewResource overview) {
-        return Stream.concat(all(services, true).stream().filter(route -> OF_OPERATORS.matcher(route.path()).matches()),
-            overview.routes().stream()).map(route -> onlyFor(route, Principal::isOperator)).toList();
+        final List<Route> all = all(services, true);
+        return Stream.of(all.stream().filter(route -> OF_OPERATORS.matcher(route.path()).matches()).toList(), overview.routes(),
+            new BackOfficeResource(services).routes(all)).flatMap(List::stream)
+            .map(route -> onlyFor(route, Principal::isOperator)).toList();
     }
 
     private static Route onlyFor(final Route route, final Predicate<Principal> isAdmitted) {
@@ -74,6 +76,7 @@ public final class Api {
         routes.addAll(new QuoteResource(services).routes());
         routes.addAll(new AccountResource(services).routes());
         routes.addAll(new OrdersResource(services).routes());
+        routes.addAll(new StatementResource(services).routes());
         routes.addAll(new AssetResource(services).routes());
         routes.addAll(new AdminResource(services).routes());
         routes.addAll(new LimitResource(services).routes());

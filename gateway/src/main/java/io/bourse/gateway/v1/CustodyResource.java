@@ -13,6 +13,7 @@ import io.bourse.gateway.core.Services;
 import io.bourse.gateway.http.HttpCall;
 import io.bourse.gateway.http.Route;
 import io.bourse.gateway.request.Field;
+import io.bourse.gateway.request.OrMissing;
 import io.bourse.gateway.request.OrNull;
 import io.bourse.gateway.request.Refusals;
 import io.bourse.gateway.request.RequestError;
@@ -20,6 +21,7 @@ import io.bourse.gateway.request.RequestErrors;
 import io.bourse.gateway.users.Registry;
 import io.bourse.gateway.users.Users;
 import io.bourse.persistence.query.History;
+import io.bourse.persistence.query.Overview;
 import io.bourse.schema.ResultCode;
 import io.bourse.schema.WithdrawalOutcome;
 
@@ -27,6 +29,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
@@ -75,6 +78,7 @@ final class CustodyResource {
         final Users.User user = UserLookup.byId(services, UserLookup.id(call.parameters().required("id")));
         final Command.Pay pay = pay(call, asset, user, isOfFees);
         final long amount = pay.amount();
+        final Optional<History.TransferRow> earlier = isOfFees ? Optional.empty() : earlier(pay, asset, user);
         if (isOfFees) {
             send(call, asset, pay);
         } else {
@@ -82,7 +86,20 @@ final class CustodyResource {
                 () -> send(call, asset, pay));
         }
         return new Paid(isOfFees ? "Transferred Fees" : "Deposited", user.userId().toString(), asset.symbol(),
-            asset.amountText(amount), reference);
+            asset.amountText(amount), reference,
+            earlier.map(row -> TimeUnit.NANOSECONDS.toMillis(row.requestedNs())).orElse(null));
+    }
+
+    /** The deposit that this one repeats. If its reference has credited something else, the error says what. */
+    private Optional<History.TransferRow> earlier(final Command.Pay pay, final Asset asset, final Users.User user) {
+        final Optional<History.TransferRow> earlier = services.history().transfer(pay.idempotencyId());
+        earlier.filter(row -> row.accountId() != user.accountId() || row.amount() != pay.amount()).ifPresent(row -> {
+            final Overview.Person owner = services.overview().people(List.of(row.accountId())).get(row.accountId());
+            throw RequestError.conflict("IDEMPOTENCY_MISMATCH", "This reference has credited " + asset.amountText(row.amount()) +
+                " " + asset.symbol() + " to the user " + (owner == null ? "of account " + row.accountId() : owner.userId()) +
+                " at " + Instant.ofEpochSecond(TimeUnit.NANOSECONDS.toSeconds(row.requestedNs())) + ".");
+        });
+        return earlier;
     }
 
     /** The payment with the reference and the quantity of a request. */
@@ -173,7 +190,7 @@ final class CustodyResource {
         return Long.parseLong(id);
     }
 
-    record Paid(String status, String userId, String asset, String quantity, String reference) {
+    record Paid(String status, String userId, String asset, String quantity, String reference, @OrMissing Long creditedBefore) {
     }
 
     record Withdrawal(

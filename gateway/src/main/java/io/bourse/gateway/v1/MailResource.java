@@ -10,9 +10,9 @@ import io.bourse.gateway.request.Field;
 import io.bourse.gateway.request.OrNull;
 import io.bourse.gateway.request.Refusals;
 import io.bourse.gateway.request.RequestError;
+import io.bourse.gateway.users.Mailboxes;
 
 import java.util.List;
-import java.util.regex.Pattern;
 
 import static io.bourse.gateway.http.Answering.one;
 import static io.bourse.gateway.identity.Access.LOGIN;
@@ -21,9 +21,6 @@ import static io.bourse.gateway.identity.Access.PUBLIC;
 /** The caller's mail address, and the request for a code with which a password is reset. */
 final class MailResource {
     private static final String PATH = "/api/v1/user/mail";
-    /** The usual ones of RFC 5321. Quotes, comments and lists would mean something in a header. */
-    private static final Pattern ADDRESS = Pattern.compile(
-        "[A-Za-z0-9#$&'*+/=?^_`{|}~-]+([.][A-Za-z0-9#$&'*+/=?^_`{|}~-]+)*@[A-Za-z0-9-]+([.][A-Za-z0-9-]+)+");
 
     private final Services services;
 
@@ -47,7 +44,7 @@ final class MailResource {
 
     private Done.ForUser offer(final HttpCall call) {
         final String address = call.parameters().required("mail_address").strip();
-        if (address.length() > Row.Mailbox.LENGTH_MAX || !ADDRESS.matcher(address).matches()) {
+        if (!Mailboxes.isAddress(address)) {
             throw RequestError.badRequest("BAD_MAIL_ADDRESS", "A mail address looks like name@example.org, in ASCII.");
         }
         requireMail();

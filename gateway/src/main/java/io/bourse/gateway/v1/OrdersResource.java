@@ -15,6 +15,7 @@ import io.bourse.gateway.http.Route;
 import io.bourse.gateway.request.Field;
 import io.bourse.gateway.request.RequestError;
 import io.bourse.persistence.query.History;
+import io.bourse.persistence.query.OrderHistory;
 import io.bourse.schema.Side;
 
 import java.util.ArrayList;
@@ -42,12 +43,13 @@ final class OrdersResource {
 
     List<Route> routes() {
         final Field market = Field.text("market");
+        final Field beforeTime = Field.integer("before_time");
         return List.of(
             Route.get(PATH, READ, new Answering(ShownOrder.class, Answering.Form.LIST, this::list), market, Field.text("status"),
-                Field.integer("limit"), Field.id("after"), Field.id("before")).optionalBody(),
+                Field.integer("limit"), Field.id("after"), Field.id("before"), beforeTime).optionalBody(),
             Route.delete(PATH, TRADE, one(Done.Counted.class, this::cancelAll), market, Field.text("side")).optionalBody()
                 .failing("Failed to Cancel Orders"),
-            Route.get("/api/v1/user/trades", READ, many(OwnTrade.class, this::trades), market, Field.id("before"),
+            Route.get("/api/v1/user/trades", READ, many(OwnTrade.class, this::trades), market, Field.id("before"), beforeTime,
                 Field.integer("limit")));
     }
 
@@ -56,6 +58,9 @@ final class OrdersResource {
         final int limit = call.parameters().count("limit", ORDERS, ORDERS_MAX);
         final long after = id(call, "after", 0);
         final long before = id(call, "before", Long.MAX_VALUE);
+        if ("open".equals(status) && call.parameters().text("before_time") != null) {
+            throw RequestError.badRequest("INVALID_STATUS", "The field before_time needs the status all.");
+        }
         return switch (status) {
             case "open" -> open(call, instrumentId(call), after, limit);
             case "all" -> all(call, instrumentId(call), before, limit);
@@ -80,7 +85,10 @@ final class OrdersResource {
     private HttpAnswer all(final HttpCall call, final int instrumentId, final long before, final int limit) {
         final long accountId = call.principal().accountId();
         ReadYourWrites.awaitAccount(services, accountId);
-        final List<History.OrderRow> rows = services.history().orders().newest(accountId, instrumentId, before, limit);
+        final long beforeNs = beforeNs(call);
+        final OrderHistory orders = services.history().orders();
+        final List<History.OrderRow> rows = orders.newest(accountId, instrumentId,
+            beforeNs == Long.MAX_VALUE ? before : Math.min(before, orders.firstOrderId(beforeNs)), limit);
         return HttpAnswer.ok(rows.stream().map(row -> ShownOrder.of(call.principal(),
             services.catalogue().requiredInstrument(row.instrumentId()), row)).toList());
     }
@@ -91,8 +99,9 @@ final class OrdersResource {
         final long accountId = call.principal().accountId();
         final Instrument instrument = services.catalogue().instrument(call.parameters().required("market"));
         ReadYourWrites.awaitAccount(services, accountId);
-        return services.history()
-            .ownTrades(History.OwnTradesQuery.before(accountId, instrument.instrumentId(), before), limit).stream()
+        final long beforeNs = beforeNs(call);
+        return services.history().ownTrades(new History.OwnTradesQuery(accountId, instrument.instrumentId(), 0, 0, before, 0,
+            beforeNs == Long.MAX_VALUE ? beforeNs : beforeNs - 1, false), limit).stream()
             .map(trade -> trade(instrument, trade)).toList();
     }
 
@@ -110,6 +119,10 @@ final class OrdersResource {
         final int instrumentId = instrumentId(call);
         final Outcome outcome = awaitOk(services.cluster().cancelAll(call.principal().accountId(), instrumentId, side, 0));
         return new Done.Counted("Cancelled All Orders", call.principal().userId(), outcome.count());
+    }
+
+    private static long beforeNs(final HttpCall call) {
+        return TimeUnit.MILLISECONDS.toNanos(call.parameters().number("before_time", Long.MAX_VALUE));
     }
 
     private int instrumentId(final HttpCall call) {

@@ -10,6 +10,8 @@ import io.bourse.gateway.request.RequestError;
 import io.bourse.gateway.users.AuditLog;
 import io.bourse.gateway.users.Users;
 
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -39,9 +41,9 @@ final class SecurityResource {
                 Field.secret("recovery_code"), Field.secret("mail_code"), Field.secret("new_password")),
             Route.get("/api/v1/user/second-factor", LOGIN, one(SecondFactor.class, this::offerSecondFactor)),
             Route.post("/api/v1/user/second-factor", LOGIN, one(Done.ForUser.class, this::setSecondFactor),
-            Field.secret("secret"),
-                Field.secret("code")),
-            Route.delete("/api/v1/user/second-factor", LOGIN, one(Done.ForUser.class, this::removeSecondFactor)),
+                Field.secret("secret"), Field.secret("code"), Field.secret("present_code")),
+            Route.delete("/api/v1/user/second-factor", LOGIN, one(Done.ForUser.class, this::removeSecondFactor),
+                Field.secret("present_code")).optionalBody(),
             Route.get("/api/v1/sessions", LOGIN, many(Session.class, this::listSessions)),
             Route.delete("/api/v1/sessions", LOGIN, one(Done.ForUser.class, this::endSessions)),
             Route.delete("/api/v1/sessions/{id}", LOGIN, one(Done.ForUser.class, this::endSession)));
@@ -107,13 +109,15 @@ final class SecurityResource {
     /** Creates a secret for an authenticator app. It takes effect when it is sent back with a code of the app. */
     private SecondFactor offerSecondFactor(final HttpCall call) {
         final String secret = services.users().secondFactors().newSecret();
+        final String issuer = URLEncoder.encode(services.brand().name(), StandardCharsets.UTF_8).replace("+", "%20");
         return new SecondFactor(services.users().secondFactors().isSet(call.principal().user().userId()), secret,
-            "otpauth://totp/Bourse:" + call.principal().user().username() + "?secret=" + secret + "&issuer=Bourse");
+            "otpauth://totp/" + issuer + ":" + call.principal().user().username() + "?secret=" + secret + "&issuer=" + issuer);
     }
 
     private Done.ForUser setSecondFactor(final HttpCall call) {
         final String secret = call.parameters().required("secret");
         final String code = call.parameters().required("code");
+        confirmSecondFactor(call);
         if (!services.users().secondFactors().set(
             call.principal().user().userId(), secret, code, System.currentTimeMillis())) {
             throw RequestError.badRequest("WRONG_CODE", "The code does not match the secret at the current time.");
@@ -122,8 +126,20 @@ final class SecurityResource {
     }
 
     private Done.ForUser removeSecondFactor(final HttpCall call) {
+        confirmSecondFactor(call);
         services.users().secondFactors().remove(call.principal().user().userId());
         return done("Removed Second Factor", call);
+    }
+
+    /** An unattended browser is not enough to remove or replace the app. */
+    private void confirmSecondFactor(final HttpCall call) {
+        if (services.users().secondFactors().isSet(call.principal().user().userId())) {
+            final String code = call.parameters().text("present_code");
+            if (code == null) {
+                throw RequestError.badRequest("CODE_NEEDED", "Give a code of the present authenticator app as present_code.");
+            }
+            UserResource.useCode(services, call.principal().user(), code, 400);
+        }
     }
 
     private List<Session> listSessions(final HttpCall call) {

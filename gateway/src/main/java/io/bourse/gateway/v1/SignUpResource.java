@@ -9,9 +9,11 @@ import io.bourse.gateway.http.Route;
 import io.bourse.gateway.identity.Audit;
 import io.bourse.gateway.identity.Authenticator;
 import io.bourse.gateway.request.Field;
+import io.bourse.gateway.request.OrMissing;
 import io.bourse.gateway.request.Refusals;
 import io.bourse.gateway.request.RequestError;
 import io.bourse.gateway.users.AuditLog;
+import io.bourse.gateway.users.CommonPasswords;
 import io.bourse.gateway.users.Users;
 
 import java.util.List;
@@ -33,15 +35,17 @@ final class SignUpResource {
 
     List<Route> routes() {
         return List.of(Route.post("/api/v1/users", PUBLIC, one(Created.class, this::create), Field.text("username"),
-            Field.secret("password"))
-            .optionalBody());
+            Field.secret("password"), Field.flag("with_key")).optionalBody());
     }
 
-    /** Checks the length of a new password. */
+    /** Checks a new password. */
     static String checkedPassword(final String password) {
         if (password.length() < PASSWORD_LENGTH_MIN || password.length() > Users.PASSWORD_LENGTH_MAX) {
             throw RequestError.badRequest("BAD_PASSWORD", "A password must have " + PASSWORD_LENGTH_MIN + " to " +
                 Users.PASSWORD_LENGTH_MAX + " characters.");
+        }
+        if (CommonPasswords.contains(password)) {
+            throw RequestError.badRequest("COMMON_PASSWORD", "This password is one of the most common ones. Choose another.");
         }
         return password;
     }
@@ -52,6 +56,9 @@ final class SignUpResource {
         if ((username == null) != (password == null)) {
             throw RequestError.badRequest("MISSING_FIELD", "Give both username and password, or neither.");
         }
+        if (username == null && !wantsKey(call)) {
+            throw RequestError.badRequest("MISSING_FIELD", "A user without a key needs a username and a password.");
+        }
         if (services.isDemo() && call.request().isForwarded()) {
             throw Authenticator.notThroughProxy();
         }
@@ -60,7 +67,7 @@ final class SignUpResource {
             services.signUpLimit().onSignUp(network);
             return signUp(call, null, null);
         }
-        if (!username.matches("[A-Za-z0-9_.@+-]{3,64}")) {
+        if (!Users.TRADER_NAME.matcher(username).matches()) {
             throw RequestError.badRequest("BAD_USERNAME", "A username must have 3 to 64 letters, digits or one of _.@+-.");
         }
         checkedPassword(password);
@@ -75,11 +82,20 @@ final class SignUpResource {
         final UUID userId = UUID.randomUUID();
         return services.audit().around(new Audit.Demand(new AuditLog.Actor(null, null, call.request().remoteAddress()),
             "POST /api/v1/users", userId.toString(), username == null ? Map.of() : Map.of("username", username)),
-            Map.of(), () -> createUser(userId, username, passwordHash));
+            Map.of(), () -> createUser(userId, username, passwordHash, wantsKey(call)));
     }
 
-    private Created createUser(final UUID userId, final String username, final String passwordHash) {
-        final Users.NewKey key = services.users().signUp(userId, username, passwordHash, services.isDemo());
+    private static boolean wantsKey(final HttpCall call) {
+        return Boolean.parseBoolean(call.parameters().text("with_key", "true"));
+    }
+
+    private Created createUser(final UUID userId, final String username, final String passwordHash, final boolean withKey) {
+        Users.NewKey key = new Users.NewKey(null, null);
+        if (withKey) {
+            key = services.users().signUp(userId, username, passwordHash, services.isDemo());
+        } else {
+            services.users().signUpWithoutKey(userId, username, passwordHash, services.isDemo());
+        }
         if (services.isDemo()) {
             depositPlayMoney(userId, UserLookup.byId(services, userId).accountId());
         }
@@ -98,6 +114,6 @@ final class SignUpResource {
         }
     }
 
-    record Created(String status, String userId, String apiKey, String apiSecret) {
+    record Created(String status, String userId, @OrMissing String apiKey, @OrMissing String apiSecret) {
     }
 }

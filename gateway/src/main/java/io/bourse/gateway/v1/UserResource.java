@@ -114,13 +114,7 @@ final class UserResource {
         }
         final boolean hasApp = services.users().secondFactors().isSet(user.userId());
         if (hasApp && code != null) {
-            // Six digits could be guessed from many addresses. Only somebody with the password can cause this delay.
-            final String everywhere = "codes of " + user.userId();
-            services.loginDelays().onAttempt(user.username(), everywhere);
-            if (!services.users().secondFactors().use(user.userId(), code, System.currentTimeMillis())) {
-                throw RequestError.of(401, "WRONG_CODE", "The code is not the present one, or it was used before.");
-            }
-            services.loginDelays().onSuccess(user.username(), everywhere);
+            useCode(services, user, code, 401);
             return;
         }
         final List<Passkeys.Passkey> own = services.users().passkeys().list(user);
@@ -132,6 +126,17 @@ final class UserResource {
         if (!own.isEmpty()) {
             throw RequestError.of(401, "PASSKEY_NEEDED", "Confirm the log-in with a passkey.", options);
         }
+    }
+
+    /** Uses up a code of the authenticator app, or throws an error with this status. */
+    static void useCode(final Services services, final Users.User user, final String code, final int status) {
+        // Six digits could be guessed from many addresses. Only somebody with the password can cause this delay.
+        final String everywhere = "codes of " + user.userId();
+        services.loginDelays().onAttempt(user.username(), everywhere);
+        if (!services.users().secondFactors().use(user.userId(), code, System.currentTimeMillis())) {
+            throw RequestError.of(status, "WRONG_CODE", "The code is not the present one, or it was used before.");
+        }
+        services.loginDelays().onSuccess(user.username(), everywhere);
     }
 
     private Opened open(final HttpCall call, final Users.User user, final String attempt) {

@@ -66,7 +66,7 @@ final class WithdrawalAddressResource {
     }
 
     private Saved add(final HttpCall call) {
-        final String address = call.parameters().required("address");
+        final String address = AddressFormat.withoutBlanksOfIban(call.parameters().required("address"));
         final String name = call.parameters().text("name", "");
         if (!address.matches("[!-~]{1,128}") || !name.matches("[ -~]{0,64}")) {
             throw RequestError.badRequest("BAD_ADDRESS",

@@ -1,5 +1,6 @@
 package io.bourse.gateway.http;
 
+import io.bourse.gateway.core.Brand;
 import io.bourse.gateway.identity.Identity;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
@@ -35,7 +36,10 @@ class WebPagesTest {
     private static final Map<String, String> LIBRARIES = Map.of(
         "lightweight-charts-5.4.0.js", "9f4e1436c3cc7b52f3b06c3b76cea81682788be0772068b569463d823da6893f",
         "lightweight-charts.LICENSE.txt", "70c9d5382506dd184465425c08a99ad9bd6d9ac1313c252968ba0b585e5ef823",
-        "lit-html-3.3.3.js", "b878e7f95dec8a9b6e9b217faca6b6a11bad82ebc44c0caa77419ed83edd81f2",
+        "lit-html-3.3.3/directive-helpers.js", "f7fb1154b8f72ed2cc08b05eaeed71c99270e9ad2d48620ed24688a1af4c2b62",
+        "lit-html-3.3.3/directive.js", "3344c4f41c69cd0701d3937e8f9ef90bd845614bf6456d0b8314b7c51d415b9d",
+        "lit-html-3.3.3/directives/repeat.js", "083140026ecd8665fedd15b17769f9d516252a9f1502f1e91e6967686ee82626",
+        "lit-html-3.3.3/lit-html.js", "b878e7f95dec8a9b6e9b217faca6b6a11bad82ebc44c0caa77419ed83edd81f2",
         "lit-html.LICENSE.txt", "2b66f9390afde29edfe4314daff93f01fb182e1178053e228120178987e5db75",
         "qrcode-generator-2.0.4.js", "ea91d7118a5395289170da848b7c6758b996163bfbccf312591ab65a4911b7c0");
     private static final long SCRIPTS_LIMIT_SECONDS = 120;
@@ -58,14 +62,14 @@ class WebPagesTest {
             assertEquals(library.getValue(),
                 HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(content)), library.getKey());
         }
-        try (Stream<Path> files = Files.list(FOLDER.resolve("lib"))) {
-            assertEquals(LIBRARIES.size(), files.count());
+        try (Stream<Path> files = Files.walk(FOLDER.resolve("lib"))) {
+            assertEquals(LIBRARIES.size(), files.filter(Files::isRegularFile).count());
         }
     }
 
     @Test
     void shouldSendFilesPackedToThoseWhoTakeIt() throws IOException {
-        final WebFile file = WebPages.load(Identity.SIGNED).get(script(Identity.SIGNED));
+        final WebFile file = WebPages.load(Identity.SIGNED, new Brand()).get(script(Identity.SIGNED));
         final HttpAnswer plain = file.answer(request());
         final HttpAnswer packed = file.answer(request("Accept-Encoding", "br, gzip;q=0.8"));
         assertNull(plain.headers().get("Content-Encoding"));
@@ -77,7 +81,7 @@ class WebPagesTest {
 
     @Test
     void shouldLetBrowsersKeepAllButTheIndex() {
-        final Map<String, WebFile> pages = WebPages.load(Identity.DEMO);
+        final Map<String, WebFile> pages = WebPages.load(Identity.DEMO, new Brand());
         assertEquals("no-cache", pages.get("/").answer(request()).headers().get("Cache-Control"));
         assertTrue(pages.get(script(Identity.DEMO)).answer(request()).headers().get("Cache-Control").contains("immutable"));
         assertEquals(script(Identity.DEMO), script(Identity.SIGNED), "the same contents are at the same path");
@@ -92,7 +96,7 @@ class WebPagesTest {
     @Test
     void shouldAllowNoInlineCode() {
         final String policy =
-            WebPages.load(Identity.DEMO).get("/").answer(request()).headers().get("Content-Security-Policy");
+            WebPages.load(Identity.DEMO, new Brand()).get("/").answer(request()).headers().get("Content-Security-Policy");
         assertTrue(policy.startsWith("default-src 'none'"), policy);
         assertFalse(policy.contains("unsafe"), policy);
     }
@@ -128,7 +132,7 @@ class WebPagesTest {
     }
 
     private static String text(final Identity identity) {
-        return new String(WebPages.load(identity).get("/").answer(request()).body(), StandardCharsets.UTF_8);
+        return new String(WebPages.load(identity, new Brand()).get("/").answer(request()).body(), StandardCharsets.UTF_8);
     }
 
     private static RawRequest request(final String... headers) {

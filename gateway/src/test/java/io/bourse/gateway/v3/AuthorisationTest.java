@@ -50,7 +50,7 @@ class AuthorisationTest {
 
             final Map<String, Endpoint> endpoints = new CompatibleApi(
                 new Services(null, null, null, null, null, null, null, null, null, null, null, null, null, false, false, null,
-                    false, null, false, null))
+                    false, null, false, null, null))
                 .endpoints();
             for (final String caller : callers.keySet()) {
                 final RestClient client = callers.get(caller);

@@ -83,7 +83,7 @@ public class WebSocketTest {
     private List<Streams> streams(final Catalogue catalogue) {
         final Services services = new Services(
             null, null, null, null, null, null, catalogue, null, null, null, null, null, null, false, false, null, false, null,
-            false, null);
+            false, null, null);
         final PolledStreams polled = new PolledStreams(hub, null);
         return List.of(new NativeStreams(services, polled, null), new CompatibleStreams(services, hub, polled, null));
     }

@@ -1,0 +1,189 @@
+package io.bourse.gateway.v1;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.bourse.accounts.data.Row;
+import io.bourse.client.Asset;
+import io.bourse.client.Instrument;
+import io.bourse.gateway.core.ReadYourWrites;
+import io.bourse.gateway.core.Services;
+import io.bourse.gateway.http.HttpAnswer;
+import io.bourse.gateway.http.HttpCall;
+import io.bourse.gateway.http.Route;
+import io.bourse.gateway.identity.Principal;
+import io.bourse.gateway.request.Field;
+import io.bourse.gateway.request.RequestError;
+import io.bourse.gateway.users.Users;
+import io.bourse.persistence.query.History;
+import io.bourse.persistence.query.Overview;
+import io.bourse.persistence.query.Overview.Person;
+import io.bourse.persistence.query.Reports;
+
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import static io.bourse.gateway.identity.Access.INSPECT;
+import static io.bourse.gateway.v1.StatementResource.coins;
+
+/** What the operator's page shows of customers and money. These routes change nothing, and only the operator's port has them. */
+final class BackOfficeResource {
+    private static final int ROWS_MAX = 100;
+    private static final long DAY_MS = TimeUnit.DAYS.toMillis(1);
+    private static final String API = "/api/v1";
+    /** The routes that an operator reads as a customer does. */
+    private static final Pattern OF_CUSTOMER =
+        Pattern.compile(API + "/(orders|user/(trades|markets|ledger|transfers|deposits|withdrawals|level))");
+
+    private final Services services;
+    private final Overview overview;
+
+    BackOfficeResource(final Services services) {
+        this.services = services;
+        overview = services.overview();
+    }
+
+    /** @param api all routes of {@code /api/v1} */
+    List<Route> routes(final List<Route> api) {
+        final Field market = Field.text("market");
+        final Field before = Field.integer("before_time");
+        return Stream.concat(
+            api.stream().filter(route -> "GET".equals(route.method()) && OF_CUSTOMER.matcher(route.path()).matches())
+                .map(this::asCustomer),
+            Stream.of(
+                Route.get("/overview/orders", INSPECT, call -> HttpAnswer.ok(order(call)), Field.id("order_id")),
+                Route.get("/overview/payments", INSPECT, call -> HttpAnswer.ok(payments())),
+                Route.get("/overview/report", INSPECT, call -> HttpAnswer.ok(report(call)), market, Field.integer("from_time"),
+                    before),
+                Route.get("/overview/pairs", INSPECT, call -> HttpAnswer.ok(pairs(call)), market, before))).toList();
+    }
+
+    private Route asCustomer(final Route route) {
+        return Route.get("/overview/users/{id}" + route.path().substring(API.length()), INSPECT, call -> {
+            final Users.User user = UserLookup.byId(services, UserLookup.id(call.parameters().required("id")));
+            return route.handler().handle(new HttpCall(
+                call.request(), call.parameters(), new Principal(user, Set.of(Users.Scope.READ), false, null), null));
+        }, route.fields().values().stream().filter(field -> field != Route.SUB_ACCOUNT).toArray(Field[]::new));
+    }
+
+    /** The order with an id, or none. */
+    private List<Owned<ShownOrder>> order(final HttpCall call) {
+        final long orderId = OrdersResource.id(call, "order_id", 0);
+        ReadYourWrites.awaitAll(services);
+        return owned(overview.accountOfOrder(orderId).flatMap(account -> services.history().orders().find(account, orderId, null))
+            .stream().toList(), History.OrderRow::accountId, row -> ShownOrder.of(
+                new Principal(UserLookup.byId(services, overview.people(List.of(row.accountId())).get(row.accountId()).userId()),
+                    Set.of(), false, null), services.catalogue().requiredInstrument(row.instrumentId()), row));
+    }
+
+    private Payments payments() {
+        ReadYourWrites.awaitAll(services);
+        final Function<Boolean, List<Owned<WalletAnswers.Payout>>> payouts = areOpen -> owned(
+            overview.wallets().payouts(areOpen, ROWS_MAX), Row.Payout::accountId,
+            row -> WalletAnswers.Payout.of(services.catalogue().asset(row.asset()), row));
+        return new Payments(
+            owned(overview.wallets().openDeposits(ROWS_MAX), Row.Deposit::accountId,
+                row -> WalletAnswers.Deposit.of(services.catalogue().asset(row.asset()), row)),
+            owned(overview.credits(ROWS_MAX), History.TransferRow::accountId, row -> {
+                final Asset asset = services.catalogue().requiredAsset(row.assetId());
+                return new Credit(row.idempotencyId(), asset.symbol(), asset.amountText(row.amount()),
+                    TimeUnit.NANOSECONDS.toMillis(row.requestedNs()));
+            }), payouts.apply(true), payouts.apply(false));
+    }
+
+    private <R, T> List<Owned<T>> owned(final List<R> rows, final Function<R, Long> accountId, final Function<R, T> shown) {
+        final Map<Long, Person> people = overview.people(rows.stream().map(accountId).toList());
+        return rows.stream().map(row -> new Owned<>(people.get(accountId.apply(row)), shown.apply(row))).toList();
+    }
+
+    private Report report(final HttpCall call) {
+        final StatementResource.Period period = StatementResource.Period.of(call.parameters());
+        if (period.fromMs() % DAY_MS != 0 || period.beforeMs() % DAY_MS != 0) {
+            throw RequestError.badRequest("BAD_PERIOD", "A report has whole days of UTC.");
+        }
+        final String market = call.parameters().text("market");
+        ReadYourWrites.awaitAll(services);
+        final Reports reports = overview.reports();
+        final IntFunction<List<MarketSum>> sums = instrumentId ->
+            reports.marketSums(instrumentId, period.fromMs(), period.beforeMs()).stream().map(this::text).toList();
+        return new Report(reports.assetDays(period.fromMs(), period.beforeMs()).stream().map(this::text).toList(), sums.apply(0),
+            market == null ? List.of() : sums.apply(services.catalogue().instrument(market).instrumentId()));
+    }
+
+    private AssetDay text(final Reports.AssetDay row) {
+        final Asset it = services.catalogue().requiredAsset(row.assetId());
+        return new AssetDay(row.dayMs(), it.symbol(), coins(it, row.revenue()), coins(it, row.volume()),
+            coins(it, row.deposits()),
+            coins(it, row.withdrawals()), coins(it, row.liabilities()), coins(it, row.liabilities().subtract(row.change())));
+    }
+
+    private MarketSum text(final Reports.MarketSum row) {
+        final Instrument it = services.catalogue().requiredInstrument(row.instrumentId());
+        return new MarketSum(row.dayMs(), it.symbol(), it.base().symbol(), it.quote().symbol(), row.tradeCount(),
+            coins(it.base(), row.quantityLots().multiply(BigDecimal.valueOf(it.lotBaseUnits()))),
+            coins(it.quote(), row.quoteAmount()), coins(it.base(), row.baseFees()), coins(it.quote(), row.quoteFees()));
+    }
+
+    private Pairs pairs(final HttpCall call) {
+        final Instrument market = services.catalogue().instrument(call.parameters().required("market"));
+        final long beforeMs = Math.min(call.parameters().number("before_time", Long.MAX_VALUE),
+            Instant.now().toEpochMilli() + DAY_MS);
+        ReadYourWrites.awaitAll(services);
+        final List<Reports.Pair> rows =
+            overview.reports().pairs(market.instrumentId(), TimeUnit.MILLISECONDS.toNanos(beforeMs), ROWS_MAX);
+        final Map<UUID, String> names =
+            overview.usernames(rows.stream().flatMap(row -> Stream.of(row.first(), row.second())).toList());
+        return new Pairs(Reports.PAIR_TRADES, rows.stream().map(row -> new Pair(
+            new Partner(row.first(), names.get(row.first()), percent(row.amount(), row.ofFirst())),
+            new Partner(row.second(), names.get(row.second()), percent(row.amount(), row.ofSecond())), row.tradeCount(),
+            coins(market.quote(), row.amount()))).toList());
+    }
+
+    private static int percent(final BigDecimal part, final BigDecimal whole) {
+        return part.movePointRight(2).divide(whole, 0, RoundingMode.DOWN).intValueExact();
+    }
+
+    record Owned<T>(Person user, @JsonUnwrapped T row) {
+    }
+
+    record Credit(UUID id, String asset, String quantity, long timestamp) {
+    }
+
+    record Payments(
+        List<Owned<WalletAnswers.Deposit>> openDeposits, List<Owned<Credit>> credits,
+        List<Owned<WalletAnswers.Payout>> openPayouts,
+        List<Owned<WalletAnswers.Payout>> endedPayouts) {
+    }
+
+    /** The liabilities are those at the end of the day, and at its start. */
+    record AssetDay(
+        long day, String asset, String revenue, String volume, String deposits, String withdrawals, String liabilities,
+        String liabilitiesBefore) {
+    }
+
+    record MarketSum(
+        long day, String market, String base, String quote, long trades, String quantity, String value, String baseFees,
+        String quoteFees) {
+    }
+
+    record Report(List<AssetDay> assetDays, List<MarketSum> markets, List<MarketSum> marketDays) {
+    }
+
+    /** @param percent the pair's share of the value of this user's trades */
+    record Partner(UUID userId, String username, int percent) {
+    }
+
+    record Pair(Partner first, Partner second, long trades, String value) {
+    }
+
+    record Pairs(int tradesRead, List<Pair> pairs) {
+    }
+}

@@ -1,0 +1,144 @@
+package io.bourse.gateway.v1;
+
+import io.bourse.client.Asset;
+import io.bourse.gateway.core.ReadYourWrites;
+import io.bourse.gateway.core.Services;
+import io.bourse.gateway.http.HttpCall;
+import io.bourse.gateway.http.Route;
+import io.bourse.gateway.request.Field;
+import io.bourse.gateway.request.OrNull;
+import io.bourse.gateway.request.Parameters;
+import io.bourse.gateway.request.RequestError;
+import io.bourse.persistence.query.FeeRates;
+import io.bourse.persistence.query.Reports;
+
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+import static io.bourse.gateway.http.Answering.many;
+import static io.bourse.gateway.identity.Access.READ;
+
+/** The books of the caller: ledger, statements and fees. */
+final class StatementResource {
+    private static final int ENTRIES = 100;
+    private static final int ENTRIES_MAX = 1_000;
+    private static final int DAYS_MAX = 367;
+    /** A statement reads all entries of its period, so it must leave connections to the other queries. */
+    private static final int STATEMENTS_AT_ONCE = 2;
+
+    private final Semaphore statements = new Semaphore(STATEMENTS_AT_ONCE);
+    private final Set<Long> waitingAccounts = ConcurrentHashMap.newKeySet();
+    private final Services services;
+
+    StatementResource(final Services services) {
+        this.services = services;
+    }
+
+    List<Route> routes() {
+        return List.of(
+            Route.get("/api/v1/user/ledger", READ, many(Entry.class, this::ledger), Field.text("asset"), Field.id("before"),
+                Field.integer("limit")),
+            Route.get("/api/v1/user/statement", READ, many(Line.class, this::statement), Field.integer("from_time"),
+                Field.integer("before_time")),
+            Route.get("/api/v1/user/markets", READ, many(Market.class, this::markets)));
+    }
+
+    /** A period of a request, in ms since 1970. */
+    record Period(long fromMs, long beforeMs) {
+        /** In the year 2255; ns of a little later would overflow. */
+        private static final long TIME_MS_MAX = 9_000_000_000_000L;
+
+        static Period of(final Parameters parameters) {
+            List.of("from_time", "before_time").forEach(parameters::required);
+            final Period period = new Period(parameters.number("from_time", 0), parameters.number("before_time", 0));
+            if (period.beforeMs <= period.fromMs || period.beforeMs > TIME_MS_MAX ||
+                period.beforeMs - period.fromMs > TimeUnit.DAYS.toMillis(DAYS_MAX)) {
+                throw RequestError.badRequest("BAD_PERIOD", "A period ends after its start, and lasts at most a year.");
+            }
+            return period;
+        }
+    }
+
+    /** Sums may exceed the range of an amount. */
+    static String coins(final Asset asset, final BigDecimal units) {
+        return units.movePointLeft(asset.decimals()).stripTrailingZeros().toPlainString();
+    }
+
+    private List<Entry> ledger(final HttpCall call) {
+        final String symbol = call.parameters().text("asset");
+        final long before = OrdersResource.id(call, "before", Long.MAX_VALUE);
+        final int limit = call.parameters().count("limit", ENTRIES, ENTRIES_MAX);
+        final int assetId = symbol == null ? 0 : services.catalogue().asset(symbol).assetId();
+        ReadYourWrites.awaitAccount(services, call.principal().accountId());
+        return services.history().ledger(call.principal().accountId(), assetId, before, limit).stream().map(row -> {
+            final Asset asset = services.catalogue().requiredAsset(row.assetId());
+            return new Entry(Long.toString(row.eventSequence()), asset.symbol(), row.cause(),
+                coins(asset, BigDecimal.valueOf(row.availableDelta())), coins(asset, BigDecimal.valueOf(row.lockedDelta())),
+                asset.amountText(row.available()), asset.amountText(row.locked()),
+                row.referenceId() == 0 ? null : Long.toString(row.referenceId()),
+                TimeUnit.NANOSECONDS.toMillis(row.timestampNs()));
+        }).toList();
+    }
+
+    private List<Line> statement(final HttpCall call) {
+        final Period period = Period.of(call.parameters());
+        final long fromNs = TimeUnit.MILLISECONDS.toNanos(period.fromMs);
+        final long accountId = call.principal().accountId();
+        ReadYourWrites.awaitAccount(services, accountId);
+        final Reports reports = services.overview().reports();
+        if (reports.isArchived(fromNs)) {
+            throw RequestError.conflict("ARCHIVED", "The start of this period has been archived: choose a later one.");
+        }
+        return inTurn(accountId, () -> reports.statement(accountId, fromNs, TimeUnit.MILLISECONDS.toNanos(period.beforeMs)))
+            .stream().map(row -> {
+                final Asset it = services.catalogue().requiredAsset(row.assetId());
+                return new Line(it.symbol(), coins(it, row.opening()), coins(it, row.deposits()), coins(it, row.withdrawals()),
+                    coins(it, row.transfers()), coins(it, row.trades()), coins(it, row.fees()), coins(it, row.closing()));
+            }).toList();
+    }
+
+    private <T> T inTurn(final long accountId, final Supplier<T> query) {
+        final boolean isFirst = waitingAccounts.add(accountId);
+        final boolean hasTurn = isFirst && statements.tryAcquire();
+        try {
+            if (!hasTurn) {
+                throw RequestError.unavailable("BUSY", "Other statements are being made. Try again.");
+            }
+            return query.get();
+        } finally {
+            statements.release(hasTurn ? 1 : 0);
+            if (isFirst) {
+                waitingAccounts.remove(accountId);
+            }
+        }
+    }
+
+    private List<Market> markets(final HttpCall call) {
+        final long accountId = call.principal().accountId();
+        ReadYourWrites.awaitAccount(services, accountId);
+        final Map<Integer, FeeRates> rates = services.history().feeRates(accountId);
+        final List<Integer> traded = services.overview().reports().tradedInstruments(accountId);
+        return services.catalogue().instruments().stream().filter(each -> rates.containsKey(each.instrumentId()))
+            .map(each -> new Market(each.symbol(), rates.get(each.instrumentId()).makerPpm(),
+                rates.get(each.instrumentId()).takerPpm(), traded.contains(each.instrumentId()))).toList();
+    }
+
+    record Entry(
+        String ledgerId, String asset, String cause, String availableChange, String lockedChange, String available, String locked,
+        @OrNull String causeId, long timestamp) {
+    }
+
+    record Line(
+        String asset, String opening, String deposited, String withdrawn, String transferred, String traded, String feesPaid,
+        String closing) {
+    }
+
+    record Market(String market, int makerFeePpm, int takerFeePpm, boolean hasTraded) {
+    }
+}
