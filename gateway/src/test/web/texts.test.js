@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { texts as de } from '../../main/resources/web/texts/de.js';
 import { texts as en } from '../../main/resources/web/texts/en.js';
 import { texts as zh } from '../../main/resources/web/texts/zh.js';
 
@@ -21,4 +22,4 @@ function sameKeys(a, b, path = '') {
   }
 }
 
-test('every language has every text', () => sameKeys(en, zh));
+test('every language has every text', () => [de, zh].forEach((other) => sameKeys(en, other)));

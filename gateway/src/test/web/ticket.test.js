@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { emptyTicket, estimate, exitsOf, firstOrder, isFar, orderOf, shareOf } from '../../main/resources/web/ticket.js';
+import { emptyTicket, estimate, exitsOf, firstOrder, orderOf, shareOf, ticketWarnings } from '../../main/resources/web/ticket.js';
 
 const MARKET = { symbol: 'SOL_USDC', base: 'SOL', quote: 'USDC', tick_size: '0.01', step_size: '0.001', maker_fee_ppm: 200,
   taker_fee_ppm: 500 };
@@ -11,7 +11,7 @@ const ticket = (fields) => ({ ...emptyTicket(MARKET), ...fields });
 const order = (fields) => orderOf(ticket(fields), MARKET, NOW);
 
 test('a price far through the book is noticed, one far away from it is not', () => {
-  const far = (side, price) => isFar(ticket({ side, price, quantity: '1' }), MARKET, BOOK);
+  const far = (side, price) => ticketWarnings(ticket({ side, price, quantity: '1' }), MARKET, BOOK).some(({ isSerious }) => isSerious);
   assert.deepEqual([far('BUY', '1500'), far('BUY', '157.51'), far('SELL', '14.9')], [true, true, true]);
   assert.deepEqual([far('BUY', '157.5'), far('BUY', '15'), far('SELL', '1490'), far('SELL', '')], [false, false, false, false]);
 });

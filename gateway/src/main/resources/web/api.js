@@ -65,52 +65,44 @@ async function send(url, options) {
 
 const get = (path, query) => call('GET', path, { query });
 /** A demo user is identified by a parameter, a session by a header. */
-const own = () => (identity?.userId ? { user_id: identity.userId } : {});
-const ownGet = (path, query) => call('GET', path, { query: { ...query, ...own() } });
-const ownPost = (path, body, method = 'POST') => call(method, path, { body: { ...body, ...own() } });
-const ownDelete = (path, query) => call('DELETE', path, { query: { ...query, ...own() } });
+const caller = () => (identity?.userId ? { user_id: identity.userId } : {});
+
+/** Requests about the caller's own account. */
+export const own = {
+  get: (path, query = {}) => call('GET', path, { query: { ...query, ...caller() } }),
+  post: (path, body, method = 'POST') => call(method, path, { body: { ...body, ...caller() } }),
+  delete: (path, query = {}) => call('DELETE', path, { query: { ...query, ...caller() } }),
+};
 
 export const api = {
   health: () => get('health'),
   markets: () => get('markets'),
   tickers: () => get('tickers'),
-  depth: (symbol) => get('depth', { symbol, limit: 1000 }),
+  depth: (symbol, limit = 1000) => get('depth', { symbol, limit }),
   trades: (symbol, limit) => get('trades', { symbol, limit }),
   klines: (symbol, interval, limit, endTime) => get('klines', { symbol, interval, limit, endTime }),
   createUser: (credentials = {}) => call('POST', 'users', { body: credentials }),
   logIn: (credentials) => call('POST', 'session', { body: credentials }),
-  logOut: () => ownDelete('session'),
-  balances: () => ownGet('user/balances'),
-  orders: () => ownGet('orders', { limit: 1000 }),
-  history: (limit = 200) => ownGet('orders', { status: 'all', limit }),
-  createOrder: (order) => ownPost('order', order),
-  createOrderList: (list) => ownPost('order/list', list),
-  amendOrder: (orderId, change) => ownPost('order', { order_id: orderId, ...change }, 'PUT'),
-  cancelOrder: (orderId) => ownDelete('order', { order_id: orderId }),
-  cancelAll: (market) => ownDelete('orders', { market }),
-  deposit: (asset, quantity, key) => ownPost('user/deposit', { asset, quantity, idempotency_key: key }),
+  logOut: () => own.delete('session'),
+  balances: () => own.get('user/balances'),
+  orders: () => own.get('orders', { limit: 1000 }),
+  history: (limit = 200) => own.get('orders', { status: 'all', limit }),
+  createOrder: (order) => own.post('order', order),
+  createOrderList: (list) => own.post('order/list', list),
+  amendOrder: (orderId, change) => own.post('order', { order_id: orderId, ...change }, 'PUT'),
+  cancelOrder: (orderId) => own.delete('order', { order_id: orderId }),
+  cancelAll: (market) => own.delete('orders', { market }),
+  deposit: (asset, quantity, key) => own.post('user/deposit', { asset, quantity, idempotency_key: key }),
   withdraw: (asset, quantity, key, addressId) =>
-    ownPost('user/withdraw', { asset, quantity, idempotency_key: key, ...(addressId && { address_id: addressId }) }),
-  addresses: () => ownGet('user/addresses'),
-  saveAddress: (asset, address) => ownPost('user/addresses', { asset, address }),
-  fills: (market, limit = 100) => ownGet('user/trades', { market, limit }),
+    own.post('user/withdraw', { asset, quantity, idempotency_key: key, ...(addressId && { address_id: addressId }) }),
+  fills: (market, limit = 100) => own.get('user/trades', { market, limit }),
+  ownMarkets: () => own.get('user/markets'),
   logInOptions: () => get('session/options'),
-  keys: () => ownGet('keys'),
-  createKey: (terms) => ownPost('keys', terms),
-  revokeKey: (apiKey) => ownDelete(`keys/${apiKey}`),
-  passkeys: () => ownGet('user/passkeys'),
-  newPasskeyOptions: () => ownGet('user/passkeys/options'),
-  addPasskey: (answer) => ownPost('user/passkeys', answer),
-  removePasskey: (id) => ownDelete(`user/passkeys/${id}`),
-  recoveryCodes: (password) => ownPost('user/recovery-codes', { password }),
+  newPasskeyOptions: () => own.get('user/passkeys/options'),
+  addPasskey: (answer) => own.post('user/passkeys', answer),
+  mailResetCode: (username) => call('POST', 'password-reset/mail', { body: { username } }),
   resetPassword: (body) => call('POST', 'password-reset', { body }),
-  changePassword: (password, newPassword) => ownPost('user/password', { password, new_password: newPassword }),
-  secondFactor: () => ownGet('user/second-factor'),
-  setSecondFactor: (secret, code) => ownPost('user/second-factor', { secret, code }),
-  removeSecondFactor: () => ownDelete('user/second-factor'),
-  sessions: () => ownGet('sessions'),
-  endSession: (id) => ownDelete(`sessions/${id}`),
-  endSessions: () => ownDelete('sessions'),
+  removeSecondFactor: (code) => own.post('user/second-factor', { present_code: code }, 'DELETE'),
 };
 
 /** Returns a random id. randomUUID is available only in secure contexts. */

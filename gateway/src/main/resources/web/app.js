@@ -3,13 +3,14 @@
 import { api } from './api.js';
 import { INTERVALS } from './bars.js';
 import { Book } from './book.js';
+import { brand } from './controls.js';
 import { firstBook } from './first-book.js';
-import { html, nothing, render } from './lib/lit-html-3.3.3.js';
+import { html, nothing, render } from './lib/lit-html-3.3.3/lit-html.js';
 import { chooseLanguage, language, languages, moment, time } from './locale.js';
 import { changed, dismiss, drawWith, state } from './state.js';
 import { Stream } from './stream.js';
 import { t } from './texts.js';
-import { begin, edit, isDemo, loadFills, newTicket } from './trading.js';
+import { begin, edit, isDemo, loadFills, loadRates, newTicket } from './trading.js';
 import { accountButton, accountPanel } from './view-account.js';
 import { depthChart, marketHead, marketList, orderBook, tradeList } from './view-market.js';
 import { orderTicket } from './view-ticket.js';
@@ -23,8 +24,15 @@ let chart = null;
 let isChartWanted = false;
 let areDialogsWanted = false;
 let dialogs = null;
+let pages = null;
+let arePagesWanted = false;
 let marketUpdateCount = 0;
 const stream = new Stream((live) => changed({ live, liveSince: Date.now() }));
+
+/** The addresses of the account's pages begin with a slash; any other is the symbol of a market. */
+const isOnPage = () => location.hash.startsWith('#/');
+
+const marketInAddress = () => state.markets.find((market) => location.hash === `#${market.symbol}`);
 
 function choose(market) {
   if (market === state.market) {
@@ -41,11 +49,16 @@ function choose(market) {
   changed({ market, trades: [], tab: before ? 'trade' : state.tab });
   newTicket(market);
   loadFills([market]);
-  history.replaceState(null, '', `#${symbol}`);
+  if (!isOnPage()) {
+    history.replaceState(null, '', `#${symbol}`);
+  }
   followBook(market);
   stream.subscribe(`trade.${symbol}`, onTrade, () => loadTrades(symbol));
   stream.subscribe(`market.${symbol}`, (update) => {
     marketUpdateCount++;
+    if (update.taker_fee_ppm !== state.market.taker_fee_ppm || update.maker_fee_ppm !== state.market.maker_fee_ppm) {
+      loadRates();
+    }
     onMarket(update);
   });
 }
@@ -95,7 +108,7 @@ async function loadMarkets() {
   const updateCount = marketUpdateCount;
   const markets = await api.markets();
   const before = state.markets;
-  changed({ markets });
+  changed({ markets, areMarketsRead: true });
   const added = markets.filter((market) => !before.some((each) => each.symbol === market.symbol));
   for (const { symbol } of added) {
     stream.subscribe(`ticker.${symbol}`, (ticker) => {
@@ -107,8 +120,7 @@ async function loadMarkets() {
     loadTickers();
   }
   if (markets.length && !state.market) {
-    const wanted = decodeURIComponent(location.hash.slice(1));
-    choose(markets.find((market) => market.symbol === wanted) ?? markets.find((market) => market.state !== 'DELISTED') ?? markets[0]);
+    choose(marketInAddress() ?? markets.find((market) => market.state !== 'DELISTED') ?? markets[0]);
     const first = await firstBook;
     if (first?.symbol === state.market.symbol && !state.book.isReady()) {
       state.book.read(first.depth);
@@ -151,6 +163,11 @@ async function loadDialogs() {
   changed();
 }
 
+async function loadPages() {
+  pages = await later('./account/pages.js');
+  changed();
+}
+
 async function loadChart() {
   chart = new (await later('./chart.js')).Chart(await later('./lib/lightweight-charts-5.4.0.js'), document.getElementById('candles'),
     (order, price) => changed({ dialog: { name: 'amend', order, price } }));
@@ -183,17 +200,11 @@ function warning() {
   return changes.length ? t.announced(moment(market.effective_time), changes.map((change) => change.join(' ')).join(', ')) : null;
 }
 
-function page() {
-  const text = warning();
-  if (!state.market) {
-    return html`<p class="banner" role="status">${text ?? t.loading}</p>`;
-  }
+/** The desk stays in the document behind a page of the account, because the chart lives in its elements. */
+function desk() {
   const panel = (name, label, content) => html`<section class=${`panel ${name}`} aria-label=${label}>${content}</section>`;
   return html`
-    <header><img src="favicon.svg" alt="" width="22" height="22"><strong class="brand">Bourse</strong>${marketHead()}
-      <span class="space"></span>${accountButton()}</header>
-    <p class="banner" role="status" ?hidden=${!text}>${text ?? nothing}</p>
-    <main data-tab=${state.tab} class=${state.live === 'live' ? '' : 'old'}>
+    <main data-tab=${state.tab} class=${state.live === 'live' ? '' : 'old'} ?hidden=${isOnPage()}>
       ${panel('markets', t.markets, marketList(choose))}
       ${panel('chart', t.chart, chartPanel())}
       ${panel('book', t.book, orderBook())}
@@ -201,12 +212,26 @@ function page() {
       ${panel('ticket', t.ticket, orderTicket())}
       ${panel('account', t.account, accountPanel())}
     </main>
-    <nav aria-label="Bourse">${Object.entries(TABS).map(([tab, label]) => html`<button type="button"
+    <nav aria-label=${brand.name} ?hidden=${isOnPage()}>${Object.entries(TABS).map(([tab, label]) => html`<button type="button"
       aria-current=${state.tab === tab ? 'page' : 'false'} @click=${() => openTab(tab)}>${label}${
-      tab === 'orders' && state.own.orders.length ? ` (${state.own.orders.length})` : nothing}</button>`)}</nav>
-    <footer><span>${t.charts} <a href="https://www.tradingview.com/" rel="noopener" target="_blank">TradingView Lightweight
+      tab === 'orders' && state.own.orders.length ? ` (${state.own.orders.length})` : nothing}</button>`)}</nav>`;
+}
+
+function page(account) {
+  const text = warning() ?? (state.market || isOnPage() ? null : state.areMarketsRead ? t.noMarketYet : t.loading);
+  if (!state.market && !state.areMarketsRead) {
+    return html`<p class="banner" role="status">${text ?? t.loading}</p>`;
+  }
+  const link = (url, label) => (url ? html`<a href=${url} rel="noopener" target="_blank">${label}</a>` : nothing);
+  return html`
+    <header><img src=${brand.logo} alt="" width="22" height="22"><strong class="brand">${brand.name}</strong>
+      ${isOnPage() ? html`<h1>${account?.title}</h1>` : state.market ? marketHead() : html`<h1>${t.markets}</h1>`}<span class="space"></span>
+      ${isOnPage() ? html`<a class="button" id="desk" href=${`#${state.market?.symbol ?? ''}`}>${t.trade}</a>` : nothing}${accountButton()}</header>
+    <p class="banner" role="status" ?hidden=${!text}>${text ?? nothing}</p>
+    ${state.market ? desk() : isOnPage() ? nothing : html`<main></main>`}${account?.content ?? nothing}
+    <footer>${link(brand.terms, t.terms)}${link(brand.support, t.support)}<span>${t.charts} <a href="https://www.tradingview.com/" rel="noopener" target="_blank">TradingView Lightweight
       Charts™</a>, Copyright (c) 2026 TradingView, Inc.</span>${isDemo ? html`<span>${t.simulated}</span>` : nothing}
-      <span class="keys">${t.shortcuts}</span><span class="space"></span>
+      <span class="keys" ?hidden=${isOnPage()}>${t.shortcuts}</span><span class="space"></span>
       <select aria-label=${t.language} @change=${(event) => chooseLanguage(event.target.value)}>
         ${languages.map(([code, name]) => html`<option value=${code} .selected=${code === language}>${name}</option>`)}</select></footer>
     <div class="notices" role="log" aria-label=${t.notices}>${state.notices.map(({ key, text: said, kind }) => html`<div
@@ -234,23 +259,31 @@ function chartPanel() {
 }
 
 drawWith(() => {
-  render(page(), document.body);
-  if (state.market) {
+  if (isOnPage() && !arePagesWanted) {
+    arePagesWanted = true;
+    loadPages();
+  }
+  const account = isOnPage() && state.areMarketsRead ? pages?.accountPage() : null;
+  render(page(account), document.body);
+  if (state.areMarketsRead) {
     document.getElementById('first-book')?.remove();
     // Defer loading the dialogs until the book is shown.
-    if (!areDialogsWanted && (state.book.isReady() || state.dialog)) {
+    if (!areDialogsWanted && (state.book?.isReady() || state.dialog)) {
       areDialogsWanted = true;
       loadDialogs();
     }
+    dialogs?.showDialog();
+  }
+  if (account) {
+    document.title = `${account.title} · ${brand.name}`;
+  } else if (state.market && !isOnPage()) {
     // Load the chart only when it is visible: its library is larger than the rest of the page.
     if (!isChartWanted && state.book.isReady() && document.getElementById('candles').offsetWidth) {
       isChartWanted = true;
       loadChart();
     }
-    dialogs?.showDialog();
     chart?.showOwn(state.own.orders, state.own.fills);
-    const last = document.getElementById('last').textContent;
-    document.title = `${last} ${state.market.symbol.replace('_', '/')} · Bourse`;
+    document.title = `${document.getElementById('last').textContent} ${state.market.base}/${state.market.quote} · ${brand.name}`;
   }
 });
 
@@ -273,10 +306,18 @@ function showTab(tab, selector) {
 
 document.addEventListener('keydown', (event) => {
   const isTyping = event.target.closest('input, select, textarea, dialog');
-  if (!isTyping && !event.ctrlKey && !event.metaKey && !event.altKey && state.market && KEYS[event.key]) {
+  if (!isTyping && !event.ctrlKey && !event.metaKey && !event.altKey && state.market && !isOnPage() && KEYS[event.key]) {
     event.preventDefault();
     KEYS[event.key]();
   }
+});
+
+addEventListener('hashchange', () => {
+  const market = marketInAddress();
+  if (market && market !== state.market) {
+    choose(market);
+  }
+  changed({ visitCount: state.visitCount + 1 });
 });
 
 // A resize may make the chart visible.

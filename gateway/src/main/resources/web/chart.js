@@ -3,7 +3,7 @@
 import { api } from './api.js';
 import { averages, barOf, barsOf, between, INTERVALS, startOf, withTrade } from './bars.js';
 import { decimalsOf, parse, text } from './decimals.js';
-import { html, nothing, render } from './lib/lit-html-3.3.3.js';
+import { html, nothing, render } from './lib/lit-html-3.3.3/lit-html.js';
 import { day, language, minute, number, time, utcDay } from './locale.js';
 import { isWaiting } from './orders.js';
 import { store, stored } from './state.js';
@@ -15,6 +15,7 @@ const TRADES = 1000;
 const MINUTES_ENOUGH = 30;
 const REFRESH_MS = 5000;
 const GRIP_PX = 7;
+const FINGER_PX = 18;
 const STORED = 'bourse.interval';
 /** Moving averages as [number of bars, colour]. */
 const AVERAGES = [[7, '--accent'], [25, '--second']];
@@ -253,6 +254,7 @@ export class Chart {
 
   /** Draws the user's orders in this market as lines and the fills as markers. */
   showOwn(orders, fills) {
+    this.orders = orders;
     const shown = orders.filter((order) => order.market === this.market?.symbol && linePrice(order));
     for (const [id, { line }] of this.lines) {
       if (!shown.some((order) => order.order_id === id)) {
@@ -297,8 +299,8 @@ export class Chart {
   /** Handles dragging of order lines. Pointer events are intercepted before they reach the library. */
   listenForDrags() {
     const at = (event) => event.clientY - this.container.getBoundingClientRect().top;
-    const near = (event) => [...this.lines.values()].find(({ order, line }) => !isWaiting(order) &&
-      Math.abs(this.candles.priceToCoordinate(line.options().price) - at(event)) <= GRIP_PX);
+    const near = (event) => [...this.lines.values()].find(({ order, line }) => !isWaiting(order) && !this.isLinked(order) &&
+      Math.abs(this.candles.priceToCoordinate(line.options().price) - at(event)) <= (event.pointerType === 'touch' ? FINGER_PX : GRIP_PX));
     this.container.addEventListener('pointerdown', (event) => {
       this.dragged = near(event) ?? null;
       if (this.dragged) {
@@ -306,8 +308,14 @@ export class Chart {
         this.container.setPointerCapture(event.pointerId);
       }
     }, true);
-    for (const kind of ['mousedown', 'touchstart']) {
-      this.container.addEventListener(kind, (event) => this.dragged && event.stopPropagation(), true);
+    for (const kind of ['mousedown', 'touchstart', 'touchmove']) {
+      this.container.addEventListener(kind, (event) => {
+        if (this.dragged) {
+          event.stopPropagation();
+          // Otherwise the browser scrolls, and cancels the pointer.
+          event.preventDefault();
+        }
+      }, { capture: true, passive: false });
     }
     this.container.addEventListener('pointermove', (event) => {
       this.container.classList.toggle('grip', Boolean(this.dragged ?? near(event)));
@@ -329,6 +337,10 @@ export class Chart {
     };
     this.container.addEventListener('pointerup', end(true), true);
     this.container.addEventListener('pointercancel', end(false), true);
+  }
+
+  isLinked(order) {
+    return Boolean(order.order_list_id) && this.orders.filter((each) => each.order_list_id === order.order_list_id).length > 1;
   }
 
   onGrid(price) {

@@ -1,46 +1,35 @@
-// The login and amend dialogs. Account dialogs are in settings.js. This module is loaded after the book.
+// The dialogs: log-in, amending an order, and the review before something is sent. This module is loaded after the book.
 
 import { api } from './api.js';
-import { html, nothing } from './lib/lit-html-3.3.3.js';
-import { typed } from './locale.js';
+import { brand, numberField, review, valuesOf } from './controls.js';
+import { html, nothing } from './lib/lit-html-3.3.3/lit-html.js';
+import { number } from './locale.js';
+import { worth } from './orders.js';
 import { hasPasskeys, usePasskey } from './passkeys.js';
-import { changed, state } from './state.js';
+import { warningsOf } from './review.js';
+import { changed, notify, state } from './state.js';
 import { errorText, t } from './texts.js';
-import { amend, enterSession, isDemo, startDemo } from './trading.js';
+import { amend, askFirst, enterSession, isDemo, startDemo } from './trading.js';
 
-export const PASSWORD_LENGTH_MIN = 8;
+const PASSWORD_LENGTH_MIN = 8;
+/** A code from a mail is longer than any recovery code. */
+const MAIL_CODE_LENGTH_MIN = 60;
 
+/** A dialog has one of these names, or its own `title` and `body`. */
 const DIALOGS = {
   logIn: { title: () => t.logIn, body: logInForm },
   register: { title: () => t.register, body: logInForm },
+  recover: { title: () => t.recover, body: recoverForm },
   amend: { title: ({ order }) => t.amendTitle(order.order_id), body: amendForm },
+  review: { title: () => t.review, body: reviewForm },
 };
 
 export function dialog() {
   const { dialog: open } = state;
-  return html`<dialog aria-labelledby="dialog-title" @close=${() => changed({ dialog: null })}>
-    ${open ? html`<div class="head"><h2 id="dialog-title">${DIALOGS[open.name]?.title(open) ?? t[open.name]}</h2><span class="space"></span>
+  return html`<dialog aria-labelledby="dialog-title" @close=${onClosed}>
+    ${open ? html`<div class="head"><h2 id="dialog-title">${open.title ?? DIALOGS[open.name].title(open)}</h2><span class="space"></span>
       <button type="button" class="close" aria-label=${t.close} @click=${close}>×</button></div>
-      ${DIALOGS[open.name]?.body(open) ?? settings(open)}<p class="problem" role="alert">${open.problem ?? nothing}</p>` : nothing}</dialog>`;
-}
-
-/** Renders an account dialog once its module and data are loaded. */
-function settings(open) {
-  if (open.body) {
-    return open.body(open);
-  }
-  if (!open.isLoading) {
-    open.isLoading = true;
-    const show = (change) => state.dialog?.name === open.name && turn(change);
-    read(open.name).then(show, (error) => (error.code === 'FRESH_LOGIN_NEEDED'
-      ? changed({ dialog: { name: 'logIn', next: open.name, problem: t.logInAgain } }) : show({ problem: errorText(error) })));
-  }
-  return html`<p>${t.loading}</p>`;
-}
-
-async function read(name) {
-  const { body, load = () => null } = (await import('./settings.js')).SETTINGS[name];
-  return { data: await load(), body };
+      ${(open.body ?? DIALOGS[open.name].body)(open)}<p class="problem" role="alert">${open.problem ?? nothing}</p>` : nothing}</dialog>`;
 }
 
 /** Opens or closes the dialog after rendering. The browser traps and restores the focus. */
@@ -49,8 +38,19 @@ export function showDialog() {
   if (state.dialog && !element.open) {
     element.showModal();
   } else if (!state.dialog && element.open) {
+    isClosedByPage = true;
     element.close();
   }
+}
+
+/** The browser reports a close later, when the page may have opened the next dialog. */
+let isClosedByPage = false;
+
+function onClosed() {
+  if (!isClosedByPage) {
+    close();
+  }
+  isClosedByPage = false;
 }
 
 const close = () => changed({ dialog: null });
@@ -58,38 +58,47 @@ const close = () => changed({ dialog: null });
 const turn = (change) => changed({ dialog: state.dialog && { ...state.dialog, problem: null, ...change } });
 
 /**
- * Returns a submit handler that runs `action` once and then shows the dialog returned by `next`, if any. On failure the dialog
- * stays open and shows the error.
+ * Returns a submit handler that runs `action` once and then shows the dialog returned by `next`, if any, unless the action has
+ * opened another. On failure the dialog stays open and shows the error.
+ * @param {(fields: Record<string, string>) => unknown} action
+ * @param {(result: any) => unknown} next
  */
 export function whenSent(action, next = () => null) {
   return async (event) => {
     event.preventDefault();
-    if (state.dialog.isSending) {
+    const before = state.dialog;
+    if (!before || before.isSending) {
       return;
     }
-    const fields = Object.fromEntries(new FormData(event.target));
+    const fields = valuesOf(event.target);
     turn({ isSending: true });
+    const sending = state.dialog;
     try {
       const result = await action(fields);
-      changed({ dialog: state.dialog && next(result) });
+      if (!state.dialog || state.dialog === sending) {
+        changed({ dialog: next(result) });
+      }
     } catch (error) {
-      turn({ isSending: false, needsCode: ['CODE_NEEDED', 'WRONG_CODE'].includes(error.code), problem: problemOf(error) });
+      if (error.code === 'FRESH_LOGIN_NEEDED') {
+        changed({ dialog: { name: 'logIn', next: before, problem: t.logInAgain } });
+      } else if (state.dialog === sending) {
+        turn({ isSending: false, needsCode: ['CODE_NEEDED', 'WRONG_CODE'].includes(error.code), problem: problemOf(error, fields) });
+      }
     }
   };
 }
 
-function problemOf(error) {
+function problemOf(error, fields) {
   if (error instanceof DOMException) {
     return error.name === 'InvalidStateError' ? t.passkeyKnown : t.passkeyNotUsed;
   }
-  const isPassword = error.code === 'NOT_AUTHENTICATED' && ['logIn', 'register', 'security', 'recovery'].includes(state.dialog?.name);
-  return isPassword ? t.wrongPassword : error.isOpen ? t.requestOpen : errorText(error);
+  return error.code === 'NOT_AUTHENTICATED' && fields.password ? t.wrongPassword : error.isOpen ? t.requestOpen : errorText(error);
 }
 
 async function logIn({ username, password, code }, isNew) {
   const credentials = { username: username.trim(), password, ...(code && { code: code.trim() }) };
   if (isNew) {
-    await api.createUser(credentials);
+    await api.createUser({ ...credentials, with_key: false });
   }
   enterSession(await api.logIn(credentials).catch(async (error) => {
     if (error.code !== 'PASSKEY_NEEDED' || !hasPasskeys) {
@@ -103,13 +112,15 @@ const logInWithPasskey = async () => enterSession(await api.logIn(await usePassk
 
 function logInForm({ name, needsCode, next }) {
   const isNew = name === 'register';
-  const after = () => (next ? { name: next } : null);
+  const after = () => next ?? null;
   return html`<form @submit=${whenSent((fields) => logIn(fields, isNew), after)}>
       <label class="field">${t.username}<input name="username" autocomplete="username" required minlength="3" maxlength="64"></label>
       <label class="field">${t.password}<input name="password" type="password" required
         autocomplete=${isNew ? 'new-password' : 'current-password'} minlength=${isNew ? PASSWORD_LENGTH_MIN : 1}
         placeholder=${isNew ? t.passwordHint : ''}></label>
       ${needsCode ? codeField() : nothing}
+      ${isNew && brand.terms ? html`<label class="check"><input type="checkbox" required><a href=${brand.terms} target="_blank"
+        rel="noopener">${t.acceptTerms}</a></label>` : nothing}
       <button type="submit" class="main">${isNew ? t.register : t.logIn}</button></form>
     ${hasPasskeys && !isNew ? html`<form @submit=${whenSent(logInWithPasskey, after)}><button type="submit">
       ${t.logInWithPasskey}</button></form>` : nothing}
@@ -119,27 +130,56 @@ function logInForm({ name, needsCode, next }) {
     ${isDemo ? html`<form @submit=${whenSent(startDemo)}><button type="submit">${t.newDemoUser}</button></form>` : nothing}`;
 }
 
+function recoverForm() {
+  const reset = async ({ username, code, newPassword }) => {
+    const kind = code.length < MAIL_CODE_LENGTH_MIN ? 'recovery_code' : 'mail_code';
+    await api.resetPassword({ username: username.trim(), [kind]: code.trim(), new_password: newPassword });
+    notify(t.passwordChanged);
+  };
+  const mail = ({ target: { form } }) => form.elements.username.reportValidity() && api.mailResetCode(form.elements.username.value.trim())
+    .then(() => turn({ isMailed: true }), (error) => turn({ problem: errorText(error) }));
+  return html`<form @submit=${whenSent(reset, () => ({ name: 'logIn' }))}><p>${state.dialog.isMailed ? t.resetMailed : t.recoverHint}</p>
+    <label class="field">${t.username}<input name="username" autocomplete="username" required></label>
+    <button type="button" @click=${mail}>${t.sendCode}</button>
+    <label class="field">${t.recoveryCode}<input name="code" autocomplete="off" required></label>${newPasswordField()}
+    <button type="submit" class="main">${t.changePassword}</button></form>`;
+}
+
 /** The amend form. It opens from an order's button or by dragging its line. The order changes only on submit. */
 function amendForm({ order, price }) {
+  const market = state.markets.find((each) => each.symbol === order.market);
   const change = async (fields) => {
-    const next = {};
-    if (fields.price !== order.price) {
-      next.price = typed(fields.price);
-    }
-    if (fields.quantity !== order.quantity) {
-      next.quantity = typed(fields.quantity);
-    }
-    if (Object.keys(next).length) {
-      await amend(order, next);
+    const next = Object.fromEntries(Object.entries(fields).filter(([name, value]) => value !== order[name]));
+    const send = async () => Object.keys(next).length && amend(order, next);
+    const found = next.price ? warningsOf({ side: order.side, price: next.price }, await pricesOf(market)) : [];
+    if (!askFirst({ ...order, ...fields }, found.length && `${number(worth(fields.quantity, fields.price))} ${market.quote}`, found, send)) {
+      await send();
     }
   };
   return html`<form @submit=${whenSent(change)}>
-    <label class="field">${t.price}<input name="price" inputmode="decimal" autocomplete="off" .value=${price ?? order.price}></label>
-    <label class="field">${t.totalQuantity}<input name="quantity" inputmode="decimal" autocomplete="off" .value=${order.quantity}></label>
+    ${numberField({ name: 'price', label: t.price, unit: market.quote, value: price ?? order.price, isRequired: true })}
+    ${numberField({ name: 'quantity', label: t.totalQuantity, unit: market.base, value: order.quantity, isRequired: true })}
     <button type="submit" class="main">${t.amend}</button></form>`;
 }
 
+/** The order may be in another market than the one on the screen. */
+async function pricesOf(market) {
+  const [{ bids, asks }, [last]] = await Promise.all([api.depth(market.symbol, 1), api.trades(market.symbol, 1)]);
+  return { bid: bids[0]?.[0], ask: asks[0]?.[0], last: last?.price, isAuction: market.state === 'AUCTION' };
+}
+
+/** Confirm does not get the focus, and ignores the end of a double click. */
+function reviewForm({ lines, warnings, action }) {
+  return html`<form @submit=${whenSent(action)}>${review(lines, warnings)}<div class="pair">
+    <button type="button" @click=${close}>${t.back}</button>
+    <button type="submit" class="main" @click=${(event) => event.detail > 1 && event.preventDefault()}>${t.confirm}</button></div></form>`;
+}
+
 export function codeField() {
-  return html`<label class="field">${t.code}<input name="code" inputmode="numeric" autocomplete="one-time-code" required
-    maxlength="6"></label>`;
+  return html`<label class="field">${t.code}<input name="code" inputmode="numeric" autocomplete="one-time-code" required></label>`;
+}
+
+export function newPasswordField() {
+  return html`<label class="field">${t.newPassword}<input name="newPassword" type="password" autocomplete="new-password" required
+    minlength=${PASSWORD_LENGTH_MIN} placeholder=${t.passwordHint}></label>`;
 }

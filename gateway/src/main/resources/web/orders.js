@@ -153,5 +153,5 @@ export function csv(rows) {
     const plain = /^[=+@\t\r-]/.test(String(value)) && !/^-?\d+(\.\d+)?$/.test(String(value)) ? `'${value}` : String(value ?? '');
     return /[",\r\n]/.test(plain) ? `"${plain.replaceAll('"', '""')}"` : plain;
   };
-  return rows.map((row) => row.map(cell).join(',')).join('\r\n') + '\r\n';
+  return rows.map((row) => `${row.map(cell).join(',')}\r\n`).join('');
 }

@@ -5,8 +5,10 @@ import { NOTHING } from './orders.js';
 const NOTICES_MAX = 4;
 const NOTICE_MS = 9000;
 
+/** @type {Record<string, any>} */
 export const state = {
   markets: [],
+  areMarketsRead: false,
   tickers: new Map(),
   search: '',
   favourites: stored('bourse.favourites', []),
@@ -20,6 +22,8 @@ export const state = {
 
   user: null,
   own: NOTHING,
+  /** The user's own fees, by market. */
+  rates: new Map(),
   isHistoryRead: false,
   ticket: null,
   problem: null,
@@ -31,6 +35,10 @@ export const state = {
   accountTab: 'orders',
   dialog: null,
   notices: [],
+  /** A page of the account is loaded again when one of these counts rises: by an action, a new address or a payment. */
+  pageCount: 0,
+  visitCount: 0,
+  paymentCount: 0,
 };
 
 let isPending = false;

@@ -2,6 +2,7 @@
 
 import { affordable, taken } from './book.js';
 import { decimalsOf, parse, rescale, shortText, text } from './decimals.js';
+import { warningsOf } from './review.js';
 
 /** The fields of each order kind. `type` is the API order type. With `postOnly`, LIMIT becomes LIMIT_MAKER. */
 export const KINDS = {
@@ -19,8 +20,6 @@ export const KINDS = {
 export const TIMES_IN_FORCE = ['GTC', 'IOC', 'FOK', 'DAY', 'GTD'];
 /** In units of the quote asset. */
 const FIRST_ORDER_VALUE = 100n;
-/** A price this much worse than the best price is probably a mistake. */
-export const FAR_PERCENT = 5n;
 export const STP_MODES = ['NONE', 'EXPIRE_TAKER', 'EXPIRE_MAKER', 'EXPIRE_BOTH', 'DECREMENT'];
 
 /** Returns an empty ticket. A ticket is valid for one market only. */
@@ -143,13 +142,18 @@ export function estimate(ticket, market, book) {
   };
 }
 
-/** Whether the limit of an order, or the average price of a market order, is far worse than the best price of the book. */
-export function isFar(ticket, market, book) {
-  const isBuy = ticket.side === 'BUY';
-  const [best] = book.levels(isBuy ? 'asks' : 'bids')[0] ?? [];
-  const price = ticket.kind === 'MARKET' ? estimate(ticket, market, book).average
-    : ticket.kind === 'LIMIT' && orderPrice(ticket, unitsOf(market));
-  return market.state !== 'AUCTION' && Boolean(best && price) && (isBuy ? price - best : best - price) * 100n > best * FAR_PERCENT;
+/** The warnings about the prices of a ticket. `last` is the price of the last trade. */
+export function ticketWarnings(ticket, market, book, last) {
+  const { priceDecimals } = unitsOf(market);
+  const { hasPrice, hasStop, isPair } = KINDS[ticket.kind];
+  const shown = (units) => (units ? text(units, priceDecimals) : null);
+  const price = ticket.kind === 'MARKET' ? shown(estimate(ticket, market, book).average) : hasPrice && ticket.price;
+  const prices = { bid: shown(book.levels('bids')[0]?.[0]), ask: shown(book.levels('asks')[0]?.[0]), last,
+    isAuction: market.state === 'AUCTION' };
+  const { side, stop } = ticket;
+  // The limit and the stop of a pair are two orders.
+  return isPair ? [...warningsOf({ side, price }, prices), ...warningsOf({ side, stop }, prices)]
+    : warningsOf({ side, price, stop: hasStop && stop, exits: hasExits(ticket) ? [ticket.profit, ticket.loss] : [] }, prices);
 }
 
 /** Formats the maximum fee in the received asset. */

@@ -1,12 +1,14 @@
 // The user's session, trading requests and execution reports.
 
 import { api, identify, newId } from './api.js';
-import { decimalsOf } from './decimals.js';
+import { decimalsOf, shortText } from './decimals.js';
 import { number, padded } from './locale.js';
+import { sumOf } from './numbers.js';
 import { isOpen, isStop, NOTHING, summary, withPastFills, withPastOrders, withReport } from './orders.js';
+import { FAR_PERCENT } from './review.js';
 import { changed, dismiss, notify, state, store, stored } from './state.js';
 import { errorText, t } from './texts.js';
-import { emptyTicket, exitsOf, orderOf } from './ticket.js';
+import { emptyTicket, estimate, exitsOf, orderOf, ticketWarnings, unitsOf } from './ticket.js';
 
 const DEMO_USER = 'bourse.user';
 const SESSION = 'bourse.session';
@@ -19,6 +21,7 @@ const SAME_INTENTION_MS = 700;
 /** Whether the exchange runs in demo mode, with play money. */
 export const isDemo = document.documentElement.dataset.identity === 'demo';
 
+const tabs = new BroadcastChannel(SESSION);
 let stream;
 let refreshTimer;
 /** Reports buffered for each refresh in progress. */
@@ -45,7 +48,7 @@ function keepSession() {
     if (isSomebodyHere && state.user?.token) {
       isSomebodyHere = false;
       // Any request extends the session. The stream reports its expiry.
-      api.balances().catch(() => {});
+      loadRates();
     }
   }, KEEP_SESSION_MS);
 }
@@ -56,6 +59,17 @@ export function begin(withStream) {
   const session = stored(SESSION, null, sessionStorage);
   const userId = isDemo ? stored(DEMO_USER, null) : null;
   enter(session ?? (userId && { userId }));
+  // A session is stored for its tab only, so that it ends with the browser. A new tab asks the others for it.
+  tabs.onmessage = ({ data }) => {
+    if (!data && state.user?.token) {
+      tabs.postMessage(state.user);
+    } else if (data && !state.user?.token) {
+      enter(data);
+    }
+  };
+  if (!session) {
+    tabs.postMessage(null);
+  }
 }
 
 /** Sets the current user: a session {token, id, name}, a demo user {userId}, or null. */
@@ -68,7 +82,7 @@ function enter(user) {
   asked.clear();
   readFills.clear();
   intent = null;
-  changed({ user, own: NOTHING, isHistoryRead: false, problem: null, isGuided: false });
+  changed({ user, own: NOTHING, rates: new Map(), isHistoryRead: false, problem: null, isGuided: false });
   const params = user && (user.token ? { token: user.token } : { user_id: user.userId });
   stream.authenticate(params, onReport, refresh, onRefused);
 }
@@ -90,6 +104,7 @@ function leave() {
   enter(null);
   if (hadSession) {
     notify(t.sessionOver, 'bad');
+    changed({ dialog: state.dialog && { name: 'logIn', problem: t.sessionOver } });
   }
 }
 
@@ -100,10 +115,13 @@ export async function startDemo() {
   changed({ isGuided: true });
 }
 
-/** Handles a login response. A new user is shown the guide to the first order. */
+/** Handles a login response. A new user is shown the first steps. */
 export function enterSession({ token, user_id: id, username: name }, isNew = false) {
   enter({ token, id, name });
-  changed({ isGuided: isNew });
+  dismiss(t.sessionOver);
+  if (isNew) {
+    location.hash = '/start';
+  }
 }
 
 export async function logOut() {
@@ -130,6 +148,8 @@ async function refresh() {
     before.filter((order) => !state.own.orders.some((each) => each.order_id === order.order_id))
       .forEach((order) => notify(t.endedOrder(order.order_id)));
     settle();
+    loadRates();
+    changed({ paymentCount: state.paymentCount + 1 });
     readFills.clear();
     loadFills(state.accountTab === 'fills' || !state.market ? state.markets : [state.market]);
     loadHistory();
@@ -144,6 +164,19 @@ async function refresh() {
     missed.delete(reports);
   }
 }
+
+/** Loads the fees of the user's tier. */
+export async function loadRates() {
+  const { user } = state;
+  const rates = user && await api.ownMarkets().catch(() => null);
+  if (rates && user === state.user) {
+    changed({ rates: new Map(rates.map(({ market, maker_fee_ppm: maker, taker_fee_ppm: taker }) =>
+      [market, { maker_fee_ppm: maker, taker_fee_ppm: taker }])) });
+  }
+}
+
+/** The chosen market with the user's own fees. */
+export const ownMarket = () => ({ ...state.market, ...state.rates.get(state.market.symbol) });
 
 /** Loads the open orders. Only the order history shows whether a stop has been triggered. */
 async function openOrders() {
@@ -192,9 +225,24 @@ function onReport(report) {
   if (report.e === 'fill' && state.own.fills !== before.fills) {
     tellFill(report);
   } else if (report.e === 'triggered') {
-    notify(t.triggered(report.order_id));
+    const order = before.orders.find((each) => each.order_id === report.order_id);
+    notify((order?.is_pending ? t.entered : t.triggered)(report.order_id));
   } else if (report.e === 'order') {
     onOrderReport(report, before);
+  } else if (['deposit', 'withdrawal', 'transfer'].includes(report.e) || /DEPOSIT|WITHDRAWAL/.test(report.cause)) {
+    changed({ paymentCount: state.paymentCount + 1 });
+    tellPayment(report, before.balances.find((balance) => balance.asset === report.asset) ?? { available: '0', locked: '0' });
+  }
+}
+
+/** The change of the balance tells of every payment, whether a network, an operator or a correction has made it. */
+function tellPayment({ cause, asset, available, locked }, before) {
+  const tell = { DEPOSIT: t.deposited, WITHDRAWAL_SETTLED: t.paidOut, WITHDRAWAL_REJECTED: t.notPaidOut }[cause];
+  if (tell) {
+    const amount = sumOf(cause === 'DEPOSIT' ? [available, `-${before.available}`] : [before.locked, `-${locked}`]);
+    if (Number(amount) > 0) {
+      notify(tell(number(amount), asset), cause === 'WITHDRAWAL_REJECTED' ? 'bad' : 'good');
+    }
   }
 }
 
@@ -255,8 +303,28 @@ function placed() {
   changed({ isGuided: false });
 }
 
+export const warnings = () => ticketWarnings(state.ticket, state.market, state.book, state.trades[0]?.price);
+
+export const warningText = ({ kind, price }) => (kind === 'far' ? t.far(FAR_PERCENT) : t.distant(number(price)));
+
+export function valueText() {
+  const { ticket, market, book } = state;
+  const { value } = estimate(ticket, market, book);
+  return value === null ? '–' : `${number(shortText(value, unitsOf(market).valueDecimals))} ${market.quote}`;
+}
+
+/** Asks for a confirmation if one of the warnings needs it, and returns whether it has asked. */
+export function askFirst(order, value, found, action) {
+  const isSerious = found.some((warning) => warning.isSerious);
+  if (isSerious) {
+    const lines = [[t.order, describe(order)], [t.triggerPrice, order.stop_price && number(order.stop_price)], [t.value, value]];
+    changed({ dialog: { name: 'review', lines: lines.filter(([, shown]) => shown), warnings: found.map(warningText), action } });
+  }
+  return isSerious;
+}
+
 /** Submits the ticket and suppresses duplicates. */
-export async function submit() {
+export async function submit(isConfirmed = false) {
   const { ticket, market } = state;
   const isEmpty = !ticket.quantity && !ticket.amount;
   if (state.isSending || isEmpty && Date.now() - lastSentMs < SAME_INTENTION_MS) {
@@ -266,6 +334,9 @@ export async function submit() {
   const { exits, listType, ...exitProblem } = order ? exitsOf(ticket, market) : {};
   if (!exits) {
     changed({ problem: order ? exitProblem : problem });
+    return;
+  }
+  if (!isConfirmed && askFirst(order, valueText(), warnings(), () => submit(true))) {
     return;
   }
   const content = JSON.stringify([order, ...exits]);
@@ -372,5 +443,6 @@ export async function amend(order, change) {
 
 export function newTicket(market) {
   intent = null;
+  loadRates();
   changed({ ticket: emptyTicket(market, state.ticket?.side), problem: null });
 }

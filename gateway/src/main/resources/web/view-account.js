@@ -1,9 +1,10 @@
 // The account panel: open orders, history, fills and balances.
 
+import { table } from './controls.js';
 import { decimalsOf } from './decimals.js';
-import { html, nothing } from './lib/lit-html-3.3.3.js';
+import { html, nothing } from './lib/lit-html-3.3.3/lit-html.js';
 import { moment, number, padded } from './locale.js';
-import { averagePrice, csv, filledPercent, isOpen, isStop, isWaiting, total, worth } from './orders.js';
+import { averagePrice, filledPercent, isOpen, isStop, isWaiting, total, worth } from './orders.js';
 import { changed, state } from './state.js';
 import { t } from './texts.js';
 import { cancel, cancelAll, isDemo, loadFills, loadHistory } from './trading.js';
@@ -13,9 +14,8 @@ const FUNDS = ['deposit', 'withdraw'];
 
 export function accountButton() {
   const { user } = state;
-  const label = !user ? t.logIn : user.token ? user.name : t.demoUser(user.userId.slice(0, 4));
-  return html`<button type="button" id="account" @click=${() => changed({ dialog: { name: user ? 'account' : 'logIn' } })}>
-    ${label}</button>`;
+  return user ? html`<a class="button" id="account" href="#/wallet">${user.token ? user.name : t.demoUser(user.userId.slice(0, 4))}</a>`
+    : html`<button type="button" id="account" @click=${() => changed({ dialog: { name: 'logIn' } })}>${t.logIn}</button>`;
 }
 
 export function accountPanel() {
@@ -29,10 +29,9 @@ export function accountPanel() {
       <span class="space"></span>
       ${user && accountTab === 'orders' ? html`<button type="button" ?disabled=${!isHere}
         @click=${() => cancelAll(market.symbol)}>${t.cancelAll(`${market.base}/${market.quote}`)}</button>` : nothing}
-      ${user && (accountTab === 'history' || accountTab === 'fills') ? html`<button type="button" @click=${download}>
-        ${t.download}</button>` : nothing}
-      ${user && accountTab === 'balances' ? FUNDS.map((name) => html`<button type="button"
-        @click=${() => changed({ dialog: { name, key: crypto.getRandomValues(new Uint32Array(4)).join('-') } })}>${t[name]}</button>`) : nothing}
+      ${user && (accountTab === 'history' || accountTab === 'fills') ? html`<a class="button"
+        href=${accountTab === 'fills' ? '#/trades' : '#/orders'}>${t.allAndCsv}</a>` : nothing}
+      ${user && accountTab === 'balances' ? FUNDS.map((name) => html`<a class="button" href=${`#/${name}`}>${t[name]}</a>`) : nothing}
     </div>
     <div class="rows" tabindex="0" role="group" aria-label=${labels[accountTab]}>${user ? content() : html`<p class="empty">${isDemo ? t.demoHint : t.signInHint}</p>`}</div>`;
 }
@@ -55,21 +54,23 @@ function content() {
   }
 }
 
-/** A column is [title, text of a row, class]. On a phone each row is a card, where cells carry their titles. */
-function table({ columns, rows, empty }) {
-  if (!rows) {
-    return html`<p class="empty">${t.loading}</p>`;
-  }
-  return rows.length ? html`<table>
-    <thead><tr>${columns.map(([title, , kind]) => html`<th scope="col" class=${kind ?? ''}>${title}</th>`)}</tr></thead>
-    <tbody>${rows.map((row) => html`<tr>${columns.map(([title, cell, kind]) => html`<td class=${kind ?? ''} data-title=${title}>
-      ${cell(row)}</td>`)}</tr>`)}</tbody></table>` : html`<p class="empty">${empty}</p>`;
-}
-
-const priceDecimals = (row) => decimalsOf(state.markets.find((market) => market.symbol === row.market)?.tick_size ?? '1');
+const marketOf = (row) => state.markets.find((market) => market.symbol === row.market);
+const priceDecimals = (row) => decimalsOf(marketOf(row)?.tick_size ?? '1');
 const price = (row, value) => (value && Number(value) ? padded(value, priceDecimals(row)) : '–');
 const side = (row) => html`<span class=${row.side === 'BUY' ? 'up' : 'down'}>${row.side === 'BUY' ? t.buy : t.sell}</span>`;
-const kind = (row) => (isStop(row) && row.trailing_delta ? t.kinds.TRAILING_STOP : t.kinds[row.order_type]);
+
+/** The open orders of the same list. They act together, so none can be amended. */
+const linked = (order) => state.own.orders.filter((each) => order.order_list_id && each.order_list_id === order.order_list_id);
+
+function kind(row) {
+  // The limit of a pair is post-only, and an exit is pending at first. To the trader both take a profit.
+  if (row.order_list_id && !isStop(row) && (row.order_type === 'LIMIT_MAKER' && !isEntry(row) || row.is_pending)) {
+    return t.kinds.TAKE_PROFIT_LIMIT;
+  }
+  return isStop(row) && row.trailing_delta ? t.kinds.TRAILING_STOP : t.kinds[row.order_type];
+}
+
+const isEntry = (order) => !order.is_pending && linked(order).some((each) => each.is_pending);
 
 /** Formats the trigger price and status of a stop. */
 function trigger(order) {
@@ -89,57 +90,52 @@ function validity(order) {
   return order.expire_time ? t.expires(moment(order.expire_time)) : t.timesInForce[order.time_in_force];
 }
 
-const market = [t.market, (row) => row.market.replace('_', '/')];
+const market = [t.market, (row) => (marketOf(row) ? `${marketOf(row).base}/${marketOf(row).quote}` : row.market)];
 const when = [t.time, (row) => moment(row.timestamp), 'right'];
 
 function orderTable() {
   return {
     rows: state.own.orders,
+    key: (row) => row.order_id,
+    kind: (row) => (linked(row).length < 2 ? '' : linked(row)[0] === row ? 'linked' : 'linked further'),
     empty: t.noOrders,
     columns: [market, [t.type, kind], [t.side, side], [t.trigger, trigger, 'right'], [t.price, (row) => price(row, row.price), 'right'],
       [t.quantity, (row) => number(row.quantity), 'right'], [t.filled, (row) => `${filledPercent(row)} %`, 'right'],
-      [t.timeInForce, validity], when, [t.actions, buttons, 'buttons']],
+      [t.validity, validity], when, [t.actions, buttons, 'buttons']],
   };
 }
 
 function buttons(order) {
-  return html`${isWaiting(order) ? nothing : html`<button type="button" aria-label=${t.amendTitle(order.order_id)}
+  return html`${isWaiting(order) || linked(order).length > 1 ? nothing : html`<button type="button" aria-label=${t.amendTitle(order.order_id)}
       @click=${() => changed({ dialog: { name: 'amend', order } })}>${t.amend}</button>`}
     <button type="button" aria-label=${`${t.cancel} ${order.order_id}`} @click=${() => cancel(order.order_id)}>${t.cancel}</button>`;
 }
 
 const pastOrders = () => state.own.history.filter((order) => !isOpen(order));
 
-function historyTable() {
-  return {
-    rows: state.isHistoryRead ? pastOrders() : null,
-    empty: t.noHistory,
-    columns: [market, [t.type, kind], [t.side, side], [t.price, (row) => price(row, row.price), 'right'],
-      [t.quantity, (row) => (Number(row.quantity) ? number(row.quantity) : '–'), 'right'],
-      [t.filled, (row) => number(row.filled_quantity), 'right'],
-      [t.average, (row) => price(row, averagePrice(row, priceDecimals(row))), 'right'],
-      [t.status, (row) => t.statuses[row.order_status] ?? row.order_status], [t.time, (row) => moment(row.updated), 'right']],
-  };
-}
+export const PAST_ORDER_COLUMNS = [market, [t.type, kind], [t.side, side], [t.price, (row) => price(row, row.price), 'right'],
+  [t.quantity, (row) => (Number(row.quantity) ? number(row.quantity) : '–'), 'right'],
+  [t.filled, (row) => number(row.filled_quantity), 'right'],
+  [t.average, (row) => price(row, averagePrice(row, priceDecimals(row))), 'right'],
+  [t.status, (row) => t.statuses[row.order_status] ?? row.order_status], [t.order, (row) => row.order_id, 'right'],
+  [t.time, (row) => moment(row.updated), 'right']];
 
-function fillTable() {
-  return {
-    rows: state.own.fills,
-    empty: t.noFills,
-    columns: [market, [t.side, side], [t.price, (row) => price(row, row.price), 'right'],
-      [t.quantity, (row) => number(row.quantity), 'right'],
-      [t.value, (row) => `${number(row.quote_quantity)} ${row.market.split('_')[1]}`, 'right'],
-      [t.feeTitle, (row) => `${number(row.fee)} ${row.fee_asset}`, 'right'],
-      [t.role, (row) => (row.is_maker ? t.maker : t.taker)], [t.order, (row) => row.order_id, 'right'], when],
-  };
-}
+export const FILL_COLUMNS = [market, [t.side, side], [t.price, (row) => price(row, row.price), 'right'],
+  [t.quantity, (row) => number(row.quantity), 'right'],
+  [t.value, (row) => `${number(row.quote_quantity)} ${marketOf(row)?.quote ?? ''}`, 'right'],
+  [t.feeTitle, (row) => `${number(row.fee)} ${row.fee_asset}`, 'right'],
+  [t.role, (row) => (row.is_maker ? t.maker : t.taker)], [t.order, (row) => row.order_id, 'right'], when];
+
+const historyTable = () => ({ rows: state.isHistoryRead ? pastOrders() : null, empty: t.noHistory, columns: PAST_ORDER_COLUMNS });
+
+const fillTable = () => ({ rows: state.own.fills, empty: t.noFills, columns: FILL_COLUMNS });
 
 function balanceTable() {
   return {
     rows: state.own.balances,
     empty: t.noBalances,
     columns: [[t.asset, (row) => row.asset], [t.available, (row) => number(row.available), 'right'],
-      [t.inOrders, (row) => number(row.locked), 'right'], [t.total, (row) => number(total(row)), 'right'],
+      [t.reserved, (row) => number(row.locked), 'right'], [t.total, (row) => number(total(row)), 'right'],
       [t.worth, value, 'right']],
   };
 }
@@ -148,19 +144,4 @@ function balanceTable() {
 function value(balance) {
   const traded = state.markets.find((each) => each.base === balance.asset && state.tickers.get(each.symbol)?.trades);
   return traded ? `${number(worth(total(balance), state.tickers.get(traded.symbol).lastPrice))} ${traded.quote}` : '–';
-}
-
-/** Exports the table as CSV, with exact numbers and UTC times. */
-function download() {
-  const names = state.accountTab === 'fills'
-    ? ['timestamp', 'market', 'side', 'price', 'quantity', 'quote_quantity', 'fee', 'fee_asset', 'order_id', 'trade_id']
-    : ['timestamp', 'market', 'order_id', 'client_order_id', 'order_type', 'side', 'price', 'stop_price', 'quantity',
-      'filled_quantity', 'filled_quote_quantity', 'order_status'];
-  const rows = (state.accountTab === 'fills' ? state.own.fills : pastOrders())
-    .map((row) => names.map((name) => (name === 'timestamp' ? new Date(row.timestamp).toISOString() : row[name] ?? '')));
-  const link = document.createElement('a');
-  link.href = URL.createObjectURL(new Blob([csv([names, ...rows])], { type: 'text/csv' }));
-  link.download = `bourse-${state.accountTab}.csv`;
-  link.click();
-  URL.revokeObjectURL(link.href);
 }

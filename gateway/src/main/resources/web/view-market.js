@@ -2,7 +2,7 @@
 
 import { depthCurve, grouped, priceSteps, withSums } from './book.js';
 import { decimalsOf, parse, text } from './decimals.js';
-import { html, nothing, svg } from './lib/lit-html-3.3.3.js';
+import { html, nothing, svg } from './lib/lit-html-3.3.3/lit-html.js';
 import { number, padded, time } from './locale.js';
 import { isWaiting } from './orders.js';
 import { changed, state, store } from './state.js';

@@ -1,13 +1,14 @@
 // The order ticket view: input fields, estimate and submit button.
 
+import { numberField, review } from './controls.js';
 import { decimalsOf, parse, rescale, shortText, text } from './decimals.js';
-import { html, nothing } from './lib/lit-html-3.3.3.js';
-import { number, typed } from './locale.js';
+import { html, nothing } from './lib/lit-html-3.3.3/lit-html.js';
+import { number, percent } from './locale.js';
 import { changed, state } from './state.js';
 import { t } from './texts.js';
-import { canHaveMinimum, canHide, estimate, FAR_PERCENT, firstOrder, hasExits, isByAmount, isFar, isPegged, KINDS, pricingOf, pricings,
+import { canHaveMinimum, canHide, estimate, firstOrder, hasExits, isByAmount, isPegged, KINDS, pricingOf, pricings,
   shareOf, STP_MODES, timesInForce, unitsOf } from './ticket.js';
-import { act, edit, isDemo, startDemo, submit } from './trading.js';
+import { act, edit, isDemo, ownMarket, startDemo, submit, valueText, warnings, warningText } from './trading.js';
 
 const SHARES = [25, 50, 75, 100];
 
@@ -29,15 +30,15 @@ export function orderTicket() {
         : hasPrice ? field('price', t.price, market.quote, market.tick_size) : nothing}
       ${isByAmount(ticket) ? field('amount', t.spend, market.quote) : field('quantity', t.quantity, market.base, market.step_size)}
       ${amountSwitch()}
-      <div class="shares">${SHARES.map((percent) => html`<button type="button" aria-label=${t.useShare(percent)}
-        ?disabled=${!state.user} @click=${() => useShare(percent)}>${percent} %</button>`)}</div>
+      <div class="shares">${SHARES.map((share) => html`<button type="button" aria-label=${t.useShare(share)}
+        ?disabled=${!state.user} @click=${() => useShare(share)}>${share} %</button>`)}</div>
       <div class="pair">
         ${timesInForce(ticket).length ? choice('timeInForce', t.timeInForce, timesInForce(ticket), t.timesInForce) : nothing}
         ${ticket.kind === 'LIMIT' ? html`<label class="check"><input type="checkbox" .checked=${ticket.postOnly}
           @change=${(event) => edit({ postOnly: event.target.checked })}>${t.postOnly}</label>` : nothing}
       </div>
       ${canHaveMinimum(ticket) ? field('minimum', t.minimum, market.base, t.optional) : nothing}
-      ${ticket.timeInForce === 'GTD' && timesInForce(ticket).length ? field('expires', t.until, '', '', 'datetime-local') : nothing}
+      ${ticket.timeInForce === 'GTD' && timesInForce(ticket).length ? expiry() : nothing}
       ${hasExits(ticket) ? html`<details id="exits">
         <summary>${t.exits}${inUse(ticket.profit || ticket.loss)}</summary>
         ${field('profit', t.exitProfit, market.quote, t.optional)}
@@ -83,13 +84,15 @@ function choice(name, label, values, texts) {
     </select></label>`;
 }
 
-function field(name, label, unit, hint = '', type = 'text') {
-  const { problem } = state;
-  const isWrong = problem?.field === name;
-  return html`<label class="field"><span>${label}<small>${unit}</small></span>
-    <input name=${name} type=${type} inputmode="decimal" autocomplete="off" placeholder=${hint} .value=${state.ticket[name]}
-      aria-label=${label} aria-invalid=${isWrong} aria-describedby=${isWrong ? 'problem' : nothing}
-      @input=${(event) => edit({ [name]: typed(event.target.value) })}></label>`;
+function field(name, label, unit, step = '') {
+  return numberField({ name, label, unit, hint: Number.isNaN(Number(step)) || !step ? step : number(step), value: state.ticket[name],
+    isWrong: state.problem?.field === name, onValue: (value) => edit({ [name]: value }) });
+}
+
+function expiry() {
+  const isWrong = state.problem?.field === 'expires';
+  return html`<label class="field">${t.until}<input name="expires" type="datetime-local" .value=${state.ticket.expires}
+    aria-invalid=${isWrong} aria-describedby=${isWrong ? 'problem' : nothing} @input=${(event) => edit({ expires: event.target.value })}></label>`;
 }
 
 /** A market buy may specify a quote amount instead of a quantity. */
@@ -105,15 +108,15 @@ function availableBalance() {
   return { asset, available: own.balances.find((balance) => balance.asset === asset)?.available };
 }
 
-function useShare(percent) {
+function useShare(share) {
   const { ticket, market, book } = state;
   const { available = '0' } = availableBalance();
   if (isByAmount(ticket)) {
-    const units = BigInt(available.replace('.', '')) * BigInt(percent) / 100n;
+    const units = BigInt(available.replace('.', '')) * BigInt(share) / 100n;
     edit({ amount: shortText(units, decimalsOf(available)) });
     return;
   }
-  const quantity = shareOf(percent, ticket, market, available, book);
+  const quantity = shareOf(share, ticket, market, available, book);
   if (quantity === null) {
     changed({ problem: { field: KINDS[ticket.kind].hasPrice ? 'price' : 'stop', problem: 'missing' } });
   } else {
@@ -130,27 +133,23 @@ function tradable(balance, asset) {
 
 function wallet() {
   const { market, own } = state;
-  return html`<table class="wallet right"><tr><th>${t.asset}</th><th>${t.available}</th><th>${t.inOrders}</th></tr>
+  return html`<table class="wallet right"><tr><th>${t.asset}</th><th>${t.available}</th><th>${t.reserved}</th></tr>
     ${own.balances.filter(({ asset }) => asset === market.base || asset === market.quote).map(({ asset, available, locked }) => html`<tr>
       <th scope="row">${asset}</th><td>${tradable(available, asset)}</td><td>${tradable(locked, asset)}</td></tr>`)}</table>`;
 }
 
 function figures() {
-  const { ticket, market, book } = state;
+  const { ticket, book } = state;
+  const market = ownMarket();
   const { available, asset } = availableBalance();
-  const { value, average, fee, isThin } = estimate(ticket, market, book);
+  const { average, fee, isThin } = estimate(ticket, market, book);
   const units = unitsOf(market);
-  const line = (name, content) => html`<div><dt>${name}</dt><dd>${content}</dd></div>`;
   const received = ticket.side === 'BUY' ? market.base : market.quote;
-  const ppm = Math.max(market.taker_fee_ppm, market.maker_fee_ppm, 0);
-  return html`<dl class="sums">
-      ${line(t.available, available === undefined ? '–' : `${tradable(available, asset)} ${asset}`)}
-      ${line(t.value, value === null ? '–' : `${number(shortText(value, units.valueDecimals))} ${market.quote}`)}
-      ${line(t.average, average === null ? '–' : `${number(text(average, units.priceDecimals), units.priceDecimals)} ${market.quote}`)}
-      ${line(t.fee, fee === null ? `${number(String(ppm / 10_000))} %` : `${number(fee)} ${received}`)}
-    </dl>
-    ${isThin ? html`<p class="warning">${t.thin}</p>` : nothing}
-    ${isFar(ticket, market, book) ? html`<p class="warning">${t.far(FAR_PERCENT)}</p>` : nothing}`;
+  return review([
+    [t.available, available === undefined ? '–' : `${tradable(available, asset)} ${asset}`],
+    [t.average, average === null ? '–' : `${number(text(average, units.priceDecimals), units.priceDecimals)} ${market.quote}`],
+    [t.fee, fee === null ? percent(Math.max(market.taker_fee_ppm, market.maker_fee_ppm, 0)) : `${number(fee)} ${received}`],
+  ], isThin ? [t.thin] : []);
 }
 
 function button() {
@@ -159,7 +158,7 @@ function button() {
   const isOpen = ['TRADING', 'AUCTION'].includes(market.state);
   const label = !user ? (isDemo ? t.first : t.logInFirst) : isSending ? t.sending : `${isBuy ? t.buy : t.sell} ${market.base}`;
   // Not disabled while it sends: a disabled button loses the focus.
-  return html`<div class="send">
+  return html`<div class="send">${review([[t.value, valueText()]], warnings().map(warningText))}
     <p id="problem" role="alert">${isOpen ? problemText() : t.notTrading(`${market.base}/${market.quote}`, t.states[market.state])}</p>
     <button type="submit" id="send" class=${isBuy ? 'buy' : 'sell'} ?disabled=${!isOpen && user} aria-disabled=${isSending}
       @click=${(event) => event.detail > 1 && event.preventDefault()}>${label}</button></div>`;
@@ -171,7 +170,7 @@ function problemText() {
     return nothing;
   }
   const text = t.problems[problem.problem];
-  return problem.text ?? (typeof text === 'function' ? text(number(problem.values)) : text);
+  return problem.text ?? (typeof text === 'function' ? text(number(problem.problem === 'notANumber' ? '1234.5' : problem.values)) : text);
 }
 
 async function send(event) {

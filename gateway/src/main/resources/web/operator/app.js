@@ -1,7 +1,8 @@
 // Entry point of the operator page: logs in, then polls and renders the view named in the URL.
 
 import { api, call, identify } from '../api.js';
-import { html, nothing, render } from '../lib/lit-html-3.3.3.js';
+import { brand } from '../controls.js';
+import { html, nothing, render } from '../lib/lit-html-3.3.3/lit-html.js';
 import { time } from '../locale.js';
 import { actionDialog, offerActions, problemOf } from './confirmation.js';
 import { VIEWS } from './views.js';
@@ -98,7 +99,7 @@ function content({ view, query }) {
 
 function draw() {
   const here = place();
-  render(html`<header><img src="favicon.svg" alt="" width="22" height="22"><h1>Bourse operations</h1>
+  render(html`<header><img src=${brand.logo} alt="" width="22" height="22"><h1>${brand.name} operations</h1>
     ${session ? html`<nav>${Object.entries(VIEWS).filter(([, view]) => view.title).map(([name, view]) => html`<a href="#${name}"
         aria-current=${view === here.view ? 'page' : 'false'}>${view.title}</a>`)}</nav>
       <span class="space"></span><a href="#own">${session.username} (${session.role.toLowerCase()})</a>

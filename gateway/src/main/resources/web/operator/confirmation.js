@@ -2,7 +2,11 @@
 // the operator confirms. The actions are defined in actions.js.
 
 import { call } from '../api.js';
-import { html, nothing } from '../lib/lit-html-3.3.3.js';
+import { numberField, review, valuesOf } from '../controls.js';
+import { decimalsOf } from '../decimals.js';
+import { repeat } from '../lib/lit-html-3.3.3/directives/repeat.js';
+import { html, nothing } from '../lib/lit-html-3.3.3/lit-html.js';
+import { number } from '../locale.js';
 
 let page = null;
 /** The action under way: `{action, values, isSending, problem, answer}`. */
@@ -34,9 +38,17 @@ function show(next) {
 
 const close = () => document.querySelector('dialog').close();
 
-function review(event) {
+function onFilled(event) {
   event.preventDefault();
-  show({ ...open, isFilled: true, problem: null, values: Object.fromEntries(new FormData(event.target)) });
+  const values = valuesOf(event.target);
+  const { fields, next } = open.action;
+  const wrong = fields.find(({ name, decimals }) => decimals !== undefined && decimalsOf(values[name].replace(/(\.\d*?)0+$/, '$1')) > decimals);
+  const following = !wrong && next?.(values);
+  if (wrong || typeof following === 'string') {
+    show({ ...open, problem: following || `${wrong.label} can have at most ${wrong.decimals} decimals.` });
+    return;
+  }
+  show(following ? { action: following, values: {} } : { ...open, isFilled: true, problem: null, values });
   // Do not focus Confirm: a second Enter must not send the request.
   document.querySelector('dialog button').focus();
 }
@@ -49,33 +61,37 @@ async function send(event) {
   const given = fields.filter(({ name }) => values[name] !== '').map(({ name, parse = String }) => [name, parse(values[name])]);
   const sent = { ...open, isSending: true, problem: null };
   show(sent);
-  const outcome = await call(method, path, method === 'DELETE' ? {} : { body: { ...body, ...Object.fromEntries(given) } }).then(
+  const outcome = await call(method, path, method === 'DELETE' && !given.length ? { query: body } : { body: { ...body, ...Object.fromEntries(given) } }).then(
     (answer) => ({ answer }),
     (error) => ({ problem: error.isOpen ? 'The outcome is not known. Look at the audit log before you repeat this.' : problemOf(error) }));
   open = open === sent ? { ...sent, ...outcome, isSending: false } : open;
   page.read();
 }
 
-function input({ name, label, value = '', choices, type = 'text', pattern = nothing, isOptional }) {
+function input({ name, label, value = '', choices, type = 'text', unit, isOptional }) {
   const present = String(open.values[name] ?? value ?? '');
+  if (type === 'number' && !choices) {
+    return numberField({ name, label, unit, value: present, isRequired: !isOptional });
+  }
   return html`<label class="field">${label}${choices
     ? html`<select name=${name}>${choices.map((choice) => html`<option ?selected=${String(choice) === present}>${choice}</option>`)}</select>`
-    : html`<input name=${name} type=${type} pattern=${pattern} value=${present} ?required=${!isOptional} autocomplete="off">`}</label>`;
+    : html`<input name=${name} type=${type} value=${present} ?required=${!isOptional} autocomplete="off">`}</label>`;
 }
 
 function step({ action, isFilled, values, isSending, answer }) {
-  const { fields = [], effect, result } = action;
+  const { fields = [], effect, warnings, result, next } = action;
   if (answer) {
-    return html`<form method="dialog"><p role="status">${answer.status}. ${result?.(answer)}</p>
+    return html`<form method="dialog"><p role="status">${result?.(answer) ?? `${answer.status}.`}</p>
       <div class="pair"><button type="submit">Close</button></div></form>`;
   }
   if (!isFilled) {
-    return html`<form @submit=${review}>${action.hint ? html`<p>${action.hint}</p>` : nothing}${fields.map(input)}
-      <div class="pair"><button type="button" @click=${close}>Cancel</button><button type="submit" class="main">Review</button></div></form>`;
+    return html`<form @submit=${onFilled}>${action.hint ? html`<p>${action.hint}</p>` : nothing}${repeat(fields, (field) => field, input)}
+      <div class="pair"><button type="button" @click=${close}>Cancel</button><button type="submit" class="main">${next ? 'Propose' : 'Review'}</button></div></form>`;
   }
-  return html`<form><dl class="sums">${fields.filter(({ name, type }) => type !== 'password' && values[name] !== '')
-      .map(({ name, label }) => html`<div><dt>${label}</dt><dd>${values[name]}</dd></div>`)}</dl>
-    <p class="warning">${typeof effect === 'function' ? effect(values) : effect}</p><p>The audit log records this under your name.</p>
+  const lines = fields.filter(({ name, type }) => type !== 'password' && values[name] !== '')
+    .map(({ name, label, type, unit = '' }) => [label, type === 'number' ? `${number(values[name])} ${unit}` : values[name]]);
+  return html`<form>${review(lines, [typeof effect === 'function' ? effect(values) : effect])}
+    ${warnings?.(values).map((text) => html`<p class="danger">${text}</p>`)}<p>The audit log records this under your name.</p>
     <div class="pair"><button type="button" ?disabled=${isSending}
         @click=${fields.length ? () => show({ ...open, isFilled: false }) : close}>${fields.length ? 'Back' : 'Cancel'}</button>
       <button type="button" class="main" aria-disabled=${Boolean(isSending)} @click=${send}>Confirm</button></div></form>`;

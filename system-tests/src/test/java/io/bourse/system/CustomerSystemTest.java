@@ -93,7 +93,8 @@ final class CustomerSystemTest {
         final List<MimeMessage> mails = awaitMails(5);
         unsent.await("that all is sent", seconds -> seconds == 0);
         assertEquals(List.of("Deposit credited", "New withdrawal address", "Withdrawal requested", "New API key",
-            "Reset your password"), mails.stream().map(mail -> assertDoesNotThrow(mail::getSubject)).toList());
+            "Reset your password"),
+            mails.stream().map(mail -> assertDoesNotThrow(mail::getSubject).replace("Bourse: ", "")).toList());
         assertTrue(text(mails.get(2)).startsWith("A withdrawal of 2.5 EUR was requested.\n\nAddress: <b>%s</b>\n"));
         assertTrue(mails.get(2).isMimeType("text/plain"));
         assertNull(mails.get(3).getHeader("Bcc"));
@@ -107,7 +108,7 @@ final class CustomerSystemTest {
             anybody.post("/api/v1/session", Map.of("username", "alice", "password", "a new one")).ok().text("token"));
         assertTrue(again.delete("/api/v1/user/mail").ok().json().get("mail_address").isNull());
         assertTrue(text(awaitMails(7).get(5)).contains("Address: 127.0.0.1"));
-        assertEquals("Your mail address has changed", awaitMails(7).getLast().getSubject());
+        assertEquals("Bourse: Your mail address has changed", awaitMails(7).getLast().getSubject());
     }
 
     @Test

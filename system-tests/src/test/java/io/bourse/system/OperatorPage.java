@@ -21,8 +21,11 @@ final class OperatorPage {
 
     /** Logs in as the operator that the launcher has made. */
     static Page asAdmin(final Chromium chromium, final ExchangeProcess exchange) throws IOException {
-        return as(chromium, address(exchange, "operatorUrl"), "admin",
-            Files.readString(exchange.data().resolve("secrets/operator-password")).strip());
+        return as(chromium, address(exchange, "operatorUrl"), "admin", password(exchange));
+    }
+
+    static String password(final ExchangeProcess exchange) throws IOException {
+        return Files.readString(exchange.data().resolve("secrets/operator-password")).strip();
     }
 
     static Page as(final Chromium chromium, final String url, final String name, final String password) {
@@ -35,7 +38,7 @@ final class OperatorPage {
     }
 
     static void open(final Page page, final String view) {
-        page.locator("nav").getByText(view).click();
+        page.locator("nav a:text-is('" + view + "')").click();
         assertThat(page.locator("[aria-current=page]")).hasText(view);
     }
 
@@ -56,7 +59,12 @@ final class OperatorPage {
     /** Takes an action up to its confirmation. */
     static void review(final Locator place, final String button, final String... namesAndValues) {
         place.locator("button:text-is('" + button + "')").click();
-        final Locator dialog = place.page().locator("dialog");
+        fill(place.page(), namesAndValues);
+    }
+
+    /** Fills the form of the dialog and goes on. */
+    static void fill(final Page page, final String... namesAndValues) {
+        final Locator dialog = page.locator("dialog");
         for (int i = 0; i < namesAndValues.length; i += 2) {
             final Locator field = dialog.locator("[name=" + namesAndValues[i] + "]");
             if (field.locator("option").count() > 0) {
@@ -66,7 +74,7 @@ final class OperatorPage {
             }
         }
         if (namesAndValues.length > 0) {
-            dialog.getByText("Review").click();
+            dialog.locator(".main").click();
         }
     }
 

@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static io.bourse.system.OperatorPage.act;
@@ -91,14 +92,21 @@ final class OperatorPageSystemTest {
         assertThat(row(page, exchange.url())).containsText("connected");
         assertAccessible(page);
         open(page, "Assets");
-        act(panel(page, "Assets"), "New asset", "symbol", "GOLD", "decimals", "3");
+        OperatorPage.review(panel(page, "Assets"), "New asset", "symbol", "GOLD", "chain_decimals", "3", "expected_supply",
+            "9000");
+        OperatorPage.fill(page, "decimals", "3");
+        OperatorPage.confirm(page);
         open(page, "Markets");
-        act(panel(page, "Markets"), "New market", "symbol", "GOLD_USDC", "base", "GOLD", "quote", "USDC", "tick_size", "0.05",
-            "step_size", "0.01", "max_quantity", "5000", "max_notional", "1000000");
+        OperatorPage.review(panel(page, "Markets"), "New market", "base", "GOLD", "quote", "USDC", "price", "2,400");
+        OperatorPage.fill(page, "tick_size", "0.05", "step_size", "0.01", "max_quantity", "5000", "max_notional", "1000000");
+        OperatorPage.confirm(page);
+        OperatorPage.review(row(page, "GOLD_USDC"), "Fees", "maker_fee_ppm", "60", "taker_fee_ppm", "100");
+        assertThat(page.locator("dialog .danger")).containsText("takes 100 of every 100");
+        page.keyboard().press("Escape");
         assertThat(row(page, "GOLD_USDC")).containsText("PRE_OPEN");
         act(row(page, "GOLD_USDC"), "Filters", "min_quantity", "0.5");
         assertThat(row(page, "GOLD_USDC")).containsText("0.5 to 5,000");
-        act(row(page, "BTC_USDT"), "Fees", "fee_tier", "2", "maker_fee_ppm", "-50", "taker_fee_ppm", "300");
+        act(row(page, "BTC_USDT"), "Fees", "fee_tier", "2", "maker_fee_ppm", "-0.005", "taker_fee_ppm", "0.03");
         assertThat(panel(page, "Fees of other tiers")).containsText("-0.005 %");
 
         OperatorPage.review(row(page, "ETH_USDT"), "State", "state", "HALT");
@@ -156,6 +164,15 @@ final class OperatorPageSystemTest {
         act(row(first, "USDC"), "Limits", "approval_above", "100");
         first.navigate(url + "/#user?id=" + trader.userId());
         act(panel(first, "User walter"), "Credit a deposit", "asset", "USDC", "quantity", "900", "reference", "payment-1");
+        OperatorPage.review(panel(first, "User walter"), "Credit a deposit", "asset", "USDC", "quantity", "900", "reference",
+            "payment-1");
+        first.locator("button:text-is('Confirm')").click();
+        assertThat(first.locator("dialog"))
+            .containsText("Nothing was moved: this reference credited 900 USDC to walter before (");
+        first.keyboard().press("Escape");
+        act(panel(first, "User walter"), "Correction", "direction", "DEBIT", "asset", "USDC", "quantity", "50", "reason",
+            "<i>twice</i>",
+            "reference", "ticket-1");
         final String address = addressWithoutDelay(trader.userId());
         trader.post("/api/v1/user/withdraw",
             Map.of("asset", "USDC", "quantity", "500", "address_id", address, "idempotency_key", "out")).ok();
@@ -170,7 +187,30 @@ final class OperatorPageSystemTest {
         act(row(second, "bank-1"), "Approve");
         assertThat(panel(second, "To pay")).containsText("operator:admin, operator:walter");
         act(row(second, "bank-1"), "Settle");
-        assertEquals(new Desk.Money(Desk.number("400"), Desk.number("0")), new Desk(exchange).money(trader, "USDC"));
+        open(second, "Corrections");
+        assertAccessible(second);
+        act(row(second, "<i>twice</i>"), "Approve");
+        assertThat(row(second, "ticket-1")).containsText("operator:admin, operator:walter");
+        assertEquals(new Desk.Money(Desk.number("350"), Desk.number("0")), new Desk(exchange).money(trader, "USDC"));
+    }
+
+    @Test
+    void shouldReportAccountsThatMostlyTradeWithEachOther() throws IOException {
+        final List<RestClient> traders = Stream.of("ann", "ben", "cat").map(name -> exchange.client(signUp(name))).toList();
+        traders.forEach(trader -> Stream.of("SOL", "USDC").forEach(asset -> exchange.operator().post("/api/v1/admin/users/" +
+            trader.userId() + "/deposit", Map.of("asset", asset, "quantity", "90", "reference", trader.userId())).ok()));
+        // Ann sells three times to Ben, and once to Cat.
+        for (final int buyer : new int[] {1, 1, 1, 2}) {
+            for (final int trader : new int[] {0, buyer}) {
+                traders.get(trader).post("/api/v1/order",
+                    Map.of("market", "SOL_USDC", "side", trader == 0 ? "SELL" : "BUY", "price", "150", "quantity", "0.1")).ok();
+            }
+        }
+        final Page page = OperatorPage.asAdmin(chromium, exchange);
+        open(page, "Related accounts");
+        page.locator("[name=market]").selectOption("SOL_USDC");
+        assertThat(page.locator("tbody td")).hasText(new String[] {"ann", "ben", "3", "45 USDC", "75 % and 100 %"});
+        assertAccessible(page);
     }
 
     @Test
@@ -192,6 +232,7 @@ final class OperatorPageSystemTest {
         assertEquals(401, logIn(url, "trudy", PASSWORD).status());
         assertEquals(403, page.request().get(url + "/overview/users", session(exchange.url(), "trudy", PASSWORD)).status());
         assertEquals(401, page.request().get(url + "/overview/users").status());
+        assertEquals(403, page.request().delete(url + "/api/v1/order?order_id=1", session(url, "vera", password)).status());
         assertEquals(404, RestClient.anonymous(url).post("/api/v1/users", Map.of()).status());
         assertEquals(401, logIn(exchange.url(), "operator:vera", password).status());
         assertEquals(401, page.request().get(exchange.url() + "/api/v1/admin/audit", session(url, "vera", password)).status());

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
 import com.microsoft.playwright.CDPSession;
+import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import io.bourse.client.rest.RestClient;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
@@ -85,39 +87,41 @@ final class PageAccountSystemTest {
     @Test
     void shouldRegisterTradeWithdrawAndLogInWithACode() {
         final Page page = register("page-test");
-        page.locator(".account").getByText("Balances").click();
-        page.locator(".account").getByText("Deposit").click();
-        assertThat(page.locator("dialog code")).hasText(Pattern.compile("[0-9a-f-]{36}"));
-        closeDialog(page);
+        open(page, "Deposit");
+        assertThat(page.locator(".card code")).hasText(Pattern.compile("[0-9a-f-]{36}"));
         depositPlayMoney("page-test");
-        assertThat(page.locator(".account")).containsText("1,000");
-        page.locator(".account").getByText("Open orders").click();
+        assertThat(notices(page)).containsText("Deposited 1,000 USDC");
+        page.locator("#desk").click();
         enter(page, "Buy", "15", "1");
         assertThat(orders(page)).hasCount(1);
         page.reload();
         assertThat(orders(page)).hasCount(1);
         withdraw(page);
 
-        openDialog(page, "Security");
+        open(page, "Security");
+        press(page, "Add app");
         final String secret = page.getByLabel("Key for an authenticator app").inputValue();
-        // Use the code of the previous period, because the current one is needed later.
-        page.getByLabel("Code").fill(SecondFactors.code(secret, System.currentTimeMillis() - 30_000));
-        page.locator("dialog").getByText("Ask for a code at log-in").click();
-        assertThat(page.locator("dialog")).containsText("Ask for no code at log-in");
-        closeDialog(page);
+        // Each code works once, and those of three periods are accepted.
+        page.locator("dialog [name=code]").fill(SecondFactors.code(secret, System.currentTimeMillis() - 30_000));
+        page.locator("dialog .main").click();
+        assertThat(page.locator(".pages")).containsText("Every log-in needs a code");
         logOut(page);
         assertThat(orders(page)).hasCount(0);
         logIn(page, "page-test");
-        page.getByLabel("Code").fill(SecondFactors.code(secret, System.currentTimeMillis()));
+        page.locator("dialog [name=code]").fill(SecondFactors.code(secret, System.currentTimeMillis()));
         page.locator("dialog .main").click();
         assertThat(page.locator("#account")).hasText("page-test");
+        press(page, "Remove app");
+        page.locator("dialog [name=code]").fill(SecondFactors.code(secret, System.currentTimeMillis() + 30_000));
+        page.locator("dialog .main").click();
+        assertThat(page.locator(".pages")).containsText("Add app");
     }
 
     @Test
     void shouldResetAForgottenPassword() {
         final Page page = register("forgetful");
-        openDialog(page, "Security");
-        page.locator("dialog").getByText("Recovery codes").click();
+        open(page, "Security");
+        press(page, "Recovery codes");
         assertThat(page.locator("dialog .main")).hasText("Create new codes");
         page.locator("dialog [name=password]").fill("correct horse");
         page.locator("dialog .main").click();
@@ -125,7 +129,8 @@ final class PageAccountSystemTest {
         closeDialog(page);
         logOut(page);
 
-        openDialog(page, "Forgot your password?");
+        page.locator("#account").click();
+        page.getByText("Forgot your password?").click();
         page.getByLabel("Recovery code").fill(code);
         page.getByLabel("Username").fill("forgetful");
         page.getByLabel("New password").fill("battery staple");
@@ -142,10 +147,13 @@ final class PageAccountSystemTest {
         final CDPSession session = page.context().newCDPSession(page);
         session.send("WebAuthn.enable");
         session.send("WebAuthn.addVirtualAuthenticator", new Gson().fromJson(AUTHENTICATOR, JsonObject.class));
-        openDialog(page, "Security");
-        page.getByText("Add a passkey").click();
-        assertThat(page.locator(".entries").first()).containsText("not used yet");
-        page.getByText("Add a passkey").click();
+        open(page, "Security");
+        final Locator passkeys = page.locator("[aria-label=Passkeys] tbody tr");
+        for (int attempt = 0; attempt < 2; attempt++) {
+            press(page, "Add a passkey");
+            page.locator("dialog .main").click();
+            assertThat(passkeys).containsText("not used yet");
+        }
         assertThat(page.locator("dialog .problem")).containsText("already has a passkey");
         closeDialog(page);
 
@@ -157,11 +165,10 @@ final class PageAccountSystemTest {
         logIn(page, "passkey-test");
         assertThat(page.locator("#account")).hasText("passkey-test");
 
-        openDialog(page, "Security");
-        assertThat(page.locator(".entries").first()).containsText("last used");
-        page.locator(".entries").first().getByText("Remove").click();
-        assertThat(page.locator(".entries").first()).isHidden();
-        closeDialog(page);
+        assertThat(passkeys).not().containsText("not used yet");
+        press(page, "Remove");
+        page.locator("dialog .main").click();
+        assertThat(passkeys).hasCount(0);
         logOut(page);
         page.locator("#account").click();
         page.getByText("Log in with a passkey").click();
@@ -171,29 +178,42 @@ final class PageAccountSystemTest {
     @Test
     void shouldListAndEndKeysAndSessions() throws IOException {
         final Page page = register("keys-test");
-        openDialog(page, "API keys");
-        page.getByLabel("Name").fill("my bot");
-        page.getByLabel("May").selectOption("read");
+        open(page, "API keys");
+        press(page, "New API key");
+        page.locator("dialog [name=name]").fill("my bot");
+        page.getByLabel("Permissions").selectOption("read");
+        page.getByLabel("Expires").selectOption("365 days");
         page.locator("dialog .main").click();
         final RestClient bot = RestClient.signed(url, "", page.getByLabel("API key", exact()).inputValue(),
             page.getByLabel("Secret").inputValue());
         bot.get("/api/v1/orders").ok();
         TraderPage.assertAccessible(page);
-        page.getByLabel("Revoke: my bot").click();
-        assertThat(page.locator(".entries")).not().containsText("my bot");
-        assertEquals(401, bot.get("/api/v1/orders").status());
         closeDialog(page);
+        assertThat(page.locator("[data-title=Expires]")).containsText(Integer.toString(LocalDate.now().plusDays(365).getYear()));
+        press(page, "Revoke");
+        page.locator("dialog .main").click();
+        assertThat(page.locator(".card")).containsText("No API keys");
+        assertEquals(401, bot.get("/api/v1/orders").status());
+
+        final Page secondTab = page.context().newPage();
+        secondTab.navigate(url);
+        assertThat(secondTab.locator("#account")).hasText("keys-test");
+        secondTab.close();
+        open(page, "Security");
+        press(page, "Change password");
 
         final Page elsewhere = chromium.newPage(desktop());
         elsewhere.navigate(url);
         logIn(elsewhere, "keys-test");
         assertThat(elsewhere.locator("#account")).hasText("keys-test");
-        openDialog(elsewhere, "Security");
+        open(elsewhere, "Security");
         TraderPage.assertAccessible(elsewhere);
-        elsewhere.getByText("End all sessions").click();
+        press(elsewhere, "End all sessions");
+        elsewhere.locator("dialog .main").click();
         assertThat(elsewhere.locator("#account")).hasText("Log in");
         assertThat(page.locator("#account")).hasText("Log in");
         assertThat(notices(page)).containsText("Your session has ended");
+        assertThat(page.locator("dialog h2")).hasText("Log in");
     }
 
     private static Page register(final String username) {
@@ -202,15 +222,20 @@ final class PageAccountSystemTest {
         page.locator("#send").click();
         page.locator("dialog").getByText("Register").click();
         page.getByLabel("Username").fill(username);
-        page.getByLabel("Password").fill("correct horse");
+        page.locator("dialog [name=password]").fill("correct horse");
         page.locator("dialog .main").click();
         assertThat(page.locator("#account")).hasText(username);
         return page;
     }
 
-    private static void openDialog(final Page page, final String name) {
+    private static void open(final Page page, final String name) {
         page.locator("#account").click();
-        page.locator("dialog").getByText(name).click();
+        page.locator(".pages > nav").getByText(name).click();
+        assertThat(page.locator("h1")).hasText(name);
+    }
+
+    private static void press(final Page page, final String label) {
+        page.locator(".pages button:text-is('" + label + "')").first().click();
     }
 
     private static void closeDialog(final Page page) {
@@ -219,26 +244,29 @@ final class PageAccountSystemTest {
     }
 
     private static void logOut(final Page page) {
-        openDialog(page, "Log out");
+        press(page, "Log out");
         assertThat(page.locator("#account")).hasText("Log in");
     }
 
     private static void logIn(final Page page, final String username) {
         page.locator("#account").click();
         page.getByLabel("Username").fill(username);
-        page.getByLabel("Password").fill("correct horse");
+        page.locator("dialog [name=password]").fill("correct horse");
         page.locator("dialog .main").click();
     }
 
     /** Withdraws to an address that must be saved first. */
     private static void withdraw(final Page page) {
-        page.locator(".account").getByText("Balances").click();
-        page.locator(".account").getByText("Withdraw").click();
-        page.getByLabel("Asset").selectOption("USDC");
-        page.getByLabel("New address").fill("bank-1");
-        page.locator("dialog").getByText("Save").click();
-        assertThat(notices(page)).containsText("Usable from");
+        open(page, "Withdraw");
+        press(page, "New address");
+        page.getByLabel("Address for USDC").fill("DE89 3704 0044 0532 0130 01");
+        page.locator("dialog .main").click();
+        assertThat(page.locator("dialog .problem")).containsText("no valid address");
+        page.getByLabel("Address for USDC").fill("DE89 3704 0044 0532 0130 00");
+        page.locator("dialog .main").click();
         page.getByLabel("Amount").fill("100");
+        press(page, "Review");
+        assertThat(page.locator("dialog")).containsText("DE89370400440532013000");
         page.locator("dialog .main").click();
         assertThat(notices(page)).containsText("Withdrawal of 100 USDC requested");
     }
@@ -249,9 +277,8 @@ final class PageAccountSystemTest {
         page.navigate(exchange.url());
         logIn(page, username);
         assertThat(page.locator("#account")).hasText(username);
-        page.locator(".account").getByText("Balances").click();
-        page.locator(".account").getByText("Deposit").click();
-        page.getByLabel("Asset").selectOption("USDC");
+        open(page, "Deposit");
+        press(page, "Add play money");
         page.getByLabel("Amount").fill("1000");
         page.locator("dialog .main").click();
         assertThat(notices(page)).containsText("Deposited 1,000 USDC");

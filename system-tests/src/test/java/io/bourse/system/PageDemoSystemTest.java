@@ -169,8 +169,9 @@ final class PageDemoSystemTest {
 
     /** Leaves a fill, three orders beyond the reach of the bot, a filled ticket and no notice. */
     private static void trade(final Page page) {
-        assertThat(page.locator(".bids .level").nth(10)).isAttached();
-        enter(page, "Buy", "157", "2");
+        assertThat(page.locator(".asks .level").nth(10)).isAttached();
+        final BigDecimal ask = new BigDecimal(page.locator(".asks .level span").first().textContent().strip());
+        enter(page, "Buy", ask.add(BigDecimal.TWO).toString(), "2");
         assertThat(notices(page)).containsText("Bought");
         assertThat(page.locator("#last")).containsText(".");
         final BigDecimal last = new BigDecimal(page.locator("#last").textContent());

@@ -1,7 +1,11 @@
 package io.bourse.system;
 
+import com.google.gson.Gson;
+import com.google.gson.JsonObject;
 import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.CDPSession;
 import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Mouse;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.BoundingBox;
@@ -21,6 +25,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
@@ -88,7 +93,7 @@ final class PageSystemTest {
         seller.getByLabel("Type").selectOption("Market");
         seller.locator("#ticket").getByText("Sell", new Locator.GetByTextOptions().setExact(true)).click();
         seller.getByLabel("Quantity", exact()).fill("0.5");
-        assertThat(seller.locator(".sums")).containsText("75.25 USDC");
+        assertThat(seller.locator(".send .sums")).containsText("75.25 USDC");
         seller.locator("#send").click();
 
         assertThat(notices(seller)).containsText("Sold 0.5 SOL at 150.50");
@@ -119,6 +124,9 @@ final class PageSystemTest {
         trader.locator("#send").click();
         assertThat(notices(trader)).containsText("Its exits enter");
         assertThat(orders(trader)).hasCount(3);
+        assertThat(trader.locator(".linked [data-title=Type]")).hasCount(3);
+        assertThat(trader.locator(".account")).containsText("Take profit limit");
+        assertThat(trader.locator(".account")).not().containsText(Pattern.compile("Post only|Amend"));
         assertThat(trader.locator(".bids .own")).hasCount(1);
         assertThat(trader.locator(".asks .own")).hasCount(0);
         orders(trader).first().locator("text='Cancel'").click();
@@ -160,9 +168,150 @@ final class PageSystemTest {
 
     @Test
     void shouldReadAndWriteNumbersAsTheReaderDoes() {
-        final Page page = newTrader(desktop().setLocale("de-DE"));
-        enter(page, "Buy", "15,25", "1000,5");
-        assertThat(notices(page)).containsText("Buy 1.000,5 SOL at 15,25");
+        trade("ETH_USDT", "3000");
+        final Visitor trader = new Visitor(chromium, exchange.url() + "/#ETH_USDT", "de-DE", false);
+        final Page page = trader.page;
+        page.locator("#send").click();
+        assertThat(page.locator("#account")).containsText("Demo");
+        page.locator("[data-side=SELL]").click();
+        trader.fill("#ticket", "price", "3.1", "quantity", "１，５");
+        assertThat(page.locator("#ticket")).containsText("auf zwei Arten");
+        page.keyboard().press("Enter");
+        assertThat(page.locator("[name=price]")).isFocused();
+        page.keyboard().press("End");
+        page.keyboard().type("50");
+        assertThat(page.locator("#ticket [data-told]").first()).hasText("= 3\u202f150");
+        page.keyboard().press("Enter");
+        assertThat(notices(page)).containsText("Verkaufen: 1,5 ETH zu 3.150,00");
+
+        orders(page).locator("text='Ändern'").click();
+        trader.send("price", "3,200");
+        assertThat(page.locator("dialog .warning")).containsText("schlechter als der beste");
+        trader.press("dialog", "Zurück");
+        orders(page).locator("text='Ändern'").click();
+        trader.send("price", "3.200");
+        assertThat(orders(page)).containsText("3.200,00");
+        orders(page).locator("text='Stornieren'").click();
+        assertThat(orders(page)).hasCount(0);
+
+        trader.fill("#ticket", "kind", "STOP_LOSS", "stop", "2,900", "quantity", "1");
+        page.keyboard().press("Enter");
+        assertThat(page.locator("dialog .warning")).containsText("2,9 ist sehr weit vom Marktpreis");
+        trader.press("dialog", "Zurück");
+        trader.fill("#ticket", "stop", "2.900");
+        page.keyboard().press("Enter");
+        assertThat(orders(page)).containsText("≤ 2.900,00");
+    }
+
+    @Test
+    void shouldCancelOneOrderForADoubleClickOrTap() {
+        for (final boolean isOnPhone : new boolean[] {false, true}) {
+            final Page page = newTrader(isOnPhone ? phone() : desktop());
+            for (final String price : List.of("41", "42", "43")) {
+                enter(page, "Buy", price, "1");
+                assertThat(notices(page)).containsText("at " + price);
+            }
+            if (isOnPhone) {
+                page.locator("nav").getByText("Orders").tap();
+            }
+            final BoundingBox button = orders(page).first().locator("text='Cancel'").boundingBox();
+            // The second press comes when the next order has moved up, however long that takes here.
+            page.evaluate("Object.defineProperty(Event.prototype, 'timeStamp', { get: () => 1000 })");
+            for (int press = 1; press <= 2; press++) {
+                if (isOnPhone) {
+                    page.touchscreen().tap(button.x + 5, button.y + 5);
+                } else {
+                    page.mouse().move(button.x + 5, button.y + 5);
+                    page.mouse().down(new Mouse.DownOptions().setClickCount(press));
+                    page.mouse().up(new Mouse.UpOptions().setClickCount(press));
+                }
+                assertThat(orders(page)).hasCount(2);
+            }
+            // The focus stays with its order, and keys are no double click.
+            orders(page).last().locator("text='Cancel'").focus();
+            page.keyboard().press("Enter");
+            assertThat(orders(page)).containsText(new String[] {"42.00"});
+            assertThat(orders(page)).hasCount(1);
+        }
+    }
+
+    @Test
+    void shouldShowValueAndWarningOnAPhoneAndAskFirst() {
+        trade("BTC_USDT", "90000");
+        final Page page = TraderPage.open(chromium, exchange.url() + "/#BTC_USDT", phone());
+        fill(page, "Sell", "9000", "0.1");
+        assertThat(page.locator(".send .sums")).containsText("900 USDT");
+        assertThat(page.locator(".send .sums")).isInViewport();
+        assertThat(page.locator(".send .warning")).isInViewport();
+        page.locator("#send").tap();
+        assertThat(page.locator("dialog")).containsText("Sell 0.1 BTC at 9,000.00");
+        assertThat(orders(page)).hasCount(0);
+        page.waitForTimeout(Visitor.DOUBLE_TAP_MILLIS);
+        page.locator("dialog .main").tap();
+        page.locator("nav").getByText("Orders").tap();
+        orders(page).locator("text='Cancel'").tap();
+        assertThat(orders(page)).hasCount(0);
+    }
+
+    @Test
+    void shouldShowTheOwnFeeAndExportEveryTradeOfAMarketWithAnyName() throws IOException {
+        final RestClient operator = exchange.operator();
+        operator.post("/api/v1/admin/markets", Map.of("symbol", "ETHER", "base", "ETH", "quote", "USDC", "tick_size", "1",
+            "step_size", "0.01", "taker_fee_ppm", 2_000)).ok();
+        operator.post("/api/v1/admin/markets/ETHER/fees", Map.of("fee_tier", 3, "maker_fee_ppm", 0, "taker_fee_ppm", 10_000))
+            .ok();
+        final Visitor trader = new Visitor(chromium, exchange.url(), "en-US", false);
+        final Page page = trader.page;
+        page.locator("#send").click();
+        assertThat(page.locator("#account")).containsText("Demo");
+        final String userId = (String) page.evaluate("JSON.parse(localStorage.getItem('bourse.user'))");
+        operator.post("/api/v1/admin/users/" + userId + "/settings",
+            Map.of("fee_tier", 3, "trade_group", 0, "max_open_orders", 0, "max_open_notional", 0)).ok();
+        assertThat(page.locator(".markets")).containsText("ETH/USDC");
+        page.evaluate("location.hash = 'ETHER'");
+        assertThat(page.locator("h1")).hasText("ETH / USDC");
+        fill(page, "Buy", "3000", "1");
+        assertThat(page.locator("#ticket > .sums")).containsText("0.01 ETH");
+
+        final RestClient anybody = RestClient.anonymous(exchange.url());
+        anybody.newUser().post("/api/v1/order",
+            Map.of("market", "ETHER", "side", "SELL", "price", "3000", "quantity", "10", "display_quantity", "0.01")).ok();
+        anybody.newUser().post("/api/v1/order",
+            Map.of("market", "ETHER", "side", "SELL", "price", "3000", "quantity", "1", "display_quantity", "0.01")).ok();
+        anybody.post("/api/v1/order", Map.of("user_id", userId, "market", "ETHER", "side", "BUY", "price", "3000",
+            "quantity", "10.63", "client_order_id", "-A1-B1")).ok();
+        page.navigate(exchange.url() + "/#/trades");
+        assertThat(page.locator(".card tbody tr")).hasCount(100);
+        assertThat(page.locator(".card")).containsText("These are the newest");
+        assertThat(page.locator(".card [data-title=Value]").first()).hasText("30 USDC");
+        assertEquals(1 + 1_063, Set.copyOf(trader.download(".pages")).size());
+        trader.open("ordersTab");
+        assertTrue(trader.download(".pages").getLast().contains(",'-A1-B1,"));
+        page.locator("[name=to]").fill("2020-01-01");
+        assertThat(page.locator(".card")).containsText("No past orders");
+    }
+
+    @Test
+    void shouldAmendAnOrderByDraggingItsLineWithAFinger() {
+        trade("SOL_USDC", "150");
+        final Page page = newTrader(phone());
+        enter(page, "Buy", "149.98", "1");
+        page.locator("nav").getByText("Chart").tap();
+        assertThat(page.locator("#legend")).containsText("150.00");
+        final BoundingBox chart = page.locator("#candles").boundingBox();
+        final double y = awaitGrip(page, chart);
+        final CDPSession tools = page.context().newCDPSession(page);
+        for (int step = 0; step <= 5; step++) {
+            tools.send("Input.dispatchTouchEvent", new Gson().fromJson(step == 5 ? "{type: touchEnd, touchPoints: []}"
+                : "{type: %s, touchPoints: [{x: 50, y: %s}]}".formatted(step == 0 ? "touchStart" : "touchMove", y + 20 * step),
+                JsonObject.class));
+        }
+        assertThat(page.locator("dialog")).containsText("Amend order");
+        assertTrue(new BigDecimal(page.locator("dialog [name=price]").inputValue()).compareTo(new BigDecimal("149.98")) < 0);
+        page.keyboard().press("Escape");
+        page.locator("nav").getByText("Orders").tap();
+        orders(page).locator("text='Cancel'").tap();
+        assertThat(orders(page)).hasCount(0);
     }
 
     @Test
@@ -193,7 +342,7 @@ final class PageSystemTest {
         page.getByLabel("Trigger price").fill("180");
         enter(page, "Sell", "175", "1");
         assertThat(page.locator("#problem")).containsText("below it for a sell");
-        page.getByLabel("Trigger price").fill("10");
+        page.getByLabel("Trigger price").fill("100");
         page.locator("#send").click();
         assertThat(notices(page)).containsText("and its stop are placed");
         assertThat(orders(page)).hasCount(2);
@@ -212,11 +361,7 @@ final class PageSystemTest {
         assertThat(orders(page)).hasCount(1);
         final BoundingBox chart = page.locator("#candles").boundingBox();
         final double x = chart.x + 50;
-        double y = chart.y;
-        do {
-            y += 4;
-            page.mouse().move(x, y);
-        } while (page.locator("#candles.grip").count() == 0 && y < chart.y + chart.height);
+        final double y = awaitGrip(page, chart);
         page.mouse().down();
         // Far enough for a tick, also if all trades had the same price.
         page.mouse().move(x, y + chart.height / 8);
@@ -250,6 +395,7 @@ final class PageSystemTest {
                 TraderPage.assertAccessible(page);
             }
             page.locator("#account").click();
+            assertThat(page.locator(".total")).isVisible();
             TraderPage.assertAccessible(page);
         }
     }
@@ -414,6 +560,28 @@ final class PageSystemTest {
         final String border = "[...document.querySelectorAll('.sides button')].map(e => getComputedStyle(e).borderWidth)";
         final List<?> borders = (List<?>) page.evaluate(border);
         assertNotEquals(borders.get(0), borders.get(1), "which side is chosen");
+    }
+
+    /** Moves the mouse down the chart until it is on the line of an order. */
+    private static double awaitGrip(final Page page, final BoundingBox chart) {
+        double y = chart.y;
+        do {
+            y += 4;
+            page.mouse().move(chart.x + 50, y);
+        } while (page.locator("#candles.grip").count() == 0 && y < chart.y + chart.height);
+        return y;
+    }
+
+    private static Browser.NewContextOptions phone() {
+        return options(390, 664).setHasTouch(true).setIsMobile(true);
+    }
+
+    /** Gives a market a last price. */
+    private static void trade(final String market, final String price) {
+        for (final String side : List.of("SELL", "BUY")) {
+            RestClient.anonymous(exchange.url()).newUser()
+                .post("/api/v1/order", Map.of("market", market, "side", side, "price", price, "quantity", "0.1")).ok();
+        }
     }
 
     private static void setState(final String state) {

@@ -35,13 +35,14 @@ final class TestWallet implements AutoCloseable {
     private final FaultyProxy exchange;
     private NetworkAgent agent;
 
-    /** Lists the assets of the settings, with 8 decimals. The miner makes one block. */
+    /** Lists the assets of the settings that are missing, with 8 decimals. The miner makes one block. */
     TestWallet(final WalletRig rig, final String name, final String json, final Runnable miner) throws IOException {
         this.rig = rig;
         this.name = name;
         this.miner = miner;
         settings = (ObjectNode) RestClient.JSON.readTree(json);
-        settings.get("assets").fieldNames().forEachRemaining(asset ->
+        final List<String> listed = rig.operator().get("/api/v1/assets").ok().json().findValuesAsText("symbol");
+        settings.get("assets").propertyStream().map(Map.Entry::getKey).filter(asset -> !listed.contains(asset)).forEach(asset ->
             rig.operator().post("/api/v1/admin/assets", Map.of("symbol", asset, "decimals", 8)).ok());
         final URI url = URI.create(settings.get("url").asText());
         node = new FaultyProxy(url, steps);

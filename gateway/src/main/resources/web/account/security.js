@@ -1,0 +1,74 @@
+// The ways to log in, and the sessions.
+
+import { api, own } from '../api.js';
+import { clientName } from '../clients.js';
+import { codeField, newPasswordField } from '../dialogs.js';
+import { html, nothing } from '../lib/lit-html-3.3.3/lit-html.js';
+import { moment } from '../locale.js';
+import { createPasskey, hasPasskeys } from '../passkeys.js';
+import { notify, state } from '../state.js';
+import { t } from '../texts.js';
+import { logOut } from '../trading.js';
+import { ask, button, card, code, qrCode, rows } from './frame.js';
+
+/** @typedef {import('./frame.js').Row} Row */
+
+const passwordField = () => html`<input hidden autocomplete="username" .value=${state.user.name}>
+  <label class="field">${t.password}<input name="password" type="password" autocomplete="current-password" required></label>`;
+
+/** @param {Row} factor the offer of the exchange */
+export async function addApp(factor) {
+  ask(t.addFactor, html`<p>${t.scanHint}</p><a href=${factor.uri} aria-label=${t.openApp}>${await qrCode(factor.uri)}</a>
+    <label class="field">${t.factorSecret}<input readonly .value=${factor.secret}></label>${codeField()}`,
+  (values) => own.post('user/second-factor', { secret: factor.secret, code: values.code }));
+}
+
+/** @param {() => void} [onMade] */
+export const makeCodes = (onMade) => ask(t.createCodes, html`<p>${t.recoveryHint}</p>${passwordField()}`,
+  ({ password }) => own.post('user/recovery-codes', { password }), (answer) => {
+    onMade?.();
+    return html`<p class="warning">${t.codesOnce}</p>${answer.recovery_codes.map(code)}`;
+  });
+
+export const enterMailCode = () => ask(t.confirmMail, html`<p>${t.mailSent}</p>
+  <label class="field">${t.mailCode}<input name="mail_code" autocomplete="off" required></label>`,
+(values) => own.post('user/mail/confirm', values));
+
+export const setMail = () => ask(t.sendCode, html`<label class="field">${t.mailAddress}<input name="mail_address" type="email"
+  autocomplete="email" required></label>`, async (values) => {
+  await own.post('user/mail', values);
+  enterMailCode();
+});
+
+function changePassword() {
+  ask(t.changePassword, [passwordField(), newPasswordField()], async ({ password, newPassword }) => {
+    await own.post('user/password', { password, new_password: newPassword });
+    await logOut();
+    notify(t.passwordChanged);
+  });
+}
+
+/** @type {import('./frame.js').Page<[Row, Row, Row[], Row[]]>} */
+export const security = {
+  title: t.security,
+  load: () => Promise.all([own.get('user/mail'), own.get('user/second-factor'), own.get('user/passkeys'), own.get('sessions')]),
+  draw: ([mail, factor, passkeys, sessions]) => [
+    card(t.password, html`<p>${t.recoveryHint}</p>`, [button(t.changePassword, changePassword), button(t.recovery, () => makeCodes())]),
+    mail.has_mail ? card(t.mailAddress, html`<p>${mail.mail_address ?? t.mailHint}</p>`,
+      [button(t.setMail, setMail), button(t.confirmMail, enterMailCode)]) : nothing,
+    card(t.authenticatorApp, html`<p>${factor.is_set ? t.factorOn : t.factorHint}</p>`, factor.is_set
+      ? button(t.removeFactor, () => ask(t.removeFactor, codeField(), (values) => api.removeSecondFactor(values.code)))
+      : button(t.addFactor, () => addApp(factor))),
+    card(t.passkeys, rows({ rows: passkeys, key: (row) => row.passkey_id, empty: hasPasskeys ? t.passkeyHint : t.noPasskeysHere, columns: [
+      [t.name, (row) => row.name], [t.used, (row) => (row.used ? moment(row.used) : t.neverUsed)],
+      [t.actions, (row) => button(t.remove, () => ask(t.remove, html`<p>${row.name}</p>`, () => own.delete(`user/passkeys/${row.passkey_id}`))),
+        'buttons'],
+    ] }), hasPasskeys ? button(t.addPasskey, () => ask(t.addPasskey, html`<p>${t.passkeyHint}</p>`,
+      () => createPasskey(clientName(navigator.userAgent)))) : nothing),
+    card(t.sessions, rows({ rows: sessions, key: (row) => row.session_id, empty: '', columns: [
+      [t.device, (row) => clientName(row.client)], [t.ipAddress, (row) => row.address], [t.used, (row) => moment(row.used)],
+      [t.actions, (row) => button(t.end, () => ask(t.end, html`<p>${clientName(row.client)}, ${row.address}</p>`,
+        () => own.delete(`sessions/${row.session_id}`))), 'buttons'],
+    ] }), button(t.endSessions, () => ask(t.endSessions, nothing, () => own.delete('sessions').then(logOut)))),
+  ],
+};

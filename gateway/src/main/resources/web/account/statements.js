@@ -1,0 +1,72 @@
+// The user's figures: statements, fees and the proof of reserves.
+
+import { own } from '../api.js';
+import { review, save } from '../controls.js';
+import { shortText } from '../decimals.js';
+import { html } from '../lib/lit-html-3.3.3/lit-html.js';
+import { moment, number, percent } from '../locale.js';
+import { csv } from '../orders.js';
+import { state } from '../state.js';
+import { errorText, t } from '../texts.js';
+import { button, card, code, dateField, filters, period, rows } from './frame.js';
+
+/** @typedef {import('./frame.js').Row} Row */
+
+const PARTS = Object.entries(t.statementParts);
+
+/** This month so far, unless the address names other dates. @param {import('./frame.js').Query} query */
+function dates(query) {
+  const today = new Date(Date.now() - new Date().getTimezoneOffset() * 60_000).toISOString().slice(0, 10);
+  return { from: `${today.slice(0, 8)}01`, to: today, ...query };
+}
+
+/** @type {import('./frame.js').Page<{lines?: Row[], problem?: string}>} */
+export const statements = {
+  title: t.statements,
+  load(query) {
+    const { fromMs, beforeMs } = period(dates(query));
+    return own.get('user/statement', { from_time: fromMs, before_time: beforeMs }).then(
+      (/** @type {Row[]} */ lines) => ({ lines: lines.filter((line) => PARTS.some(([name]) => Number(line[name]))) }),
+      (error) => ({ problem: errorText(error) }));
+  },
+  draw({ lines = [], problem }, query) {
+    const { from, to } = dates(query);
+    const names = ['asset', ...PARTS.map(([name]) => name)];
+    const download = () => save(`statement-${from}-${to}.csv`, [csv([names, ...lines.map((line) => names.map((name) => line[name]))])]);
+    return card(t.statements, [filters('statements', dateField('from', t.from, from), dateField('to', t.to, to)),
+      problem ? html`<p class="problem" role="alert">${problem}</p>` : rows({ rows: lines, empty: t.noBalances, columns: [
+        [t.asset, (row) => html`<b>${row.asset}</b>`],
+        ...PARTS.map(([name, title]) => /** @type {import('../controls.js').Column<Row>} */ ([title, (row) => number(row[name]), 'right'])),
+      ] }), html`<p>${t.statementHint}</p>`], lines.length ? button(t.download, download) : undefined);
+  },
+};
+
+/** @type {import('./frame.js').Page<Row[]>} */
+export const fees = {
+  title: t.fees,
+  load: () => own.get('user/markets'),
+  draw: (markets) => card(t.fees, [rows({ rows: markets, empty: t.noMarketYet, columns: [
+    [t.market, (row) => row.market.replace('_', '/')], [t.makerFee, (row) => percent(row.maker_fee_ppm), 'right'],
+    [t.takerFee, (row) => percent(row.taker_fee_ppm), 'right'],
+  ] }), html`<p>${t.feeHint}</p>`]),
+};
+
+/** @type {import('./frame.js').Page<Row | null>} */
+export const reserves = {
+  title: t.reserves,
+  load: () => own.get('user/reserves').catch((error) => (error.code === 'NO_RESERVES' ? null : Promise.reject(error))),
+  draw(proof) {
+    if (!proof) {
+      return card(t.reserves, html`<p>${t.noReserves}</p>`);
+    }
+    const mine = (/** @type {Row} */ tree) => proof.leaves.filter((/** @type {Row} */ leaf) => leaf.asset === tree.asset)
+      .reduce((/** @type {bigint} */ sum, /** @type {Row} */ leaf) => sum + BigInt(leaf.units), 0n);
+    return card(t.reserves, [
+      html`<div class="stack">${review([[t.time, moment(proof.timestamp)], [t.root, code(proof.root)]])}</div>`,
+      rows({ rows: proof.trees, empty: t.noBalances, columns: [[t.asset, (row) => row.asset],
+        [t.yourBalance, (row) => number(shortText(mine(row), row.decimals)), 'right'],
+        [t.allBalances, (row) => number(shortText(BigInt(row.units), row.decimals)), 'right']] }),
+      html`<p>${t.reservesHint}</p><p>${code(`node verify-reserves.mjs proof.json ${state.user.id ?? state.user.userId} ROOT`)}</p>`,
+    ], button(t.saveProof, () => save('proof.json', [JSON.stringify(proof)])));
+  },
+};

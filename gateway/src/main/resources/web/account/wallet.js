@@ -1,0 +1,90 @@
+// The wallet: what the user has, and what has come and gone.
+
+import { own } from '../api.js';
+import { html, nothing } from '../lib/lit-html-3.3.3/lit-html.js';
+import { moment, number } from '../locale.js';
+import { sumOf } from '../numbers.js';
+import { state } from '../state.js';
+import { t } from '../texts.js';
+import { card, code, coins, linkButton, rows } from './frame.js';
+
+/** @typedef {import('./frame.js').Row} Row */
+
+const PAGE = 50;
+/** More than a user can have pending. */
+const RECENT = 1000;
+
+/** @type {import('./frame.js').Page<Row[][]>} */
+export const wallet = {
+  title: t.wallet,
+  isLive: true,
+  load: ({ before }) => Promise.all([own.get('user/transfers', { limit: RECENT }), own.get('user/transfers', { limit: PAGE, before }),
+    own.get('user/deposits'), own.get('user/withdrawals', { limit: RECENT })]),
+  draw([recent, transfers, deposits, payouts]) {
+    const incoming = deposits.filter((row) => row.deposit_status !== 'CREDITED');
+    return [balances(recent), incoming.length ? depositCard(t.pendingDeposits, incoming) : nothing, history(transfers, payouts)];
+  },
+};
+
+/** The asset in which most markets are quoted. */
+function currency() {
+  const quotes = state.markets.map((/** @type {Row} */ market) => market.quote);
+  const count = (/** @type {string} */ asset) => quotes.filter((/** @type {string} */ each) => each === asset).length;
+  return quotes.toSorted((/** @type {string} */ a, /** @type {string} */ b) => count(b) - count(a))[0];
+}
+
+/**
+ * The price of an asset by the last trades of at most two markets; 0 if there is none. It is only for an estimate.
+ * @type {(asset: string, unit: string, hops?: number) => number}
+ */
+function priceOf(asset, unit, hops = 2) {
+  const routes = (/** @type {number} */ left) => state.markets.map((/** @type {Row} */ { symbol, base, quote }) => {
+    const last = Number(state.tickers.get(symbol)?.lastPrice);
+    return last && base === asset ? last * priceOf(quote, unit, left) : last && quote === asset ? priceOf(base, unit, left) / last : 0;
+  }).find(Boolean);
+  return asset === unit ? 1 : hops === 0 ? 0 : routes(0) || hops > 1 && routes(1) || 0;
+}
+
+/** @param {Row[]} transfers */
+function balances(transfers) {
+  const unit = currency();
+  /** @type {Row[]} */
+  const held = state.own.balances.map((/** @type {Row} */ row) => {
+    const total = sumOf([row.available, row.locked]);
+    const leaving = sumOf(transfers.filter((each) => each.asset === row.asset && each.transfer_status === 'PENDING')
+      .map((each) => each.quantity));
+    return { ...row, total, leaving, worth: Number(total) * priceOf(row.asset, unit) };
+  }).filter((/** @type {Row} */ row) => Number(row.total));
+  const unpriced = held.filter((row) => !row.worth).map((row) => row.asset);
+  const about = (/** @type {number} */ worth) => `≈ ${number(worth.toFixed(worth < 1 ? 6 : 2), worth && worth < 1 ? undefined : 2)} ${unit}`;
+  return card(t.balances, html`${unit ? html`<p class="total"><small>${t.totalValue}</small>
+      <strong>${about(held.reduce((sum, row) => sum + row.worth, 0))}</strong>
+      ${unpriced.length ? html`<small>${t.withoutPrice(unpriced.join(', '))}</small>` : nothing}</p>` : nothing}
+    ${rows({ rows: held, key: (row) => row.asset, empty: t.noBalances, columns: [
+    [t.asset, (row) => html`<b>${row.asset}</b>`], [t.available, (row) => number(row.available), 'right'],
+    [t.inOrders, (row) => number(sumOf([row.locked, `-${row.leaving}`]).replace(/^-.*/, '0')), 'right'],
+    [t.beingWithdrawn, (row) => number(row.leaving), 'right'], [t.total, (row) => number(row.total), 'right'],
+    [t.worth, (row) => (row.worth ? about(row.worth) : null), 'right'],
+    [t.actions, ({ asset }) => [linkButton(t.deposit, 'deposit', { asset }), linkButton(t.withdraw, 'withdraw', { asset })], 'buttons'],
+  ] })}`, [linkButton(t.deposit, 'deposit'), linkButton(t.withdraw, 'withdraw')]);
+}
+
+/** @type {(title: string, deposits: Row[], needed?: number) => unknown} `needed` is the number of confirmations. */
+export const depositCard = (title, deposits, needed) => card(title, rows({ rows: deposits, empty: t.noDeposits, columns: [
+  [t.time, (row) => moment(row.timestamp)], [t.amount, (row) => coins(row.quantity, row.asset), 'right'],
+  [t.network, (row) => row.network], [t.transaction, (row) => code(row.transaction_id), 'wide'],
+  [t.status, (row) => (row.deposit_status === 'PENDING' ? t.confirming(row.confirmations, needed) : paymentState(row.deposit_status))],
+] }));
+
+const paymentState = (/** @type {string} */ name) => /** @type {Row} */ (t.paymentStates)[name];
+
+/** @param {Row[]} transfers @param {Row[]} payouts */
+function history(transfers, payouts) {
+  const payout = (/** @type {Row} */ row) => payouts.find((each) => each.withdrawal_id === row.withdrawal_id);
+  return card(t.transfers, rows({ rows: transfers, key: (row) => row.transfer_id, empty: t.noTransfers, columns: [
+    [t.time, (row) => moment(row.timestamp)], [t.type, (row) => /** @type {Row} */ (t.transferTypes)[row.transfer_type]],
+    [t.amount, (row) => coins(row.quantity, row.asset), 'right'],
+    [t.status, (row) => paymentState(payout(row)?.withdrawal_status ?? row.transfer_status)],
+    [t.toAddress, (row) => code(payout(row)?.address), 'wide'], [t.transaction, (row) => code(payout(row)?.transaction_id), 'wide'],
+  ] }), transfers.length === PAGE ? linkButton(t.older, 'wallet', { before: transfers[PAGE - 1].transfer_id }) : nothing);
+}

@@ -1,0 +1,113 @@
+// A withdrawal, and the addresses to which one can go.
+
+import { api, call, newId, own } from '../api.js';
+import { numberField, review } from '../controls.js';
+import { decimalsOf, parse, shortText } from '../decimals.js';
+import { html, nothing } from '../lib/lit-html-3.3.3/lit-html.js';
+import { moment, number } from '../locale.js';
+import { sumOf } from '../numbers.js';
+import { changed, notify, state } from '../state.js';
+import { t } from '../texts.js';
+import { isDemo } from '../trading.js';
+import { isImpossible } from './addresses.js';
+import { chosenAsset } from './deposit.js';
+import { address, ask, button, card, choice, code, coins, filters, rows } from './frame.js';
+
+/**
+ * @typedef {import('./frame.js').Row} Row
+ * @typedef {import('./deposit.js').Choice & {addresses: Row[], step: string}} Terms
+ */
+
+/** The form. Its key stays until the withdrawal is known to be made, so that sending the same one again is safe. */
+let draft = { asset: '', amount: '', problem: '', sent: '', key: '' };
+
+/** @type {import('./frame.js').Page<Terms>} */
+export const withdraw = {
+  title: t.withdraw,
+  async load(query) {
+    const chosen = await chosenAsset(query);
+    /** @type {[Row[], Row]} */
+    const [saved, terms] = await Promise.all([own.get('user/addresses'), chosen.asset ? call('GET', `assets/${chosen.asset}`) : {}]);
+    draft = draft.asset === chosen.asset ? draft : { ...draft, asset: chosen.asset, amount: '', problem: '' };
+    return { ...chosen, step: terms.transfer_step,
+      addresses: saved.filter((each) => each.asset === chosen.asset && !each.address.startsWith('user:')) };
+  },
+  draw: (terms, query) => (!terms.asset ? card(t.withdraw, html`<p>${t.noAssets}</p>`)
+    : [form(terms, query), state.user.token ? addressCard(terms) : nothing]),
+};
+
+/** @param {Partial<typeof draft>} change */
+function edit(change) {
+  draft = { ...draft, problem: '', ...change };
+  changed();
+}
+
+/** @param {Terms} terms @param {import('./frame.js').Query} query */
+function form({ assets, asset, networks, addresses, step: assetStep }, query) {
+  const usable = addresses.filter((each) => each.usable <= Date.now());
+  const to = usable.find((each) => each.address_id === query.to) ?? usable[0];
+  const network = networks.find((each) => each.network === to?.network);
+  const { withdrawal_fee: fee = '0', min_withdrawal: least = '0', withdrawal_step: step = assetStep } = network ?? {};
+  const available = state.own.balances.find((/** @type {Row} */ each) => each.asset === asset)?.available ?? '0';
+  const scale = Math.max(...[available, least, step, fee].map(decimalsOf));
+  const units = (/** @type {string} */ text) => parse(text, scale) ?? 0n;
+  const amount = parse(draft.amount, scale);
+  const received = amount && amount > units(fee) ? coins(sumOf([draft.amount, `-${fee}`]), asset) : '–';
+  const problem = () => (!draft.amount ? t.problems.missing : amount === null || amount % units(step) ? t.problems.offGrid(number(step))
+    : amount > units(available) ? t.notAvailable : amount < units(least) || amount <= units(fee) ? t.belowMinimum : '');
+  const send = (/** @type {Event} */ event) => {
+    event.preventDefault();
+    edit({ problem: problem() });
+    if (!draft.problem) {
+      confirm(asset, to, [[t.amount, coins(draft.amount, asset)], [t.feeTitle, coins(fee, asset)], [t.youReceive, received]]);
+    }
+  };
+  return card(t.withdraw, [
+    filters('withdraw', choice('asset', t.asset, assets.map((each) => [each]), asset), to ? choice('to', t.toAddress,
+      usable.map((each) => [each.address_id, [each.name, each.network, each.address].filter(Boolean).join(' · ')]), to.address_id) : nothing),
+    !to && !isDemo ? html`<p class="warning">${addresses.length ? t.addressWaits : t.addressFirst}</p>` : html`
+    <form class="stack" @submit=${send}><div class="pair">
+      ${numberField({ name: 'amount', label: t.amount, unit: asset, value: draft.amount, onValue: (value) => edit({ amount: value }) })}
+      ${button(t.max, () => edit({ amount: shortText(units(available) / units(step) * units(step), scale) }))}</div>
+      ${review([[t.available, coins(available, asset)], [t.minimumAmount, Number(least) ? coins(least, asset) : '–'],
+    [t.feeTitle, coins(fee, asset)], [t.youReceive, received]], network && !network.is_open ? [t.networkClosed] : [])}
+      <p class="problem" role="alert">${draft.problem}</p><button type="submit" class="main">${t.review}</button></form>`]);
+}
+
+/** @param {string} asset @param {Row | undefined} to @param {[string, unknown][]} amounts */
+function confirm(asset, to, amounts) {
+  const { amount } = draft;
+  const content = JSON.stringify([state.user.id, asset, amount, to?.address_id]);
+  draft = draft.sent === content ? draft : { ...draft, sent: content, key: newId() };
+  const action = async () => {
+    await api.withdraw(asset, amount, draft.key, to?.address_id);
+    edit({ amount: '', sent: '' });
+    notify(t.withdrawn(number(amount), asset));
+    location.hash = address('wallet');
+  };
+  const lines = [...amounts, [t.network, to?.network], [t.toAddress, code(to?.address)], [t.memo, to?.memo]].filter(([, value]) => value);
+  changed({ dialog: { name: 'review', lines, warnings: to ? [to.network ? t.isFinal : t.unchecked] : [], action } });
+}
+
+/** @param {Terms} terms */
+function addressCard({ asset, networks, addresses }) {
+  const add = () => ask(t.saveAddress, html`
+    ${networks.length ? choice('network', t.network, networks.map((each) => [each.network])) : nothing}
+    <label class="field">${t.addressOf(asset)}<input name="address" autocomplete="off" spellcheck="false" required maxlength="128"></label>
+    ${networks.some((each) => each.has_memo) ? html`<label class="field">${t.memo}<input name="memo" autocomplete="off" maxlength="64"
+      placeholder=${t.optional}></label>` : nothing}
+    <label class="field">${t.name}<input name="name" autocomplete="off" maxlength="64" placeholder=${t.optional}></label>`,
+  async (values) => {
+    if (!networks.length && isImpossible(asset, values.address.trim())) {
+      throw new Error(t.impossibleAddress(asset));
+    }
+    const given = Object.entries(values).map(([name, value]) => [name, value.trim()]).filter(([, value]) => value);
+    await own.post('user/addresses', { asset, ...Object.fromEntries(given) });
+  });
+  const remove = (/** @type {Row} */ row) => ask(t.remove, html`<p>${code(row.address)}</p>`, () => own.delete(`user/addresses/${row.address_id}`));
+  return card(t.savedAddresses, rows({ rows: addresses, key: (row) => row.address_id, empty: t.noAddresses, columns: [
+    [t.name, (row) => row.name || null], [t.network, (row) => row.network], [t.address, (row) => code(row.address), 'wide'],
+    [t.memo, (row) => row.memo], [t.status, (row) => (row.usable > Date.now() ? t.addressUsable(moment(row.usable)) : t.usable)],
+    [t.actions, (row) => button(t.remove, () => remove(row)), 'buttons'],
+  ] }), button(t.newAddress, add));
+}

@@ -1,0 +1,71 @@
+// The parts from which the operator's views are put together.
+
+import { call } from '../api.js';
+import { save, table } from '../controls.js';
+import { html, nothing } from '../lib/lit-html-3.3.3/lit-html.js';
+import { number } from '../locale.js';
+import { csv } from '../orders.js';
+import { nameOf } from './actions.js';
+
+/**
+ * @typedef {Record<string, any>} Row An object of an answer.
+ * @typedef {Record<string, string>} Query The parameters in the address of a view.
+ * @typedef {Record<string, (row: Row) => unknown>} Columns For each title, the cell of a row.
+ */
+
+/**
+ * @template D
+ * @typedef {{title?: string, read: (query: Query) => Promise<D>, draw: (data: D, query: Query) => unknown}} View
+ */
+
+/** Maximum number of rows in a response. */
+export const PAGE = 100;
+
+/** @type {(path: string, query?: object) => Promise<any>} */
+export const get = (path, query = {}) => call('GET', path, { query });
+
+/**
+ * A panel with a table. Rows with buttons need a `key`.
+ * @type {(title: string, rows: Row[], columns: Columns, tools?: unknown, key?: (row: Row) => unknown) => unknown}
+ */
+export const panel = (title, rows, columns, tools = nothing, key = undefined) => html`<section class="panel" aria-label=${title}>
+  <div class="head"><h2>${title}</h2><span class="space"></span>${tools}</div>
+  <div class="rows" tabindex="0">${table({ rows, key, empty: 'None.', columns: Object.entries(columns).map(([name, cell]) =>
+    [name, cell, name === 'Actions' ? 'buttons right' : 'kind' in cell ? String(cell.kind) : '']) })}</div></section>`;
+
+/** @type {(name: string, unit?: string) => (row: Row) => string} A column with the number in a field, and the unit in another. */
+export const amount = (name, unit) => Object.assign((/** @type {Row} */ row) => `${number(row[name])} ${unit ? row[unit] : ''}`.trim(),
+  { kind: 'right' });
+
+/** @type {(name: string) => (row: Row) => unknown} A column with an id or an address. */
+export const code = (name) => Object.assign((/** @type {Row} */ row) => (row[name] ? html`<code>${row[name]}</code>` : null), { kind: 'wide' });
+
+/** @type {(isWell: boolean, text: string) => unknown} */
+export const status = (isWell, text) => html`<b class=${isWell ? 'up' : 'down'}>${text}</b>`;
+
+/** @type {(constant: string) => string} */
+export const inWords = (constant) => constant.toLowerCase().replaceAll('_', ' ');
+
+/** @type {(text: unknown, view: string, query: Query) => unknown} */
+export const link = (text, view, query) => html`<a href="#${view}?${new URLSearchParams(query)}">${text}</a>`;
+
+/** @type {(row: Row | null) => unknown} */
+export const userLink = (row) => (!row ? null : row.account_id === 0 ? row.username : link(nameOf(row), 'user', { id: row.user_id }));
+
+/** @type {(rows: Row[], which: string) => unknown} */
+export const cut = (rows, which) => (rows.length === PAGE ? `Only the ${which} ${PAGE} are shown.` : nothing);
+
+/** @type {(view: string, query: Query, ...fields: unknown[]) => unknown} Fields that are parameters of a view. */
+export const filters = (view, query, ...fields) => html`<form @submit=${(/** @type {Event} */ event) => event.preventDefault()}
+  @change=${(/** @type {{currentTarget: HTMLFormElement}} */ { currentTarget }) => {
+    const given = Object.entries({ ...query, .../** @type {Query} */ (Object.fromEntries(new FormData(currentTarget))) });
+    location.hash = `${view}?${new URLSearchParams(given.filter(([, value]) => value))}`;
+  }}>${fields}</form>`;
+
+/** @type {(name: string, label: string, values: string[], chosen?: string) => unknown} */
+export const choice = (name, label, values, chosen) => html`<label class="field">${label}<select name=${name}>${values.map((value) =>
+  html`<option .selected=${value === chosen}>${value}</option>`)}</select></label>`;
+
+/** @type {(name: string, rows: Row[], fields: string[]) => unknown} A button that saves rows with their exact numbers. */
+export const csvButton = (name, rows, fields) => html`<button type="button"
+  @click=${() => save(`${name}.csv`, [csv([fields, ...rows.map((row) => fields.map((field) => row[field]))])])}>CSV</button>`;

@@ -1,0 +1,112 @@
+// Revenue, volume and liabilities, and the accounts that mostly trade with each other.
+
+import { html, nothing, svg } from '../lib/lit-html-3.3.3/lit-html.js';
+import { number, utcDay } from '../locale.js';
+import { sumOf } from '../numbers.js';
+import { amount, choice, csvButton, filters, get, panel, userLink } from './panel.js';
+
+/**
+ * @typedef {import('./panel.js').Row} Row
+ * @typedef {import('./panel.js').Query} Query
+ */
+
+const DAY_MS = 86_400_000;
+const DAYS = 30;
+const FLOWS = ['revenue', 'volume', 'deposits', 'withdrawals'];
+const OF_ASSET = { Revenue: amount('revenue'), Volume: amount('volume'), Deposits: amount('deposits'), Withdrawals: amount('withdrawals'),
+  Liabilities: amount('liabilities') };
+const OF_MARKET = { Trades: amount('trades'), Quantity: amount('quantity', 'base'), Value: amount('value', 'quote'),
+  'Revenue in the base': amount('base_fees', 'base'), 'Revenue in the quote': amount('quote_fees', 'quote') };
+const MARKET_FIELDS = ['market', 'trades', 'quantity', 'value', 'base_fees', 'quote_fees'];
+
+const date = (/** @type {number} */ ms) => new Date(ms).toISOString().slice(0, 10);
+
+/** @type {(query: Query) => {from: string, to: string}} */
+const dates = (query) => ({ from: date(Date.now() - (DAYS - 1) * DAY_MS), to: date(Date.now()), ...query });
+
+/** @type {(name: string, label: string, value: string) => unknown} */
+const dateField = (name, label, value) => html`<label class="field">${label}<input type="date" name=${name} .value=${value}></label>`;
+
+/** @type {import('./panel.js').View<Row>} */
+export const reports = {
+  title: 'Reports',
+  read(query) {
+    const { from, to } = dates(query);
+    // The fields must stay on the screen, so that a wrong period can be corrected.
+    return get('/overview/report', { from_time: Date.parse(from), before_time: Date.parse(to) + DAY_MS, market: query.market })
+      .catch((error) => (error.status === 400 ? { problem: error.message, asset_days: [], markets: [], market_days: [] } : Promise.reject(error)));
+  },
+  draw({ problem, asset_days: assetDays, markets, market_days: marketDays }, query) {
+    const { from, to } = dates(query);
+    const totals = [...new Set(assetDays.map((/** @type {Row} */ row) => row.asset))].sort().map((asset) => {
+      const days = assetDays.filter((/** @type {Row} */ row) => row.asset === asset);
+      return { asset, liabilities: days.at(-1).liabilities,
+        ...Object.fromEntries(FLOWS.map((name) => [name, sumOf(days.map((/** @type {Row} */ row) => row[name]))])) };
+    });
+    const asset = query.asset ?? markets[0]?.quote ?? totals[0]?.asset;
+    const days = everyDay(assetDays.filter((/** @type {Row} */ row) => row.asset === asset), Date.parse(from));
+    const day = (/** @type {Row} */ row) => utcDay(row.day);
+    const dated = marketDays.map((/** @type {Row} */ row) => ({ ...row, date: date(row.day) }));
+    return [
+      problem ? html`<p class="danger" role="alert">${problem}</p>` : nothing,
+      panel('By asset', totals, { Asset: (row) => row.asset, ...OF_ASSET }, [filters('reports', query, dateField('from', 'From, UTC', from),
+        dateField('to', 'To', to), choice('asset', 'Charts of', totals.map((row) => row.asset), asset)),
+      csvButton('assets', totals, ['asset', ...FLOWS, 'liabilities'])]),
+      days.length ? html`<div class="charts">${['Revenue', 'Volume', 'Liabilities'].map((title) => chart(title, days, asset))}</div>` : nothing,
+      panel('By market', markets, { Market: (row) => row.market, ...OF_MARKET }, [
+        filters('reports', query, choice('market', 'Show the days of', ['', ...markets.map((/** @type {Row} */ row) => row.market)], query.market)),
+        csvButton('markets', markets, MARKET_FIELDS)]),
+      query.market ? panel(`${query.market} by day`, dated.toReversed(), { Day: day, ...OF_MARKET },
+        csvButton('market-days', dated, ['date', ...MARKET_FIELDS])) : nothing,
+      days.length ? panel(`${asset} by day`, days.filter((row) => row.liabilities_before !== undefined).toReversed(), { Day: day, ...OF_ASSET },
+        csvButton('asset-days', days, ['date', 'asset', ...FLOWS, 'liabilities'])) : nothing,
+    ];
+  },
+};
+
+/**
+ * Adds the days on which nothing has moved. The rows end with the last day.
+ * @type {(rows: Row[], fromMs: number) => Row[]}
+ */
+const everyDay = (rows, fromMs) => rows.flatMap((row, index) => {
+  const firstMs = index ? rows[index - 1].day + DAY_MS : fromMs;
+  const quiet = { asset: row.asset, liabilities: row.liabilities_before, ...Object.fromEntries(FLOWS.map((name) => [name, '0'])) };
+  return [...Array.from({ length: (row.day - firstMs) / DAY_MS }, (_, count) => ({ ...quiet, day: firstMs + count * DAY_MS })), row];
+}).map((row) => ({ ...row, date: date(row.day) }));
+
+/** @param {string} title @param {Row[]} days @param {string} asset */
+function chart(title, days, asset) {
+  const name = title.toLowerCase();
+  const highest = days.reduce((most, row) => (Math.abs(row[name]) > Math.abs(most[name]) ? row : most));
+  const height = (/** @type {Row} */ row) => 100 * Math.abs(row[name]) / (Math.abs(highest[name]) || 1);
+  return html`<section class="panel" aria-label=${`${title} chart`}><div class="head"><h2>${title}</h2><span class="space"></span>
+      <small>at most ${number(highest[name])} ${asset}</small></div>
+    <svg viewBox=${`0 0 ${days.length} 100`} preserveAspectRatio="none" role="img" aria-label=${`${title} by day, as in the table`}>${
+  days.map((row, index) => svg`<rect class=${row[name] < 0 ? 'loss' : ''} x=${index + 0.1} width="0.8" y=${100 - height(row)}
+    height=${height(row)}><title>${utcDay(row.day)}: ${number(row[name])} ${asset}</title></rect>`)}</svg>
+    <div class="scale"><span>${utcDay(days[0].day)}</span><span>${utcDay(days[days.length - 1].day)}</span></div></section>`;
+}
+
+/** @type {import('./panel.js').View<[Row[], Row | undefined, Row]>} */
+export const related = {
+  title: 'Related accounts',
+  async read(query) {
+    const markets = await get('markets');
+    const market = markets.find((/** @type {Row} */ each) => each.symbol === query.market) ?? markets[0];
+    const { to } = dates(query);
+    return [markets, market, market ? await get('/overview/pairs', { market: market.symbol, before_time: Date.parse(to) + DAY_MS })
+      : { pairs: [] }];
+  },
+  draw([markets, market, { trades_read: count, pairs }], query) {
+    const rows = pairs.map((/** @type {Row} */ row) => ({ ...row, quote: market?.quote, first_user: row.first.user_id,
+      second_user: row.second.user_id, first_percent: row.first.percent, second_percent: row.second.percent }));
+    return [panel('Accounts that mostly trade with each other', rows, { User: (row) => userLink(row.first),
+      With: (row) => (row.first_user === row.second_user ? 'itself' : userLink(row.second)), Trades: amount('trades'),
+      Value: amount('value', 'quote'), 'Of all that each has traded': (row) => `${row.first_percent} % and ${row.second_percent} %` },
+    [filters('related', query, choice('market', 'Market', markets.map((each) => each.symbol), market?.symbol),
+      dateField('to', 'Until, UTC', dates(query).to)),
+    csvButton('related-accounts', rows, ['first_user', 'second_user', 'trades', 'value', 'first_percent', 'second_percent'])]),
+    market ? html`<p class="note">Among the last ${number(count)} trades of the market until that day: pairs with three or more trades,
+      which are more than half of what each has traded. That is a reason to look, not a proof of wash trading.</p>` : nothing];
+  },
+};
