@@ -239,12 +239,12 @@ final class PageSystemTest {
     void shouldShowValueAndWarningOnAPhoneAndAskFirst() {
         trade("BTC_USDT", "90000");
         final Page page = TraderPage.open(chromium, exchange.url() + "/#BTC_USDT", phone());
-        fill(page, "Sell", "9000", "0.1");
-        assertThat(page.locator(".send .sums")).containsText("900 USDT");
+        fill(page, "Sell", "80000", "0.1");
+        assertThat(page.locator(".send .sums")).containsText("8,000 USDT");
         assertThat(page.locator(".send .sums")).isInViewport();
         assertThat(page.locator(".send .warning")).isInViewport();
         page.locator("#send").tap();
-        assertThat(page.locator("dialog")).containsText("Sell 0.1 BTC at 9,000.00");
+        assertThat(page.locator("dialog")).containsText("Sell 0.1 BTC at 80,000.00");
         assertThat(orders(page)).hasCount(0);
         page.waitForTimeout(Visitor.DOUBLE_TAP_MILLIS);
         page.locator("dialog .main").tap();
