@@ -14,7 +14,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 
-import static io.bourse.persistence.jooq.Tables.ACCOUNTS_STATUS;
+import static io.bourse.persistence.jooq.Tables.MARKET_DAYS;
 
 /** Migrates the tables of a database to the version of this program. */
 public final class Migrations {
@@ -46,7 +46,7 @@ public final class Migrations {
     public static Connection openMigrated(final Postgres postgres, final String applicationName) throws SQLException {
         final Connection connection = postgres.open(applicationName);
         try {
-            if (!SignUps.hasColumn(Postgres.dsl(connection), ACCOUNTS_STATUS.OPENED)) {
+            if (!SignUps.hasColumn(Postgres.dsl(connection), MARKET_DAYS.DAY_MS)) {
                 run(postgres);
             }
             return connection;

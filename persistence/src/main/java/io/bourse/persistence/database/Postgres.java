@@ -110,8 +110,10 @@ public record Postgres(String url, String user, String password) {
         connection.setReadOnly(true);
         connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
         try (Statement statement = connection.createStatement()) {
-            // The tables of an earlier release have the ledger under the name of the view.
-            statement.execute("lock " + String.join(", ", Layout.contents()) + " in access share mode");
+            // The tables of an earlier release have the ledger under the name of the view, and no market_days. Only a rebuild
+            // replaces that table, together with the others.
+            final List<String> tables = Layout.contents().stream().filter(table -> !"market_days".equals(table)).toList();
+            statement.execute("lock " + String.join(", ", tables) + " in access share mode");
         }
     }
 
