@@ -4,16 +4,20 @@ import io.bourse.client.Instrument;
 import io.bourse.deploy.importing.Sheet.Column;
 import io.bourse.deploy.importing.Sheet.Line;
 import io.bourse.persistence.admin.PastBars;
+import io.bourse.persistence.database.KlineInterval;
 import io.bourse.persistence.query.History.KlineRow;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.nio.file.Path;
-import java.sql.SQLException;
 import java.time.Instant;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+import static io.bourse.persistence.database.KlineInterval.DAY_1;
+import static io.bourse.persistence.database.KlineInterval.MINUTE_1;
 
 /** The bars of a file: Bourse's own export, the dumps of Binance and Kraken, or any table that names its columns. */
 final class BarImport implements PastBars.Source {
@@ -33,8 +37,8 @@ final class BarImport implements PastBars.Source {
         new Sheet.Layout("Binance's klines", List.of("open_time", "open", "high", "low", "close", "volume", "close_time",
             "quote_volume", "count", "taker_buy_volume", "taker_buy_quote_volume", "ignore")),
         new Sheet.Layout("Kraken's OHLCVT", List.of("timestamp", "open", "high", "low", "close", "volume", "trades")));
-    private static final List<String> INTERVALS = List.of("1d 12h 8h 6h 4h 2h 1h 30m 15m 5m 3m 1m".split(" "));
-    private static final long MINUTE_MS = TimeUnit.MINUTES.toMillis(1);
+    private static final List<KlineInterval> INTERVALS = List.copyOf(EnumSet.range(MINUTE_1, DAY_1));
+    private static final List<String> INTERVAL_NAMES = INTERVALS.stream().map(KlineInterval::text).toList();
     /** A price that the grid of the market changes by more than this share is hardly of this market. */
     private static final BigDecimal ROUNDING_MAX = new BigDecimal("0.01");
 
@@ -51,7 +55,7 @@ final class BarImport implements PastBars.Source {
     private long lastMs;
     private BigDecimal volume = BigDecimal.ZERO;
     /** The longest one at whose start all bars begin, unless the file names it. */
-    private String interval = INTERVALS.getFirst();
+    private KlineInterval interval = DAY_1;
 
     /** @param named what the file may call the market; null for its symbol */
     BarImport(final Path file, final Spellings spellings, final String named, final boolean isDryRun) {
@@ -65,8 +69,7 @@ final class BarImport implements PastBars.Source {
     }
 
     @Override
-    public void read(final Instrument target, final long endMs, final String why,
-        final PastBars.Store store) throws SQLException {
+    public void read(final Instrument target, final long endMs, final String why, final Consumer<KlineRow> store) {
         market = target;
         sheet.forEach("read", line -> {
             rowCount++;
@@ -81,18 +84,16 @@ final class BarImport implements PastBars.Source {
                 newest[0] = startMs == lastMs ? line : newest[0];
                 add(line, startMs, store);
             });
-        } catch (final StoreFailure failure) {
-            throw (SQLException) failure.getCause();
         }
-        interval = rowCount == 1 && !sheet.has(INTERVAL) && lastMs % lengthMs("1d") != 0 ? "1m" : interval;
-        if (lastMs + lengthMs(interval) > endMs) {
+        interval = rowCount == 1 && !sheet.has(INTERVAL) && DAY_1.startMs(lastMs) != lastMs ? MINUTE_1 : interval;
+        if (interval.plusMs(lastMs, 1) > endMs) {
             throw newest[0].wrong(START, why);
         }
     }
 
     String summary() {
         return String.format(Locale.ROOT, "read as %s, bars of %s, %s%n%,d bars %s: %s to %s, volume %s %s", sheet.layout(),
-            interval, times.reading(), rowCount, isDryRun ? "can be imported" : "imported", Instant.ofEpochMilli(firstMs),
+            interval.text(), times.reading(), rowCount, isDryRun ? "can be imported" : "imported", Instant.ofEpochMilli(firstMs),
             Instant.ofEpochMilli(lastMs), volume.stripTrailingZeros().toPlainString(), market.base().symbol()) +
             (barCount == rowCount ? "" : String.format(Locale.ROOT, "%n%,d have no trades", rowCount - barCount)) +
             (roundedCount == 0 ? "" : String.format(Locale.ROOT, "%n%,d numbers were rounded to the steps of %s", roundedCount,
@@ -112,15 +113,15 @@ final class BarImport implements PastBars.Source {
         }
         line.required(START);
         final long startMs = times.read(line, START, timeText(line));
-        if (startMs <= 0 || startMs % MINUTE_MS != 0) {
+        if (startMs <= 0 || MINUTE_1.startMs(startMs) != startMs) {
             throw line.wrong(START, "a bar starts at a full minute after 1970; shorter bars cannot be imported");
         }
         final String own = line.text(INTERVAL).toLowerCase(Locale.ROOT);
-        if (!own.isEmpty() && !INTERVALS.contains(own) || "1M".equals(line.text(INTERVAL))) {
-            throw line.wrong(INTERVAL, "only bars of " + String.join(" ", INTERVALS.reversed()) + " can be imported");
+        if (!own.isEmpty() && !INTERVAL_NAMES.contains(own) || "1M".equals(line.text(INTERVAL))) {
+            throw line.wrong(INTERVAL, "only bars of " + String.join(" ", INTERVAL_NAMES) + " can be imported");
         }
-        while (startMs % lengthMs(interval) != 0 || INTERVALS.indexOf(own) > INTERVALS.indexOf(interval)) {
-            interval = INTERVALS.get(INTERVALS.indexOf(interval) + 1);
+        while (interval.startMs(startMs) != startMs || !own.isEmpty() && KlineInterval.of(own).compareTo(interval) < 0) {
+            interval = INTERVALS.get(INTERVALS.indexOf(interval) - 1);
         }
         firstMs = Math.min(firstMs, startMs);
         lastMs = Math.max(lastMs, startMs);
@@ -128,7 +129,7 @@ final class BarImport implements PastBars.Source {
     }
 
     /** A bar without trades is not stored: queries give it the close before it. */
-    private void add(final Line line, final long startMs, final PastBars.Store store) {
+    private void add(final Line line, final long startMs, final Consumer<KlineRow> store) {
         if (List.of(OPEN, HIGH, LOW, CLOSE).stream().allMatch(column -> line.text(column).matches("(?i)|null|nan"))) {
             return;
         }
@@ -152,12 +153,8 @@ final class BarImport implements PastBars.Source {
         final long tradeCount = line.text(COUNT).isEmpty() ? 1 : steps(line, COUNT, BigDecimal.ONE);
         barCount++;
         volume = volume.add(lot.multiply(BigDecimal.valueOf(lots)));
-        try {
-            if (!isDryRun) {
-                store.add(new KlineRow(startMs, 0, open, high, low, close, lots, value, tradeCount));
-            }
-        } catch (final SQLException failure) {
-            throw new StoreFailure(failure);
+        if (!isDryRun) {
+            store.accept(new KlineRow(startMs, 0, open, high, low, close, lots, value, tradeCount));
         }
     }
 
@@ -186,22 +183,7 @@ final class BarImport implements PastBars.Source {
         return steps.longValueExact();
     }
 
-    private static long lengthMs(final String name) {
-        final long minutes =
-            name.endsWith("d") ? TimeUnit.DAYS.toMinutes(1) : name.endsWith("h") ? TimeUnit.HOURS.toMinutes(1) : 1;
-        return Long.parseLong(name.substring(0, name.length() - 1)) * minutes * MINUTE_MS;
-    }
-
     private static String letters(final String symbol) {
         return symbol.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]", "");
-    }
-
-    /** Carries a failure of the store through {@link Sheet#forEach}. */
-    private static final class StoreFailure extends RuntimeException {
-        private static final long serialVersionUID = 1;
-
-        StoreFailure(final SQLException cause) {
-            super(cause);
-        }
     }
 }

@@ -108,6 +108,14 @@ final class BarImportTest {
         assertRefused((HEADER + ROW).replace(right, wrong), message);
     }
 
+    @ParameterizedTest
+    @CsvSource({"'', 07:00, 08:00, 1h", "'', 00:00, 12:00, 12h", "'', 07:05, 07:15, 5m", "15M, 07:00, 08:00, 15m"})
+    void shouldFindTheInterval(final String named, final String first, final String second, final String found) throws Exception {
+        final String row = ROW.replace("1m", named);
+        read(HEADER + row.replace("07:00", first) + row.replace("07:00", second));
+        assertTrue(summary.contains("bars of " + found + ","), summary);
+    }
+
     @Test
     void shouldRefuseARepeatedTimeAndAFileWithoutRows() {
         assertRefused(HEADER + ROW + ROW, "line 3, column start");

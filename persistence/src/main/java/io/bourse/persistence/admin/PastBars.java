@@ -23,6 +23,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 import static io.bourse.persistence.jooq.Tables.ASSETS;
 import static io.bourse.persistence.jooq.Tables.IMPORTED_KLINES;
@@ -91,18 +92,12 @@ public final class PastBars {
     /** The bars of an import, in any order. */
     public interface Source {
         /**
-         * Passes each bar to the store. Whatever it throws ends the import without a change.
+         * Passes each bar to the store, and no two with one start. Whatever it throws ends the import without a change.
          *
          * @param endMs no bar may end later
          * @param why   the reason of that limit
          */
-        void read(Instrument market, long endMs, String why, Store store) throws SQLException;
-    }
-
-    /** Takes the bars of a {@link Source}. */
-    public interface Store {
-        /** Adds a bar whose start no other one has. */
-        void add(KlineRow bar) throws SQLException;
+        void read(Instrument market, long endMs, String why, Consumer<KlineRow> store);
     }
 
     /**
@@ -123,7 +118,13 @@ public final class PastBars {
             source.read(market, oldestMs == null ? KlineInterval.MINUTE_1.startMs(completeUntilMs) : oldestMs,
                 oldestMs == null ? "the bar has not ended yet" :
                     symbol + " has bars from " + Instant.ofEpochMilli(oldestMs) + " on, and only older ones can be imported",
-                past::add);
+                bar -> {
+                    try {
+                        past.add(bar);
+                    } catch (final SQLException failure) {
+                        throw new DataAccessException(failure.getMessage(), failure);
+                    }
+                });
             past.end();
             return 0;
         });

@@ -116,7 +116,7 @@ class LongHistoryTest {
         assertEquals(List.of(), rebuild(export, exported));
         final long startMs = Instant.parse("2030-01-02T00:00:00Z").toEpochMilli();
         PastBars.importAll(database, "SOL_USDC",
-            (_, _, _, store) -> store.add(new History.KlineRow(startMs, 0, 1, 1, 1, 1, 1, 1, 1)));
+            (_, _, _, store) -> store.accept(new History.KlineRow(startMs, 0, 1, 1, 1, 1, 1, 1, 1)));
         log.at(ns("2030-05-02T00:00:00Z"));
         market.run(500);
         AgentSteps.apply(database, log);

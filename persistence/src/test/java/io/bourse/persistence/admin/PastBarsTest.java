@@ -109,7 +109,7 @@ class PastBarsTest {
     private static void importAll(final Postgres database, final List<KlineRow> bars) throws SQLException {
         PastBars.importAll(database, "SOL_USDC", (_, _, _, store) -> {
             for (final KlineRow bar : bars) {
-                store.add(bar);
+                store.accept(bar);
             }
         });
     }
