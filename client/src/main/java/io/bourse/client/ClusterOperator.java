@@ -189,6 +189,9 @@ public final class ClusterOperator implements AutoCloseable {
             }
         } catch (final AeronException nobodyLeads) {
             throw new IllegalStateException("no leader answers: " + nobodyLeads.getMessage(), nobodyLeads);
+        } finally {
+            // A late reply to these messages must not be taken for one to the next.
+            accountsAnswers.awaited = firstId + messages.size();
         }
         CloseHelper.quietClose(accountsSession);
         accountsSession = null;
