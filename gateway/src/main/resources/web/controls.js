@@ -1,4 +1,4 @@
-// What all pages are made of: the number field, the table and the review.
+// What all pages are made of: the fields, the table and the review.
 
 import { Directive, directive } from './lib/lit-html-3.3.3/directive.js';
 import { repeat } from './lib/lit-html-3.3.3/directives/repeat.js';
@@ -59,6 +59,15 @@ export function numberField({ name, label, unit = '', hint = '', value = '', onV
       ?required=${isRequired} aria-invalid=${isWrong} aria-describedby=${isWrong ? 'problem' : nothing} @input=${onInput}
       ${showing(value, Boolean(onValue))}><small class="down" data-told></small></label>`;
 }
+
+/** @type {(name: string, label: string, options: string[][], chosen?: string) => unknown} Each option is a value and its text. */
+export const choice = (name, label, options, chosen = '') => html`<label class="field">${label}<select name=${name}
+  aria-label=${label}>${options.map(([value, text = value]) => html`<option value=${value} .selected=${value === chosen}>${text}</option>`)}
+  </select></label>`;
+
+/** @type {(name: string, label: string, value?: string) => unknown} */
+export const dateField = (name, label, value = '') => html`<label class="field">${label}<input type="date" name=${name}
+  .value=${value}></label>`;
 
 /**
  * The fields of a form by name, with numbers as plain decimals.

@@ -1,13 +1,13 @@
 // How money gets into the account: an address on a network, play money, or the operator.
 
 import { api, call, newId, own } from '../api.js';
-import { numberField, review } from '../controls.js';
+import { choice, numberField, review } from '../controls.js';
 import { html, nothing } from '../lib/lit-html-3.3.3/lit-html.js';
 import { number } from '../locale.js';
 import { notify, state } from '../state.js';
 import { errorText, t } from '../texts.js';
 import { isDemo } from '../trading.js';
-import { ask, button, card, choice, code, coins, filters, qrCode } from './frame.js';
+import { ask, button, card, code, coins, filters, qrCode } from './frame.js';
 import { depositCard } from './wallet.js';
 
 /**

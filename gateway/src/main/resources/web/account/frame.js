@@ -55,15 +55,6 @@ export const filters = (page, ...fields) => html`<form class="filters" @submit=$
     location.hash = address(page, /** @type {Query} */ (Object.fromEntries(new FormData(currentTarget))));
   }}>${fields}</form>`;
 
-/** @type {(name: string, label: string, options: string[][], chosen?: string) => unknown} Each option is a value and its text. */
-export const choice = (name, label, options, chosen = '') => html`<label class="field">${label}<select name=${name}
-  aria-label=${label}>${options.map(([value, text = value]) => html`<option value=${value} .selected=${value === chosen}>${text}</option>`)}
-  </select></label>`;
-
-/** @type {(name: string, label: string, value?: string) => unknown} */
-export const dateField = (name, label, value = '') => html`<label class="field">${label}<input type="date" name=${name}
-  .value=${value}></label>`;
-
 /** The times between which two dates of the reader's calendar lie, both included. A missing date gives undefined. */
 export function period(/** @type {Query} */ { from, to }) {
   /** @type {(date: string | undefined, daysLater: number) => number | undefined} */

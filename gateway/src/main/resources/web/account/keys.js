@@ -1,10 +1,11 @@
 // The API keys of the user.
 
 import { own } from '../api.js';
+import { choice } from '../controls.js';
 import { html } from '../lib/lit-html-3.3.3/lit-html.js';
 import { moment } from '../locale.js';
 import { t } from '../texts.js';
-import { ask, button, card, choice, code, rows } from './frame.js';
+import { ask, button, card, code, rows } from './frame.js';
 
 /** @typedef {import('./frame.js').Row} Row */
 

@@ -1,7 +1,7 @@
 // The user's orders and trades, with filters and complete exports.
 
 import { own } from '../api.js';
-import { save } from '../controls.js';
+import { choice, dateField, save } from '../controls.js';
 import { html, nothing } from '../lib/lit-html-3.3.3/lit-html.js';
 import { number } from '../locale.js';
 import { csv, isOpen } from '../orders.js';
@@ -9,7 +9,7 @@ import { notify, state } from '../state.js';
 import { t } from '../texts.js';
 import { act } from '../trading.js';
 import { FILL_COLUMNS, PAST_ORDER_COLUMNS } from '../view-account.js';
-import { button, card, choice, dateField, filters, linkButton, period, rows } from './frame.js';
+import { button, card, filters, linkButton, period, rows } from './frame.js';
 import { pages } from './paging.js';
 
 /**

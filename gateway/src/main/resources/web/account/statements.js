@@ -1,14 +1,14 @@
 // The user's figures: statements, fees and the proof of reserves.
 
 import { own } from '../api.js';
-import { review, save } from '../controls.js';
+import { dateField, review, save } from '../controls.js';
 import { shortText } from '../decimals.js';
 import { html } from '../lib/lit-html-3.3.3/lit-html.js';
 import { moment, number, percent } from '../locale.js';
 import { csv } from '../orders.js';
 import { state } from '../state.js';
 import { errorText, t } from '../texts.js';
-import { button, card, code, dateField, filters, period, rows } from './frame.js';
+import { button, card, code, filters, period, rows } from './frame.js';
 
 /** @typedef {import('./frame.js').Row} Row */
 

@@ -1,7 +1,7 @@
 // A withdrawal, and the addresses to which one can go.
 
 import { api, call, newId, own } from '../api.js';
-import { numberField, review } from '../controls.js';
+import { choice, numberField, review } from '../controls.js';
 import { decimalsOf, parse, shortText } from '../decimals.js';
 import { html, nothing } from '../lib/lit-html-3.3.3/lit-html.js';
 import { moment, number } from '../locale.js';
@@ -11,7 +11,7 @@ import { t } from '../texts.js';
 import { isDemo } from '../trading.js';
 import { isImpossible } from './addresses.js';
 import { chosenAsset } from './deposit.js';
-import { address, ask, button, card, choice, code, coins, filters, rows } from './frame.js';
+import { address, ask, button, card, code, coins, filters, rows } from './frame.js';
 
 /**
  * @typedef {import('./frame.js').Row} Row

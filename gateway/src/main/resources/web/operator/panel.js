@@ -62,10 +62,6 @@ export const filters = (view, query, ...fields) => html`<form @submit=${(/** @ty
     location.hash = `${view}?${new URLSearchParams(given.filter(([, value]) => value))}`;
   }}>${fields}</form>`;
 
-/** @type {(name: string, label: string, values: string[], chosen?: string) => unknown} */
-export const choice = (name, label, values, chosen) => html`<label class="field">${label}<select name=${name}>${values.map((value) =>
-  html`<option .selected=${value === chosen}>${value}</option>`)}</select></label>`;
-
 /** @type {(name: string, rows: Row[], fields: string[]) => unknown} A button that saves rows with their exact numbers. */
 export const csvButton = (name, rows, fields) => html`<button type="button"
   @click=${() => save(`${name}.csv`, [csv([fields, ...rows.map((row) => fields.map((field) => row[field]))])])}>CSV</button>`;

@@ -1,9 +1,10 @@
 // Revenue, volume and liabilities, and the accounts that mostly trade with each other.
 
+import { choice, dateField } from '../controls.js';
 import { html, nothing, svg } from '../lib/lit-html-3.3.3/lit-html.js';
 import { number, utcDay } from '../locale.js';
 import { sumOf } from '../numbers.js';
-import { amount, choice, csvButton, filters, get, panel, userLink } from './panel.js';
+import { amount, csvButton, filters, get, panel, userLink } from './panel.js';
 
 /**
  * @typedef {import('./panel.js').Row} Row
@@ -23,9 +24,6 @@ const date = (/** @type {number} */ ms) => new Date(ms).toISOString().slice(0, 1
 
 /** @type {(query: Query) => {from: string, to: string}} */
 const dates = (query) => ({ from: date(Date.now() - (DAYS - 1) * DAY_MS), to: date(Date.now()), ...query });
-
-/** @type {(name: string, label: string, value: string) => unknown} */
-const dateField = (name, label, value) => html`<label class="field">${label}<input type="date" name=${name} .value=${value}></label>`;
 
 /** @type {import('./panel.js').View<Row>} */
 export const reports = {
@@ -50,11 +48,11 @@ export const reports = {
     return [
       problem ? html`<p class="danger" role="alert">${problem}</p>` : nothing,
       panel('By asset', totals, { Asset: (row) => row.asset, ...OF_ASSET }, [filters('reports', query, dateField('from', 'From, UTC', from),
-        dateField('to', 'To', to), choice('asset', 'Charts of', totals.map((row) => row.asset), asset)),
+        dateField('to', 'To', to), choice('asset', 'Charts of', totals.map((row) => [row.asset]), asset)),
       csvButton('assets', totals, ['asset', ...FLOWS, 'liabilities'])]),
       days.length ? html`<div class="charts">${['Revenue', 'Volume', 'Liabilities'].map((title) => chart(title, days, asset))}</div>` : nothing,
       panel('By market', markets, { Market: (row) => row.market, ...OF_MARKET }, [
-        filters('reports', query, choice('market', 'Show the days of', ['', ...markets.map((/** @type {Row} */ row) => row.market)], query.market)),
+        filters('reports', query, choice('market', 'Show the days of', [[''], ...markets.map((/** @type {Row} */ row) => [row.market])], query.market)),
         csvButton('markets', markets, MARKET_FIELDS)]),
       query.market ? panel(`${query.market} by day`, dated.toReversed(), { Day: day, ...OF_MARKET },
         csvButton('market-days', dated, ['date', ...MARKET_FIELDS])) : nothing,
@@ -103,7 +101,7 @@ export const related = {
     return [panel('Accounts that mostly trade with each other', rows, { User: (row) => userLink(row.first),
       With: (row) => (row.first_user === row.second_user ? 'itself' : userLink(row.second)), Trades: amount('trades'),
       Value: amount('value', 'quote'), 'Of all that each has traded': (row) => `${row.first_percent} % and ${row.second_percent} %` },
-    [filters('related', query, choice('market', 'Market', markets.map((each) => each.symbol), market?.symbol),
+    [filters('related', query, choice('market', 'Market', markets.map((each) => [each.symbol]), market?.symbol),
       dateField('to', 'Until, UTC', dates(query).to)),
     csvButton('related-accounts', rows, ['first_user', 'second_user', 'trades', 'value', 'first_percent', 'second_percent'])]),
     market ? html`<p class="note">Among the last ${number(count)} trades of the market until that day: pairs with three or more trades,
