@@ -95,6 +95,7 @@ final class ImportSystemTest {
     void shouldImportBarsOnceAndUndoThat() throws IOException {
         final String bars = "Date,Open,High,Low,Close,Volume\n2024-05-06,20,22,19,21,40\n2024-05-07,21,23,20,22,60\n";
         final String weeks = "/api/v1/klines?symbol=GOLD_EUR&interval=1w&startTime=1714953600000&endTime=1715040000000";
+        assertEquals(2, run("bars", bars).exitCode(), "without --market");
         assertImports("bars", bars, "2 bars can be imported", "--market", "GOLD_EUR", "--dry-run");
         assertEquals(0, anybody.get(weeks).ok().json().size());
         assertImports("bars", bars, "volume 100 GOLD", "--market", "GOLD_EUR");
