@@ -53,6 +53,8 @@ public final class ClusterOperator implements AutoCloseable {
 
     private static final long MESSAGE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long ANSWER_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
+    /** Nothing keeps the session alive between requests, and the leader ends it after 20 s of silence. */
+    private static final long SESSION_IDLE_MAX_NS = TimeUnit.SECONDS.toNanos(5);
     /** The leader drops replies that do not fit into the buffer of the session. */
     private static final int UNANSWERED_MAX = 64;
     private static final long REQUEST_ID = 1;
@@ -64,6 +66,7 @@ public final class ClusterOperator implements AutoCloseable {
     private final ExpandableArrayBuffer request = new ExpandableArrayBuffer();
     private final Answers accountsAnswers = new Answers();
     private AeronCluster accountsSession;
+    private long answeredNs;
 
     private ClusterOperator(final AeronConnection connection, final ClusterEndpoints endpoints, final PrincipalKey key) {
         this.connection = connection;
@@ -165,7 +168,7 @@ public final class ClusterOperator implements AutoCloseable {
 
     @Override
     public void close() {
-        CloseHelper.quietClose(accountsSession);
+        closeAccountsSession();
         connection.close();
     }
 
@@ -175,7 +178,8 @@ public final class ClusterOperator implements AutoCloseable {
         accountsAnswers.replies = replies;
         final long firstId = accountsAnswers.awaited;
         try {
-            if (accountsSession == null) {
+            if (accountsSession == null || System.nanoTime() - answeredNs > SESSION_IDLE_MAX_NS) {
+                closeAccountsSession();
                 accountsSession = open(accountsAnswers);
             }
             boolean isSent = true;
@@ -185,6 +189,7 @@ public final class ClusterOperator implements AutoCloseable {
                 isSent = await(() -> hasReplies(sentCount - UNANSWERED_MAX) && accountsSession.offer(request, 0, length) > 0);
             }
             if (isSent && await(() -> hasReplies(messages.size()))) {
+                answeredNs = System.nanoTime();
                 return replies;
             }
         } catch (final AeronException nobodyLeads) {
@@ -193,9 +198,13 @@ public final class ClusterOperator implements AutoCloseable {
             // A late reply to these messages must not be taken for one to the next.
             accountsAnswers.awaited = firstId + messages.size();
         }
+        closeAccountsSession();
+        throw new IllegalStateException("the leader does not answer; it must be of release 0.9 or later");
+    }
+
+    private void closeAccountsSession() {
         CloseHelper.quietClose(accountsSession);
         accountsSession = null;
-        throw new IllegalStateException("the leader does not answer; it must be of release 0.9 or later");
     }
 
     private boolean hasReplies(final int count) {

@@ -1,20 +1,26 @@
 package io.bourse.system;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.bourse.client.ClusterOperator;
 import io.bourse.client.rest.RestClient;
 import io.bourse.deploy.coins.Customer;
+import io.bourse.deploy.config.TargetOption;
+import io.bourse.deploy.servers.RunFile;
+import io.bourse.gateway.users.Registry;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import picocli.CommandLine;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -89,6 +95,17 @@ final class ImportSystemTest {
         assertReported(cutMs / DAY_MS * DAY_MS);
         assertTrue(exchange.command("export", "orders").ok().output().contains(",'-A1-B1,"));
         exchange.command("reconcile").ok();
+    }
+
+    /** The first pass through a large file takes longer than the leader keeps a silent session. */
+    @Test
+    void shouldAskTheMembersAgainAfterALongSilence() throws InterruptedException {
+        try (ClusterOperator members =
+            RunFile.connect(CommandLine.populateCommand(new TargetOption(), "--data=" + exchange.data()))) {
+            assertTrue(Registry.of(members).isOpen());
+            TimeUnit.SECONDS.sleep(22);
+            assertTrue(Registry.of(members).isOpen());
+        }
     }
 
     @Test
