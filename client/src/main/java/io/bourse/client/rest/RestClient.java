@@ -3,6 +3,7 @@ package io.bourse.client.rest;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.bourse.net.Deadline;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -195,14 +196,12 @@ public final class RestClient {
     public Answer send(final HttpRequest.Builder builder) {
         final HttpRequest request = builder.build();
         try {
-            final HttpResponse<String> response = HTTP.send(request, HttpResponse.BodyHandlers.ofString());
+            final HttpResponse<String> response = Deadline.of(request.timeout().orElse(ANSWER_TIMEOUT),
+                () -> HTTP.send(request, HttpResponse.BodyHandlers.ofString()));
             observer.accept(response);
             return new Answer(response.statusCode(), response.headers(), response.body(), parse(response.body()));
         } catch (final IOException ex) {
             throw new UncheckedIOException(request.method() + " " + request.uri() + ": " + ex, ex);
-        } catch (final InterruptedException ex) {
-            Thread.currentThread().interrupt();
-            throw new UncheckedIOException(new IOException("interrupted", ex));
         }
     }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.bourse.net.Deadline;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -12,11 +13,12 @@ import java.io.InputStreamReader;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.stream.Collectors;
 
 /** Client of the gateway's health endpoint. */
 public final class HealthCheck {
-    private static final int TIMEOUT_MS = 3_000;
+    private static final Duration LIMIT = Duration.ofSeconds(5);
     private static final int OK = 200;
 
     /** Answer of the gateway; {@code status} is 0 if it did not answer. */
@@ -41,13 +43,13 @@ public final class HealthCheck {
     /** Sends one request. */
     public static Health of(final String httpUrl) {
         try {
-            final HttpURLConnection connection =
-                (HttpURLConnection) URI.create(httpUrl + "/api/v1/health").toURL().openConnection();
-            connection.setConnectTimeout(TIMEOUT_MS);
-            connection.setReadTimeout(TIMEOUT_MS);
-            final int status = connection.getResponseCode();
-            final InputStream body = status < 400 ? connection.getInputStream() : connection.getErrorStream();
-            return new Health(status, body == null ? "" : text(body));
+            return Deadline.of(LIMIT, () -> {
+                final HttpURLConnection connection =
+                    (HttpURLConnection) URI.create(httpUrl + "/api/v1/health").toURL().openConnection();
+                final int status = connection.getResponseCode();
+                final InputStream body = status < 400 ? connection.getInputStream() : connection.getErrorStream();
+                return new Health(status, body == null ? "" : text(body));
+            });
         } catch (final IOException e) {
             return new Health(0, e.toString());
         }

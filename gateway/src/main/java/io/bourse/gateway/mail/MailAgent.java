@@ -10,6 +10,7 @@ import io.bourse.gateway.core.Brand;
 import io.bourse.gateway.request.RequestErrors;
 import io.bourse.gateway.users.Mailboxes;
 import io.bourse.gateway.users.Registry;
+import io.bourse.net.Deadline;
 import io.bourse.schema.RowChangedDecoder;
 import io.bourse.wire.EventFrame;
 import io.bourse.wire.RowEvents;
@@ -27,6 +28,7 @@ import org.eclipse.angus.mail.smtp.SMTPAddressFailedException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -48,6 +50,7 @@ public final class MailAgent implements ClusterEventListener, AutoCloseable {
     /** Without events it still looks, for notices that another gateway has begun and not ended. */
     private static final long LOOK_MS = 30_000;
     private static final long PAUSE_MS_MIN = 1_000;
+    private static final Duration CALL_LIMIT = Duration.ofSeconds(30);
     /** After a server has refused one mail for the time being, for each attempt so far. */
     private static final Duration DEFERRAL = Duration.ofMinutes(1);
     private static final Duration DEFERRAL_MAX = Duration.ofHours(1);
@@ -135,7 +138,7 @@ public final class MailAgent implements ClusterEventListener, AutoCloseable {
         }
         boolean hasSent = false;
         try (Transport server = session.getTransport("smtp")) {
-            server.connect();
+            inTime(server::connect);
             for (final Notice notice : due) {
                 if (registry.executeUnless(Refusal.NOT_DUE, new Command.BeginNotice(notice.userId(), notice.number()))) {
                     send(server, notice);
@@ -150,7 +153,7 @@ public final class MailAgent implements ClusterEventListener, AutoCloseable {
         Long pauseMs = Math.min(DEFERRAL_MAX.toMillis(), DEFERRAL.toMillis() * (notice.attempts() + 1));
         try {
             final MimeMessage message = message(notice);
-            server.sendMessage(message, message.getAllRecipients());
+            inTime(() -> server.sendMessage(message, message.getAllRecipients()));
             pauseMs = null;
         } catch (final SendFailedException refused) {
             final Exception cause = Objects.requireNonNullElse(refused.getNextException(), refused);
@@ -162,6 +165,21 @@ public final class MailAgent implements ClusterEventListener, AutoCloseable {
             pauseMs = isFinal ? null : pauseMs;
         } finally {
             registry.execute(new Command.EndNotice(notice.userId(), notice.number(), pauseMs));
+        }
+    }
+
+    private interface Call {
+        void run() throws MessagingException;
+    }
+
+    private static void inTime(final Call call) throws MessagingException {
+        try {
+            Deadline.of(CALL_LIMIT, () -> {
+                call.run();
+                return null;
+            });
+        } catch (final IOException failure) {
+            throw failure.getCause() instanceof MessagingException own ? own : new MessagingException("SMTP", failure);
         }
     }
 

@@ -96,7 +96,7 @@ public final class MailOptions {
         final Properties settings = new Properties();
         Map.of("host", url.getHost(), "port", url.getPort() > 0 ? url.getPort() : isTls ? TLS_PORT : SUBMISSION_PORT,
             "ssl.enable", isTls, "starttls.required", !isTls && !isLocal, "ssl.checkserveridentity", true, "auth", user != null,
-            "connectiontimeout", TIMEOUT_MS, "timeout", TIMEOUT_MS, "writetimeout", TIMEOUT_MS)
+            "timeout", TIMEOUT_MS, "quitwait", false)
             .forEach((name, value) -> settings.setProperty("mail.smtp." + name, value.toString()));
         return Session.getInstance(settings, user == null ? null : logIn());
     }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.bourse.net.Deadline;
 
 import java.io.IOException;
 import java.net.URI;
@@ -17,11 +18,6 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Map;
-import java.util.Objects;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /** A client of a node. Its messages never show the URL, which may contain a key. */
 public final class JsonRpc {
@@ -82,19 +78,10 @@ public final class JsonRpc {
                 request.header("Authorization", "Basic " +
                     Base64.getEncoder().encodeToString(Files.readString(cookieFile).strip().getBytes(StandardCharsets.UTF_8)));
             }
-            // The timeout of a request would end with the headers of the answer.
-            final Future<HttpResponse<byte[]>> answer = HTTP.sendAsync(request.build(),
-                HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofByteArray(), ANSWER_BYTES_MAX));
-            try {
-                return answer.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
-            } finally {
-                answer.cancel(true);
-            }
-        } catch (final IOException | ExecutionException | TimeoutException ex) {
-            throw new Problem("the node does not answer: " + Objects.requireNonNullElse(ex.getCause(), ex));
-        } catch (final InterruptedException ex) {
-            Thread.currentThread().interrupt();
-            throw new Problem("interrupted");
+            return Deadline.of(TIMEOUT, () -> HTTP.send(request.build(),
+                HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofByteArray(), ANSWER_BYTES_MAX)));
+        } catch (final IOException ex) {
+            throw new Problem("the node does not answer: " + ex);
         }
     }
 

@@ -1,0 +1,3 @@
+/** Trust and deadlines of calls to outside services. */
+package io.bourse.net;
+
