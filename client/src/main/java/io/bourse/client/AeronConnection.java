@@ -27,7 +27,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
@@ -82,11 +82,11 @@ public final class AeronConnection implements AutoCloseable {
 
     /** Like {@link #connect(String, ClusterEndpoints)}, with the way in which an embedded driver waits. */
     public static AeronConnection connect(final String aeronDirectory, final ClusterEndpoints endpoints, final Waiting waiting) {
-        return connect(aeronDirectory, () -> endpoints.isOnLoopback(), waiting);
+        return open(aeronDirectory, directory -> MediaDriverSettings.context(directory, endpoints), waiting);
     }
 
-    private static AeronConnection connect(
-        final String aeronDirectory, final BooleanSupplier isOnLoopback, final Waiting waiting) {
+    private static AeronConnection open(
+        final String aeronDirectory, final Function<String, MediaDriver.Context> settings, final Waiting waiting) {
         if (aeronDirectory != null && !aeronDirectory.isBlank()) {
             final Aeron.Context context = new Aeron.Context()
                 .aeronDirectoryName(aeronDirectory)
@@ -95,7 +95,7 @@ public final class AeronConnection implements AutoCloseable {
                 .errorHandler(AeronConnection::onError);
             return new AeronConnection(null, Aeron.connect(context), aeronDirectory);
         }
-        final EmbeddedDriver driver = EmbeddedDriver.launch(driverContext(isOnLoopback.getAsBoolean()), waiting);
+        final EmbeddedDriver driver = EmbeddedDriver.launch(driverContext(settings), waiting);
         try {
             final Aeron aeron = Aeron.connect(new Aeron.Context()
                 .aeronDirectoryName(driver.aeronDirectoryName())
@@ -118,7 +118,7 @@ public final class AeronConnection implements AutoCloseable {
      */
     @Deprecated(since = "0.8.0")
     public static AeronConnection connect(final String aeronDirectory, final io.bourse.wire.Profile profile) {
-        return connect(aeronDirectory, () -> false, Waiting.PROMPT);
+        return open(aeronDirectory, directory -> MediaDriverSettings.context(directory, false), Waiting.PROMPT);
     }
 
     /** Creates an idle strategy for an agent that sends or receives through this connection. */
@@ -148,12 +148,18 @@ public final class AeronConnection implements AutoCloseable {
 
     /**
      * Sets a handler for the case that the client closes itself, because its media driver died or the process was paused for
-     * too long. Nothing that uses the client works any more, and a client cannot be reopened. The handler runs on a thread of
-     * the client and must not block.
+     * too long, or that the directory of an embedded driver is removed. A client cannot be reopened. The handler runs on a
+     * thread of the client and must not block.
      *
      * @throws io.aeron.exceptions.AeronException if the client is already closed
      */
     public void onLost(final Runnable handler) {
+        if (driver != null) {
+            driver.onRemoved(() -> {
+                LOGGER.error("{} was removed, as logind does at a log-out; this process must be restarted", aeronDirectoryName);
+                handler.run();
+            });
+        }
         aeron.addCloseHandler(() -> {
             if (!isClosing) {
                 LOGGER.error("the client of the media driver in {} has closed itself: its driver died, or this process was " +
@@ -174,11 +180,11 @@ public final class AeronConnection implements AutoCloseable {
         CloseHelper.closeAll(AeronConnection::onError, driver == null ? null : driver::detach, aeron, driver);
     }
 
-    private static MediaDriver.Context driverContext(final boolean isOnLoopback) {
+    private static MediaDriver.Context driverContext(final Function<String, MediaDriver.Context> settings) {
         final String name = DIRECTORY_PREFIX + UUID.randomUUID();
         final Path directory = MediaDriverSettings.directory(name, Path.of(System.getProperty("java.io.tmpdir"), name));
         deleteAbandoned(directory.getParent().toFile());
-        return MediaDriverSettings.context(directory.toString(), isOnLoopback)
+        return settings.apply(directory.toString())
             .asyncExecutorEnabled(false)
             .errorHandler(AeronConnection::onError);
     }

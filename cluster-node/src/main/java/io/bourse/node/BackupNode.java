@@ -16,6 +16,7 @@ import io.bourse.config.Durability;
 import io.bourse.config.FileSync;
 import io.bourse.config.Principal;
 import io.bourse.config.PrincipalKey;
+import io.bourse.media.AnswerPorts;
 import io.bourse.media.EmbeddedDriver;
 import io.bourse.media.Inputs;
 import io.bourse.media.MediaDriverSettings;
@@ -31,8 +32,7 @@ import org.slf4j.LoggerFactory;
 
 import java.io.File;
 import java.io.IOException;
-import java.net.DatagramSocket;
-import java.net.SocketException;
+import java.net.BindException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -354,11 +354,11 @@ public final class BackupNode implements AutoCloseable {
     }
 
     /** Members reply to exactly the port that they are given. It is unlikely that another process takes it in the meantime. */
-    private static int freePort() {
-        try (DatagramSocket socket = new DatagramSocket()) {
-            return socket.getLocalPort();
-        } catch (final SocketException none) {
-            throw new NodeException("no free UDP port: " + none.getMessage(), none);
+    private int freePort() {
+        try {
+            return new AnswerPorts(options.endpoints()).free();
+        } catch (final BindException none) {
+            throw new NodeException(none.getMessage(), none);
         }
     }
 

@@ -271,6 +271,8 @@ public final class ClusterNode implements AutoCloseable {
             securityCounters);
         final HousekeepingView view = new HousekeepingView();
         driver = contexts.launchDriver();
+        driver.onRemoved(() -> fail(new NodeException(
+            driver.aeronDirectoryName() + " was removed, as logind does at a log-out: start the member again")));
         archive = contexts.launchArchive(driver);
         eventSync = new EventSync(archive.context());
         eventSync.start(contexts.name(), view, this::onServiceFailure);

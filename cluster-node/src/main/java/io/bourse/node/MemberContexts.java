@@ -197,7 +197,8 @@ final class MemberContexts implements AutoCloseable {
             .leaderHeartbeatIntervalNs(members.leaderHeartbeatIntervalNs())
             .leaderHeartbeatTimeoutNs(members.leaderHeartbeatTimeoutNs())
             .electionTimeoutNs(members.electionTimeoutNs())
-            .startupCanvassTimeoutNs(STARTUP_CANVASS_TIMEOUT_NS)
+            // Aeron demands twice the time for which a leader may be silent.
+            .startupCanvassTimeoutNs(Math.max(STARTUP_CANVASS_TIMEOUT_NS, 2 * members.leaderHeartbeatTimeoutNs()))
             .fileSyncLevel(members.durability().fileSyncLevel());
     }
 

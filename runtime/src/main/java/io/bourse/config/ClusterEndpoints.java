@@ -4,6 +4,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * The addresses of the cluster members: one host per member, and 100 ports per member from a common base. This is the only
@@ -24,6 +25,7 @@ public record ClusterEndpoints(List<String> hosts, int portBase) {
     private static final int CATCHUP = 4;
     private static final int ARCHIVE = 5;
     private static final int CONTROL = 6;
+    private static final int FIRST_ANSWER = 10;
 
     /**
      * @throws IllegalArgumentException if there is no host, or more than {@link #MAX_MEMBERS}, or a port falls outside
@@ -82,6 +84,12 @@ public record ClusterEndpoints(List<String> hosts, int portBase) {
     /** TCP address at which a member of an installation takes the commands of operators. Each call resolves the host. */
     public InetSocketAddress controlAddress(final int memberId) {
         return new InetSocketAddress(hosts.get(memberId), portBase + PORTS_PER_MEMBER * memberId + CONTROL);
+    }
+
+    /** The UDP ports from which processes on any host send, and at which they receive answers. */
+    public List<Integer> answerPorts() {
+        return IntStream.range(0, PORTS_PER_MEMBER * hosts.size()).filter(offset -> offset % PORTS_PER_MEMBER >= FIRST_ANSWER)
+            .mapToObj(offset -> portBase + offset).toList();
     }
 
     /** Whether all members listen on loopback addresses, so that no packet between them leaves this host. */

@@ -6,11 +6,8 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.IdleStrategy;
 
-import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.invoke.VarHandle;
-import java.nio.file.Files;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -47,6 +44,7 @@ public final class EmbeddedDriver implements AutoCloseable {
     private final DriverSockets sockets;
     private final AgentGroup agents;
     private final Waiting waiting;
+    private DriverFolder folder;
     private DriverCommands commands;
     private AgentInvoker attached;
     private long sleepMs = SLEEP_MS_MIN;
@@ -98,12 +96,11 @@ public final class EmbeddedDriver implements AutoCloseable {
             throw failure;
         }
         try {
-            // The buffers hold all orders and balances, usually in /dev/shm, which every user can read.
-            Files.setPosixFilePermissions(context.aeronDirectory().toPath(), PosixFilePermissions.fromString("rwx------"));
+            launched.folder = new DriverFolder(context.aeronDirectory().toPath());
             launched.commands = new DriverCommands(context.cncFile());
-        } catch (final IOException failure) {
+        } catch (final UncheckedIOException failure) {
             launched.close();
-            throw new UncheckedIOException("cannot restrict access to " + context.aeronDirectory(), failure);
+            throw failure;
         }
         RUNNING.put(launched.aeronDirectoryName(), launched);
         Thread.ofPlatform().name("media-driver").daemon().start(launched::run);
@@ -123,6 +120,11 @@ public final class EmbeddedDriver implements AutoCloseable {
     /** Directory of the driver's buffers. */
     public String aeronDirectoryName() {
         return driver.aeronDirectoryName();
+    }
+
+    /** Sets an action for the case that the directory is removed, after which no further client can connect. */
+    public void onRemoved(final Runnable action) {
+        folder.onRemoved(action);
     }
 
     /** The group of the agents that use this driver from threads of their own. */
@@ -203,7 +205,7 @@ public final class EmbeddedDriver implements AutoCloseable {
         RUNNING.remove(aeronDirectoryName(), this);
         isClosed = true;
         agents.signal();
-        runLocked(() -> CloseHelper.closeAll(driver, sockets, commands));
+        runLocked(() -> CloseHelper.closeAll(folder, driver, sockets, commands));
     }
 
     private void run() {

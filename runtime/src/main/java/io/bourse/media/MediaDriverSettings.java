@@ -36,8 +36,8 @@ public final class MediaDriverSettings {
      * are dropped and retransmitted.
      */
     private static final int BUFFER_BYTES_PER_BYTE = 8;
-    /** Fits an Ethernet frame of 1,500 bytes. */
-    private static final int NETWORK_MTU_LENGTH = 1408;
+    /** The least that holds the longest event. With the headers of UDP and IPv4 a packet has 1,436 bytes. */
+    public static final int NETWORK_MTU_LENGTH = 1408;
     /** Loopback accepts packets of 64 KB. Each packet costs two system calls, so larger packets are nearly free. */
     private static final int LOOPBACK_MTU_LENGTH = 8 * 1024;
 
@@ -46,7 +46,7 @@ public final class MediaDriverSettings {
      * Free shared memory that is required, in bytes: more than the drivers of a local cluster use, and more than the 64 MB
      * that a container has by default.
      */
-    private static final long SHARED_MEMORY_ROOM = 512L * 1024 * 1024;
+    public static final long SHARED_MEMORY_ROOM = 512L * 1024 * 1024;
 
     private MediaDriverSettings() {
     }
@@ -78,7 +78,9 @@ public final class MediaDriverSettings {
      * @param endpoints          of the cluster members, the only processes with which the driver exchanges packets
      */
     public static MediaDriver.Context context(final String aeronDirectoryName, final ClusterEndpoints endpoints) {
-        return context(aeronDirectoryName, endpoints.isOnLoopback());
+        final AnswerPorts ports = new AnswerPorts(endpoints);
+        return endpoints.isOnLoopback() ? context(aeronDirectoryName, true)
+            : context(aeronDirectoryName, false).senderPortManager(ports).receiverPortManager(ports);
     }
 
     /** Like {@link #context(String, ClusterEndpoints)}, for a caller that knows only whether all members are on loopback. */
