@@ -67,6 +67,7 @@ final class MarketDataAgent implements Agent {
     private boolean isTakingOver;
     private long knownBeats;
     private long beatNs;
+    private long sizesNs;
     private boolean isRestored;
     /** The event after which the stream was unusable last time; -1 if it never was. */
     private long unusableAfter = -1;
@@ -87,6 +88,7 @@ final class MarketDataAgent implements Agent {
         this.epochClock = epochClock;
         this.nanoClock = nanoClock;
         retryAtNs = nanoClock.nanoTime();
+        sizesNs = retryAtNs;
     }
 
     @Override
@@ -285,6 +287,7 @@ final class MarketDataAgent implements Agent {
         if (nowNs - beatNs >= BEAT_NS && feed.isFollowing()) {
             beatNs = nowNs;
             store.beat();
+            checkSizes(nowNs);
         }
         if (isCheckWanted || nowNs - lastLookNs >= CHECK_INTERVAL_NS) {
             isCheckWanted = false;
@@ -310,10 +313,26 @@ final class MarketDataAgent implements Agent {
         }
         inFlight = null;
         inFlightBatch = null;
-        if (!stored.equals(next)) {
+        if (stored.equals(next)) {
+            checkSizes(nowNs);
+        } else {
             onOtherCheckpoint(stored, nowNs);
         }
         return 1;
+    }
+
+    /** A Redis that evicts keys keeps the checkpoint, which is used most, and loses a part of a book. */
+    private void checkSizes(final long nowNs) {
+        if (nowNs - sizesNs < BEAT_NS) {
+            return;
+        }
+        sizesNs = nowNs;
+        final String key = store.firstShortKey(writer.sizes());
+        if (!key.isEmpty() && store.checkpointText().equals(writtenText)) {
+            LOGGER.error("Redis has lost {}, everything is written again; its maxmemory-policy must be noeviction", key);
+            isSeizing = true;
+            enter(State.REWRITE, nowNs);
+        }
     }
 
     private void onOtherCheckpoint(final String stored, final long nowNs) {

@@ -5,6 +5,7 @@ import io.bourse.client.Instrument;
 import org.redisson.api.BatchOptions;
 import org.redisson.api.BatchResult;
 import org.redisson.api.RBatch;
+import org.redisson.api.RScript;
 import org.redisson.api.RedissonClient;
 import org.redisson.client.RedisException;
 import org.redisson.client.codec.StringCodec;
@@ -34,6 +35,7 @@ public final class MarketDataReader implements AutoCloseable {
     /** Maximum number of trades that {@link #trades} returns; older trades are not kept. */
     public static final int TRADES_LIMIT_MAX = PublicMarket.TRADES_KEPT;
 
+    private static final int FIRST_ATTEMPTS_MAX = 8;
     private static final int SYMBOL_LENGTH_MAX = 18;
     private static final BatchOptions ATOMIC =
         BatchOptions.defaults().executionMode(BatchOptions.ExecutionMode.IN_MEMORY_ATOMIC);
@@ -225,6 +227,27 @@ public final class MarketDataReader implements AutoCloseable {
         } catch (final MarketDataException e) {
             return false;
         }
+    }
+
+    /** For commands: on a busy machine the first handshake of TLS takes longer than one attempt may. */
+    public void awaitAnswer() {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                guarded(() -> redisson.getBucket(RedisKeys.CHECKPOINT, StringCodec.INSTANCE).isExists());
+                return;
+            } catch (final MarketDataException e) {
+                if (attempt == FIRST_ATTEMPTS_MAX) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /** The {@code maxmemory-policy} of the server; empty if this user may not read it. */
+    public String evictionPolicy() {
+        return guarded(() -> redisson.getScript(StringCodec.INSTANCE).eval(RScript.Mode.READ_ONLY,
+            "return string.match(tostring(redis.pcall('INFO', 'memory')), 'maxmemory_policy:([%w-]+)') or ''",
+            RScript.ReturnType.STRING, List.of(RedisKeys.CHECKPOINT)));
     }
 
     /**

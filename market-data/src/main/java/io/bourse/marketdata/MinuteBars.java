@@ -2,6 +2,7 @@ package io.bourse.marketdata;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 
 /** One-minute bars of one instrument, oldest first. Minutes without trades are not stored. */
@@ -54,7 +55,7 @@ final class MinuteBars {
         }
     }
 
-    Iterable<Bar> all() {
+    Collection<Bar> all() {
         return bars;
     }
 

@@ -6,6 +6,7 @@ import io.bourse.wire.RestoreGap;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 
@@ -127,7 +128,7 @@ final class PublicMarket {
     }
 
     /** Newest {@link #TRADES_KEPT} trades, oldest first. */
-    Iterable<PublicTrade> trades() {
+    Collection<PublicTrade> trades() {
         return trades;
     }
 

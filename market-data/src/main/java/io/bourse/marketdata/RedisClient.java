@@ -1,5 +1,6 @@
 package io.bourse.marketdata;
 
+import io.bourse.net.Authorities;
 import io.netty.channel.Channel;
 import io.netty.resolver.DefaultAddressResolverGroup;
 import org.redisson.Redisson;
@@ -17,6 +18,7 @@ import org.redisson.config.ReadMode;
 import org.redisson.config.SubscriptionMode;
 import org.redisson.connection.ConnectionListener;
 
+import java.nio.file.Path;
 import java.time.Duration;
 
 /** Redisson configuration: string values, few threads and connections, short time-outs. */
@@ -64,6 +66,9 @@ final class RedisClient {
             // Uses the resolver of the system. The default one listens for DNS responses on all addresses of the host.
             .setAddressResolverGroupFactory((datagrams, sockets, nameServers) -> DefaultAddressResolverGroup.INSTANCE);
         config.setUsername(target.user()).setPassword(target.password());
+        if (target.caFile() != null) {
+            config.setSslTrustManagerFactory(Authorities.only(Path.of(target.caFile())));
+        }
         config.setNettyHook(new NoPingsOnSubscriptions()).setTcpKeepAliveIdle(KEEP_ALIVE_SECONDS)
             .setTcpKeepAliveInterval(KEEP_ALIVE_SECONDS).setTcpKeepAliveCount(KEEP_ALIVE_PROBES);
         servers(config, target)

@@ -31,6 +31,15 @@ final class RedisStore implements AutoCloseable {
         return '=' .. ARGV[2]
         """;
 
+    /* A wrong type counts as a loss too. */
+    private static final String FIRST_SHORT = """
+        for _, size in ipairs(cjson.decode(ARGV[1])) do
+            local found = redis.pcall(size[1], size[2])
+            if type(found) ~= 'number' or found < tonumber(size[3]) then return size[2] end
+        end
+        return ''
+        """;
+
     private final RedissonClient redisson;
     private final RScript script;
 
@@ -50,6 +59,16 @@ final class RedisStore implements AutoCloseable {
         final String stored = script.eval(RScript.Mode.READ_WRITE, COMMIT, RScript.ReturnType.STRING,
             List.of(RedisKeys.CHECKPOINT), expected, next, batch.text());
         return stored.substring(1);
+    }
+
+    /**
+     * The first key that has less than it should; empty if there is none.
+     *
+     * @param sizes for each key a command that counts its content, the key, and the least count
+     */
+    String firstShortKey(final RedisBatch sizes) {
+        return script.eval(
+            RScript.Mode.READ_WRITE, FIRST_SHORT, RScript.ReturnType.STRING, List.of(RedisKeys.CHECKPOINT), sizes.text());
     }
 
     /** The stored checkpoint as text; empty if there is none. */

@@ -62,6 +62,23 @@ final class ViewWriter {
         return batch;
     }
 
+    /** What Redis must hold when all changes are written, see {@link RedisStore#firstShortKey}. */
+    RedisBatch sizes() {
+        final RedisBatch sizes = new RedisBatch()
+            .add("HLEN", RedisKeys.ASSETS, Integer.toString(view.assets().size()))
+            .add("HLEN", RedisKeys.INSTRUMENTS, Integer.toString(view.markets().size()))
+            .add("HLEN", RedisKeys.TICKERS, Integer.toString(tickerTexts.size()));
+        for (final PublicMarket market : view.markets()) {
+            final String symbol = market.symbol();
+            sizes.add("ZCARD", RedisKeys.bids(symbol), Integer.toString(market.bids().levelCount()))
+                .add("ZCARD", RedisKeys.asks(symbol), Integer.toString(market.asks().levelCount()))
+                .add("EXISTS", RedisKeys.updateId(symbol), market.lastUpdateId() == 0 ? "0" : "1")
+                .add("ZCARD", RedisKeys.trades(symbol), Integer.toString(market.trades().size()))
+                .add("ZCARD", RedisKeys.klines(symbol), Integer.toString(market.bars().all().size()));
+        }
+        return sizes;
+    }
+
     private void writeMarket(final RedisBatch batch, final PublicMarket market) {
         final Instrument instrument = market.instrument();
         final String symbol = market.symbol();

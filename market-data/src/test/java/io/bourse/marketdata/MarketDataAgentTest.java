@@ -132,6 +132,24 @@ class MarketDataAgentTest {
         assertEquals(1, stream.openedFromBeginning(), "the view in memory is enough");
     }
 
+    @Test
+    void shouldWriteEverythingAgainWhenRedisHasEvictedAKey() {
+        awaitApplied();
+        commands(300);
+        joinAndAwaitBook();
+        for (final String key : List.of(RedisKeys.bids("SOL_USDC"), RedisKeys.updateId("SOL_USDC"), RedisKeys.ASSETS)) {
+            final int before = replica.reconnects();
+            assertEquals(":1", redis.command("DEL " + key));
+            await("told", () -> replica.reconnects() > before);
+            awaitApplied();
+            assertEquals(":1", redis.command("EXISTS " + key));
+            joinAndAwaitBook();
+        }
+        assertEquals("noeviction", reader.evictionPolicy());
+        redis.command("CONFIG SET maxmemory-policy allkeys-lru");
+        assertEquals("allkeys-lru", reader.evictionPolicy());
+    }
+
     /** Neither Redis nor the members have the first events: the books come from a snapshot that the engine is asked for. */
     @Test
     void shouldBeginWithASnapshotOfTheMarketWhenTheFirstEventsAreRemoved() {

@@ -48,8 +48,6 @@ class RedisServersTest {
     @AfterEach
     void stop() {
         processes.keySet().forEach(this::kill);
-        System.clearProperty("javax.net.ssl.trustStore");
-        System.clearProperty("javax.net.ssl.trustStorePassword");
     }
 
     @ParameterizedTest
@@ -94,8 +92,6 @@ class RedisServersTest {
     void shouldUseTlsWithTrustedServersOnly() throws Exception {
         run(Path.of(SERVERS, NEWEST, "bin/openssl"), "req -x509 -newkey rsa:2048 -nodes -keyout key.pem -out cert.pem " +
             "-subj /CN=redis -addext subjectAltName=IP:127.0.0.1");
-        run(Path.of(System.getProperty("java.home"), "bin/keytool"),
-            "-importcert -noprompt -file cert.pem -keystore trusted.p12 -storepass password");
         final int tlsPort = FreePorts.tcp();
         final int port = start(NEWEST,
             "tls-port " + tlsPort + "\ntls-cert-file ../cert.pem\ntls-key-file ../key.pem\ntls-auth-clients no");
@@ -104,9 +100,7 @@ class RedisServersTest {
             assertThrows(MarketDataException.class, reader::assets);
         }
 
-        System.setProperty("javax.net.ssl.trustStore", directory.resolve("trusted.p12").toString());
-        System.setProperty("javax.net.ssl.trustStorePassword", "password");
-        assertFollows(url, () -> TestRedis.command(port, "FLUSHALL"));
+        assertFollows(RedisUrl.trusting(url, directory.resolve("cert.pem")), () -> TestRedis.command(port, "FLUSHALL"));
     }
 
     private void assertFollows(final String url, final Runnable fault) {
