@@ -57,7 +57,7 @@ final class ParquetFile {
             final MessageType schema = new MessageType("row", columns);
             long rowCount = 0;
             try (ParquetWriter<Group> writer = ExampleParquetWriter.builder(new LocalOutputFile(file)).withType(schema)
-                .withConf(new PlainParquetConfiguration()).withCompressionCodec(CompressionCodecName.SNAPPY)
+                .withConf(new PlainParquetConfiguration()).withCompressionCodec(compression())
                 .withRowGroupSize(ROW_GROUP_LENGTH).withWriteMode(ParquetFileWriter.Mode.OVERWRITE).build()) {
                 for (; rows.next(); rowCount++) {
                     final Group row = new SimpleGroup(schema);
@@ -69,6 +69,16 @@ final class ParquetFile {
                 }
             }
             return rowCount;
+        }
+    }
+
+    /** Snappy is a native library, which cannot be loaded from a temporary folder that is mounted noexec. */
+    private static CompressionCodecName compression() {
+        try {
+            Class.forName("org.xerial.snappy.Snappy");
+            return CompressionCodecName.SNAPPY;
+        } catch (final ClassNotFoundException | LinkageError unavailable) {
+            return CompressionCodecName.UNCOMPRESSED;
         }
     }
 

@@ -110,16 +110,21 @@ public final class Rebuild {
             DSL.function(DSL.name("pg_try_advisory_xact_lock_shared"), SQLDataType.BOOLEAN, DSL.val(LOCK_KEY + 1)));
     }
 
+    private Connection openStaged() throws SQLException {
+        final Connection connection = postgres.open("bourse-rebuild");
+        try (Statement statement = connection.createStatement()) {
+            statement.execute("set search_path = " + SCHEMA + ", public");
+        }
+        return connection;
+    }
+
     List<Result> run(final Path export, final boolean isReplacing) throws IOException, SQLException {
         try (Connection connection = postgres.openForLongWork("bourse-rebuild");
             Statement statement = connection.createStatement()) {
             lock(statement);
             prepare(statement);
             final LimitedSource source = new LimitedSource();
-            final String separator = postgres.url().contains("?") ? "&" : "?";
-            final Postgres staged = new Postgres(
-                postgres.url() + separator + "currentSchema=" + SCHEMA + ",public", postgres.user(), postgres.password());
-            final PersistenceAgent agent = new PersistenceAgent(() -> staged.open("bourse-rebuild"), source::open,
+            final PersistenceAgent agent = new PersistenceAgent(this::openStaged, source::open,
                 SystemNanoClock.INSTANCE, BATCH_EVENTS, COMMIT_INTERVAL_NS, LOCK_KEY);
             try {
                 if (export != null) {

@@ -11,6 +11,9 @@ import org.jooq.impl.DSL;
 import org.jooq.tools.jdbc.JDBCUtils;
 
 import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -35,11 +38,12 @@ public record Postgres(String url, String user, String password) {
     private static final String CONNECT_TIMEOUT_SECONDS = "3";
     private static final String SOCKET_TIMEOUT_SECONDS = "15";
     /** Shorter than the socket time-out, so that the server reports the time-out first. */
-    private static final String SESSION_OPTIONS = "-c statement_timeout=12000 -c lock_timeout=5000" +
-        " -c idle_in_transaction_session_timeout=30000 -c jit=off" +
-        " -c tcp_keepalives_idle=10 -c tcp_keepalives_interval=5 -c tcp_keepalives_count=3";
-    private static final String LONG_SESSION_OPTIONS = "-c jit=off -c work_mem=128MB" +
-        " -c tcp_keepalives_idle=10 -c tcp_keepalives_interval=5 -c tcp_keepalives_count=3";
+    private static final String SHORT_WORK =
+        "set statement_timeout = 12000; set lock_timeout = 5000; set idle_in_transaction_session_timeout = 30000;";
+    private static final String LONG_WORK = "set work_mem = '128MB';";
+    private static final String ALL_WORK =
+        "set jit = off; set tcp_keepalives_idle = 10; set tcp_keepalives_interval = 5; set tcp_keepalives_count = 3";
+    private static final String JAVA_AUTHORITIES = "sslfactory=org.postgresql.ssl.DefaultJavaSSLFactory";
     private static final long POOL_WAIT_MS_MAX = 3_000;
     private static final long POOL_IDLE_MS = 60_000;
 
@@ -53,6 +57,18 @@ public record Postgres(String url, String user, String password) {
         if (user == null || user.isBlank()) {
             throw new IllegalArgumentException("a PostgreSQL user is needed for " + url);
         }
+        // The driver's only default is a file in the home folder.
+        if (url.contains("sslmode=verify") && !url.matches(".*[?&]ssl(rootcert|factory)=.*")
+            && Files.notExists(Path.of(System.getProperty("user.home"), ".postgresql", "root.crt"))) {
+            url += "&" + JAVA_AUTHORITIES;
+        }
+    }
+
+    /** A URL that trusts only the authorities of a PEM file, unless it names its own. */
+    public static String trusting(final String url, final Path caFile) {
+        // Files of release 0.8.0 ask for the authorities of Java, which the file replaced.
+        return url.contains("sslrootcert=") ? url : url.replace("&" + JAVA_AUTHORITIES, "") + (url.contains("?") ? "&" : "?")
+            + "sslrootcert=" + URLEncoder.encode(caFile.toString(), StandardCharsets.UTF_8);
     }
 
     /** @throws IllegalArgumentException if the text is not a URL of PostgreSQL */
@@ -135,15 +151,14 @@ public record Postgres(String url, String user, String password) {
 
     /** Opens a connection. */
     public Connection open(final String applicationName) throws SQLException {
-        return DriverManager.getConnection(url, properties(applicationName));
+        return open(properties(applicationName), SHORT_WORK);
     }
 
     /** Opens a connection without a socket time-out, for operations on whole tables. */
     public Connection openForLongWork(final String applicationName) throws SQLException {
         final Properties properties = properties(applicationName);
         properties.setProperty("socketTimeout", "0");
-        properties.setProperty("options", LONG_SESSION_OPTIONS);
-        return DriverManager.getConnection(url, properties);
+        return open(properties, LONG_WORK);
     }
 
     /** Creates a connection pool. Does not connect yet, so the server may start later. */
@@ -152,6 +167,7 @@ public record Postgres(String url, String user, String password) {
         config.setPoolName(applicationName);
         config.setJdbcUrl(url);
         config.setDataSourceProperties(properties(applicationName));
+        config.setConnectionInitSql(sessionSettings(SHORT_WORK));
         config.setMaximumPoolSize(connectionsMax);
         config.setMinimumIdle(1);
         config.setIdleTimeout(POOL_IDLE_MS);
@@ -165,6 +181,22 @@ public record Postgres(String url, String user, String password) {
         return url + " user=" + user;
     }
 
+    private Connection open(final Properties properties, final String work) throws SQLException {
+        final Connection connection = DriverManager.getConnection(url, properties);
+        try (Statement statement = connection.createStatement()) {
+            statement.execute(sessionSettings(work));
+            return connection;
+        } catch (final SQLException failure) {
+            JDBCUtils.safeClose(connection);
+            throw failure;
+        }
+    }
+
+    /** A statement, because PgBouncer refuses the startup parameter {@code options}. */
+    private String sessionSettings(final String work) {
+        return url.matches(".*[?&]options=.*") ? "select 1" : work + ALL_WORK;
+    }
+
     private Properties properties(final String applicationName) {
         final Properties properties = new Properties();
         properties.setProperty("user", user);
@@ -175,7 +207,6 @@ public record Postgres(String url, String user, String password) {
         properties.setProperty("connectTimeout", CONNECT_TIMEOUT_SECONDS);
         properties.setProperty("socketTimeout", SOCKET_TIMEOUT_SECONDS);
         properties.setProperty("tcpKeepAlive", "true");
-        properties.setProperty("options", SESSION_OPTIONS);
         return properties;
     }
 }

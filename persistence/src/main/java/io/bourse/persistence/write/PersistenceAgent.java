@@ -47,7 +47,7 @@ import java.util.concurrent.TimeoutException;
 public final class PersistenceAgent implements Agent {
     static final long RETRY_NS_MIN = TimeUnit.MILLISECONDS.toNanos(100);
     static final long RETRY_NS_MAX = TimeUnit.SECONDS.toNanos(3);
-    static final long STANDBY_RETRY_NS = TimeUnit.SECONDS.toNanos(1);
+    static final long STANDBY_RETRY_NS = TimeUnit.MILLISECONDS.toNanos(500);
     /** Age at which a batch is committed although its last command is incomplete. */
     static final long INCOMPLETE_COMMAND_NS_MAX = TimeUnit.SECONDS.toNanos(2);
     /** Maximum size of a batch, at which it is committed even if its last command is incomplete. */
@@ -60,6 +60,9 @@ public final class PersistenceAgent implements Agent {
     /** Maximum time to wait for a running write when the agent stops; then the connection is closed. */
     static final long LAST_WRITE_NS_MAX = TimeUnit.SECONDS.toNanos(2);
 
+    /** Makes the server end the session, and so release the lock, when this host has been silent for 3 s. */
+    private static final String RELEASE_SOON = "set tcp_keepalives_idle = 1; set tcp_keepalives_interval = 1;" +
+        " set tcp_keepalives_count = 2; set tcp_user_timeout = 3000";
     private static final Logger LOGGER = LoggerFactory.getLogger(PersistenceAgent.class);
 
     /** Opens connections. Tests supply ones that fail. */
@@ -167,6 +170,7 @@ public final class PersistenceAgent implements Agent {
         connection = connector.open();
         connection.setAutoCommit(true);
         dsl = Postgres.dsl(connection);
+        dsl.execute(RELEASE_SOON);
         state = State.STANDBY;
         return takeOver(nowNs);
     }
