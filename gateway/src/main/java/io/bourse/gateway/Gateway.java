@@ -207,7 +207,7 @@ public final class Gateway implements AutoCloseable {
         final EarlierAccounts earlier = new EarlierAccounts(postgres);
         final Workers workers = open(new Workers());
         final Catalogue catalogue = new Catalogue(reader, workers);
-        GatewayMetrics.register(cluster.requests(), registry, freshness, reader, history);
+        open(new GatewayMetrics(cluster.requests(), registry, freshness, reader, history));
 
         final Authenticator authenticator = new Authenticator(users, cluster.requests(), workers, options.identity(), clockMs);
         final Origins origins = new Origins(options.corsOrigins(), isDemo);
@@ -280,8 +280,8 @@ public final class Gateway implements AutoCloseable {
             return;
         }
         try {
-            open(new CustodyWebhook(
-                services, URI.create(options.custodyWebhook()), SecretFile.readText(options.custodyWebhookSecretFile())));
+            open(new CustodyWebhook(services, URI.create(options.custodyWebhook()),
+                SecretFile.readText(options.custodyWebhookSecretFile()), options.caFile()));
         } catch (final IOException ex) {
             throw new UncheckedIOException(ex.getMessage(), ex);
         }

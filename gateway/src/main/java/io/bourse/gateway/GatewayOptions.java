@@ -107,6 +107,10 @@ public final class GatewayOptions extends ClientOptions {
         description = "File with the secret that signs requests to --custody-webhook, readable by its owner only.")
     private Path custodyWebhookSecretFile;
 
+    @Option(names = "--ca-file", paramLabel = "FILE",
+        description = "Certificate authorities (PEM) that --custody-webhook trusts beside those of Java. Default: none")
+    private Path caFile;
+
     @Option(names = "--cors-origins", split = ",", defaultValue = "", paramLabel = "ORIGIN",
         description = "Origins of other pages that may use the API, separated by commas. Default: none; on a demo " +
             "instance every page of this machine")
@@ -289,6 +293,10 @@ public final class GatewayOptions extends ClientOptions {
 
     Path custodyWebhookSecretFile() {
         return custodyWebhookSecretFile;
+    }
+
+    Path caFile() {
+        return caFile;
     }
 
     Set<String> corsOrigins() {

@@ -14,9 +14,11 @@ public final class Proxies {
     /** No trusted proxies. */
     public static final Proxies NONE = new Proxies(List.of(), "X-Forwarded-For");
 
-    /** The parameter {@code for} of RFC 7239: an IPv6 address in brackets or an IPv4 address, perhaps with a port. */
-    private static final Pattern FOR =
-        Pattern.compile("(?i)(?:^|;) *for=\"?(?:\\[([0-9a-f:.]+)]|([0-9.]+))(?::[0-9]+)?\"?(?:;|$)");
+    /** An IPv6 address in brackets or an IPv4 address, perhaps with a port. */
+    private static final String NODE = "(?:\\[([0-9a-f:.]+)]|([0-9.]+))(?::[0-9]+)?";
+    private static final Pattern ELEMENT = Pattern.compile("(?i)^" + NODE + "$");
+    /** The parameter {@code for} of RFC 7239. */
+    private static final Pattern FOR = Pattern.compile("(?i)(?:^|;) *for=\"?" + NODE + "\"?(?:;|$)");
 
     private final List<String> networks;
     private final String header;
@@ -69,10 +71,8 @@ public final class Proxies {
     }
 
     private String address(final String element) {
-        if (!"Forwarded".equalsIgnoreCase(header)) {
-            return element;
-        }
-        final Matcher node = FOR.matcher(element);
-        return node.find() ? Objects.requireNonNullElse(node.group(1), node.group(2)) : "";
+        final boolean isForwarded = "Forwarded".equalsIgnoreCase(header);
+        final Matcher node = (isForwarded ? FOR : ELEMENT).matcher(element);
+        return node.find() ? Objects.requireNonNullElse(node.group(1), node.group(2)) : isForwarded ? "" : element;
     }
 }

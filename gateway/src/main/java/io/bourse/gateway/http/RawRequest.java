@@ -55,6 +55,11 @@ public record RawRequest(
             "forwarded".equals(name) || "via".equals(name) || "x-real-ip".equals(name) || name.startsWith("x-forwarded"));
     }
 
+    /** The method of the route that answers: HEAD is GET without the body of the answer. */
+    public String routeMethod() {
+        return isSafe() ? "GET" : method;
+    }
+
     /** Whether the method is GET or HEAD. Such requests change nothing and may run concurrently. */
     boolean isSafe() {
         return "GET".equals(method) || "HEAD".equals(method);

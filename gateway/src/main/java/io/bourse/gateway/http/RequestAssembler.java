@@ -18,6 +18,8 @@ import io.netty.handler.codec.http.TooLongHttpLineException;
 
 import java.io.ByteArrayOutputStream;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Assembles requests from the parts that the decoder delivers. Refuses what the decoder could not parse, and what it accepts
@@ -25,6 +27,7 @@ import java.util.List;
  */
 final class RequestAssembler extends SimpleChannelInboundHandler<HttpObject> {
     private static final int LENGTH_DIGITS_MAX = 18;
+    private static final Pattern ABSOLUTE_TARGET = Pattern.compile("(?i)https?://([\\w.:\\[\\]-]+)([/?].*|)");
 
     private final Origins origins;
     private final Proxies proxies;
@@ -73,7 +76,7 @@ final class RequestAssembler extends SimpleChannelInboundHandler<HttpObject> {
             throw RequestError.of(415, "UNSUPPORTED_ENCODING", "Content-Encoding is not supported for request bodies.");
         }
         if (!request.uri().startsWith("/") && !"*".equals(request.uri())) {
-            throw RequestError.badRequest("BAD_TARGET", "The request target must be a path.");
+            takeAbsoluteTarget(request);
         }
         head = request;
         final String expect = headers.get(HttpHeaderNames.EXPECT);
@@ -83,6 +86,16 @@ final class RequestAssembler extends SimpleChannelInboundHandler<HttpObject> {
             }
             connection.onExpectContinue();
         }
+    }
+
+    /** RFC 9112, 3.2.2: the host of the target replaces the header. */
+    private void takeAbsoluteTarget(final HttpRequest request) {
+        final Matcher target = ABSOLUTE_TARGET.matcher(request.uri());
+        if (!target.matches()) {
+            throw RequestError.badRequest("BAD_TARGET", "The request target must be a path or an HTTP URL.");
+        }
+        checkHost(request.headers().set(HttpHeaderNames.HOST, target.group(1)), request.protocolVersion());
+        request.setUri(target.group(2).startsWith("/") ? target.group(2) : "/" + target.group(2));
     }
 
     private void onContent(final ChannelHandlerContext ctx, final HttpContent content) {

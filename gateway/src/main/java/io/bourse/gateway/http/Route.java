@@ -87,7 +87,7 @@ public record Route(
     /** The budget that calls count against. */
     Work work() {
         return switch (access) {
-            case PUBLIC -> Work.PUBLIC;
+            case PUBLIC -> path.endsWith("/ready") ? Work.PROBE : Work.PUBLIC;
             case TRADE -> "DELETE".equals(method) || path.endsWith("/cancel") || path.endsWith("/countdown") ?
                 Work.CANCEL : Work.ORDER;
             case READ, WITHDRAW, LOGIN -> Work.ACCOUNT;

@@ -78,7 +78,7 @@ public final class Router {
                 return CompletableFuture.completedFuture(page.answer(request));
             }
             final Map<String, String> pathValues = match(request, candidates);
-            final Route route = candidates.get(request.method());
+            final Route route = candidates.get(request.routeMethod());
             if (route == null) {
                 return CompletableFuture.completedFuture(withoutRoute(request, candidates, page != null));
             }
@@ -90,7 +90,7 @@ public final class Router {
                 .handle((answer, ex) -> answered(request, route, startNs, ex == null ? answer : failed(ex, route))
                     .with(RateLimits.WEIGHT_HEADER, Long.toString(usedWeight)));
         } catch (final RuntimeException ex) {
-            final Route route = candidates.get(request.method());
+            final Route route = candidates.get(request.routeMethod());
             return CompletableFuture.completedFuture(answered(request, route, startNs, failed(ex, route)));
         }
     }
@@ -162,7 +162,7 @@ public final class Router {
             final Map<String, String> values = route.match(segments);
             if (values != null) {
                 candidates.put(route.method(), route);
-                if (route.method().equals(request.method())) {
+                if (route.method().equals(request.routeMethod())) {
                     result = values;
                 }
             }
@@ -182,6 +182,9 @@ public final class Router {
         final TreeSet<String> methods = new TreeSet<>(candidates.keySet());
         if (isPage) {
             methods.add("GET");
+        }
+        if (methods.contains("GET")) {
+            methods.add("HEAD");
         }
         final String allow = String.join(", ", methods);
         if ("OPTIONS".equals(request.method())) {

@@ -9,7 +9,7 @@ import java.util.function.LongSupplier;
 
 /**
  * Limits the request weight of each client address per minute. An address that continues after refusals is banned for a
- * while. Cancels and requests of operators are counted separately, so that they pass when the rest is refused.
+ * while. Cancels, probes and requests of operators are counted separately, so that they pass when the rest is refused.
  */
 public final class RequestWeights {
     /** Maximum weight of one address in a minute at {@code /api/v3}. */
@@ -41,7 +41,7 @@ public final class RequestWeights {
      * @throws RequestError 429 if the limit is exceeded, 418 if the address is banned
      */
     public synchronized long use(final Work work, final String client, final int weight) {
-        final String network = work == Work.CANCEL || work == Work.OPERATOR ? work + " " + client : client;
+        final String network = work == Work.CANCEL || work == Work.OPERATOR || work == Work.PROBE ? work + " " + client : client;
         final long nowMs = clockMs.getAsLong();
         if (nowMs / MINUTE_MS != minute) {
             minute = nowMs / MINUTE_MS;

@@ -14,6 +14,8 @@ public enum Work {
     OPERATOR,
     /** Authentication of WebSocket, FIX and binary connections. */
     LOGON,
+    /** Checks of a load balancer, which must not queue behind requests that wait for a store. */
+    PROBE,
     /** Reads of the gateway itself, which many clients share. */
     INTERNAL
 }

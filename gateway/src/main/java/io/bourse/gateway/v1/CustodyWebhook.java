@@ -8,27 +8,28 @@ import io.bourse.gateway.request.Json;
 import io.bourse.gateway.request.RequestError;
 import io.bourse.gateway.request.RequestErrors;
 import io.bourse.gateway.users.RefusedException;
+import io.bourse.net.Authorities;
+import io.bourse.net.Deadline;
 import io.bourse.persistence.query.History;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Metrics;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /**
  * Reports withdrawals that may be paid to the wallet service of a custodian, each until it is received. Reports are sent
@@ -48,8 +49,7 @@ public final class CustodyWebhook implements AutoCloseable {
 
     private final ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor(
         Thread.ofPlatform().daemon().name("custody-webhook").factory());
-    private final HttpClient http =
-        HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(ANSWER_LIMIT).build();
+    private final HttpClient http;
     private final Services services;
     private final URI address;
     private final byte[] secret;
@@ -62,13 +62,16 @@ public final class CustodyWebhook implements AutoCloseable {
 
     /**
      * @param secret of the signatures
+     * @param caFile authorities that are trusted beside those of Java; null for none
      * @throws IllegalArgumentException if the secret is too short
      */
-    public CustodyWebhook(final Services services, final URI address, final String secret) {
+    public CustodyWebhook(final Services services, final URI address, final String secret, final Path caFile) {
         if (secret.length() < SECRET_LENGTH_MIN) {
             throw new IllegalArgumentException("the secret of --custody-webhook-secret-file has less than " +
                 SECRET_LENGTH_MIN + " characters");
         }
+        http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(ANSWER_LIMIT)
+            .sslContext(Authorities.context(Authorities.ofJavaAnd(caFile))).build();
         this.services = services;
         this.address = address;
         this.secret = secret.getBytes(StandardCharsets.UTF_8);
@@ -152,21 +155,12 @@ public final class CustodyWebhook implements AutoCloseable {
             .header("Content-Type", "application/json").header("X-TIMESTAMP", timestamp)
             .header("X-SIGNATURE", new RequestSignature(timestamp, "POST", target, body).hex(secret))
             .POST(HttpRequest.BodyPublishers.ofByteArray(body)).build();
-        // The timeout of a request would end when the headers of the answer have arrived.
-        final Future<HttpResponse<Void>> answer = http.sendAsync(request, HttpResponse.BodyHandlers.discarding());
         try {
-            final int status = answer.get(ANSWER_LIMIT.toMillis(), TimeUnit.MILLISECONDS).statusCode();
+            final int status =
+                Deadline.of(ANSWER_LIMIT, () -> http.send(request, HttpResponse.BodyHandlers.discarding())).statusCode();
             return status / 100 == 2 ? null : "status " + status;
-        } catch (final TimeoutException late) {
-            return "no complete answer within " + ANSWER_LIMIT.toSeconds() + " s";
-        } catch (final ExecutionException failure) {
-            return failure.getCause().toString();
-        } catch (final InterruptedException closed) {
-            Thread.currentThread().interrupt();
-            return "the gateway stops";
-        } finally {
-            // Closes the connection of a call that has not ended.
-            answer.cancel(true);
+        } catch (final IOException failure) {
+            return failure.toString();
         }
     }
 

@@ -56,7 +56,7 @@ public final class KindOfExchange implements AutoCloseable {
     }
 
     private Route guarded(final Route route) {
-        if (StatusResource.HEALTH.equals(route.path())) {
+        if (StatusResource.HEALTH.equals(route.path()) || StatusResource.READY.equals(route.path())) {
             return route.with(call -> {
                 final HttpAnswer health = route.handler().handle(call);
                 if (health.status() == 200) {

@@ -9,6 +9,7 @@ import io.bourse.gateway.http.HttpAnswer;
 import io.bourse.gateway.http.HttpCall;
 import io.bourse.gateway.http.Route;
 import io.bourse.gateway.request.OrMissing;
+import io.bourse.gateway.request.RequestError;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,9 +22,10 @@ import java.util.function.LongSupplier;
 import static io.bourse.gateway.http.Answering.one;
 import static io.bourse.gateway.identity.Access.PUBLIC;
 
-/** Health and server time. */
+/** Health, readiness and server time. */
 final class StatusResource {
     static final String HEALTH = "/api/v1/health";
+    static final String READY = "/api/v1/ready";
 
     private static final Logger LOG = LoggerFactory.getLogger(StatusResource.class);
 
@@ -40,6 +42,7 @@ final class StatusResource {
     List<Route> routes() {
         return List.of(
             Route.get(HEALTH, PUBLIC, new Answering(Health.class, Answering.Form.OBJECT, this::health)),
+            Route.get(READY, PUBLIC, one(Ready.class, this::ready)),
             Route.get("/api/v1/time", PUBLIC, one(Time.class, this::time)));
     }
 
@@ -57,6 +60,14 @@ final class StatusResource {
         return HttpAnswer.json(isWell ? 200 : 503, new Health(isWell ? "ok" : "unavailable", Version.TEXT,
             isConnected ? "connected" : "no leader", services.freshness().eventSequence(), marketData, history,
             isWell ? null : "UNHEALTHY", isWell ? null : reason));
+    }
+
+    /** Orders need only the cluster. Reads nothing, so it never waits. */
+    private Ready ready(final HttpCall call) {
+        if (!services.cluster().isConnected() || !services.registry().isKnownToBeOpen()) {
+            throw RequestError.unavailable("NOT_READY", "This gateway cannot take orders; /api/v1/health says why.");
+        }
+        return new Ready("ok");
     }
 
     private Time time(final HttpCall call) {
@@ -104,6 +115,9 @@ final class StatusResource {
     record Health(
         String status, String version, String cluster, long eventSequence, Projection marketData, Projection persistence,
         @OrMissing String code, @OrMissing String reason) {
+    }
+
+    record Ready(String status) {
     }
 
     record Time(@JsonProperty("server_time") long now, @JsonProperty("serverTime") long sameNow) {

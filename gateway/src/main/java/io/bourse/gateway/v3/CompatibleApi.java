@@ -128,8 +128,8 @@ public final class CompatibleApi {
 
     /** Answers a request within a deadline; null if the path does not belong to this API. Never completes exceptionally. */
     public CompletableFuture<HttpAnswer> answer(final RawRequest request) {
-        return PATHS.matcher(request.path()).matches() ? answer(request.method() + ' ' + request.path(), request.network(),
-            endpoint -> inTimeUnit(request, endpoint)) : null;
+        return PATHS.matcher(request.path()).matches() ? answer(request.routeMethod() + ' ' + request.path(),
+            request.network(), endpoint -> inTimeUnit(request, endpoint)) : null;
     }
 
     /** Answers a request that was received as a message. Never completes exceptionally. */
@@ -183,7 +183,8 @@ public final class CompatibleApi {
         final String apiKey = request.header("X-MBX-APIKEY");
         final Principal principal = endpoint.isSigned ?
             signedForms.authenticate(apiKey, form, SignedForms.payload(request),
-                "GET".equals(request.method()) ? Policy.REPEATABLE : Policy.ONCE, request.remoteAddress(), endpoint.scope) :
+                "GET".equals(request.routeMethod()) ? Policy.REPEATABLE : Policy.ONCE, request.remoteAddress(),
+                endpoint.scope) :
             SignedForms.checked(
                 services.authenticator().key(SignedForms.checked(apiKey), request.remoteAddress()), endpoint.scope);
         return endpoint.handler.handle(new Call(form, apiKey, principal, request.remoteAddress()));

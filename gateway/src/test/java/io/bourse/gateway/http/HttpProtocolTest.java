@@ -93,7 +93,9 @@ class HttpProtocolTest {
         "400 | GET  HTTP/1.1~Host: localhost~~",
         "400 | NONSENSE~~",
         "505 | PRI * HTTP/2.0~~SM~~",
-        "400 | GET http://localhost/ping HTTP/1.1~Host: localhost~~",
+        "400 | GET http://evil.example/ping HTTP/1.1~Host: localhost~~",
+        "400 | GET http://evil.example@localhost/ping HTTP/1.1~Host: localhost~~",
+        "400 | GET ftp://localhost/ping HTTP/1.1~Host: localhost~~",
         "400 | GET /ping HTTP/1.1~Host: localhost~X: a~ b~~",
         "400 | GET /ping HTTP/1.1~Host: localhost~X : a~~",
         "400 | POST /echo HTTP/1.1~Host: localhost~Content-Length: 3~Content-Length: 3~~{ }",
@@ -231,14 +233,23 @@ class HttpProtocolTest {
         }
     }
 
+    @Test
+    void shouldAnswerHeadWithoutABodyAndTakeAnAbsoluteTarget() throws IOException {
+        try (RawClient client = new RawClient(server.port())) {
+            final String head = client.send("HEAD /ping HTTP/1.1\r\n" + HOST + "\r\n").head();
+            assertTrue(head.startsWith("HTTP/1.1 200"), head);
+            assertEquals(200, client.send("GET http://localhost:80/ping HTTP/1.1\r\n" + HOST + "\r\n").response().status());
+        }
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"TRACE", "CONNECT", "OPTIONS", "PUT", "HEAD", "POST", "WHATEVER"})
+    @ValueSource(strings = {"TRACE", "CONNECT", "OPTIONS", "PUT", "POST", "WHATEVER"})
     void shouldNameTheMethodsThatArePossible(final String method) throws IOException {
         try (RawClient client = new RawClient(server.port())) {
             client.send(method + " /ping HTTP/1.1\r\n" + HOST + "Connection: close\r\n\r\n");
             final String head = client.head();
             assertTrue(head.startsWith("HTTP/1.1 405"), head);
-            assertTrue(head.contains("Allow: GET"), head);
+            assertTrue(head.contains("Allow: GET, HEAD"), head);
         }
     }
 

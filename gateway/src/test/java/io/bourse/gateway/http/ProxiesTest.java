@@ -63,6 +63,8 @@ class ProxiesTest {
         "10.0.0.9 | 203.0.113.5, 198.51.100.7, 10.0.0.8 | 198.51.100.7",
         "10.0.0.9 | nonsense, 198.51.100.7 | 198.51.100.7",
         "10.0.0.9 | 10.0.0.1 | 10.0.0.1",
+        "10.0.0.9 | 192.0.2.7:51234, 10.0.0.8:1 | 192.0.2.7",
+        "10.0.0.9 | [2001:dc8::7]:51234 | 2001:dc8::7",
         "10.0.0.9 | - | 10.0.0.9",
         "2001:db8::1 | 2001:dc8::7 | 2001:dc8::7"
     })
@@ -73,7 +75,7 @@ class ProxiesTest {
 
     @Test
     void shouldRefuseWhatIsNoAddress() {
-        for (final String text : List.of("nonsense", "198.51.100.7:80", "198.51.100.0/24", "10.0.0")) {
+        for (final String text : List.of("nonsense", "198.51.100.7:http", "198.51.100.0/24", "10.0.0")) {
             assertThrows(RequestError.class, () -> PROXIES.client("10.0.0.9", forwarded(text)), text);
         }
         assertThrows(IllegalArgumentException.class, () -> new Proxies(List.of("10.0.0"), "Forwarded"));
