@@ -27,7 +27,7 @@ mkdir -p "$tree/lib" "$tree/docs"
   --generate-cds-archive --output "$tree/runtime" > "$OUT/jlink.log" 2>&1 || { cat "$OUT/jlink.log" >&2; exit 1; }
 cp "$jar" "$ROOT"/deploy/target/lib/*.jar "$tree/lib"
 cp "$ROOT"/{bourse,jvm.options,LICENSE,README.md,CHANGELOG.md,ARCHITECTURE.md,CONTRIBUTING.md,CONVENTIONS.md} "$tree"
-cp -r "$HERE"/{licences,monitoring,containers,chart} "$tree"
+cp -r "$HERE"/{licences,monitoring,containers,chart,haproxy.cfg} "$tree"
 "$tree/runtime/bin/java" -cp "$tree/lib/*" io.bourse.deploy.release.Notices \
   "$ROOT/deploy/target/bom.json" "$HERE/components.json" "$ROOT/deploy/target/spdx/licenses" "$tree"
 cp -r "$ROOT"/docs/{*.md,images} "$tree/docs"

@@ -2,6 +2,7 @@ package io.bourse.deploy;
 
 import io.bourse.config.Version;
 import io.bourse.deploy.coins.WalletCommand;
+import io.bourse.deploy.doctor.DoctorCommand;
 import io.bourse.deploy.history.ArchiveCommand;
 import io.bourse.deploy.history.BookCommand;
 import io.bourse.deploy.history.ExportCommand;
@@ -30,7 +31,8 @@ import picocli.CommandLine.Spec;
     subcommands = {UpCommand.class, DownCommand.class, StatusCommand.class, TopCommand.class, ClusterCommand.class,
         LoadCommand.class, SnapshotCommand.class, SqlCommand.class, ReconcileCommand.class, RebuildCommand.class,
         ExportCommand.class, ImportCommand.class, BookCommand.class, RunCommand.class, OperatorCommand.class, ApiCommand.class,
-        DemoCommand.class, ArchiveCommand.class, WalletCommand.class, ReservesCommand.class, HelpCommand.class},
+        DemoCommand.class, ArchiveCommand.class, WalletCommand.class, ReservesCommand.class, DoctorCommand.class,
+        HelpCommand.class},
     footer = "%nIn the script: ./bourse test builds and tests everything.")
 public final class Bourse implements Runnable {
     /** System property that selects the Logback configuration; must be set before the first log statement. */

@@ -12,6 +12,7 @@ import io.bourse.deploy.local.FolderKind;
 import io.bourse.deploy.local.LocalCluster;
 import io.bourse.deploy.maintenance.AuditCommand;
 import io.bourse.deploy.maintenance.BackupCommand;
+import io.bourse.deploy.maintenance.PromoteCommand;
 import io.bourse.deploy.maintenance.RepairCommand;
 import io.bourse.deploy.maintenance.ReplaceCommand;
 import io.bourse.deploy.maintenance.RestartCommand;
@@ -44,7 +45,8 @@ import java.nio.file.Path;
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {StatusCommand.class, TopCommand.class, SnapshotCommand.class, AuditCommand.class, RepairCommand.class,
-        RestartCommand.class, ReplaceCommand.class, BackupCommand.class, RestoreCommand.class, InitCommand.class},
+        RestartCommand.class, ReplaceCommand.class, BackupCommand.class, RestoreCommand.class, InitCommand.class,
+        InstallCommand.class, PromoteCommand.class},
     description = "The exchange on this machine with a process for every member and every role.")
 public final class ClusterCommand implements Runnable {
     @Spec

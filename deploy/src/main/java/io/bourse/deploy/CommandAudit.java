@@ -23,7 +23,7 @@ import java.util.function.Function;
  */
 final class CommandAudit implements IExecutionStrategy {
     private static final Set<String> AUDITED = Set.of("snapshot", "rebuild", "archive", "import", "export", "kill-leader", "kill",
-        "start", "restart", "repair", "replace", "backup", "restore", "shutdown");
+        "start", "restart", "repair", "replace", "backup", "restore", "promote", "shutdown");
 
     /** The caller of a command. Its address is the user of the operating system and, in an installation, the host. */
     static AuditLog.Actor actor(final TargetOption target) {
@@ -35,14 +35,15 @@ final class CommandAudit implements IExecutionStrategy {
     public int execute(final ParseResult parsed) {
         final List<CommandLine> commands = parsed.asCommandLineList();
         final CommandLine command = commands.getLast();
-        if (!AUDITED.contains(command.getCommandName()) || command.isUsageHelpRequested() || command.isVersionHelpRequested()) {
+        if (!AUDITED.contains(command.getCommandName()) || command.isUsageHelpRequested() || command.isVersionHelpRequested()
+            || command.getCommandName().equals("promote") && command.getParseResult().hasMatchedOption("--dry-run")) {
             return new RunLast().execute(parsed);
         }
         final TargetOption target = CommandLine.populateCommand(new TargetOption(), command.getParseResult().matchedOptions()
             .stream().filter(option -> List.of("--data", "--config").contains(option.longestName()))
             .map(option -> option.longestName() + "=" + option.getValue()).toArray(String[]::new));
         // A restore replaces the log, so its entry is written only after it has succeeded.
-        final boolean isRestore = command.getCommandName().equals("restore");
+        final boolean isRestore = command.getCommandName().matches("restore|promote");
         final Optional<Long> early = isRestore ? Optional.empty() : write(target, log -> begin(log, target, parsed));
         int exitCode = CommandLine.ExitCode.SOFTWARE;
         try {

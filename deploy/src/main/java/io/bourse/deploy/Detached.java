@@ -7,7 +7,6 @@ import io.bourse.deploy.process.HealthCheck;
 import io.bourse.deploy.process.JvmCommand;
 import io.bourse.deploy.process.Processes;
 import io.bourse.deploy.process.Progress;
-import io.bourse.deploy.process.StartWait;
 import io.bourse.deploy.process.StartupException;
 import io.bourse.deploy.roles.RoleProcess;
 import io.bourse.deploy.servers.RunFile;
@@ -19,10 +18,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /** Starts {@code up} in a background process and shows its output until the exchange is ready. */
 final class Detached {
-    private static final long READY_TIMEOUT_MS = 180_000;
+    /** Longest time between two steps of a start. */
+    private static final long SILENCE_MS_MAX = 180_000;
     private static final long WELCOME_TIMEOUT_MS = 30_000;
 
     private Detached() {
@@ -43,14 +44,17 @@ final class Detached {
         }
         final Process process = launch(folder, options, output);
         final Tail tail = new Tail(output, progress);
-        final boolean ended = StartWait.await(() -> {
-            tail.show();
-            return !process.isAlive() || isReadyBy(folder, process);
-        }, () -> HealthCheck.of("http://127.0.0.1:" + options.httpPort()), READY_TIMEOUT_MS, shownByTheProcess -> { });
+        final BooleanSupplier hasEnded = () -> !process.isAlive() || isReadyBy(folder, process);
+        boolean isAdvancing = true;
+        while (isAdvancing && !hasEnded.getAsBoolean()) {
+            isAdvancing = Processes.await(() -> tail.show() || hasEnded.getAsBoolean(), SILENCE_MS_MAX);
+        }
         tail.show();
-        if (!ended || !process.isAlive()) {
+        if (!isAdvancing || !process.isAlive()) {
+            progress.say("the exchange did not start" + (isAdvancing ? "" : ": nothing followed the last step for "
+                + SILENCE_MS_MAX / 1000 + " s, and its health is " + HealthCheck.of("http://127.0.0.1:" + options.httpPort())
+                .text()) + "; see " + folder.log());
             process.destroy();
-            progress.say("the exchange did not start");
             return 1;
         }
         // Wait for the last output, which the process may not have written yet.
@@ -102,7 +106,8 @@ final class Detached {
             this.progress = progress;
         }
 
-        private void show() {
+        /** Returns whether there was a new line. */
+        private boolean show() {
             try (RandomAccessFile reader = new RandomAccessFile(file.toFile(), "r")) {
                 final byte[] news = new byte[(int) (reader.length() - position)];
                 reader.seek(position);
@@ -114,6 +119,7 @@ final class Detached {
                 if (end > 0) {
                     progress.say(text.substring(0, end - 1));
                 }
+                return end > 0;
             } catch (final IOException e) {
                 throw new StartupException("cannot read " + file + ": " + e, e);
             }

@@ -67,7 +67,7 @@ final class HostFileWriter {
      * @throws IllegalArgumentException if an option is invalid; the message names it
      */
     void write(final String host) throws IOException {
-        final Path file = folder.resolve(Path.of(HostFile.DEFAULT).getFileName());
+        final Path file = HostFile.in(folder);
         DataFolder.writeAtomically(file, String.format(HEADER, host) + text, "rw-------");
         final HostFile written = HostFile.read(file);
         for (final HostRole role : HostRole.values()) {

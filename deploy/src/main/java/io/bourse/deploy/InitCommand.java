@@ -9,6 +9,7 @@ import io.bourse.deploy.config.Secrets;
 import io.bourse.deploy.config.Settings;
 import io.bourse.deploy.process.StartupException;
 import io.bourse.deploy.servers.PostgresServer;
+import io.bourse.net.Authorities;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -19,13 +20,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Writes the configuration of a multi-host exchange, one folder per host. */
 @Command(
@@ -35,8 +39,6 @@ import java.util.stream.Collectors;
 final class InitCommand implements Callable<Integer> {
     private static final Pattern HOST = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?");
     private static final int CONSUMER_HOSTS = 2;
-    /** Makes the PostgreSQL driver use the certificates that this process trusts, see {@link TrustStore}. */
-    private static final String JAVA_TLS = "&sslfactory=org.postgresql.ssl.DefaultJavaSSLFactory";
 
     @Option(names = "--members", split = ",", required = true, paramLabel = "HOST",
         description = "Names or addresses of the hosts of the members, separated by commas: 1, 3, 5 or 7.")
@@ -106,6 +108,18 @@ final class InitCommand implements Callable<Integer> {
         + "to add gateways or consumers. Name the new hosts last. Default: new keys")
     private Path earlier;
 
+    @Option(names = "--standby-of", paramLabel = "DIR", description = "Output of cluster init for the first site. These hosts "
+        + "are then a second site, which follows it until cluster promote. They need a PostgreSQL and a Redis of their own.")
+    private Path firstSite;
+
+    @Option(names = "--wireguard", split = ",", paramLabel = "ADDRESS=HOST", description = "Also writes a WireGuard tunnel: "
+        + "for each address in it, the host outside. It needs the addresses of all roles, and may have others. Default: none")
+    private Map<String, String> tunnel;
+
+    @Option(names = "--trusted-proxies", paramLabel = "NETWORKS", description = "Load balancers in front of the gateways, which "
+        + "name the client in X-Forwarded-For, separated by commas. Default: none")
+    private String trustedProxies;
+
     @Option(names = "--out", required = true, paramLabel = "DIR", description = "Folder to make, with a folder for each host.")
     private Path out;
 
@@ -120,6 +134,13 @@ final class InitCommand implements Callable<Integer> {
             throw new StartupException(
                 "--members must be an odd number of hosts, since a majority of them decides, not " + members.size());
         }
+        if (earlier != null && firstSite != null) {
+            throw new StartupException("--standby-of takes the keys from there: leave out --keys-from");
+        }
+        if (tunnel != null) {
+            requireHosts("--wireguard", List.copyOf(tunnel.values()));
+            new Tunnel(tunnel).require(hosts());
+        }
         if (Files.exists(out)) {
             throw new StartupException(out + " is there already, and may hold the only copy of a key: choose another name");
         }
@@ -127,11 +148,15 @@ final class InitCommand implements Callable<Integer> {
         try {
             Files.createDirectories(keys.folder());
             Files.setPosixFilePermissions(out, PosixFilePermissions.fromString("rwx------"));
-            if (earlier != null) {
-                copyKeys(keys);
+            final Path keysFrom = earlier == null ? firstSite : earlier;
+            if (keysFrom != null) {
+                copyKeys(keysFrom, keys);
             }
             for (final String host : hosts()) {
                 write(host, keys);
+            }
+            if (tunnel != null) {
+                new Tunnel(tunnel).write(out, keysFrom);
             }
             DataFolder.deleteTree(keys.folder());
         } catch (final IOException | IllegalArgumentException | StartupException e) {
@@ -139,19 +164,46 @@ final class InitCommand implements Callable<Integer> {
             DataFolder.deleteTree(out);
             throw new StartupException("no configuration was written: " + e.getMessage(), e);
         }
-        System.out.println("Copy each folder to /etc/bourse of its host. Keep " + out + " in a safe place: it has every key.");
+        System.out.println("Run bourse cluster install, or copy each folder to /etc/bourse of its host. Keep " + out
+            + " in a safe place: it has every key.");
         return 0;
     }
 
-    private void copyKeys(final Secrets keys) throws IOException {
-        final Path name = Path.of(HostFile.DEFAULT).getFileName();
-        final HostFile member = HostFile.read(earlier.resolve(members.getFirst()).resolve(name));
-        final HostFile gateway = HostFile.read(earlier.resolve(gateways.getFirst()).resolve(name));
-        if (!ConfigOption.operator(member).endpoints().hosts().equals(members)) {
+    private void copyKeys(final Path from, final Secrets keys) throws IOException {
+        final HostFile member = hostWith(from, HostRole.MEMBER);
+        final HostFile gateway = hostWith(from, HostRole.GATEWAY);
+        if (firstSite == null && !ConfigOption.operator(member).endpoints().hosts().equals(members)) {
             throw new StartupException("the members of a cluster are fixed: use the same --members as in " + earlier);
         }
         Files.copy(member.file(HostRole.MEMBER, "cluster-key-file"), keys.clusterKeyFile(), StandardCopyOption.REPLACE_EXISTING);
         Files.copy(gateway.file(HostRole.GATEWAY, "master-key-file"), keys.masterKeyFile(), StandardCopyOption.REPLACE_EXISTING);
+    }
+
+    private static HostFile hostWith(final Path from, final HostRole role) throws IOException {
+        try (Stream<Path> folders = Files.list(from)) {
+            return folders.sorted().map(HostFile::in).filter(Files::exists).map(HostFile::read).filter(host -> host.has(role))
+                .findFirst().orElseThrow(() -> new StartupException(from + " has no folder of a host with a " + role));
+        }
+    }
+
+    /** The standby is a client of the first site. */
+    private void standby(final HostFileWriter writer, final String host, final Secrets keys) throws IOException {
+        final HostFile first = hostWith(firstSite, HostRole.PERSISTENCE);
+        final Map<String, String> options = new HashMap<>(first.sections().get(HostFile.ALL));
+        options.putAll(first.sections().get(HostRole.PERSISTENCE.toString()));
+        if (postgresUrl.equals(options.get("postgres-url")) || ConfigOption.operator(first).endpoints().hosts().contains(host)) {
+            throw new StartupException("a second site needs its own members and its own PostgreSQL");
+        }
+        writer.section(HostRole.STANDBY, "Follows the first site, whose members and PostgreSQL these are.", "-Xmx512m");
+        Stream.of("cluster-hosts", "cluster-port-base", "postgres-url", "postgres-user")
+            .forEach(option -> writer.set(option, options.get(option)));
+        writer.file("postgres-password-file", first.file(HostRole.PERSISTENCE, "postgres-password-file"),
+                "secrets/first-site-postgres-password")
+            .secret("principal-key-file", key(keys, Principal.ADMIN, List.copyOf(hosts()), host))
+            .set("host", host).set("data-dir", dataDir.toAbsolutePath().resolve("standby"));
+        if (first.caFile(HostRole.PERSISTENCE) != null) {
+            writer.file(HostFile.CA_FILE, first.caFile(HostRole.PERSISTENCE), "first-site-ca.pem");
+        }
     }
 
     private Set<String> hosts() {
@@ -179,6 +231,9 @@ final class InitCommand implements Callable<Integer> {
                 .set("http-host", host).set("http-port", httpPort)
                 // Hosts with loopback addresses share a machine.
                 .set("operator-host", host.startsWith("127.") ? host : Settings.HOST).set("operator-port", operatorPort);
+            if (trustedProxies != null) {
+                writer.set("trusted-proxies", trustedProxies);
+            }
         }
         if (consumers.contains(host)) {
             writer.section(HostRole.PERSISTENCE, "Writes PostgreSQL; one instance is active and the others stand by.", "-Xmx512m")
@@ -192,6 +247,9 @@ final class InitCommand implements Callable<Integer> {
                 postgresRole(writer, postgresUser + PostgresServer.READER_SUFFIX, readerPasswordFile, keys.readerPasswordFile());
             }
         }
+        if (firstSite != null && host.equals(consumers.getFirst())) {
+            standby(writer, host, keys);
+        }
         writer.section(HostRole.OPERATOR, "How commands on this host, such as bourse status, reach the exchange.", "")
             .secret("principal-key-file", key(keys, Principal.ADMIN, List.copyOf(hosts()), host))
             .set("host", host);
@@ -201,10 +259,9 @@ final class InitCommand implements Callable<Integer> {
 
     /** Writes the options that several roles share. */
     private void common(final HostFileWriter writer, final String host, final Secrets keys) throws IOException {
-        final boolean isOurCa = caFile != null && postgresUrl.contains("sslmode=verify") && !postgresUrl.contains("sslfactory=");
         writer.section(HostFile.ALL, "For every role of this host that knows the option.")
             .set("cluster-hosts", String.join(",", members)).set("cluster-port-base", clusterPortBase)
-            .set("postgres-url", postgresUrl + (isOurCa ? JAVA_TLS : ""))
+            .set("postgres-url", postgresUrl)
             .set("redis-url", redisPasswordFile == null ? redisUrl : withPassword(redisUrl, Secrets.read(redisPasswordFile)));
         writer.set("gateway-urls",
             gateways.stream().map(each -> "http://" + each + ":" + httpPort).collect(Collectors.joining(",")));
@@ -214,7 +271,11 @@ final class InitCommand implements Callable<Integer> {
             postgresRole(writer, postgresUser + PostgresServer.GATEWAY_SUFFIX, gatewayPasswordFile, keys.gatewayPasswordFile());
         }
         writer.set(HostFile.METRICS_HOST, host);
+        if (firstSite != null) {
+            writer.set(HostFile.SECOND_SITE, true);
+        }
         if (caFile != null) {
+            Authorities.read(caFile);
             writer.file(HostFile.CA_FILE, caFile, "ca.pem");
         }
     }

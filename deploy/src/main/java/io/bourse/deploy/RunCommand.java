@@ -4,9 +4,11 @@ import ch.qos.logback.classic.LoggerContext;
 import io.bourse.client.CommandTelemetry;
 import io.bourse.deploy.config.ConfigOption;
 import io.bourse.deploy.config.HostFile;
+import io.bourse.deploy.config.HostNames;
 import io.bourse.deploy.config.HostRole;
 import io.bourse.deploy.config.Settings;
 import io.bourse.deploy.maintenance.MemberProcess;
+import io.bourse.deploy.maintenance.StandbyProcess;
 import io.bourse.deploy.metrics.CommandTraces;
 import io.bourse.deploy.metrics.MetricsEndpoint;
 import io.bourse.deploy.roles.RoleLog;
@@ -19,6 +21,7 @@ import picocli.CommandLine.Parameters;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.security.Security;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 
@@ -33,7 +36,9 @@ final class RunCommand implements Callable<Integer> {
     /** Name of the command. */
     static final String NAME = "run";
 
-    @Parameters(paramLabel = "ROLE", description = "member, gateway, persistence, market-data or wallet.")
+    private static final String NAME_CACHE_SECONDS = "3";
+
+    @Parameters(paramLabel = "ROLE", description = "member, gateway, persistence, market-data, wallet or standby.")
     private String name;
 
     @Mixin
@@ -54,16 +59,26 @@ final class RunCommand implements Callable<Integer> {
             final HostFile host = config.host();
             final String[] arguments = host.arguments(role);
             role.check(arguments);
+            // A pod or container returns with another address, and Java would keep the old one for 30 s.
+            Security.setProperty("networkaddress.cache.ttl", NAME_CACHE_SECONDS);
+            Security.setProperty("networkaddress.cache.negative.ttl", NAME_CACHE_SECONDS);
+            HostNames.requireOneNetwork(host);
             new RoleLog((LoggerContext) LoggerFactory.getILoggerFactory(), host, role).follow();
-            ConfigOption.trustAuthorities(host, role);
             serveMetrics(host, role);
-            host.value(role, HostFile.TRACES_URL).ifPresent(url -> CommandTelemetry.add(
-                CommandTraces.start(role, url, host.value(role, HostFile.TRACES_RATIO).orElse(CommandTraces.DEFAULT_RATIO))));
+            host.value(role, HostFile.TRACES_URL).ifPresent(url -> CommandTelemetry.add(CommandTraces.start(
+                role, url, host.value(role, HostFile.TRACES_RATIO).orElse(CommandTraces.DEFAULT_RATIO), host.caFile(role))));
             openPrograms();
             if (role == HostRole.MEMBER) {
                 return new MemberProcess(host).run();
             }
-            role.run(arguments);
+            if (role == HostRole.STANDBY) {
+                new StandbyProcess(host).run();
+            } else {
+                if (host.isSecondSite()) {
+                    StandbyProcess.awaitPromotion(host, role);
+                }
+                role.run(arguments);
+            }
             return CommandLine.ExitCode.OK;
         } catch (final IllegalArgumentException wrong) {
             System.err.println("bourse: " + wrong.getMessage());

@@ -3,8 +3,10 @@ package io.bourse.deploy;
 import io.bourse.config.ClusterKey;
 import io.bourse.config.PrincipalKey;
 import io.bourse.deploy.config.HostFile;
+import io.bourse.deploy.config.HostNames;
 import io.bourse.deploy.config.HostRole;
 import io.bourse.deploy.config.Secrets;
+import io.bourse.persistence.database.Postgres;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -65,6 +67,43 @@ class HostFileTest {
         assertEquals(1, init(out, "a.example", "--cluster-port-base", "80"));
         assertEquals(1, init(out, "a.example", "--http-port", "700000"));
         assertFalse(Files.exists(out));
+    }
+
+    @Test
+    void shouldKeepTheKeysOfATunnelForASecondSite() throws IOException {
+        final Path first = temporary.resolve("first");
+        assertEquals(1, init(first, "10.0.0.11", "--wireguard", "10.0.0.12=b.example"));
+        assertEquals(1, init(first, "10.0.0.11", "--wireguard", "10.0.0.11=a.example,10.0.1.12=b.example"));
+        assertEquals(0, init(first, "10.0.0.11", "--wireguard", "10.0.0.11=a.example,10.0.0.21=b.example"));
+        final Path second = temporary.resolve("second");
+        final String[] options = {"--standby-of", first.toString(), "--wireguard", "10.0.0.11=a.example,10.0.0.21=b.example"};
+        assertEquals(1, init(second, "10.0.0.21", options), "the same database");
+        final Path file = HostFile.in(first.resolve("10.0.0.11"));
+        Files.writeString(file, Files.readString(file).replace("db.example", "first.example"));
+        assertEquals(0, init(second, "10.0.0.21", options));
+        assertEquals(-1, Files.mismatch(first.resolve("10.0.0.21/wireguard.conf"), second.resolve("10.0.0.21/wireguard.conf")));
+        final HostFile host = HostFile.read(HostFile.in(second.resolve("10.0.0.21")));
+        assertTrue(host.isSecondSite());
+        assertEquals("10.0.0.11", host.value(HostRole.STANDBY, "cluster-hosts").orElseThrow());
+    }
+
+    @Test
+    void shouldGiveTheAuthoritiesToEachConnectionAlsoInAFileOfAnEarlierRelease() throws IOException {
+        final String url = "jdbc:postgresql://p/b?sslmode=verify-full";
+        final String java = "&sslfactory=org.postgresql.ssl.DefaultJavaSSLFactory";
+        final HostFile host = HostFile.read(Files.writeString(temporary.resolve("host.conf"),
+            "[all]\nca-file = /a b.pem\nredis-url = rediss://r\npostgres-url = " + url + java));
+        assertEquals(url + "&sslrootcert=%2Fa+b.pem", host.value(HostRole.GATEWAY, "postgres-url").orElseThrow());
+        assertEquals("rediss://r?ca-file=%2Fa%20b.pem", host.value(HostRole.GATEWAY, "redis-url").orElseThrow());
+        assertEquals(url + java, new Postgres(url, "u", null).url());
+    }
+
+    @Test
+    void shouldNameAHostThatIsLoopbackOnlyHere() throws IOException {
+        final HostFile host = HostFile.read(
+            Files.writeString(temporary.resolve("host.conf"), "[all]\ncluster-hosts = localhost,192.0.2.2,192.0.2.3"));
+        final String message = assertThrows(IllegalArgumentException.class, () -> HostNames.requireOneNetwork(host)).getMessage();
+        assertTrue(message.matches("localhost is .* /etc/hosts.*"), message);
     }
 
     @Test

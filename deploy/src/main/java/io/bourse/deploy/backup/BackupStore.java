@@ -13,14 +13,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -35,7 +32,7 @@ import java.util.zip.Deflater;
 import java.util.zip.GZIPInputStream;
 
 /**
- * Backups of one exchange, by time. Files are split into compressed chunks that are named by their SHA-256, so a backup adds
+ * Backups of one exchange, by time. Files are split into compressed chunks that are named by their content, so a backup adds
  * only what has changed. A manifest lists the chunks of a backup. It is written last, so an interrupted backup does not exist.
  * Only one process may write to a store at a time.
  */
@@ -48,6 +45,7 @@ public final class BackupStore {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final ObjectStore objects;
+    private final Seal seal;
 
     /** The hashes of the chunks of each file, by its relative path. */
     record Manifest(String origin, Map<String, List<String>> files) {
@@ -58,10 +56,14 @@ public final class BackupStore {
      *
      * @param location    a folder, or {@code s3://BUCKET/FOLDER}
      * @param environment address and keys of the S3 server
+     * @param keyFile     encrypts the store; null for none
+     * @param caFile      authorities that S3 is trusted by, beside those of Java; null for none
      * @throws IOException if the location is malformed or keys are missing
      */
-    public BackupStore(final String location, final Map<String, String> environment) throws IOException {
-        objects = location.startsWith(S3Objects.SCHEME) ? new S3Objects(location, environment)
+    public BackupStore(final String location, final Map<String, String> environment, final Path keyFile, final Path caFile)
+        throws IOException {
+        seal = new Seal(keyFile);
+        objects = location.startsWith(S3Objects.SCHEME) ? new S3Objects(location, environment, caFile)
             : new FolderObjects(Path.of(location));
     }
 
@@ -119,7 +121,7 @@ public final class BackupStore {
             Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
             for (final String hash : files.get(name)) {
                 final byte[] chunk = get(CHUNKS + hash);
-                if (!hash(chunk).equals(hash)) {
+                if (!seal.nameOf(chunk).equals(hash)) {
                     throw new IOException(CHUNKS + hash + " is damaged");
                 }
                 Files.write(file, chunk, StandardOpenOption.APPEND);
@@ -155,7 +157,7 @@ public final class BackupStore {
         long addedLength = 0;
         try (InputStream content = Files.newInputStream(file)) {
             for (byte[] chunk = content.readNBytes(CHUNK_LENGTH); chunk.length > 0; chunk = content.readNBytes(CHUNK_LENGTH)) {
-                hashes.add(hash(chunk));
+                hashes.add(seal.nameOf(chunk));
                 if (stored.add(hashes.getLast())) {
                     addedLength += put(CHUNKS + hashes.getLast(), chunk);
                 }
@@ -175,24 +177,16 @@ public final class BackupStore {
         try (OutputStream gzip = new GzipCompressorOutputStream(compressed, fast)) {
             gzip.write(content);
         }
-        objects.put(key, compressed.toByteArray());
+        objects.put(key, seal.close(key, compressed.toByteArray()));
         return compressed.size();
     }
 
     private byte[] get(final String key) throws IOException {
-        final byte[] compressed = objects.get(key);
+        final byte[] compressed = seal.open(key, objects.get(key));
         try (InputStream gzip = new GZIPInputStream(new ByteArrayInputStream(compressed))) {
             return gzip.readAllBytes();
         } catch (final IOException e) {
             throw new IOException(key + " is damaged", e);
-        }
-    }
-
-    private static String hash(final byte[] chunk) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(chunk));
-        } catch (final NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
         }
     }
 }

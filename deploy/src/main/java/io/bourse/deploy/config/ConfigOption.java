@@ -19,13 +19,6 @@ public final class ConfigOption {
         return HostFile.read(config);
     }
 
-    /** Trusts the certificate authorities that the configuration names, if any, for TLS connections of this process. */
-    public static void trustAuthorities(final HostFile host, final HostRole role) {
-        if (host.value(role, HostFile.CA_FILE).isPresent()) {
-            TrustStore.trust(host.file(role, HostFile.CA_FILE));
-        }
-    }
-
     /** Options with which an operator on this host connects to the exchange. */
     public static OperatorOptions operator(final HostFile host) {
         return ClusterOptions.read(new OperatorOptions(), host.arguments(HostRole.OPERATOR));

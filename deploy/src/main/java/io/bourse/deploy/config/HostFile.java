@@ -1,5 +1,7 @@
 package io.bourse.deploy.config;
 
+import io.bourse.marketdata.RedisUrl;
+import io.bourse.persistence.database.Postgres;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
@@ -30,8 +32,11 @@ public record HostFile(Path path, Map<String, Map<String, String>> sections) {
     public static final String ALL = "all";
     /** Options of the JVM. The start script reads them before the JVM starts. */
     public static final String JAVA_OPTIONS = "java-options";
-    /** File with trusted certificates, see {@link TrustStore}. */
+    /** The only authorities for PostgreSQL and Redis. The webhook, traces and S3 trust them beside those of Java. */
     public static final String CA_FILE = "ca-file";
+
+    /** {@code true} on the hosts of a second site, whose roles wait for its promotion. */
+    public static final String SECOND_SITE = "second-site";
 
     /** Address on which {@link MetricsEndpoint} listens. */
     public static final String METRICS_HOST = "metrics-host";
@@ -50,7 +55,13 @@ public record HostFile(Path path, Map<String, Map<String, String>> sections) {
     /** A byte-order mark, and a comment. The start script removes the same from the lines that it reads. */
     private static final Pattern NO_CONTENT = Pattern.compile("^\\uFEFF|(?<![^\\s\\uFEFF])#.*");
     private static final List<String> OUR_OPTIONS =
-        List.of(JAVA_OPTIONS, CA_FILE, METRICS_HOST, METRICS_PORT, LOG_FORMAT, LOG_LEVEL, TRACES_URL, TRACES_RATIO);
+        List.of(JAVA_OPTIONS, CA_FILE, METRICS_HOST, METRICS_PORT, LOG_FORMAT, LOG_LEVEL, TRACES_URL, TRACES_RATIO,
+            SECOND_SITE);
+
+    /** Path of the file in the folder of a host. */
+    public static Path in(final Path folder) {
+        return folder.resolve(Path.of(DEFAULT).getFileName());
+    }
 
     /**
      * Reads a file.
@@ -131,9 +142,28 @@ public record HostFile(Path path, Map<String, Map<String, String>> sections) {
             path + " does not set " + option + " in [" + role + "] or [" + ALL + "]")));
     }
 
+    /** See {@link #SECOND_SITE}. */
+    public boolean isSecondSite() {
+        final String value = value(HostRole.OPERATOR, SECOND_SITE).orElse("false");
+        if (!value.matches("true|false")) {
+            throw new IllegalArgumentException(SECOND_SITE + " in " + path + " must be true or false, not " + value);
+        }
+        return Boolean.parseBoolean(value);
+    }
+
+    /** The file of {@link #CA_FILE}; null if there is none. */
+    public Path caFile(final HostRole role) {
+        return value(role, CA_FILE).map(this::resolve).orElse(null);
+    }
+
     private Map<String, String> values(final HostRole role) {
         final Map<String, String> values = new LinkedHashMap<>(sections.getOrDefault(ALL, Map.of()));
         values.putAll(sections.getOrDefault(role.toString(), Map.of()));
+        if (values.containsKey(CA_FILE)) {
+            final Path caFile = resolve(values.get(CA_FILE));
+            values.computeIfPresent("postgres-url", (option, url) -> Postgres.trusting(url, caFile));
+            values.computeIfPresent("redis-url", (option, url) -> RedisUrl.trusting(url, caFile));
+        }
         return values;
     }
 

@@ -32,6 +32,8 @@ public enum HostRole {
     MARKET_DATA(MarketDataOptions::new, MarketData::main),
     /** Moves coins between chains and the exchange. */
     WALLET(WalletOptions::new, Wallet::main),
+    /** Follows the first site from the second. */
+    STANDBY(StandbyOptions::new, null),
     /** Operator commands on this host. It has no process. */
     OPERATOR(OperatorOptions::new, null);
 
@@ -56,12 +58,12 @@ public enum HostRole {
 
     /** Names of all roles that have a process. */
     public static String names() {
-        return Arrays.stream(values()).filter(role -> role.main != null).map(HostRole::toString)
+        return Arrays.stream(values()).filter(HostRole::isProcess).map(HostRole::toString)
             .collect(Collectors.joining(", "));
     }
 
     public boolean isProcess() {
-        return main != null;
+        return this != OPERATOR;
     }
 
     /** All options of the role, for look-ups only. Building them takes tens of milliseconds. */

@@ -106,6 +106,7 @@ public final class ReconcileCommand implements Callable<Integer> {
 
     private static StoredBooks books(final Stores stores) {
         try (MarketDataReader reader = MarketDataReader.connect(stores.redisUrl())) {
+            reader.awaitAnswer();
             return reader.books();
         } catch (final MarketDataException e) {
             throw new StartupException(e.getMessage(), e);

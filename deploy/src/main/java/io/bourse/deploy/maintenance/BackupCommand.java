@@ -18,10 +18,10 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 
@@ -49,6 +49,13 @@ public final class BackupCommand implements Callable<Integer> {
         "AWS_ENDPOINT_URL or AWS_REGION.")
     private String location;
 
+    @Mixin
+    private StoreKeyOption key = new StoreKeyOption();
+
+    @Option(names = "--metrics-file", paramLabel = "FILE", description = "After a complete backup, writes its time there for "
+        + "the textfile collector of the node exporter. Implies --once.")
+    private Path metricsFile;
+
     @Option(names = "--keep-days", paramLabel = "N", description = "Removes older backups from the store. Default: keeps all")
     private Integer keepDays;
 
@@ -69,13 +76,13 @@ public final class BackupCommand implements Callable<Integer> {
         if (keepDays != null && (keepDays < 1 || location == null) || fullAfterEvents < 0) {
             throw new StartupException("--keep-days must be 1 or more and needs --store; --full-after must be 0 or more");
         }
-        isOnce |= location != null;
+        key.requireNoneUnless(location != null);
+        isOnce |= location != null || metricsFile != null;
         final Postgres postgres = Stores.of(target).postgres();
         try {
-            final BackupStore store = location == null ? null : new BackupStore(location, System.getenv());
+            final BackupStore store = location == null ? null : key.open(location, target);
             Files.createDirectories(copy, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-            try (FileChannel lock =
-                FileChannel.open(copy.resolve("backup.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            try (FileChannel lock = backup.openLock()) {
                 if (lock.tryLock() == null) {
                     throw new StartupException("another backup writes to " + copy + ": wait for its end");
                 }
@@ -83,6 +90,10 @@ public final class BackupCommand implements Callable<Integer> {
                 if (store != null) {
                     add(store, header);
                 }
+            }
+            if (metricsFile != null) {
+                DataFolder.writeAtomically(
+                    metricsFile, "bourse_backup_timestamp_seconds " + Instant.now().getEpochSecond() + "\n", "rw-r--r--");
             }
         } catch (final IOException | SQLException e) {
             throw new StartupException("the backup has failed; earlier ones remain valid: " + e, e);
@@ -133,8 +144,8 @@ public final class BackupCommand implements Callable<Integer> {
                 final DataFolder saved = backup.dataFolder();
                 saved.prepare(target.memberFolders().size());
                 saved.markIdentity(target.folder().identity());
-                for (final String key : BackupFolder.KEYS) {
-                    Files.copy(target.path().resolve(key), saved.root().resolve(key), StandardCopyOption.REPLACE_EXISTING);
+                for (final String name : BackupFolder.KEYS) {
+                    Files.copy(target.path().resolve(name), saved.root().resolve(name), StandardCopyOption.REPLACE_EXISTING);
                 }
             }
             if (place.equals(backup.database())) {

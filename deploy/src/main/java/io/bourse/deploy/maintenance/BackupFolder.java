@@ -7,8 +7,11 @@ import io.bourse.node.recording.Recording;
 import io.bourse.persistence.admin.ExportHeader;
 import io.bourse.wire.EventFrame;
 
+import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 
 /** The files of one backup. Snapshots, log and events have the layout of a member's folder. */
@@ -19,6 +22,11 @@ record BackupFolder(Path root) {
     /** Whether a path within a backup belongs to the copy of the members. */
     static boolean isOfMembers(final String path) {
         return path.startsWith("archive/") || path.startsWith("cluster/");
+    }
+
+    /** The file that a process locks while it writes here. */
+    FileChannel openLock() throws IOException {
+        return FileChannel.open(root.resolve("backup.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     }
 
     /** The full export of PostgreSQL. */

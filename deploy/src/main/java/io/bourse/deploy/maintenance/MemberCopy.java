@@ -1,6 +1,7 @@
 package io.bourse.deploy.maintenance;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.bourse.client.ClientOptions;
 import io.bourse.config.Principal;
 import io.bourse.deploy.config.ConfigOption;
 import io.bourse.deploy.config.DataFolder;
@@ -46,11 +47,16 @@ record MemberCopy(List<String> access, Progress progress) {
     static MemberCopy of(final HostFile host, final Progress progress) {
         try {
             final OperatorOptions options = ConfigOption.operator(host);
-            return new MemberCopy(access(options.endpoints().hosts(), options.endpoints().portBase(),
-                options.principalKeyFile(), options.host()), progress);
+            return of(options, options.host(), progress);
         } catch (final IllegalArgumentException e) {
             throw new StartupException(e.getMessage(), e);
         }
+    }
+
+    /** Copies from the members that the options name. */
+    static MemberCopy of(final ClientOptions options, final String ownHost, final Progress progress) {
+        return new MemberCopy(
+            access(options.endpoints().hosts(), options.endpoints().portBase(), options.principalKeyFile(), ownHost), progress);
     }
 
     private static List<String> access(final List<String> hosts, final int portBase, final Path key, final String ownHost) {
@@ -99,7 +105,7 @@ record MemberCopy(List<String> access, Progress progress) {
         progress.step("copied snapshot, log and events of the others, log position " + backup.logPosition());
     }
 
-    private BackupNode launch(final Path target, final boolean isOnce) {
+    BackupNode launch(final Path target, final boolean isOnce) {
         final List<String> arguments = new ArrayList<>(access);
         arguments.addAll(List.of("--data-dir", target.toString()));
         if (isOnce) {

@@ -57,6 +57,8 @@ public final class MemberProcess {
     public MemberProcess(final HostFile host) {
         this.host = host;
         options = ClusterNode.parse(host.arguments(HostRole.MEMBER));
+        // An empty cluster at a second site would take sign-ups and orders.
+        isStopped = host.isSecondSite() && Files.notExists(options.dataDir());
     }
 
     /** Runs the member and returns the exit code of the process. */
@@ -65,7 +67,7 @@ public final class MemberProcess {
             .description("1 if the member has refused its data and waits for a repair").register(Metrics.globalRegistry);
         final ClusterKey key = ClusterKey.read(options.clusterKeyFile());
         try (ControlPort _ = new ControlPort(options.endpoints(), options.memberId(), key, this::onCommand)) {
-            final Throwable failure = runMember();
+            final Throwable failure = isStopped ? null : runMember();
             if (failure != null) {
                 final int code = (failure instanceof NodeException known ? known.exit() : MemberExit.FAILED).code();
                 final String reason = failure instanceof NodeException ? failure.getMessage() : failure.toString();

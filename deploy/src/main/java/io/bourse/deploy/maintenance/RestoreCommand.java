@@ -43,6 +43,9 @@ import java.util.stream.Stream;
         + "replaced is kept under another name. In an installation it sends the backup to all members, which must run, and fills "
         + "an empty database; all other roles must be stopped.")
 public final class RestoreCommand implements Callable<Integer> {
+    static final String PAUSED =
+        "Withdrawals are paused. Compare them with the wallet, then DELETE /api/v1/admin/withdrawal-pause; see docs/BACKUP.md.";
+
     /** A part of a backup. */
     private enum Part { MEMBERS, POSTGRES }
 
@@ -55,6 +58,9 @@ public final class RestoreCommand implements Callable<Integer> {
         description = "A store of backups, or a backup folder that is not being written to. With --only postgres, a file from " +
             "./bourse export database is also accepted.")
     private String source;
+
+    @Mixin
+    private StoreKeyOption key = new StoreKeyOption();
 
     @Option(names = "--until", paramLabel = "TIME", description = "Restores the exchange as it was at a time such as " +
         "2026-03-01T14:05:00Z. Default: the newest state")
@@ -74,6 +80,7 @@ public final class RestoreCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
+        key.requireNoneUnless(BackupStore.isStore(source));
         final Path temporary = Files.createTempDirectory(workDir.toAbsolutePath(), "bourse-restore");
         try {
             if (!BackupStore.isStore(source) && Format2.isBackup(sourceFolder())) {
@@ -87,8 +94,7 @@ public final class RestoreCommand implements Callable<Integer> {
                 restoreFolder();
             }
             if (only != Part.POSTGRES) {
-                progress.say("Withdrawals are paused. Compare them with the wallet, then " +
-                    "DELETE /api/v1/admin/withdrawal-pause; see docs/BACKUP.md.");
+                progress.say(PAUSED);
             }
         } catch (final IOException | SQLException | NodeException | IllegalStateException e) {
             throw new StartupException("cannot restore from " + source + ": " + e.getMessage(), e);
@@ -122,7 +128,7 @@ public final class RestoreCommand implements Callable<Integer> {
     private void prepare(final Path temporary) throws IOException {
         final boolean isStore = BackupStore.isStore(source);
         if (isStore) {
-            fetch(new BackupStore(source, System.getenv()), temporary);
+            fetch(key.open(source, target), temporary);
         }
         backup = isStore ? new BackupFolder(temporary) : sourceFolder();
         final boolean isFolder = Files.isDirectory(backup.root().resolve("cluster"));
@@ -205,8 +211,8 @@ public final class RestoreCommand implements Callable<Integer> {
                 servers.startPostgres();
                 restoreDatabase(Postgres.of(servers.addresses().postgresUrl(), PostgresServer.USER,
                     new Secrets(folder.secrets()).postgresPasswordFile()));
-                for (final String key : BackupFolder.KEYS) {
-                    restoreFile(saved.root().resolve(key), folder.root().resolve(key));
+                for (final String name : BackupFolder.KEYS) {
+                    restoreFile(saved.root().resolve(name), folder.root().resolve(name));
                 }
             }
         }

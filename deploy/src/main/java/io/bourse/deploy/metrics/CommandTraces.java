@@ -3,6 +3,7 @@ package io.bourse.deploy.metrics;
 import io.bourse.client.CommandTelemetry;
 import io.bourse.deploy.config.HostFile;
 import io.bourse.deploy.config.HostRole;
+import io.bourse.net.Authorities;
 import io.bourse.schema.CommandResultDecoder;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanContext;
@@ -20,11 +21,14 @@ import io.opentelemetry.sdk.trace.SdkTracerProvider;
 import io.opentelemetry.sdk.trace.SpanProcessor;
 import io.opentelemetry.sdk.trace.export.BatchSpanProcessor;
 
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
 
 /**
  * OpenTelemetry traces of commands from the gateway to PostgreSQL. No trace context passes through the Raft log. Gateway and
@@ -63,16 +67,17 @@ public final class CommandTraces implements CommandTelemetry.Listener {
     }
 
     /** Exports to an OTLP/HTTP endpoint. Throws {@link IllegalArgumentException} if an option is invalid. */
-    public static CommandTraces start(final HostRole role, final String url, final String ratio) {
+    public static CommandTraces start(final HostRole role, final String url, final String ratio, final Path caFile) {
         if (!ratio.matches("0(\\.\\d+)?|1(\\.0+)?")) {
             throw new IllegalArgumentException(HostFile.TRACES_RATIO + " must be 0 to 1, such as 0.01, not " + ratio);
         }
         if (!url.matches("https?://.+")) {
             throw new IllegalArgumentException(HostFile.TRACES_URL + " must be like http://HOST:4318/v1/traces, not " + url);
         }
-        return new CommandTraces(role,
-            BatchSpanProcessor.builder(OtlpHttpSpanExporter.builder().setEndpoint(url).build()).build(),
-            Double.parseDouble(ratio));
+        final TrustManagerFactory trust = Authorities.ofJavaAnd(caFile);
+        final OtlpHttpSpanExporter exporter = OtlpHttpSpanExporter.builder().setEndpoint(url)
+            .setSslContext(Authorities.context(trust), (X509TrustManager) trust.getTrustManagers()[0]).build();
+        return new CommandTraces(role, BatchSpanProcessor.builder(exporter).build(), Double.parseDouble(ratio));
     }
 
     @Override

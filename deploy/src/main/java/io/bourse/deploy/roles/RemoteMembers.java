@@ -1,11 +1,11 @@
 package io.bourse.deploy.roles;
 
+import io.bourse.client.ClientOptions;
 import io.bourse.config.ClusterEndpoints;
 import io.bourse.config.Principal;
 import io.bourse.config.PrincipalKey;
 import io.bourse.deploy.config.ConfigOption;
 import io.bourse.deploy.config.HostFile;
-import io.bourse.deploy.config.OperatorOptions;
 import io.bourse.deploy.process.Processes;
 import io.bourse.deploy.process.Progress;
 import io.bourse.deploy.process.StartupException;
@@ -19,7 +19,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Maintenance of the members of an installation through their control ports. Failures throw {@link StartupException}. */
 public final class RemoteMembers {
@@ -33,13 +36,32 @@ public final class RemoteMembers {
     private final PrincipalKey key;
 
     public RemoteMembers(final HostFile host) {
+        this(() -> ConfigOption.operator(host));
+    }
+
+    /** The members that the options name. */
+    public RemoteMembers(final ClientOptions options) {
+        this(() -> options);
+    }
+
+    private RemoteMembers(final Supplier<ClientOptions> source) {
         try {
-            final OperatorOptions options = ConfigOption.operator(host);
+            final ClientOptions options = source.get();
             endpoints = options.endpoints();
             key = PrincipalKey.read(options.principalKeyFile(), Principal.ADMIN.prefix());
         } catch (final IllegalArgumentException e) {
             throw new StartupException(e.getMessage(), e);
         }
+    }
+
+    /** The states of all members that answer. They are asked at the same time. */
+    public Stream<MemberState> states() {
+        return members().boxed().gather(Gatherers.mapConcurrent(endpoints.memberCount(), this::state)).flatMap(Optional::stream);
+    }
+
+    /** Stops a member until its process is restarted. */
+    public void stop(final int member) {
+        call(member, ControlPort.Action.STOP, TIMEOUT_MS, MemberState::read);
     }
 
     /** The state of a member; empty if it does not answer. */
@@ -90,7 +112,7 @@ public final class RemoteMembers {
             progress.step("member " + member + " has received the backup");
         });
         try {
-            members().forEach(member -> call(member, ControlPort.Action.STOP, TIMEOUT_MS, MemberState::read));
+            members().forEach(this::stop);
             final List<MemberState> before =
                 members().mapToObj(member -> call(member, ControlPort.Action.RESTORE, TIMEOUT_MS, MemberState::read)).toList();
             members().forEach(member -> awaitRestart(member, before.get(member)));
@@ -154,8 +176,7 @@ public final class RemoteMembers {
 
     private void awaitRestart(final int member, final MemberState before) {
         progress.step("member " + member + " has stopped; waiting for its supervisor to start it");
-        final long wanted = members().mapToObj(this::state).flatMap(Optional::stream).mapToLong(MemberState::logPosition)
-            .max().orElse(0);
+        final long wanted = states().mapToLong(MemberState::logPosition).max().orElse(0);
         final boolean isBack = Processes.await(() -> state(member).filter(now -> now.startedMs() != before.startedMs()
             && (!now.damage().isEmpty() || now.isActive() && now.logPosition() >= wanted)).isPresent(), TIMEOUT_MS);
         final MemberState after = state(member).filter(now -> isBack && now.damage().isEmpty()).orElseThrow(() ->

@@ -2,7 +2,6 @@ package io.bourse.deploy.servers;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.config.Principal;
-import io.bourse.deploy.config.ConfigOption;
 import io.bourse.deploy.config.DataFolder;
 import io.bourse.deploy.config.HostFile;
 import io.bourse.deploy.config.HostRole;
@@ -44,9 +43,8 @@ public record Stores(Postgres postgres, String redisUrl, Supplier<String[]> pers
             "--postgres-url", postgres.url(), "--postgres-user", postgres.user(), "--postgres-password-file", passwordFile});
     }
 
-    private static Stores of(final HostFile host) throws IOException {
+    public static Stores of(final HostFile host) throws IOException {
         final HostRole role = host.has(HostRole.PERSISTENCE) ? HostRole.PERSISTENCE : HostRole.GATEWAY;
-        ConfigOption.trustAuthorities(host, role);
         final Postgres postgres = Postgres.of(host.value(role, "postgres-url").orElse(""),
             host.value(role, "postgres-user").orElse(PostgresServer.USER), host.file(role, "postgres-password-file"));
         return new Stores(

@@ -2,6 +2,7 @@ package io.bourse.deploy.backup;
 
 import com.github.davidmoten.aws.lw.client.Client;
 import com.github.davidmoten.aws.lw.client.HttpMethod;
+import com.sun.net.httpserver.HttpServer;
 import io.bourse.testing.FreePorts;
 import io.bourse.testing.Seeds;
 import org.junit.jupiter.api.Tag;
@@ -10,18 +11,23 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.zip.GZIPInputStream;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -42,7 +48,53 @@ class BackupStoreTest {
     @Test
     void shouldKeepBackupsInAFolder() throws IOException {
         final Path store = folder.resolve("store");
-        assertKeepsBackups(new BackupStore(store.toString(), Map.of()), new FolderObjects(store));
+        assertKeepsBackups(new BackupStore(store.toString(), Map.of(), null, null), new FolderObjects(store));
+    }
+
+    @Test
+    void shouldShowNothingOfAnEncryptedBackupAndRefuseWhatItDidNotWrite() throws IOException {
+        final Path store = folder.resolve("store");
+        final FolderObjects objects = new FolderObjects(store);
+        final BackupStore sealed = new BackupStore(store.toString(), Map.of(), key("a"), null);
+        assertKeepsBackups(sealed, objects);
+        final String manifest = "backups/" + objects.list("backups/").getFirst();
+        assertThrows(IOException.class, () -> new GZIPInputStream(new ByteArrayInputStream(objects.get(manifest))));
+        assertRefused("not the key", () -> extract(new BackupStore(store.toString(), Map.of(), key("b"), null), TUESDAY));
+        assertRefused("is encrypted", () -> extract(new BackupStore(store.toString(), Map.of(), null, null), TUESDAY));
+        assertRefused("is no key", () -> new BackupStore(store.toString(), Map.of(), key("x"), null));
+
+        final Path forged = folder.resolve("forged");
+        new BackupStore(forged.toString(), Map.of(), null, null).add(folder.resolve("source"), TUESDAY, "one");
+        objects.put(manifest, new FolderObjects(forged).get(manifest));
+        assertRefused("is not encrypted", () -> extract(sealed, TUESDAY));
+        assertTrue(Collections.disjoint(objects.list("chunks/"), new FolderObjects(forged).list("chunks/")));
+    }
+
+    /** No real server breaks off on request. */
+    @Test
+    void shouldRepeatADownloadThatBreaksOffAndSendAChecksum() throws IOException {
+        final List<String> checksums = new CopyOnWriteArrayList<>();
+        final HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        server.createContext("/", exchange -> {
+            checksums.add(String.valueOf(exchange.getRequestHeaders().getFirst("Content-MD5")));
+            exchange.sendResponseHeaders(200, 2);
+            exchange.getResponseBody().write(new byte[Math.min(2, checksums.size())]);
+            exchange.close();
+        });
+        server.start();
+        try {
+            final S3Objects objects = new S3Objects("s3://backups", Map.of("AWS_ACCESS_KEY_ID", "a", "AWS_SECRET_ACCESS_KEY", "b",
+                "AWS_ENDPOINT_URL", "http://127.0.0.1:" + server.getAddress().getPort()), null);
+            assertArrayEquals(new byte[2], objects.get("a/b"));
+            objects.put("a/b", new byte[] {'a'});
+            assertEquals(List.of("null", "null", "DMF1ucDxtqgxw5niaXcmYQ=="), checksums);
+        } finally {
+            server.stop(0);
+        }
+    }
+
+    private Path key(final String digit) throws IOException {
+        return Files.writeString(Files.createTempFile(folder, "key", ""), digit.repeat(64) + "\r\n");
     }
 
     @Test
@@ -57,15 +109,15 @@ class BackupStoreTest {
                 .baseUrlFactory((service, region) -> environment.get("AWS_ENDPOINT_URL"))
                 .retryMaxAttempts(600).retryMaxInterval(200, TimeUnit.MILLISECONDS).build()
                 .path("backups").method(HttpMethod.PUT).requestBody("").execute();
-            final S3Objects objects = new S3Objects("s3://backups/a/b", environment);
-            assertKeepsBackups(new BackupStore("s3://backups/a/b/", environment), objects);
+            final S3Objects objects = new S3Objects("s3://backups/a/b", environment, null);
+            assertKeepsBackups(new BackupStore("s3://backups/a/b/", environment, key("a"), null), objects);
 
             for (int i = 0; i <= S3_PAGE_LENGTH; i++) {
                 objects.put("many/" + i, new byte[1]);
             }
             assertEquals(S3_PAGE_LENGTH + 1, Set.copyOf(objects.list("many/")).size());
             environment.put("AWS_SECRET_ACCESS_KEY", "wrong");
-            assertRefused("(SignatureDoesNotMatch)", () -> new BackupStore("s3://backups", environment).times());
+            assertRefused("(SignatureDoesNotMatch)", () -> new BackupStore("s3://backups", environment, null, null).times());
         } finally {
             server.destroyForcibly().waitFor();
         }
@@ -73,8 +125,8 @@ class BackupStoreTest {
 
     @Test
     void shouldRefuseAMalformedBucketAndMissingKeys() {
-        assertRefused("s3://BUCKET", () -> new BackupStore("s3://backups/../other", Map.of()));
-        assertRefused("AWS_ACCESS_KEY_ID", () -> new BackupStore("s3://backups", Map.of()));
+        assertRefused("s3://BUCKET", () -> new BackupStore("s3://backups/../other", Map.of(), null, null));
+        assertRefused("AWS_ACCESS_KEY_ID", () -> new BackupStore("s3://backups", Map.of(), null, null));
     }
 
     private void assertKeepsBackups(final BackupStore store, final ObjectStore objects) throws IOException {

@@ -1,0 +1,38 @@
+package io.bourse.deploy.doctor;
+
+import io.bourse.deploy.config.ConfigOption;
+import io.bourse.deploy.config.HostFile;
+import io.bourse.deploy.config.HostRole;
+import io.bourse.deploy.process.StartupException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+import java.util.concurrent.Callable;
+
+/** Checks a host, before its roles start or while they run. */
+@Command(name = "doctor", mixinStandardHelpOptions = true,
+    description = "Checks this host of an installation and says what to do: options, names, ports and MTU to the members, "
+        + "disk, shared memory, PostgreSQL, the clock, Redis, certificates and the nodes of the wallet. It changes nothing.",
+    footer = "%nExit codes: 0 without failures, 1 with.")
+public final class DoctorCommand implements Callable<Integer> {
+    @Mixin
+    private ConfigOption config;
+
+    @Override
+    public Integer call() {
+        final Report report = new Report(System.out);
+        try {
+            final HostFile host = config.host();
+            for (final HostRole role : HostRole.values()) {
+                if (host.has(role)) {
+                    role.check(host.arguments(role));
+                }
+            }
+            new MachineChecks(host, report).run();
+            new ServiceChecks(host, report).run();
+        } catch (final IllegalArgumentException wrong) {
+            throw new StartupException(wrong.getMessage(), wrong);
+        }
+        return report.end() ? 0 : 1;
+    }
+}

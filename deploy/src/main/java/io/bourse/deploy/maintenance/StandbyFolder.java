@@ -1,0 +1,50 @@
+package io.bourse.deploy.maintenance;
+
+import io.bourse.deploy.config.DataFolder;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Optional;
+
+/** The copy of the first site: a backup, how far it reaches, and whether the second site has taken over. */
+record StandbyFolder(Path root) {
+    /**
+     * How far the copy reaches.
+     *
+     * @param completeUntil it has every command that the first site had committed at this time
+     * @param lastSeen      when the leader of the first site last answered
+     * @param missingBytes  of the log that the leader had then
+     */
+    record Reach(Instant completeUntil, Instant lastSeen, long missingBytes) {
+        @Override
+        public String toString() {
+            return "the copy has every command until " + completeUntil + "; the first site last answered at " + lastSeen
+                + ", when it had " + missingBytes + " more bytes of log";
+        }
+    }
+
+    BackupFolder backup() {
+        return new BackupFolder(root);
+    }
+
+    /** Exists from the start of a promotion on. */
+    Path promoted() {
+        return root.resolve("promoted");
+    }
+
+    /** Empty until the copy has been complete. */
+    Optional<Reach> reach() throws IOException {
+        if (Files.notExists(root.resolve("reach"))) {
+            return Optional.empty();
+        }
+        final String[] words = Files.readString(root.resolve("reach")).split("\\s");
+        return Optional.of(new Reach(Instant.parse(words[0]), Instant.parse(words[1]), Long.parseLong(words[2])));
+    }
+
+    void write(final Reach reach) throws IOException {
+        DataFolder.writeAtomically(
+            root.resolve("reach"), reach.completeUntil + " " + reach.lastSeen + " " + reach.missingBytes + "\n", "rw-------");
+    }
+}
