@@ -44,6 +44,13 @@ groups:
         annotations:
           summary: '{{ $labels.instance }} has no session with the cluster'
           description: 'If there is a leader, check the network and the key of this gateway.'
+      - alert: BourseStoreDown
+        expr: bourse_store_up == 0
+        for: 30s
+        labels: {severity: page}
+        annotations:
+          summary: '{{ $labels.instance }} cannot read {{ $labels.store }}'
+          description: 'Trading continues without history or market data. Runbook: Loss of a store.'
       - alert: BourseProjectionBehind
         expr: (max by (instance) (bourse_event_sequence{source="members"}) > 0) - on (instance) group_right () bourse_event_sequence{source!="members"} > 10000
         for: 1m
@@ -103,12 +110,19 @@ groups:
           summary: 'PostgreSQL or Redis differs from the engine'
           description: 'Rebuild the store that differs. Runbook: Reconcile.'
       - alert: BourseNotReconciled
-        expr: time() - bourse_reconcile_timestamp_seconds > 3 * 3600
-        for: 0s
+        expr: time() - bourse_reconcile_timestamp_seconds > 2 * 3600 or absent(bourse_reconcile_timestamp_seconds)
+        for: 1h
         labels: {severity: ticket}
         annotations:
-          summary: 'No reconciliation has completed on {{ $labels.instance }} for three hours'
+          summary: 'No reconciliation has completed for three hours, or none ever'
           description: 'Run bourse reconcile on that host to see why. Runbook: Reconcile.'
+      - alert: BourseBackupOld
+        expr: time() - max(bourse_backup_timestamp_seconds) > 24 * 3600 or absent(bourse_backup_timestamp_seconds)
+        for: 1h
+        labels: {severity: ticket}
+        annotations:
+          summary: 'No backup has completed for 25 hours, or none ever'
+          description: 'Run bourse cluster backup with --metrics-file to see why. Runbook: Restore a backup.'
       - alert: BourseWithdrawalUnreported
         expr: max(bourse_gateway_unreported_withdrawal_seconds > 600)
         for: 1m

@@ -1,4 +1,4 @@
-# Alerts for an installation with a wallet or with mail. docs/OPERATIONS.md says what to do.
+# Alerts for an installation with a wallet, with mail or with a second site. docs/OPERATIONS.md says what to do.
 groups:
   - name: bourse-wallet
     rules:
@@ -26,3 +26,19 @@ groups:
         annotations:
           summary: 'The mail server has not taken a mail that is more than ten minutes old'
           description: 'The logs of the gateways have the reason. Mails wait for 30 days.'
+  - name: bourse-second-site
+    rules:
+      - alert: BourseStandbyBehind
+        expr: bourse_standby_behind_seconds > 10
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: 'The second site is more than ten seconds behind the first'
+          description: 'Check the link between them and the log of the standby. Runbook: Second site.'
+      - alert: BourseFirstSiteRuns
+        expr: bourse_standby_stops_total > 0
+        for: 0s
+        labels: {severity: page}
+        annotations:
+          summary: 'Members of the first site have run after the promotion of the second'
+          description: 'The standby has stopped them. Disable all roles there, and restart the standby. Runbook: Second site.'

@@ -1,4 +1,4 @@
-# Checks the thresholds and durations of the alerts with promtool. InstallationSystemTest causes the real faults of bourse-alerts.yml.
+# Checks the thresholds and durations of the alerts with promtool. ThreeHostsSystemTest causes the real faults of bourse-alerts.yml.
 rule_files: [../../package/monitoring/bourse-alerts.yml, ../../package/monitoring/optional-alerts.yml]
 evaluation_interval: 10s
 tests:
@@ -25,15 +25,25 @@ tests:
       - {series: 'bourse_counter{instance="a:9401",what="sessions rejected: ingress"}', values: '0+1x90'}
       - {series: 'logback_events_total{instance="a:9401",level="error"}', values: '0+1x90'}
       - {series: 'bourse_gateway_unsent_mail_seconds{instance="a:9402"}', values: '0+10x90'}
+      - {series: 'bourse_store_up{instance="a:9402",store="redis"}', values: '0x90'}
+      - {series: 'bourse_standby_behind_seconds{instance="s:9406"}', values: '0+10x90'}
+      - {series: 'bourse_standby_stops_total{instance="s:9406"}', values: '1x90'}
       - {series: 'bourse_reconcile_differences{instance="a:9100"}', values: '2x90'}
-      - {series: 'bourse_reconcile_timestamp_seconds{instance="a:9100"}', values: '-20000x90'}
       - {series: 'bourse_gateway_unreported_withdrawal_seconds{instance="a:9402"}', values: '0+10x90'}
       - {series: 'bourse_wallet_problems{instance="w:9405",network="ETH"}', values: '1x90'}
       - {series: 'bourse_wallet_difference{instance="w:9405",network="ETH",asset="ETH"}', values: '-0.000001x90'}
     promql_expr_test:
       - expr: count(count by (alertname) (ALERTS{alertstate="firing"}))
         eval_time: 12m
-        exp_samples: [{labels: '{}', value: 20}]
+        exp_samples: [{labels: '{}', value: 22}]
+  - name: a reconciliation is old, and there has never been a backup
+    interval: 1m
+    input_series:
+      - {series: 'bourse_reconcile_timestamp_seconds{instance="a:9100"}', values: '0x200'}
+    promql_expr_test:
+      - {expr: &jobs 'count(ALERTS{alertname=~"BourseBackupOld|BourseNotReconciled",alertstate="firing"})', eval_time: 59m, exp_samples: []}
+      - {expr: *jobs, eval_time: 61m, exp_samples: [{labels: '{}', value: 1}]}
+      - {expr: *jobs, eval_time: 182m, exp_samples: [{labels: '{}', value: 2}]}
   - name: a wallet service fails for a quarter of an hour, and later receives a withdrawal that waited a day for approvals
     interval: 10s
     input_series:
