@@ -1,12 +1,36 @@
-# The folder "hosts" of this chart defines the number and the options of members, gateways and consumers.
-# Create it with bourse cluster init, see docs/OPERATIONS.md, Kubernetes.
+# See docs/OPERATIONS.md, Kubernetes.
 image: bourse:0.9.0
+imagePullSecrets: []
+# As many as bourse cluster init was given.
+replicas: {member: 3, gateway: 2, consumer: 2}
+# Existing secrets whose entry hosts.tar.gz has the folders that bourse cluster init wrote. Default: RELEASE-KIND-hosts
+secrets: {member: null, gateway: null, consumer: null}
+# Options of bourse.conf for all roles that know them, such as {leader-timeout: 2000}.
+options: {}
+# Networks of the ingress controller, such as [10.244.0.0/16]. Without them all users share the limits of its address.
+trustedProxies: []
+# TCP ports of the binary protocol and of FIX, such as 9080 and 9090.
+binaryPort: null
+fixPort: null
+service: {type: ClusterIP, annotations: {}}
 # The volume of each member. Use the storage class with the lowest latency.
 storage: {size: 100Gi, storageClassName: null}
-# Heap sizes are set in "hosts". A member also needs up to 1 GiB of shared memory.
+# Heap sizes are set by bourse cluster init. A member also needs up to 1 GiB of shared memory.
 resources:
   member: {requests: {cpu: '2', memory: 5Gi}, limits: {memory: 5Gi}}
   gateway: {requests: {cpu: '1', memory: 2560Mi}, limits: {memory: 2560Mi}}
   consumer: {requests: {cpu: 500m, memory: 2Gi}, limits: {memory: 2Gi}}
+  backup: {requests: {cpu: 500m, memory: 2Gi}, limits: {memory: 5Gi}}
+nodeSelector: {}
+tolerations: []
+backup:
+  # A bucket such as s3://backups/bourse. Without it there is no job.
+  store: null
+  schedule: '17 * * * *'
+  keepDays: 30
+  # An existing secret with AWS_ACCESS_KEY_ID and the other variables of docs/BACKUP.md, and BACKUP_KEY. Default: RELEASE-backup
+  secret: null
+# Needs the Prometheus operator.
+podMonitor: {enabled: false, labels: {}}
 # Labels of the namespace in which Prometheus runs.
 monitoringNamespace: {kubernetes.io/metadata.name: monitoring}

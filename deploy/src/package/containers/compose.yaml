@@ -6,7 +6,7 @@ name: bourse
 x-role: &role
   image: bourse:0.9.0
   build: {context: .., dockerfile: containers/Containerfile}
-  restart: on-failure
+  restart: unless-stopped
   stop_grace_period: 30s
   read_only: true
   cap_drop: [ALL]
@@ -23,6 +23,7 @@ services:
   configuration:
     <<: *role
     depends_on: []
+    restart: 'no'
     volumes: ['configuration:/etc/bourse']
     entrypoint: [/bin/bash, -euc]
     command:

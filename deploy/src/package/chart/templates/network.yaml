@@ -7,12 +7,19 @@ kind: Service
 metadata:
   name: {{ .Release.Name }}
   labels: {{ toJson $all }}
+  annotations: {{ toJson .Values.service.annotations }}
 spec:
+  type: {{ .Values.service.type }}
   selector: {{ toJson $gateway }}
   ports:
     - {name: http, port: 80, targetPort: 8080}
+    {{- range $name, $port := dict "binary" .Values.binaryPort "fix" .Values.fixPort }}
+    {{- if $port }}
+    - {name: {{ $name }}, port: {{ $port }}}
+    {{- end }}
+    {{- end }}
 ---
-# Members reach all ports of each other. Other pods reach only the ingress, the archive and the control port.
+# Members and backups reach all ports of members. Other pods reach only the ingress, the archive and the control port.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -22,17 +29,18 @@ spec:
   podSelector: {matchLabels: {{ toJson $member }}}
   policyTypes: [Ingress]
   ingress:
-    - from: [{podSelector: {matchLabels: {{ toJson $member }}}}]
+    - from:
+        - podSelector: {matchLabels: {{ toJson $member }}}
+        - podSelector: {matchLabels: {{ include "bourse.labels" (list . "backup") }}}
     - from: [{podSelector: {matchLabels: {{ toJson $all }}}}]
       ports:
-        {{- range $path, $_ := .Files.Glob (printf "hosts/%s-member-*/bourse.conf" .Release.Name) }}
-        {{- $id := regexFind "-member-[0-9]+" $path | trimPrefix "-member-" | int }}
+        {{- range $id := include "bourse.replicas" (list . "member") | int | until }}
         - {protocol: UDP, port: {{ add 9001 (mul 100 $id) }}}
         - {protocol: UDP, port: {{ add 9005 (mul 100 $id) }}}
         - {protocol: TCP, port: {{ add 9006 (mul 100 $id) }}}
         {{- end }}
 ---
-# Members send responses to ephemeral ports of gateways and consumers.
+# Members send responses to gateways and consumers; those of release 0.8.0 take any port.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -56,4 +64,7 @@ spec:
   podSelector: {matchLabels: {{ toJson $gateway }}}
   policyTypes: [Ingress]
   ingress:
-    - ports: [{protocol: TCP, port: 8080}]
+    - ports:
+        {{- range list 8080 .Values.binaryPort .Values.fixPort | compact }}
+        - {protocol: TCP, port: {{ . }}}
+        {{- end }}
