@@ -1,121 +1,165 @@
-# Emulates a container engine for the services of compose.yaml: read-only programs, a non-root user, PID 1, and an address
-# assigned at container start. InstallationSystemTest prepends a function for each service and runs this in temporary namespaces.
-#
-# Environment: WORK, an empty folder; ARCHIVE, the output of ./bourse package; POSTGRES, a folder with bin/postgres; REDIS, a
-# program.
-
-build() { # runs the steps of Containerfile on an overlay of the root folder of this machine
-  mkdir -p "$WORK"/{upper,work,image,volumes}
-  mount -t overlay overlay -o "lowerdir=/,upperdir=$WORK/upper,workdir=$WORK/work" "$IMAGE"
-  rm -rf "$IMAGE"/{usr/bin,usr/lib,etc,var/lib}/bourse
-  mkdir "$IMAGE/usr/lib/bourse"
-  tar -xzf "$ARCHIVE" --strip-components=1 -C "$IMAGE/usr/lib/bourse"
-  sed -n 's/^RUN //p' "$IMAGE/usr/lib/bourse/containers/Containerfile" | chroot "$IMAGE" bash -eu
-  USER=$(sed -n 's/^USER //p' "$IMAGE/usr/lib/bourse/containers/Containerfile")
-  mount --rbind /dev "$IMAGE/dev"
-  mount -o remount,ro "$IMAGE"
-}
-
-connect() { # name: gives a container the next address
-  address=$((address + 1))
-  ip netns add "$1"
-  ip link add "c$address" type veth peer name eth0 netns "$1"
-  ip link set "c$address" master br0 up
-  ip -n "$1" addr add "10.0.0.$address/24" dev eth0
-  ip -n "$1" link set eth0 up
-  ip -n "$1" link set lo up
-  echo "10.0.0.$address $1" >> "$WORK/hosts"
-}
-
-container() { # name, volumes, words of a command: runs it in a container that is connected
-  nsenter --net="/run/netns/$1" unshare --mount --uts --pid --fork --kill-child=KILL --mount-proc="$IMAGE/proc" bash -euc '
-    hostname "$1"
-    mount --bind "$WORK/hosts" "$IMAGE/etc/hosts"
-    mount -t tmpfs -o mode=1777,noexec tmp "$IMAGE/tmp"
-    mount -t tmpfs -o mode=1777,size=1g shm "$IMAGE/dev/shm"
-    for volume in $2; do
-      IFS=: read -r source target option <<< "$volume"
-      if [ ! -e "$WORK/volumes/$source" ]; then
-        mkdir "$WORK/volumes/$source"
-        chown --reference="$IMAGE$target" "$WORK/volumes/$source"
-      fi
-      mount --bind "$WORK/volumes/$source" "$IMAGE$target"
-      [ "$option" != ro ] || mount -o remount,bind,ro "$IMAGE$target"
-    done
-    shift 2
-    exec chroot "$IMAGE" setpriv --reuid "${USER%:*}" --regid "${USER#*:}" --clear-groups --no-new-privs --bounding-set=-all \
-      env -i PATH=/usr/bin:/bin BOURSE_JAVA_OPTS="$QUICK_STARTS" "$@"
-  ' container "$@"
-}
-
-start() { # names of services
-  local name
-  for name in "$@"; do
-    echo "== start $name, after $SECONDS s"
-    connect "$name"
-    "service_$name" > "$WORK/$name.log" 2>&1 &
-    processes[$name]=$!
-  done
-}
-
-remove() { # name: simulates the removal of a container or the loss of its machine
-  echo "== remove $1, after $SECONDS s"
-  ip netns pids "$1" | xargs kill -KILL
-  wait "${processes[$1]}" || true
-  ip netns del "$1"
-  # Rewrite the file in place, because it is bind-mounted into all containers.
-  sed "/ $1\$/d" "$WORK/hosts" > "$WORK/hosts.new"
-  cat "$WORK/hosts.new" > "$WORK/hosts"
-}
-
-await_healthy() { # names of services
-  local name tries
-  for name in "$@"; do
-    for tries in {1..100}; do
-      ! container "$name" '' /usr/lib/bourse/containers/healthy || continue 2
-      sleep 0.5
-    done
-    echo "$name is not healthy"
-    return 1
-  done
-}
-
-start_stores() { # PostgreSQL and Redis
-  unshare -U "$POSTGRES/bin/initdb" -D "$WORK/data" --username=bourse --pwfile="$WORK/volumes/configuration/postgres-password" \
-    --auth=scram-sha-256 --encoding=UTF8 --locale=C > "$WORK/initdb.log"
-  echo 'host all all 10.0.0.0/24 scram-sha-256' > "$WORK/data/pg_hba.conf"
-  echo 'create database bourse' | unshare -U "$POSTGRES/bin/postgres" --single -D "$WORK/data" postgres > "$WORK/create.log"
-  connect postgres
-  nsenter --net=/run/netns/postgres unshare -U "$POSTGRES/bin/postgres" -D "$WORK/data" -c 'listen_addresses=*' \
-    -c unix_socket_directories= -c shared_buffers=48MB > "$WORK/postgres.log" 2>&1 &
-  connect redis
-  nsenter --net=/run/netns/redis "$REDIS" --bind 0.0.0.0 --protected-mode no --save '' > "$WORK/redis.log" 2>&1 &
-}
-
+#!/usr/bin/env bash
+# Builds the Containerfile and runs compose.yaml with Docker Compose on podman. InstallationSystemTest runs this in namespaces that
+# end with it. No registry is used: the images of Debian, PostgreSQL and Valkey are made here, and those of monitoring are left out.
+# Environment: WORK, an empty folder; ARCHIVE, from ./bourse package; DEBIAN, an archive from debootstrap; POSTGRES and VALKEY, folders
+# with bin/postgres and bin/valkey-server; QUICK_STARTS, JVM options.
 set -euo pipefail
+WAIT_SECONDS_MAX=120
+CONFIG=/etc/bourse/hosts/gateway/bourse.conf
+ROLES=(member-0 member-1 member-2 persistence market-data gateway)
+
+await() { # a command that must succeed in time
+  local deadline=$((SECONDS + WAIT_SECONDS_MAX))
+  until "$@"; do
+    [ $SECONDS -lt $deadline ] || { echo "timeout: $*"; return 1; }
+    sleep 1
+  done
+}
+
+start_podman() {
+  local folder
+  for folder in "$WORK" /run /dev/shm /var/lib/containers /etc/containers/networks; do
+    mkdir -p "$folder"
+    mount -t tmpfs containers "$folder"
+  done
+  ip link set lo up
+  export CONTAINERS_CONF="$WORK/containers.conf" DOCKER_HOST=unix:///run/podman.sock
+  cat > "$CONTAINERS_CONF" <<TEXT
+[containers]
+default_ulimits = ["nofile=$(ulimit -Hn):$(ulimit -Hn)", "nproc=4096:4096"]
+env = ["BOURSE_JAVA_OPTS=$QUICK_STARTS"]
+[engine]
+runtime = "runc"
+cgroup_manager = "cgroupfs"
+events_logger = "file"
+[network]
+network_backend = "netavark"
+TEXT
+  podman import --quiet "$DEBIAN" localhost/debian
+  podman system service --time 0 "$DOCKER_HOST" > "$WORK/podman.log" 2>&1 &
+  await test -S /run/podman.sock
+}
+
+build_image() { # name, folder of programs, instructions
+  printf 'FROM localhost/debian\nCOPY . /usr/local\nENV PATH=/usr/local/bin:/usr/bin:/bin\n%s\n' "$3" \
+    | podman build --quiet --network none --layers=false --tag "$1" --file - "$2"
+}
+
+build_images() {
+  mkdir "$WORK/bourse"
+  tar -xzf "$ARCHIVE" --strip-components=1 -C "$WORK/bourse"
+  cd "$WORK/bourse"
+  podman build --quiet --network none --layers=false --format docker --build-arg BASE=localhost/debian \
+    --tag "docker.io/library/$(sed -n 's/^  image: //p' containers/compose.yaml)" --file containers/Containerfile .
+  cp -r "$POSTGRES" "$WORK/postgres"
+  cat > "$WORK/postgres/bin/start" <<'TOOL'
+#!/bin/bash -e
+data=/var/lib/postgresql/data
+as_nobody='setpriv --reuid nobody --regid nogroup --clear-groups'
+if [ ! -e $data ]; then
+  install -d -o nobody -m 700 $data
+  install -o nobody "$POSTGRES_PASSWORD_FILE" /tmp/password
+  $as_nobody initdb -D $data --username="$POSTGRES_USER" --pwfile=/tmp/password --auth=scram-sha-256 --encoding=UTF8 --locale=C
+  echo 'host all all all scram-sha-256' > $data/pg_hba.conf
+  echo "create database $POSTGRES_DB" | $as_nobody postgres --single -D $data postgres
+fi
+exec $as_nobody postgres -D $data -c 'listen_addresses=*' -c unix_socket_directories=
+TOOL
+  printf '#!/bin/bash\nexec 3<> /dev/tcp/127.0.0.1/5432\n' > "$WORK/postgres/bin/pg_isready"
+  chmod -R a+rX "$WORK/postgres"
+  chmod a+x "$WORK"/postgres/bin/*
+  build_image docker.io/library/postgres:18 "$WORK/postgres" $'STOPSIGNAL SIGINT\nCMD ["start"]'
+  build_image docker.io/library/redis:8.8 "$VALKEY" \
+    'RUN rm -f /usr/local/bin/redis-server && echo '\''exec valkey-server "$@" --protected-mode no'\'' > /tmp/tool \
+      && sed "1i #!/bin/sh" /tmp/tool > /usr/bin/redis-server && chmod +x /usr/bin/redis-server'
+}
+
+compose() {
+  docker-compose --progress quiet --file containers/compose.yaml "$@"
+}
+
+up() {
+  echo "== up, after $SECONDS s"
+  compose up --detach --no-build --pull never "${ROLES[@]}" &
+  # Without systemd, podman runs no health check by itself.
+  await podman healthcheck run bourse-postgres-1 2> /dev/null
+  wait $!
+  await_healthy
+}
+
+await_healthy() {
+  local role
+  for role in "${ROLES[@]}"; do
+    await podman healthcheck run "bourse-$role-1" > /dev/null
+  done
+  bourse status --wait 60 --config $CONFIG
+}
+
+bourse() { # in the container of the gateway
+  podman exec bourse-gateway-1 bourse "$@"
+}
+
+api() { # file of a key, method, path, JSON
+  podman exec --interactive bourse-gateway-1 bourse api "${@:2}" --key /dev/stdin --url http://gateway:8080 < "$WORK/$1"
+}
+
+open_market() {
+  local asset user
+  compose exec -T gateway bourse operator add alice --out /tmp/alice.json --config $CONFIG
+  compose exec -T gateway cat /tmp/alice.json > "$WORK/alice"
+  for user in seller buyer; do
+    curl --noproxy '*' -sf --json '{}' http://127.0.0.1:8080/api/v1/users > "$WORK/$user"
+  done
+  for asset in SOL:seller USDC:buyer; do
+    api alice POST /api/v1/admin/assets '{"symbol":"'"${asset%:*}"'","decimals":6}'
+    api alice POST "/api/v1/admin/users/$(jq -r .user_id "$WORK/${asset#*:}")/deposit" \
+      '{"asset":"'"${asset%:*}"'","quantity":"1000","reference":"'"$asset"'"}'
+  done
+  api alice POST /api/v1/admin/markets '{"symbol":"SOL_USDC","base":"SOL","quote":"USDC","tick_size":"0.01","step_size":"0.01"}'
+  api seller POST /api/v1/order '{"market":"SOL_USDC","side":"SELL","price":"10","quantity":"9"}'
+}
+
+trade() {
+  api buyer POST /api/v1/order '{"market":"SOL_USDC","side":"BUY","price":"10","quantity":"1"}' | jq -e '.order_status == "FILLED"'
+}
+
+addresses() {
+  podman inspect --format '{{range .NetworkSettings.Networks}}{{.IPAddress}}{{end}}' bourse-member-{0,1,2}-1
+}
+
+has_restarted() { # container
+  [ "$(podman inspect --format '{{.RestartCount}}' "$1")" -ge 1 ]
+}
+
 SECONDS=0
-export WORK IMAGE="$WORK/image" USER
-declare -A processes
-address=10
-mount -t tmpfs containers "$WORK"
-mkdir -p /run/netns
-mount -t tmpfs netns /run/netns
-ip link set lo up
-ip link add br0 type bridge
-ip link set br0 up
-echo 127.0.0.1 localhost > "$WORK/hosts"
-trap 'code=$?; [ $code = 0 ] || tail -n 30 "$WORK"/*.log; exit $code' EXIT
-build
-connect configuration
-service_configuration
-start_stores
-# Two members are enough, though the name of the third is not known yet.
-start member-0 member-1 persistence market-data gateway
-await_healthy member-0 member-1 gateway
-start member-2
-await_healthy member-2 persistence market-data
-# A recreated container gets a new address.
-remove member-2
-start member-2
-await_healthy member-2
-container gateway configuration:/etc/bourse:ro bourse status --wait 60 --config /etc/bourse/hosts/gateway/bourse.conf
+trap 'code=$?; [ $code = 0 ] || podman ps --all --quiet | xargs -rn 1 podman logs --names --tail 20; podman rm --all --force --time 0; exit $code' EXIT
+start_podman
+build_images
+up
+open_market
+trade
+leader="bourse-member-$(bourse status --json --config $CONFIG | jq .leader)-1"
+echo "== kill $leader, after $SECONDS s"
+kill -KILL "$(podman inspect --format '{{.State.Pid}}' "$leader")"
+await has_restarted "$leader"
+trade
+await_healthy
+before="$(addresses)"
+compose stop
+compose rm --force
+up
+if grep -Fx "$before" <(addresses); then
+  echo 'a member has kept its address'
+  exit 1
+fi
+trade
+echo "== replace member-1, after $SECONDS s"
+compose stop member-1
+compose run --rm --no-deps -T --use-aliases member-1 cluster replace --config /etc/bourse/hosts/member-1/bourse.conf
+podman start bourse-member-1-1
+await_healthy
+trade
+# The temporary folder is mounted noexec.
+bourse export trades --out /tmp/trades.parquet --config $CONFIG
+bourse sql 'select count(*) from trades' --config $CONFIG | grep -w 4
+echo "== done, after $SECONDS s"

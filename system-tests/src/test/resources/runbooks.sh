@@ -3,6 +3,7 @@
 ADMIN="$WORK/10.0.0.11/root/home/admin"
 MONITORING="$WORK/10.0.0.11/root/usr/lib/bourse/monitoring"
 GATEWAY=http://10.0.0.11:8080/api/v1
+DATABASE_HOST=10.0.0.20
 WAIT_SECONDS_MAX=120
 declare -A expected
 
@@ -24,13 +25,13 @@ http() {
 }
 
 sql() { # statement, database: prints the first column
-  http --data-binary "$1" "http://10.0.0.1:4318/sql/${2:-bourse}"
+  http --data-binary "$1" "http://10.0.0.1:4318/sql/$DATABASE_HOST/${2:-bourse}"
 }
 
 configure_hosts() { # The wallet service answers every report with 404.
   local file
-  for file in "$WORK"/*/root/etc/bourse/bourse.conf "$ADMIN"/hosts/*/bourse.conf; do
-    printf '%s\n' '[all]' 'address-delay = 0' 'housekeeping-interval = 1' \
+  for file in "$ADMIN"/hosts/*/bourse.conf; do
+    printf '%s\n' '[all]' 'address-delay = 0' 'housekeeping-interval = 1' 'orders-per-10-seconds = 100000' \
       'traces-url = http://10.0.0.1:4318/v1/traces' 'traces-ratio = 0.1' \
       'custody-webhook = http://10.0.0.1:4318/wallet' 'custody-webhook-secret-file = wallet-secret' >> "$file"
     install -m 600 "$WORK/given/redis-password" "${file%/*}/wallet-secret"
@@ -38,19 +39,41 @@ configure_hosts() { # The wallet service answers every report with 404.
 }
 
 start_clients() {
-  echo "figure: from empty hosts to the first order: $SECONDS s"
-  touch "$WORK/acknowledged"
+  touch "$WORK/acknowledged" "$WORK/balanced"
+  # The file of the package, without TLS for users.
+  sed 's/bind :443 .*/bind 127.0.0.1:8000/' "$MONITORING/../haproxy.cfg" > "$WORK/haproxy.cfg"
+  haproxy -f "$WORK/haproxy.cfg" > "$WORK/haproxy.log" 2>&1 &
   "$JDK/bin/java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -Xmx128m -cp "$CLIENT_CLASS_PATH" \
     io.bourse.system.GuideClients "$WORK" "$ADMIN/bob.json" "$SPANS" > "$WORK/clients.log" 2>&1 &
   start_prometheus
   await_order
 }
 
+capture() { # interface: writes the packets of some orders to a file
+  tcpdump -i "$1" -n -A --immediate-mode -l > "$WORK/capture" 2> "$WORK/tcpdump.log" &
+  local tcpdump=$!
+  await grep -q listening "$WORK/tcpdump.log"
+  await_order
+  kill $tcpdump
+  wait $tcpdump || true
+  rm "$WORK/tcpdump.log"
+}
+
+assert_encrypted() {
+  capture bourse
+  grep -aq load-10 "$WORK/capture" || fail 'the capture finds no order even inside the tunnel'
+  ip link set br0 promisc on
+  capture br0
+  grep -aq '192.0.2.1[123].51820 > 192.0.2.1[123].51820' "$WORK/capture" || fail 'the capture has no packet between members'
+  if grep -aq -e load-10 -e SOL_USDC "$WORK/capture"; then fail 'an order is in clear'; fi
+  ip link set br0 promisc off
+}
+
 # ---- Alerts
 
 start_prometheus() { # with the files of the package, scaled to seconds and to 15 orders per second on a slow machine
   promtool check config "$MONITORING/prometheus.yml"
-  sed -E 's/for: .*/for: 0s/; s/\[1m\]/[8s]/g; s/\[5m\]/[40s]/g; s/\b10m\b/10s/g; s/> 3 \* 3600$/> 20/; s/> 3$/> 0/
+  sed -E 's/for: .*/for: 0s/; s/\[1m\]/[8s]/g; s/\[5m\]/[40s]/g; s/\b10m\b/10s/g; s/> 2 \* 3600 /> 20 /; s/> 3$/> 0/
     s/> 67108864$/> 20000/; s/> 10000$/> 200/; s/> 100$/> 0.5/; s/< 300$/< 40/; s/> 0\.25/> 2/; s/> 600\)$/> 0)/' \
     "$MONITORING/bourse-alerts.yml" > "$WORK/bourse-alerts.yml"
   cp "$MONITORING/optional-alerts.yml" "$WORK"
@@ -71,6 +94,11 @@ expect() { # alerts: they are not firing, and the next fault must raise them
     await has_result "absent(ALERTS{alertname='Bourse$alert'})"
     expected[$alert]=$EPOCHSECONDS
   done
+}
+
+firing() { # an alert whose fault is there from the start
+  expected[$1]=0
+  fired "$1"
 }
 
 fired() { # alerts; by default all expected ones
@@ -169,6 +197,53 @@ assert_upgraded() { # ids of the members that must run the next version
 
 # ---- Faults
 
+is_writing() { # address
+  [ "$(sql "select host(client_addr) from pg_locks join pg_stat_activity using (pid)
+    where locktype = 'advisory' and application_name = 'bourse-persistence'")" = "$1" ]
+}
+
+let_persistence_stand_by() { # address
+  on "$1" <<< 'systemctl stop bourse@persistence; rm /var/log/bourse@persistence.log'
+  await is_writing 10.0.0.12
+  on "$1" <<< 'systemctl start bourse@persistence'
+  await grep -q 'standing by' "$WORK/$1/root/var/log/bourse@persistence.log"
+}
+
+await_takeover() {
+  local start=${EPOCHREALTIME/./}
+  await is_writing 10.0.0.11
+  echo "figure: persistence takes over from a silent host after $(((${EPOCHREALTIME/./} - start) / 1000)) ms"
+}
+
+remove_shared_memory() { # address: as logind does
+  on "$1" <<< 'rm -r /dev/shm/*'
+  await grep -q 'ended with exit code 1' "$WORK/$1/root/var/log/bourse@member.log"
+  await grep -q 'ended with exit code 3' "$WORK/$1/root/var/log/bourse@gateway.log"
+  on "$1" <<< 'bourse status --wait 120'
+}
+
+has_balanced() { # count of orders and cancels through the load balancer
+  [ "$(wc -l < "$WORK/balanced")" -ge "$1" ]
+}
+
+lose_store() { # redis or postgres: for longer than the load balancer needs to take a gateway out
+  expect StoreDown
+  await has_balanced $(($(wc -l < "$WORK/balanced") + 2))
+  local first
+  first=$(($(wc -l < "$WORK/balanced") + 1))
+  kill -INT "${stores[$1]}"
+  wait "${stores[$1]}"
+  fired StoreDown
+  if http "$GATEWAY/health"; then fail "healthy without $1"; fi
+  http --max-time 1 http://10.0.0.11:9402/metrics | grep -c "^bourse_store_up{.*\"$1\"} 0"
+  if on 10.0.0.13 <<< 'bourse doctor' > "$WORK/doctor.log"; then fail "the doctor does not miss $1"; fi
+  grep -i "^FAILURE *$1" "$WORK/doctor.log"
+  await has_balanced $((first + 50))
+  "start_$1" 10.0.0.20
+  if tail -n "+$first" "$WORK/balanced" | grep -v '^ok$'; then fail "refused without $1"; fi
+  echo "figure: without $1: $(tail -n "+$first" "$WORK/balanced" | wc -l) orders and their cancels through haproxy, none refused"
+}
+
 use_wrong_key() {
   on 10.0.0.14 <<'STEP'
 cp -a /etc/bourse wrong
@@ -206,9 +281,10 @@ falsify_balance() {
 
 drop_packets() { # percent of the UDP packets to 10.0.0.13
   nsenter --net=/run/netns/10.0.0.13 nft -f - <<RULES
-flush ruleset
+table ip faults
+delete table ip faults
 table ip faults {
-  chain input { type filter hook input priority 0; ip protocol udp numgen random mod 100 offset 1 <= $1 drop; }
+  chain input { type filter hook input priority 0; udp dport 9000-9299 numgen random mod 100 offset 1 <= $1 drop; }
 }
 RULES
 }
@@ -222,12 +298,12 @@ lose_quorum() { # a network that first loses packets and then isolates one membe
   fired MemberBehind
   on 10.0.0.12 <<< 'systemctl stop bourse@member'
   fired
-  nsenter --net=/run/netns/10.0.0.13 nft flush ruleset
+  nsenter --net=/run/netns/10.0.0.13 nft delete table ip faults
 }
 
 restore_too_early() {
   on 10.0.0.11 <<'STEP'
-if bourse cluster restore --from /var/backups/bourse --only members 2> refusal; then exit 1; fi
+if bourse cluster restore --from /var/backups/bourse --key-file backup-key --only members 2> refusal; then exit 1; fi
 grep 'stop all roles but the members' refusal
 STEP
   # Member 2 stands for a new host.
@@ -281,4 +357,101 @@ is_refused() { # key file, path
 assert_revoked() {
   await is_refused carol.json /user/balances
   await is_refused alice.json /admin/approvals
+}
+
+# ---- The second site
+
+new_second_site() {
+  new_host 10.0.0.21
+  start_stores 10.0.0.21
+}
+
+redirect() { # address, peer, port of the relay in GuideClients
+  on "$1" <<< "wg set bourse peer \$(wg show bourse allowed-ips | grep -F $2/32 | cut -f 1) endpoint 192.0.2.1:$3"
+}
+
+delay_second_site() {
+  local n
+  nsenter --net=/run/netns/10.0.0.21 nft insert rule inet firewall input ip saddr 192.0.2.11-192.0.2.20 drop
+  for n in 11 12 13 20; do
+    redirect 10.0.0.21 10.0.0.$n 520$n
+    redirect 10.0.0.$n 10.0.0.21 520$n
+  done
+}
+
+is_close_behind() {
+  http http://10.0.0.21:9406/metrics | grep -E '^bourse_standby_behind_seconds.* [01]\.[0-9]*$'
+}
+
+await_copy() {
+  await test -e "$WORK/10.0.0.21/root/var/lib/bourse/standby/postgres.zip"
+  await is_close_behind
+}
+
+promote_too_early() {
+  on 10.0.0.21 <<'STEP'
+if bourse cluster promote 2> refusal; then exit 1; fi
+grep 'the first site runs' refusal
+STEP
+}
+
+lose_first_site() { # under load; its processes are only suspended, so that it can return
+  local before n
+  before=$(wc -l < "$WORK/acknowledged")
+  http --data '' http://10.0.0.1:4318/load
+  await has_orders $((before + 15000))
+  for n in 11 12 13 20; do
+    ip link set "p$n" down
+  done
+  lost_ms=$((${EPOCHREALTIME/./} / 1000))
+  signal_first_site STOP
+  tail -n 10000 "$WORK/acknowledged" > "$WORK/before-loss"
+}
+
+signal_first_site() {
+  local n
+  for n in 11 12 13 20; do
+    ip netns pids 10.0.0.$n | xargs kill "-$1" || true
+  done
+}
+
+trades_at_second_site() {
+  cp "$ADMIN"/{bob,alice-new}.json "$WORK/10.0.0.21/root/home/admin"
+  http http://10.0.0.21:8080/api/v1/ready && on 10.0.0.21 <<'STEP'
+bourse api POST /api/v1/order '{"market":"SOL_USDC","side":"BUY","price":"147","quantity":"0.1"}' --key bob.json
+STEP
+}
+
+assert_promoted() {
+  await trades_at_second_site
+  echo "figure: second site trades $((${EPOCHREALTIME/./} / 1000 - lost_ms)) ms after the loss of the first"
+  on 10.0.0.21 <<'STEP'
+bourse status --wait 120
+bourse reconcile
+bourse api GET /api/v1/admin/withdrawal-pause --key alice-new.json | grep paused_since
+STEP
+  DATABASE_HOST=10.0.0.21
+  sql "select client_order_id from orders where client_order_id like 'load-%'" > "$WORK/stored"
+  local promised
+  promised=$(date -d "$(cut -d ' ' -f 1 "$WORK/10.0.0.21/root/var/lib/bourse/standby/reach")" +%s%3N)
+  awk -v promised="$promised" 'NR == FNR { stored[$1]; next } FNR == 1 { first = $1 } { last = $1 }
+    !($2 in stored) && !lost++ { since = $1 }
+    END {
+      printf "figure: second site at %d orders/s: %d orders lost, those of %d ms\n", FNR * 1000 / (last - first), lost, lost ? last - since : 0
+      exit lost == FNR || lost && since < promised
+    }' "$WORK/stored" "$WORK/before-loss" || fail 'orders are lost that the promotion says it has'
+}
+
+has_stopped_first_site() {
+  http http://10.0.0.21:9406/metrics | grep -E '^bourse_standby_stops_total.* [1-9]'
+}
+
+return_first_site() {
+  local n
+  for n in 11 12 13 20; do
+    ip link set "p$n" up
+  done
+  signal_first_site CONT
+  await has_stopped_first_site
+  await eval "! http $GATEWAY/ready"
 }

@@ -9,6 +9,8 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.DatagramChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,13 +23,25 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** The process beside the hosts of runbooks.sh: a trader at each gateway, a receiver of spans, and SQL for the script. */
+/** The process beside the hosts of runbooks.sh: traders, a receiver of spans, SQL for the script, and a slow link. */
 final class GuideClients {
     private static final long ORDER_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final int OTLP_PORT = 4318;
+    private static final int BATCH_ORDERS = 100;
+    private static final long BATCH_INTERVAL_MS = 100;
+    private static final long LINK_DELAY_MS = 30;
+    private static final int WIREGUARD_PORT = 51_820;
+    private static final int RELAY_PORT_BASE = 52_000;
 
     private GuideClients() {
     }
@@ -46,17 +60,83 @@ final class GuideClients {
             answer(exchange, 200, "");
         });
         server.createContext("/sql/", exchange -> sql(exchange, password));
+        final Function<String, RestClient> at =
+            url -> RestClient.anonymous(url).signedBy(key.path("api_key").asText(), key.path("api_secret").asText());
+        server.createContext("/load", exchange -> {
+            load(at.apply("http://10.0.0.11:8080"), acknowledged);
+            answer(exchange, 200, "");
+        });
         server.start();
         for (final String host : List.of("10.0.0.11", "10.0.0.12", "10.0.0.13")) {
-            final RestClient trader = RestClient.anonymous("http://" + host + ":8080")
-                .signedBy(key.path("api_key").asText(), key.path("api_secret").asText());
-            Thread.ofPlatform().start(() -> {
-                for (int i = 0; !Files.exists(work.resolve("stop")); i++) {
-                    order(trader, "load-" + host + "-" + i, acknowledged);
-                    LockSupport.parkNanos(ORDER_INTERVAL_NS);
-                }
-            });
+            final RestClient trader = at.apply("http://" + host + ":8080");
+            repeat(work, i -> order(trader, "load-" + host + "-" + i, acknowledged));
         }
+        final PrintStream balanced = new PrintStream(work.resolve("balanced").toFile(), StandardCharsets.UTF_8);
+        final RestClient user = at.apply("http://127.0.0.1:8000");
+        repeat(work, i -> balanced.println(orderAndCancel(user)));
+        for (final int host : List.of(11, 12, 13, 20)) {
+            relay(host);
+        }
+    }
+
+    private static void repeat(final Path work, final IntConsumer action) {
+        Thread.ofPlatform().start(() -> {
+            for (int i = 0; !Files.exists(work.resolve("stop")); i++) {
+                action.accept(i);
+                LockSupport.parkNanos(ORDER_INTERVAL_NS);
+            }
+        });
+    }
+
+    private static String orderAndCancel(final RestClient user) {
+        try {
+            final JsonNode order = user.post("/api/v1/order",
+                Map.of("market", "SOL_USDC", "side", "BUY", "price", "100", "quantity", "0.01")).ok().json();
+            user.delete("/api/v1/order?order_id=" + order.path("order_id").asText()).ok();
+            return "ok";
+        } catch (final UncheckedIOException | AssertionError refused) {
+            return refused.getMessage();
+        }
+    }
+
+    /** Sends 1,000 orders a second until a request fails. */
+    private static void load(final RestClient trader, final PrintStream acknowledged) {
+        final AtomicInteger count = new AtomicInteger();
+        final AtomicBoolean hasFailed = new AtomicBoolean();
+        final Runnable batch = () -> {
+            final List<String> ids = Stream.generate(() -> "load-site-" + count.incrementAndGet()).limit(BATCH_ORDERS).toList();
+            try {
+                final JsonNode orders = trader.post("/api/v1/orders", Map.of("market", "SOL_USDC", "orders", ids.stream()
+                    .map(id -> Map.of("side", "BUY", "price", "100", "quantity", "0.01", "time_in_force", "IOC",
+                        "client_order_id", id)).toList())).ok().json().path("orders");
+                final long nowMs = System.currentTimeMillis();
+                IntStream.range(0, BATCH_ORDERS).filter(i -> !orders.path(i).has("code"))
+                    .forEach(i -> acknowledged.println(nowMs + " " + ids.get(i)));
+            } catch (final UncheckedIOException | AssertionError notAcknowledged) {
+                hasFailed.set(true);
+                System.out.println(notAcknowledged.getMessage());
+            }
+        };
+        Executors.newSingleThreadScheduledExecutor().scheduleAtFixedRate(() -> {
+            if (!hasFailed.get()) {
+                Thread.startVirtualThread(batch);
+            }
+        }, 0, BATCH_INTERVAL_MS, TimeUnit.MILLISECONDS);
+    }
+
+    /** Delays the packets of WireGuard between a host and the second site, in each direction. Not every kernel has netem. */
+    private static void relay(final int host) throws IOException {
+        final DatagramChannel channel = DatagramChannel.open().bind(new InetSocketAddress("192.0.2.1", RELAY_PORT_BASE + host));
+        final InetSocketAddress first = new InetSocketAddress("192.0.2." + host, WIREGUARD_PORT);
+        final InetSocketAddress second = new InetSocketAddress("192.0.2.21", WIREGUARD_PORT);
+        final ScheduledExecutorService later = Executors.newSingleThreadScheduledExecutor();
+        Executors.newSingleThreadExecutor().submit(() -> {
+            while (true) {
+                final ByteBuffer packet = ByteBuffer.allocate(2_048);
+                final InetSocketAddress to = first.equals(channel.receive(packet)) ? second : first;
+                later.schedule(() -> channel.send(packet.flip(), to), LINK_DELAY_MS, TimeUnit.MILLISECONDS);
+            }
+        });
     }
 
     /** The order ends at once, so the engine would accept its id again if a gateway sent it twice. */
@@ -71,7 +151,7 @@ final class GuideClients {
     }
 
     private static void sql(final HttpExchange exchange, final String password) throws IOException {
-        final String url = "jdbc:postgresql://10.0.0.20/" + Path.of(exchange.getRequestURI().getPath()).getFileName();
+        final String url = "jdbc:postgresql://" + exchange.getRequestURI().getPath().substring("/sql/".length());
         try (Connection connection = DriverManager.getConnection(url, "bourse", password);
             Statement statement = connection.createStatement()) {
             final StringBuilder text = new StringBuilder();
