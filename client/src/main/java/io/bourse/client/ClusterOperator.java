@@ -193,13 +193,14 @@ public final class ClusterOperator implements AutoCloseable {
                 return replies;
             }
         } catch (final AeronException nobodyLeads) {
+            closeAccountsSession();
             throw new IllegalStateException("no leader answers: " + nobodyLeads.getMessage(), nobodyLeads);
         } finally {
             // A late reply to these messages must not be taken for one to the next.
             accountsAnswers.awaited = firstId + messages.size();
         }
         closeAccountsSession();
-        throw new IllegalStateException("the leader does not answer; it must be of release 0.9 or later");
+        throw new IllegalStateException("the leader does not answer: it is busy, or of a release before 0.9");
     }
 
     private void closeAccountsSession() {

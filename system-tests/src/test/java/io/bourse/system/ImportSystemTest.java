@@ -20,7 +20,10 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -34,6 +37,7 @@ final class ImportSystemTest {
     /** A test vector of bcrypt. */
     private static final String HASH = "$2a$05$CCCCCCCCCCCCCCCCCCCCC.E5YPO9kmyuRGyh0XouQYb4YMJKvyOeW";
     private static final String PASSWORD = "U*U";
+    private static final Duration LIMIT = Duration.ofSeconds(90);
     private static final long DAY_MS = Duration.ofDays(1).toMillis();
     private static final String BALANCES = "User;Currency;Available;Locked\nanna;tin;1.000,5;0,5\nben@example.org;EUR;500;\n";
 
@@ -106,6 +110,22 @@ final class ImportSystemTest {
             TimeUnit.SECONDS.sleep(22);
             assertTrue(Registry.of(members).isOpen());
         }
+    }
+
+    /** As during a snapshot of a large state. */
+    @Test
+    void shouldImportOnWhenTheLeaderAnswersAgain() throws Exception {
+        final String users = IntStream.range(0, 20_000).mapToObj(i -> "many" + i).collect(Collectors.joining("\n", "user\n", ""));
+        final String imported = "select count(*) from users where username like 'many%'";
+        final String pid = Long.toString(exchange.process("bourse").orElseThrow().pid());
+        final FutureTask<ExchangeProcess.CommandResult> command = new FutureTask<>(() -> run("users", users));
+        Thread.ofPlatform().start(command);
+        Await.until("the first user", LIMIT, () -> exchange.database().number(imported) > 0);
+        Shell.run("sh", "-c", "kill -STOP $0; sleep 12; kill -CONT $0", pid);
+        final String said = command.get().ok().output();
+        assertTrue(said.contains("asking again") && said.contains("20,000 users imported"), said);
+        Await.until("all users", LIMIT, () -> exchange.database().number(imported) == 20_000);
+        exchange.awaitReady();
     }
 
     @Test

@@ -69,7 +69,7 @@ final class BalanceImport {
         if (!isDryRun && newCount > 0) {
             batches.registry().executeUnless(Refusal.ALREADY_KNOWN,
                 new Command.CreateUser(OperatorAccount.USER_ID, null, null, null, "OPERATOR", false, null));
-            Batches.forEach(sheet, "imported", lines -> batches.execute(new LinkedHashMap<>(payments(lines))));
+            Batches.forEach(sheet, "imported", lines -> batches.execute(() -> payments(lines)));
         }
         return String.format(Locale.ROOT, "%,d balances %s, %,d were imported before, %,d are zero", newCount,
             isDryRun ? "can be imported" : "imported", earlierCount, rowCount - newCount - earlierCount) +

@@ -15,10 +15,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Asks the members about many lines at a time. Without a leader it throws {@link IllegalStateException}. */
 final class Batches {
     private static final int LINES = 1_000;
+    /** Each waits for up to 10 s. A large import causes snapshots, during which the leader is silent. */
+    private static final int ATTEMPTS_MAX = 12;
 
     private final ClusterOperator members;
 
@@ -47,16 +50,45 @@ final class Batches {
 
     /** For each whole path its row, or null. */
     <R extends Row> List<R> get(final Class<R> type, final List<byte[]> paths) {
-        return members.queryAccounts(paths.stream().map(path -> Codec.encode(new Message.Find(path, null, false))).toList())
-            .stream().map(reply -> Codec.decode(reply.page(), Message.Page.class).rows().stream().findFirst().map(type::cast)
-                .orElse(null)).toList();
+        final List<byte[]> finds = paths.stream().map(path -> Codec.encode(new Message.Find(path, null, false))).toList();
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return members.queryAccounts(finds).stream().map(reply -> Codec.decode(reply.page(), Message.Page.class).rows()
+                    .stream().findFirst().map(type::cast).orElse(null)).toList();
+            } catch (final IllegalStateException silence) {
+                onSilence(attempt, silence);
+            }
+        }
     }
 
-    /** Executes the command of each line. A refusal is an {@link IllegalStateException}. */
-    void execute(final Map<Line, Command> commands) {
-        final List<Line> lines = List.copyOf(commands.keySet());
-        final List<AccountsReply> replies =
-            members.changeAccounts(lines.stream().map(commands::get).map(Codec::encode).toList());
+    /**
+     * Executes the command of each line. A refusal is an {@link IllegalStateException}.
+     *
+     * @param missing is asked again after a silence of the leader, which may have executed some
+     */
+    void execute(final Supplier<Map<Line, ? extends Command>> missing) {
+        for (int attempt = 1; ; attempt++) {
+            final Map<Line, ? extends Command> commands = missing.get();
+            final List<AccountsReply> replies;
+            try {
+                replies = members.changeAccounts(commands.values().stream().map(Codec::encode).toList());
+            } catch (final IllegalStateException silence) {
+                onSilence(attempt, silence);
+                continue;
+            }
+            requireExecuted(List.copyOf(commands.keySet()), replies);
+            return;
+        }
+    }
+
+    private static void onSilence(final int attempt, final IllegalStateException silence) {
+        if (attempt == ATTEMPTS_MAX) {
+            throw silence;
+        }
+        System.err.println("no answer of a leader yet; asking again");
+    }
+
+    private static void requireExecuted(final List<Line> lines, final List<AccountsReply> replies) {
         for (int i = 0; i < lines.size(); i++) {
             final AccountsReply reply = replies.get(i);
             if (reply.code() != ResultCode.OK) {

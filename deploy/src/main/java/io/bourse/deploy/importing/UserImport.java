@@ -46,7 +46,7 @@ final class UserImport {
             });
         }
         if (!isDryRun && newCount > 0) {
-            Batches.forEach(sheet, "imported", lines -> batches.execute(commands(lines)));
+            Batches.forEach(sheet, "imported", lines -> batches.execute(() -> commands(lines)));
         }
         return String.format(Locale.ROOT, "%,d users %s, %,d were imported before", newCount,
             isDryRun ? "can be imported" : "imported", rowCount - newCount) +
