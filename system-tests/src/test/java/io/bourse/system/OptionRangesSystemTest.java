@@ -70,6 +70,7 @@ final class OptionRangesSystemTest {
                     "--operator-port", "-1", "--cluster-port-base", Integer.toString(host.clusterPortBase()), "--postgres-url",
                     end == 1 && Processes.onPath("pgbouncer") ? startPgBouncer(host, url, Secrets.read(password)) : url,
                     "--postgres-password-file", password.toString(), "--redis-url", servers.addresses().redisUrl(),
+                    "--redis-password-file", new Secrets(folder.secrets()).redisPasswordFile().toString(),
                     "--data-dir", host.data().toString(), "--out", host.data().resolve("hosts").toString()).ok();
                 assertServes(host, configure(host.data().resolve("hosts/127.0.0.1/bourse.conf"), end));
             }
