@@ -131,8 +131,13 @@ has_restarted() { # container
   [ "$(podman inspect --format '{{.RestartCount}}' "$1")" -ge 1 ]
 }
 
+end() { # exit code
+  [ "$1" = 0 ] || podman ps --all --quiet | xargs -rn 1 podman logs --names --tail 20 || true
+  podman rm --all --force --time 0
+}
+
 SECONDS=0
-trap 'code=$?; [ $code = 0 ] || podman ps --all --quiet | xargs -rn 1 podman logs --names --tail 20; podman rm --all --force --time 0; exit $code' EXIT
+trap 'end $?' EXIT
 start_podman
 build_images
 up

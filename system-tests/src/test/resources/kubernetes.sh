@@ -62,7 +62,7 @@ configure() { # kind, pod: runs the script of its first container
 mount -t tmpfs kubernetes "$WORK"
 cd "$WORK"
 export HOME="$WORK" KUBECONFIG="$WORK/kubeconfig"
-trap 'code=$?; [ $code = 0 ] || tail -n 20 "$WORK"/*.log; exit $code' EXIT
+trap '[ $? = 0 ] || tail -n 20 "$WORK"/*.log' EXIT
 start_control_plane
 for kind in member gateway consumer; do
   (cd "$HOSTS" && tar -cz bourse-"$kind"-*) | kubectl create secret generic "bourse-$kind-hosts" --from-file=hosts.tar.gz=/dev/stdin
