@@ -33,6 +33,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -46,7 +47,8 @@ class QueryPlansTest {
     private static final long TRADE_COUNT = Long.getLong("trades", 60_000);
     private static final int ROWS_LARGE = 5_000;
     private static final int RUNS = 5;
-    private static final Pattern SEQUENTIAL = Pattern.compile("Seq Scan on (\\w+)");
+    private static final Pattern SEQUENTIAL = Pattern.compile("Seq Scan on (\\w+).*? rows=(\\d+)");
+    private static final int PAGE_ROWS = 1_000;
     /** Methods used only by the load tool, by market-data or for database-wide checks, and those that read no table. */
     private static final Set<String> NOT_OF_THE_API =
         Set.of("runTrades", "hasEvent", "lastTradeId", "consistency", "clientIdLocks", "close");
@@ -143,13 +145,20 @@ class QueryPlansTest {
                 query.run();
                 for (final Query statement : List.copyOf(statements.queries)) {
                     final String plan = dsl.explain(statement).plan();
-                    if (SEQUENTIAL.matcher(plan).results().anyMatch(scan -> largeTables.contains(scan.group(1)))) {
+                    if (SEQUENTIAL.matcher(plan).results().anyMatch(QueryPlansTest::isWasteful)) {
                         found.add(name + ":\n" + statement + "\n" + plan);
                         return;
                     }
                 }
             }
         });
+    }
+
+    /** A generated month has the trades of five pages. It is rightly scanned for one half to two of them. */
+    private static boolean isWasteful(final MatchResult scan) {
+        final long wanted = Long.parseLong(scan.group(2));
+        return largeTables.contains(scan.group(1)) &&
+            !(scan.group(1).startsWith("trades_") && wanted >= PAGE_ROWS / 2 && wanted <= 2 * PAGE_ROWS);
     }
 
     /** The context that all queries of an object go through. */
