@@ -59,7 +59,7 @@ const api = noted(plain);
 
 const tests = {
   async marketData() {
-    for (const path of ['health', 'time', 'assets', 'markets', 'tickers', 'books']) {
+    for (const path of ['health', 'ready', 'time', 'assets', 'markets', 'tickers', 'books']) {
       assert(await api[`GET /api/v1/${path}`]());
     }
     for (const path of ['depth', 'trades', 'klines', 'tickers']) {
