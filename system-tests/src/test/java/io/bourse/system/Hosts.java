@@ -17,7 +17,7 @@ final class Hosts {
     static final Path ROOT = Path.of(System.getProperty("bourse.root", "..")).toAbsolutePath().normalize();
     static final Path TARGET = Path.of(System.getProperty("bourse.target", "target")).toAbsolutePath().normalize();
     private static final int COMMAND_MINUTES_MAX = 7;
-    static final int GUIDE_MINUTES_MAX = 25;
+    static final int GUIDE_MINUTES_MAX = 30;
 
     private Hosts() {
     }

@@ -87,9 +87,9 @@ final class InstallationSystemTest {
 
     @Test
     void shouldRunInContainers() throws IOException, InterruptedException {
-        requireHosts("podman", "runc", "docker-compose", "curl", "jq");
         final String debian = System.getenv("BOURSE_TEST_DEBIAN");
-        Assumptions.assumeTrue(debian != null, "SKIPPED containers: BOURSE_TEST_DEBIAN is not set, see .ci/run");
+        Assumptions.assumeTrue(debian != null, "SKIPPED containers: .ci/containers runs them");
+        requireHosts("podman", "runc", "docker-compose", "curl", "jq");
         final String said = runOnHosts("containers", TARGET.resolve("test-classes/containers.sh"), Map.of(
             "WORK", Files.createDirectories(TARGET.resolve("containers")).toString(), "DEBIAN", debian,
             "ARCHIVE", Packages.file(".tar.gz").toString(), "POSTGRES", new ServerBinaries().postgres().toString(),
