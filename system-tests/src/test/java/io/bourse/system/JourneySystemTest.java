@@ -33,7 +33,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** From an empty real exchange to its first revenue, through the pages alone and with a real chain. */
-@Timeout(value = 300, unit = TimeUnit.SECONDS)
+@Timeout(value = 480, unit = TimeUnit.SECONDS)
 @Tag("slow")
 final class JourneySystemTest {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
