@@ -79,8 +79,9 @@ final class StatusResource {
         try {
             final long applied = appliedEventSequence.getAsLong();
             final boolean isFresh = services.freshness().isFresh(applied);
-            final boolean isAhead = applied > services.freshness().eventSequence() && applied > membersEventSequence() ||
-                !isFresh && services.cluster().isConnected() && services.registry().wasUndone(applied);
+            final boolean isUnseen = applied > services.freshness().eventSequence();
+            final boolean isAhead = isUnseen && applied > membersEventSequence() ||
+                (isUnseen || !isFresh) && services.cluster().isConnected() && services.registry().wasUndone(applied);
             return new Projection(isAhead ? "ahead" : isFresh ? "fresh" : "stale", applied);
         } catch (final RuntimeException ex) {
             LOG.warn("health: a projection cannot be read: {}", ex.toString());
