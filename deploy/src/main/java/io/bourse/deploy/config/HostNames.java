@@ -32,14 +32,19 @@ public final class HostNames {
      * @throws IllegalArgumentException if a member is on loopback and another is not, or this host is and the members are not
      */
     public static void requireOneNetwork(final HostFile host) {
-        if (list(host, "cluster-hosts").flatMap(name -> resolve(name).stream()).allMatch(InetAddress::isLoopbackAddress)) {
+        final List<InetAddress> members = addresses(host, "cluster-hosts").toList();
+        if (members.stream().allMatch(InetAddress::isLoopbackAddress)) {
             return;
         }
-        Stream.concat(list(host, "cluster-hosts"), list(host, "host")).flatMap(name -> resolve(name).stream())
+        Stream.concat(members.stream(), addresses(host, "host"))
             .filter(InetAddress::isLoopbackAddress).findFirst().ifPresent(address -> {
                 throw new IllegalArgumentException(address.getHostName() + " is " + address.getHostAddress() + " here, which "
                     + "other hosts cannot reach: give it its real address in /etc/hosts, or use addresses in " + host.path());
             });
+    }
+
+    private static Stream<InetAddress> addresses(final HostFile host, final String option) {
+        return list(host, option).flatMap(name -> resolve(name).stream());
     }
 
     private static Stream<String> list(final HostFile host, final String option) {
