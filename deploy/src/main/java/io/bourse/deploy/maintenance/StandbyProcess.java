@@ -68,7 +68,10 @@ public final class StandbyProcess {
         firstSite = new RemoteMembers(options);
     }
 
-    /** Holds back a role of a second site until it is promoted. Persistence also needs the restored database. */
+    /**
+     * Holds back a role of a second site until it is promoted. Persistence also needs the restored database. Both happen on
+     * another process's command, perhaps never, so this polls without a limit.
+     */
     public static void awaitPromotion(final HostFile host, final HostRole role) throws IOException, InterruptedException {
         LOGGER.info("waits for bourse cluster promote, because {} says {} = true", host.path(), HostFile.SECOND_SITE);
         final RemoteMembers members = new RemoteMembers(host);
