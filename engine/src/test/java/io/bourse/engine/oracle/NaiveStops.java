@@ -7,7 +7,7 @@ import java.util.List;
 final class NaiveStops {
     private final NaiveState state;
     private final NaiveLifecycle lifecycle;
-    private int activations;
+    private int activationsLeft;
 
     NaiveStops(final NaiveState state, final NaiveLifecycle lifecycle) {
         this.state = state;
@@ -15,7 +15,7 @@ final class NaiveStops {
     }
 
     void beginCommand() {
-        activations = 0;
+        activationsLeft = state.limits.triggersPerCommand();
     }
 
     /** Moves the trailing stops, then evaluates all triggers. */
@@ -57,10 +57,9 @@ final class NaiveStops {
     /** Activates queued stops, up to the per-command limit. */
     void activate(final NaiveMatching matching) {
         for (final NaiveInstrument instrument : state.instruments) {
-            while (instrument.state == NaiveInstrument.TRADING && !instrument.waiting.isEmpty() &&
-                activations < state.limits.triggersPerCommand()) {
+            while (instrument.state == NaiveInstrument.TRADING && !instrument.waiting.isEmpty() && activationsLeft > 0) {
                 final NaiveOrder order = instrument.waiting.get(0);
-                activations++;
+                activationsLeft--;
                 if (order.isDue(state.nowNs)) {
                     lifecycle.expireDue(order);
                     continue;
