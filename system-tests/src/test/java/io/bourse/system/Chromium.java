@@ -18,7 +18,9 @@ import java.util.stream.Stream;
 
 /** The installed Chromium ({@code apt-get install chromium}) and the console messages of its pages. */
 final class Chromium implements AutoCloseable {
-    private static final List<String> NAMES = List.of("chromium", "chromium-browser", "google-chrome");
+    /** The first needs a quarter less processor time. */
+    private static final List<String> NAMES =
+        List.of("chromium-headless-shell", "chromium", "chromium-browser", "google-chrome");
     private static final double PATIENCE_MS = 30_000;
 
     private final Playwright playwright;
@@ -29,13 +31,14 @@ final class Chromium implements AutoCloseable {
         playwright = Playwright.create(
             new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
         browser = playwright.chromium().launch(new BrowserType.LaunchOptions().setExecutablePath(executable)
-            .setArgs(List.of("--no-sandbox", "--disable-dev-shm-usage")));
+            .setArgs(List.of("--no-sandbox", "--disable-dev-shm-usage", "--disable-gpu")));
     }
 
     /** Starts the browser. Skips the tests with a message if it is not installed. */
     static Chromium launch() {
-        final Optional<Path> executable = Stream.of(System.getenv("PATH").split(":"))
-            .flatMap(folder -> NAMES.stream().map(name -> Path.of(folder, name))).filter(Files::isExecutable).findFirst();
+        final Optional<Path> executable = NAMES.stream()
+            .flatMap(name -> Stream.of(System.getenv("PATH").split(":")).map(folder -> Path.of(folder, name)))
+            .filter(Files::isExecutable).findFirst();
         if (executable.isEmpty()) {
             final String why = "SKIPPED: the web page is not tested, because there is no Chromium: apt-get install chromium";
             Figures.note(why);

@@ -18,7 +18,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 final class TraderPage {
     /** Rules that axe-core has found violated, with the first elements of each. */
     private static final String VIOLATIONS = """
-        async () => (await axe.run()).violations.map((rule) =>
+        async () => (await axe.run({resultTypes: ['violations']})).violations.map((rule) =>
           `${rule.id}: ${rule.nodes.slice(0, 3).map((node) => node.html).join(' ')}`)""";
 
     private TraderPage() {
@@ -76,8 +76,10 @@ final class TraderPage {
     static void assertAccessible(final Page page) throws IOException {
         // A notice that is still fading in has too little contrast.
         page.emulateMedia(new Page.EmulateMediaOptions().setReducedMotion(ReducedMotion.REDUCE));
-        try (InputStream axe = TraderPage.class.getResourceAsStream("/axe.min.js")) {
-            page.evaluate(new String(axe.readAllBytes(), StandardCharsets.UTF_8) + ";0");
+        if (!(Boolean) page.evaluate("'axe' in window")) {
+            try (InputStream axe = TraderPage.class.getResourceAsStream("/axe.min.js")) {
+                page.evaluate(new String(axe.readAllBytes(), StandardCharsets.UTF_8) + ";0");
+            }
         }
         assertEquals(List.of(), page.evaluate(VIOLATIONS));
     }

@@ -105,13 +105,16 @@ final class Visitor {
         return Files.readAllLines(file.path());
     }
 
-    /** Checks what is on the screen, and leaves a picture of it in {@code target/pages}. */
+    /** Checks what is on the screen. With {@code -Dpictures=true}, leaves a picture of it in {@code target/pages}. */
     void inspect(final String name) throws IOException {
         TraderPage.assertAccessible(page);
         assertEquals(page.viewportSize().width, page.evaluate("document.documentElement.scrollWidth"), name + " is too wide");
         assertThat(page.locator("body")).not().containsText(Pattern.compile("undefined|NaN|\\[object"));
         assertThat(page.locator("main i:not(.level *), header i")).hasCount(0);
-        page.screenshot(new Page.ScreenshotOptions().setFullPage(true).setPath(Path.of(
-            System.getProperty("bourse.target", "target"), "pages", locale + (isOnPhone ? "-phone-" : "-") + name + ".png")));
+        if (Boolean.getBoolean("pictures")) {
+            final String file = locale + (isOnPhone ? "-phone-" : "-") + name + ".png";
+            page.screenshot(new Page.ScreenshotOptions().setFullPage(true)
+                .setPath(Path.of(System.getProperty("bourse.target", "target"), "pages", file)));
+        }
     }
 }
