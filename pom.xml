@@ -91,8 +91,9 @@
     <cyclonedx.version>12.2.0</cyclonedx.version>
     <checkstyle.version>10.26.1</checkstyle.version>
 
-    <!-- Options of test JVMs, in addition to those in jvm.options. -->
-    <test.jvm.flags>-Xmx1g -Dsbe.enable.precedence.checks=true -Dio.netty.leakDetection.level=paranoid</test.jvm.flags>
+    <!-- Options of test JVMs, in addition to those in jvm.options. Netty tracks every buffer, but not each access to it. -->
+    <test.jvm.flags>-Xmx1g -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Dsbe.enable.precedence.checks=true
+      -Dio.netty.leakDetection.level=paranoid -Dio.netty.leakDetection.targetRecords=0</test.jvm.flags>
     <!-- Most tests end before the optimising compiler has paid off. Modules whose tests compute for long set this empty. -->
     <test.short.flags>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.short.flags>
     <!-- The profile slow includes them. -->

@@ -13,8 +13,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -34,7 +32,6 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Mail, verification levels and the proof of liabilities, on a real exchange with a mail server on loopback. */
-@Execution(ExecutionMode.SAME_THREAD)
 final class CustomerSystemTest {
     private static final Duration LIMIT = Duration.ofSeconds(90);
     private static final int MAIL_PORT = FreePorts.tcp();

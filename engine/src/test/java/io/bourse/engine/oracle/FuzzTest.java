@@ -2,6 +2,7 @@ package io.bourse.engine.oracle;
 
 import io.bourse.Figures;
 import io.bourse.testing.Seeds;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
@@ -11,20 +12,33 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
- * Runs ten million commands on engine and oracle. Events are compared after each command and state periodically, with snapshots
- * and replays in between. {@code -Dfuzz.seeds=} sets the number of seeds.
+ * Runs random commands on engine and oracle. Events are compared after each command and state periodically, with snapshots
+ * and replays in between. {@code -Dfuzz.seeds=} sets the number of seeds of the first test.
  */
 class FuzzTest {
-    private static final int SEEDS = Integer.getInteger("fuzz.seeds", 5_100);
+    private static final int SEEDS = Integer.getInteger("fuzz.seeds", 500);
+    private static final int MORE_SEEDS = 4_600;
     private static final int COMMANDS_PER_SEED = Integer.getInteger("fuzz.commands", 2_000);
-    private static final int SEEDS_FOR_COVERAGE = 1_000;
     private static final long TIMEOUT_NS = TimeUnit.MINUTES.toNanos(20);
 
     @Test
     void shouldDoWhatTheOracleDoes() {
+        compare(Seeds.seed(), SEEDS);
+    }
+
+    @Test
+    @Tag("slow")
+    void shouldDoSoForEveryCommandReasonAndEvent() {
+        final Coverage coverage = compare(Seeds.seed() + SEEDS, MORE_SEEDS);
+        assertEquals(List.of(), coverage.missing(), "never occurred");
+        assertTrue(coverage.of(EventKind.TRADE) * 100 > 3 * coverage.commands, "trades: " + coverage);
+        assertTrue(coverage.of(EventKind.TRIGGERED) * 1_000 > 3 * coverage.commands, "triggered stops: " + coverage);
+        assertTrue(coverage.of(EventKind.PREVENTED) * 1_000 > 2 * coverage.commands, "prevented matches: " + coverage);
+    }
+
+    private static Coverage compare(final long firstSeed, final int seeds) {
         final long begunNs = System.nanoTime();
-        final long firstSeed = Seeds.seed();
-        final FuzzRunner runner = new FuzzRunner(firstSeed, SEEDS, COMMANDS_PER_SEED, TIMEOUT_NS);
+        final FuzzRunner runner = new FuzzRunner(firstSeed, seeds, COMMANDS_PER_SEED, TIMEOUT_NS);
         final FuzzCase.Failure failure = runner.run(Runtime.getRuntime().availableProcessors());
         final Coverage coverage = runner.coverage();
         Figures.note("fuzz: engine and oracle on " + coverage.commands + " commands of " + runner.doneSeeds() + " seeds from " +
@@ -33,16 +47,7 @@ class FuzzTest {
         if (failure != null) {
             throw new AssertionError(Fuzz.describe(failure));
         }
-        assertEquals(SEEDS, runner.doneSeeds(), "seeds within the time");
-        if (SEEDS >= SEEDS_FOR_COVERAGE) {
-            requireVariety(coverage);
-        }
-    }
-
-    private static void requireVariety(final Coverage coverage) {
-        assertEquals(List.of(), coverage.missing(), "never occurred");
-        assertTrue(coverage.of(EventKind.TRADE) * 100 > 3 * coverage.commands, "trades: " + coverage);
-        assertTrue(coverage.of(EventKind.TRIGGERED) * 1_000 > 3 * coverage.commands, "triggered stops: " + coverage);
-        assertTrue(coverage.of(EventKind.PREVENTED) * 1_000 > 2 * coverage.commands, "prevented matches: " + coverage);
+        assertEquals(seeds, runner.doneSeeds(), "seeds within the time");
+        return coverage;
     }
 }

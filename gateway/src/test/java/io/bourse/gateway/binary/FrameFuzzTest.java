@@ -4,6 +4,7 @@ import io.bourse.gateway.testing.Fuzzer;
 import io.bourse.trading.MessageHeaderDecoder;
 import io.netty.buffer.Unpooled;
 import org.agrona.DirectBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.nio.file.Files;
@@ -22,6 +23,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
  * Coverage-guided fuzzing of {@link FrameDecoder}, seeded with the examples of docs/PROTOCOL.md. Its result must not depend on
  * TCP segments, and the generated codecs must be able to read each accepted message within its frame.
  */
+@Tag("slow")
 public final class FrameFuzzTest {
     private static final Pattern EXAMPLE = Pattern.compile("(?s)### (\\w+) \\((\\d+)\\).*?```(.*?)```");
     private static final Map<Integer, Object> CODECS = new HashMap<>();
