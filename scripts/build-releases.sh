@@ -5,6 +5,9 @@ set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 unset BOURSE_SKIP_BUILD
 mkdir -p target/releases
+# .ci/run begins this early, and a test then waits for it.
+exec 8> target/releases/lock
+flock 8
 
 for release in 0.4.0=449f5015 0.8.0=ba5921f4 "clone=$(git rev-parse HEAD)"; do
   folder="target/releases/${release%=*}"
