@@ -38,15 +38,19 @@ configure_hosts() { # The wallet service answers every report with 404.
   done
 }
 
-start_clients() {
+start_orders() {
   touch "$WORK/acknowledged" "$WORK/balanced"
+  "$JDK/bin/java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -Xmx128m -cp "$CLIENT_CLASS_PATH" \
+    io.bourse.system.GuideClients "$WORK" "$ADMIN/bob.json" "$SPANS" > "$WORK/clients.log" 2>&1 &
+  await_order
+}
+
+start_clients() {
   # The file of the package, without TLS for users.
   sed 's/bind :443 .*/bind 127.0.0.1:8000/' "$MONITORING/../haproxy.cfg" > "$WORK/haproxy.cfg"
   haproxy -f "$WORK/haproxy.cfg" > "$WORK/haproxy.log" 2>&1 &
-  "$JDK/bin/java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -Xmx128m -cp "$CLIENT_CLASS_PATH" \
-    io.bourse.system.GuideClients "$WORK" "$ADMIN/bob.json" "$SPANS" > "$WORK/clients.log" 2>&1 &
+  start_orders
   start_prometheus
-  await_order
 }
 
 capture() { # interface: writes the packets of some orders to a file
@@ -171,28 +175,6 @@ assert_stored() { # file of orders
   await is_stored "$1"
   [ -z "$(uniq -d "$WORK/stored")" ] || fail 'an order was executed twice'
   echo "figure: orders $1: $(wc -l < "$WORK/$1"), none lost, none doubled"
-}
-
-# ---- Upgrade
-
-offer_next_version() { # builds a package whose application version has 99 as its third number
-  local next="$WORK/next" host
-  dpkg-deb --raw-extract "$PACKAGE" "$next"
-  mkdir -p "$WORK/classes/io/bourse/config"
-  dpkg-deb --field "$PACKAGE" Version | sed 's/[0-9]*$/99/' > "$WORK/classes/io/bourse/config/version.txt"
-  "$JDK/bin/jar" --update --file "$next"/usr/lib/bourse/lib/bourse-runtime-*.jar -C "$WORK/classes" io/bourse/config/version.txt
-  sed -i 's/^Version: .*/&.99/' "$next/DEBIAN/control"
-  mkdir "$WORK/new"
-  dpkg-deb -Znone --build "$next" "$WORK/new"
-  rm -r "$next"
-  for host in 10.0.0.11 10.0.0.12 10.0.0.13; do
-    mkdir "$WORK/$host/root/home/admin/new"
-    mount --bind "$WORK/new" "$WORK/$host/root/home/admin/new"
-  done
-}
-
-assert_upgraded() { # ids of the members that must run the next version
-  on 10.0.0.11 <<< "bourse status --wait 120 --json | jq -e '[.members[] | select(.version | endswith(\".99\")).member] == [$1]'"
 }
 
 # ---- Faults

@@ -1,5 +1,5 @@
 # The hosts of the guide, and another one with PostgreSQL and Redis. Each host has a network namespace and its own root folder, an in-memory
-# overlay of this machine's. ThreeHostsSystemTest runs this script, runbooks.sh and the guide inside namespaces that end with it.
+# overlay of this machine's. Guide.java runs this script, runbooks.sh and the steps inside namespaces that end with it.
 # Environment: WORK, an empty folder; PACKAGE, a Debian package; POSTGRES, a folder with bin/postgres; REDIS, a program;
 # QUICK_STARTS, JVM options.
 set -euo pipefail
@@ -131,7 +131,7 @@ on() { # address: runs the script on standard input on that host, as root
     chroot "$WORK/$1/root" bash -c 'cd && BOURSE_JAVA_OPTS=$(java-options) exec bash -euo pipefail -x step.sh' < /dev/null 2>&1
 }
 
-share_classes() { # The test starts 150 JVMs. For the installed version, they get an archive of the classes that earlier ones loaded.
+share_classes() { # The runbooks start 100 JVMs. They get an archive of the classes that earlier ones loaded.
   on 10.0.0.11 <<'STEP'
 head -qn -1 /tmp/classes-* | grep -v -e '^#' -e '^@cp' -e ' source: ' | sed 's/ id: .*//' | awk '!seen[$0]++' > classes
 /usr/lib/bourse/runtime/bin/java @/usr/lib/bourse/jvm.options -Xshare:dump -XX:SharedClassListFile=classes -XX:SharedArchiveFile=/classes/new \

@@ -16,8 +16,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 final class Hosts {
     static final Path ROOT = Path.of(System.getProperty("bourse.root", "..")).toAbsolutePath().normalize();
     static final Path TARGET = Path.of(System.getProperty("bourse.target", "target")).toAbsolutePath().normalize();
-    private static final int COMMAND_MINUTES_MAX = 7;
-    static final int GUIDE_MINUTES_MAX = 30;
+    static final int MINUTES_MAX = 30;
 
     private Hosts() {
     }
@@ -53,7 +52,9 @@ final class Hosts {
         builder.environment().putAll(environment);
         builder.environment().put("QUICK_STARTS", QuickStarts.OPTIONS);
         final Process process = builder.start();
-        if (!process.waitFor(name.equals("three-hosts") ? GUIDE_MINUTES_MAX : COMMAND_MINUTES_MAX, TimeUnit.MINUTES)) {
+        try {
+            process.waitFor(MINUTES_MAX, TimeUnit.MINUTES);
+        } finally {
             process.destroyForcibly();
         }
         final String said = Files.readString(output);

@@ -88,7 +88,7 @@ final class InstallationSystemTest {
     @Test
     void shouldRunInContainers() throws IOException, InterruptedException {
         final String debian = System.getenv("BOURSE_TEST_DEBIAN");
-        Assumptions.assumeTrue(debian != null, "SKIPPED containers: .ci/containers runs them");
+        Assumptions.assumeTrue(debian != null, "SKIPPED containers: .ci/release runs them");
         requireHosts("podman", "runc", "docker-compose", "curl", "jq");
         final String said = runOnHosts("containers", TARGET.resolve("test-classes/containers.sh"), Map.of(
             "WORK", Files.createDirectories(TARGET.resolve("containers")).toString(), "DEBIAN", debian,

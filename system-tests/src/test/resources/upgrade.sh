@@ -1,0 +1,67 @@
+# shellcheck shell=bash
+# The surroundings that the guide of 0.8.0 expects, and the checks of the runbook "Rolling upgrade". It follows runbooks.sh.
+# Environment: PACKAGE, the Debian package of 0.8.0; THIS_PACKAGE, that of this build.
+
+# No tunnel, no firewall, and scp.
+ip addr add 10.0.0.1/24 dev br0
+for address in 10.0.0.11 10.0.0.12 10.0.0.13 10.0.0.20; do
+  ip -n $address addr add $address/24 dev eth0
+  nsenter --net=/run/netns/$address nft flush ruleset
+done
+install /dev/stdin "$WORK/10.0.0.11/root/usr/local/bin/scp" <<'TOOL'
+#!/bin/bash
+# scp -r FOLDER/. root@HOST:FOLDER
+tar -C "$2" -c . | ssh "${3%:*}" "tar -C ${3#*:} -x"
+TOOL
+
+configure_hosts() {
+  printf '%s\n' '[all]' 'orders-per-10-seconds = 100000' | tee -a "$ADMIN"/hosts/*/bourse.conf
+}
+
+start_clients() {
+  start_orders
+}
+
+offer_this_version() {
+  local host
+  for host in 10.0.0.11 10.0.0.12 10.0.0.13; do
+    mount --bind --mkdir "${THIS_PACKAGE%/*}" "$WORK/$host/root/home/admin/new"
+  done
+}
+
+assert_versions() { # of members 0, 1 and 2
+  on 10.0.0.11 <<< "bourse status --wait 120 --json | jq -e '[.members[].version] == [\"$1\", \"$2\", \"$3\"]'"
+}
+
+assert_upgraded() {
+  version=$(dpkg-deb --field "$THIS_PACKAGE" Version)
+  assert_versions "$version" "$version" "$version"
+  local host
+  for host in 10.0.0.11 10.0.0.12 10.0.0.13; do
+    http "http://$host:8080/api/v1/health" | jq -e ".version == \"$version\""
+    http --json '{"username":"bob@example.org","password":"a long password"}' "http://$host:8080/api/v1/session" | jq -e .token
+  done
+  on 10.0.0.11 <<'STEP'
+bourse api GET /api/v1/admin/state --key alice.json
+bourse api GET /api/v1/user/balances --key bob.json | jq -e '.. | objects | select(.asset == "USDC") | .locked | tonumber >= 300'
+bourse reconcile
+STEP
+}
+
+upgrade_one_member_further() { # to a package whose version has 99 as its third number; this build becomes the previous package
+  local next="$WORK/next" home="$WORK/10.0.0.13/root/home/admin"
+  dpkg-deb --raw-extract "$THIS_PACKAGE" "$next"
+  mkdir -p "$WORK/classes/io/bourse/config"
+  echo "${version%.*}.99" > "$WORK/classes/io/bourse/config/version.txt"
+  "$JDK/bin/jar" --update --file "$next"/usr/lib/bourse/lib/bourse-runtime-*.jar -C "$WORK/classes" io/bourse/config/version.txt
+  sed -i 's/^Version: .*/&.99/' "$next/DEBIAN/control"
+  dpkg-deb -Znone --build "$next" "$home/next.deb"
+  mount --bind "$THIS_PACKAGE" "$home/${PACKAGE##*/}"
+  on 10.0.0.13 <<< 'dpkg --install next.deb; bourse cluster restart 2'
+  assert_versions "$version" "$version" "${version%.*}.99"
+}
+
+assert_rolled_back() {
+  assert_versions "$version" "$version" "$version"
+  stop_orders
+}
