@@ -64,7 +64,7 @@ function balances(transfers) {
     [t.asset, (row) => html`<b>${row.asset}</b>`], [t.available, (row) => number(row.available), 'right'],
     [t.inOrders, (row) => number(sumOf([row.locked, `-${row.leaving}`]).replace(/^-.*/, '0')), 'right'],
     [t.beingWithdrawn, (row) => number(row.leaving), 'right'], [t.total, (row) => number(row.total), 'right'],
-    [t.worth, (row) => (row.worth ? about(row.worth) : null), 'right'],
+    [t.worth, (row) => (row.worth ? about(row.worth) : null), 'right wide'],
     [t.actions, ({ asset }) => [linkButton(t.deposit, 'deposit', { asset }), linkButton(t.withdraw, 'withdraw', { asset })], 'buttons'],
   ] })}`, [linkButton(t.deposit, 'deposit'), linkButton(t.withdraw, 'withdraw')]);
 }
