@@ -15,6 +15,7 @@ import static io.bourse.system.Hosts.ROOT;
 import static io.bourse.system.Hosts.TARGET;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** Executes the commands of docs/OPERATIONS.md on simulated hosts. */
 final class Guide {
@@ -32,6 +33,10 @@ final class Guide {
     /** The guide of a source tree. */
     Guide(final Path tree) throws IOException {
         text = Files.readString(tree.resolve("docs/OPERATIONS.md"));
+    }
+
+    static void assumeRunbooksAreWanted() {
+        assumeTrue(System.getenv("BOURSE_TEST_RUNBOOKS") != null, "SKIPPED runbooks: .ci/release runs them");
     }
 
     /** The script for the steps between two headings. */

@@ -17,6 +17,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 final class HostsUpgradeSystemTest {
     @Test
     void shouldUpgradeAnInstallationOfTheLastReleaseAndLoseNothing() throws IOException, InterruptedException {
+        Guide.assumeRunbooksAreWanted();
         Hosts.requireHosts("curl", "jq", "nft");
         final Path tree = Release.V0_8_0.tree();
         final Path earlier = Packages.file(Packages.of(tree), ".deb");

@@ -23,7 +23,6 @@ import static io.bourse.system.Hosts.ROOT;
 import static io.bourse.system.Hosts.TARGET;
 import static io.bourse.system.Hosts.requireHosts;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** Runs the guide and the runbooks of docs/OPERATIONS.md in order. {@link HostsUpgradeSystemTest} runs the upgrade. */
 @Timeout(value = Hosts.MINUTES_MAX + 1, unit = TimeUnit.MINUTES)
@@ -48,7 +47,7 @@ final class ThreeHostsSystemTest {
 
     @Test
     void shouldDoWhatTheRunbooksSay() throws IOException, InterruptedException {
-        assumeTrue(System.getenv("BOURSE_TEST_RUNBOOKS") != null, "SKIPPED runbooks: .ci/release runs them");
+        Guide.assumeRunbooksAreWanted();
         final Guide guide = new Guide(ROOT);
         final Path folder = TARGET.resolve("runbooks");
         final String said = Guide.follow(folder, Packages.file(".deb"),
