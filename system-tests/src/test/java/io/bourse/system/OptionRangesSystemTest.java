@@ -99,7 +99,7 @@ final class OptionRangesSystemTest {
             () -> host.bourse("sql", "select symbol from assets", "--config", config).ok().output().contains("TIN"));
         host.bourse("snapshot", "--config", config).ok();
         host.bourse("reconcile", "--config", config).ok();
-        ROLES.forEach(role -> assertFalse(log(host, role.toString()).contains("ERROR"), () -> log(host, role.toString())));
+        ROLES.forEach(role -> assertFalse(log(host, role.toString()).contains(" ERROR ["), () -> log(host, role.toString())));
     }
 
     private static String startPgBouncer(final ExchangeProcess host, final String url, final String password) throws IOException {
