@@ -3,10 +3,10 @@
 import { api } from './api.js';
 import { INTERVALS } from './bars.js';
 import { Book } from './book.js';
-import { brand } from './controls.js';
+import { brand, languageChoice } from './controls.js';
 import { firstBook } from './first-book.js';
 import { html, nothing, render } from './lib/lit-html-3.3.3/lit-html.js';
-import { chooseLanguage, language, languages, moment, time } from './locale.js';
+import { language, moment, time } from './locale.js';
 import { changed, dismiss, drawWith, state } from './state.js';
 import { Stream } from './stream.js';
 import { t } from './texts.js';
@@ -232,8 +232,7 @@ function page(account) {
     <footer>${link(brand.terms, t.terms)}${link(brand.support, t.support)}<span>${t.charts} <a href="https://www.tradingview.com/" rel="noopener" target="_blank">TradingView Lightweight
       Charts™</a>, Copyright (c) 2026 TradingView, Inc.</span>${isDemo ? html`<span>${t.simulated}</span>` : nothing}
       <span class="keys" ?hidden=${isOnPage()}>${t.shortcuts}</span><span class="space"></span>
-      <select aria-label=${t.language} @change=${(event) => chooseLanguage(event.target.value)}>
-        ${languages.map(([code, name]) => html`<option value=${code} .selected=${code === language}>${name}</option>`)}</select></footer>
+      ${languageChoice()}</footer>
     <div class="notices" role="log" aria-label=${t.notices}>${state.notices.map(({ key, text: said, kind }) => html`<div
       class=${`notice ${kind}`}><span>${said}</span><button type="button" class="close" aria-label=${t.dismiss}
       @click=${() => dismiss(key)}>×</button></div>`)}</div>

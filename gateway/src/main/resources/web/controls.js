@@ -3,7 +3,7 @@
 import { Directive, directive } from './lib/lit-html-3.3.3/directive.js';
 import { repeat } from './lib/lit-html-3.3.3/directives/repeat.js';
 import { html, noChange, nothing } from './lib/lit-html-3.3.3/lit-html.js';
-import { marks, number } from './locale.js';
+import { chooseLanguage, language, languages, marks, number } from './locale.js';
 import { readNumber } from './numbers.js';
 import { t } from './texts.js';
 
@@ -64,6 +64,10 @@ export function numberField({ name, label, unit = '', hint = '', value = '', onV
 export const choice = (name, label, options, chosen = '') => html`<label class="field">${label}<select name=${name}
   aria-label=${label}>${options.map(([value, text = value]) => html`<option value=${value} .selected=${value === chosen}>${text}</option>`)}
   </select></label>`;
+
+export const languageChoice = () => html`<select aria-label=${t.language}
+  @change=${(/** @type {{target: HTMLSelectElement}} */ event) => chooseLanguage(event.target.value)}>${languages.map(([code, name]) =>
+  html`<option value=${code} .selected=${code === language}>${name}</option>`)}</select>`;
 
 /** @type {(name: string, label: string, value?: string) => unknown} */
 export const dateField = (name, label, value = '') => html`<label class="field">${label}<input type="date" name=${name}

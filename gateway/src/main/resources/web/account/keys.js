@@ -29,7 +29,7 @@ export const keys = {
   title: t.keys,
   load: () => own.get('keys'),
   draw: (all) => card(t.keys, rows({ rows: all, key: (row) => row.api_key, empty: t.noKeys, columns: [
-    [t.name, (row) => row.name || null], [t.apiKey, (row) => code(row.api_key), 'wide'], [t.permissions, (row) => inWords(row.scopes)],
+    [t.name, (row) => row.name || null], [t.apiKey, (row) => code(row.api_key)], [t.permissions, (row) => inWords(row.scopes)],
     [t.expiry, (row) => (row.expires ? moment(row.expires) : t.never)], [t.addresses, (row) => row.addresses.join(', ') || t.all],
     [t.actions, (row) => button(t.revoke, () => ask(t.revoke, html`<p>${row.name} ${code(row.api_key)}</p>`,
       () => own.delete(`keys/${row.api_key}`))), 'buttons'],

@@ -53,7 +53,8 @@ export const security = {
   title: t.security,
   load: () => Promise.all([own.get('user/mail'), own.get('user/second-factor'), own.get('user/passkeys'), own.get('sessions')]),
   draw: ([mail, factor, passkeys, sessions]) => [
-    card(t.password, html`<p>${t.recoveryHint}</p>`, [button(t.changePassword, changePassword), button(t.recovery, () => makeCodes())]),
+    card(t.password, html`<p>${t.changeHint}</p>`, button(t.changePassword, changePassword)),
+    card(t.recovery, html`<p>${t.recoveryHint}</p>`, button(t.createCodes, () => makeCodes())),
     mail.has_mail ? card(t.mailAddress, html`<p>${mail.mail_address ?? t.mailHint}</p>`,
       [button(t.setMail, setMail), button(t.confirmMail, enterMailCode)]) : nothing,
     card(t.authenticatorApp, html`<p>${factor.is_set ? t.factorOn : t.factorHint}</p>`, factor.is_set

@@ -64,7 +64,7 @@ function balances(transfers) {
     [t.asset, (row) => html`<b>${row.asset}</b>`], [t.available, (row) => number(row.available), 'right'],
     [t.inOrders, (row) => number(sumOf([row.locked, `-${row.leaving}`]).replace(/^-.*/, '0')), 'right'],
     [t.beingWithdrawn, (row) => number(row.leaving), 'right'], [t.total, (row) => number(row.total), 'right'],
-    [t.worth, (row) => (row.worth ? about(row.worth) : null), 'right wide'],
+    [t.worth, (row) => (row.worth ? about(row.worth) : null), 'right'],
     [t.actions, ({ asset }) => [linkButton(t.deposit, 'deposit', { asset }), linkButton(t.withdraw, 'withdraw', { asset })], 'buttons'],
   ] })}`, [linkButton(t.deposit, 'deposit'), linkButton(t.withdraw, 'withdraw')]);
 }
@@ -72,7 +72,7 @@ function balances(transfers) {
 /** @type {(title: string, deposits: Row[], needed?: number) => unknown} `needed` is the number of confirmations. */
 export const depositCard = (title, deposits, needed) => card(title, rows({ rows: deposits, empty: t.noDeposits, columns: [
   [t.time, (row) => moment(row.timestamp)], [t.amount, (row) => coins(row.quantity, row.asset), 'right'],
-  [t.network, (row) => row.network], [t.transaction, (row) => code(row.transaction_id), 'wide'],
+  [t.network, (row) => row.network], [t.transaction, (row) => code(row.transaction_id)],
   [t.status, (row) => (row.deposit_status === 'PENDING' ? t.confirming(row.confirmations, needed) : paymentState(row.deposit_status))],
 ] }));
 
@@ -85,6 +85,6 @@ function history(transfers, payouts) {
     [t.time, (row) => moment(row.timestamp)], [t.type, (row) => /** @type {Row} */ (t.transferTypes)[row.transfer_type]],
     [t.amount, (row) => coins(row.quantity, row.asset), 'right'],
     [t.status, (row) => paymentState(payout(row)?.withdrawal_status ?? row.transfer_status)],
-    [t.toAddress, (row) => code(payout(row)?.address), 'wide'], [t.transaction, (row) => code(payout(row)?.transaction_id), 'wide'],
+    [t.toAddress, (row) => code(payout(row)?.address)], [t.transaction, (row) => code(payout(row)?.transaction_id)],
   ] }), transfers.length === PAGE ? linkButton(t.older, 'wallet', { before: transfers[PAGE - 1].transfer_id }) : nothing);
 }

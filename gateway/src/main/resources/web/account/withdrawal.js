@@ -106,7 +106,7 @@ function addressCard({ asset, networks, addresses }) {
   });
   const remove = (/** @type {Row} */ row) => ask(t.remove, html`<p>${code(row.address)}</p>`, () => own.delete(`user/addresses/${row.address_id}`));
   return card(t.savedAddresses, rows({ rows: addresses, key: (row) => row.address_id, empty: t.noAddresses, columns: [
-    [t.name, (row) => row.name || null], [t.network, (row) => row.network], [t.address, (row) => code(row.address), 'wide'],
+    [t.name, (row) => row.name || null], [t.network, (row) => row.network], [t.address, (row) => code(row.address)],
     [t.memo, (row) => row.memo], [t.status, (row) => (row.usable > Date.now() ? t.addressUsable(moment(row.usable)) : t.usable)],
     [t.actions, (row) => button(t.remove, () => remove(row)), 'buttons'],
   ] }), button(t.newAddress, add));

@@ -1,10 +1,12 @@
 // Entry point of the operator page: logs in, then polls and renders the view named in the URL.
 
 import { api, call, identify } from '../api.js';
-import { brand } from '../controls.js';
+import { brand, languageChoice } from '../controls.js';
 import { html, nothing, render } from '../lib/lit-html-3.3.3/lit-html.js';
-import { time } from '../locale.js';
+import { language, time } from '../locale.js';
+import { t } from '../texts.js';
 import { actionDialog, offerActions, problemOf } from './confirmation.js';
+import { inWords, say } from './say.js';
 import { VIEWS } from './views.js';
 
 const SESSION = 'bourse.operator';
@@ -45,7 +47,7 @@ async function logIn(event) {
     enter({ ...opened, ...await call('GET', '/overview/role') });
   } catch (error) {
     needsCode = ['CODE_NEEDED', 'WRONG_CODE'].includes(error.code);
-    problem = error.code === 'NOT_AUTHENTICATED' ? 'Name or password is wrong.' : problemOf(error);
+    problem = error.code === 'NOT_AUTHENTICATED' ? say`Name or password is wrong.` : problemOf(error);
     draw();
   }
 }
@@ -64,7 +66,7 @@ async function read() {
   }
   // These requests would keep the session of an unattended page open.
   if (Date.now() - touchedMs > session.idle_ms) {
-    await logOut('The page was not used for a while. Log in again.');
+    await logOut(say`The page was not used for a while. Log in again.`);
     return;
   }
   const { view, query } = place();
@@ -73,7 +75,7 @@ async function read() {
     return;
   }
   if (error?.status === 401) {
-    enter(null, 'Your session has ended. Log in again.');
+    enter(null, say`Your session has ended. Log in again.`);
     return;
   }
   problem = error ? problemOf(error) : null;
@@ -83,33 +85,34 @@ async function read() {
 }
 
 function logInForm() {
-  return html`<main><form class="panel log-in" @submit=${logIn}><h2>Log in as an operator</h2>
-    <label class="field">Name<input name="username" autocomplete="username" required></label>
-    <label class="field">Password<input name="password" type="password" autocomplete="current-password" required></label>
-    ${needsCode ? html`<label class="field">Code<input name="code" inputmode="numeric" autocomplete="one-time-code" required></label>`
+  return html`<main><form class="panel log-in" @submit=${logIn}><h2>${say`Log in as an operator`}</h2>
+    <label class="field">${say`Name`}<input name="username" autocomplete="username" required></label>
+    <label class="field">${say`Password`}<input name="password" type="password" autocomplete="current-password" required></label>
+    ${needsCode ? html`<label class="field">${say`Code`}<input name="code" inputmode="numeric" autocomplete="one-time-code" required></label>`
       : nothing}
-    <button type="submit" class="main">Log in</button><p class="problem" role="alert">${problem}</p></form></main>`;
+    <button type="submit" class="main">${say`Log in`}</button><p class="problem" role="alert">${problem}</p></form></main>`;
 }
 
 function content({ view, query }) {
   const isRead = shown?.hash === location.hash;
-  return html`<p class="banner" role="status" ?hidden=${!problem}>${problem} ${isRead ? `This is the state of ${time(shown.readMs)}.` : ''}</p>
-    <main>${isRead ? view.draw(shown.data, query) : html`<p class="empty">Loading …</p>`}</main>`;
+  return html`<p class="banner" role="status" ?hidden=${!problem}>${problem} ${isRead ? say`This is the state of ${time(shown.readMs)}.` : ''}</p>
+    <main>${isRead ? view.draw(shown.data, query) : html`<p class="empty">${t.loading}</p>`}</main>`;
 }
 
 function draw() {
   const here = place();
-  render(html`<header><img src=${brand.logo} alt="" width="22" height="22"><h1>${brand.name} operations</h1>
+  render(html`<header><img src=${brand.logo} alt="" width="22" height="22"><h1>${brand.name} ${say`Operations`}</h1>
     ${session ? html`<nav>${Object.entries(VIEWS).filter(([, view]) => view.title).map(([name, view]) => html`<a href="#${name}"
         aria-current=${view === here.view ? 'page' : 'false'}>${view.title}</a>`)}</nav>
-      <span class="space"></span><a href="#own">${session.username} (${session.role.toLowerCase()})</a>
-      <button type="button" @click=${() => logOut()}>Log out</button>` : nothing}</header>
-    ${session ? content(here) : logInForm()}${actionDialog()}`, document.body);
+      <span class="space"></span><a href="#own">${session.username} (${inWords(session.role)})</a>
+      <button type="button" @click=${() => logOut()}>${say`Log out`}</button>` : nothing}</header>
+    ${session ? content(here) : logInForm()}<footer><span class="space"></span>${languageChoice()}</footer>${actionDialog()}`, document.body);
   document.querySelector('dialog:not([open])')?.showModal();
 }
 
 for (const kind of ['pointerdown', 'pointermove', 'keydown']) {
   addEventListener(kind, () => { touchedMs = Date.now(); }, { passive: true });
 }
+document.documentElement.lang = language;
 addEventListener('hashchange', read);
 enter(JSON.parse(sessionStorage.getItem(SESSION)));

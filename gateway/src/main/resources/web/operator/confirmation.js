@@ -7,6 +7,7 @@ import { decimalsOf } from '../decimals.js';
 import { repeat } from '../lib/lit-html-3.3.3/directives/repeat.js';
 import { html, nothing } from '../lib/lit-html-3.3.3/lit-html.js';
 import { number } from '../locale.js';
+import { say } from './say.js';
 
 let page = null;
 /** The action under way: `{action, values, isSending, problem, answer}`. */
@@ -20,10 +21,13 @@ export function offerActions(scopes, draw, read) {
 
 export function problemOf(error) {
   if (error.code === 'FRESH_LOGIN_NEEDED') {
-    return 'Your log-in is older than 10 minutes. Log in again to change this.';
+    return say`Your log-in is older than 10 minutes. Log in again to change this.`;
   }
-  return error.status === 0 ? 'The gateway does not answer.' : error.message;
+  return error.status === 0 ? say`The gateway does not answer.` : error.message;
 }
+
+/** Whether an answer or a correction still needs an approval. */
+export const isWaiting = ({ status }) => status === 'Waits for Another Approval';
 
 /** A button for each action that the role allows. The gateway checks the role again. */
 export function buttons(...actions) {
@@ -45,7 +49,7 @@ function onFilled(event) {
   const wrong = fields.find(({ name, decimals }) => decimals !== undefined && decimalsOf(values[name].replace(/(\.\d*?)0+$/, '$1')) > decimals);
   const following = !wrong && next?.(values);
   if (wrong || typeof following === 'string') {
-    show({ ...open, problem: following || `${wrong.label} can have at most ${wrong.decimals} decimals.` });
+    show({ ...open, problem: following || say`${wrong.label} can have at most ${wrong.decimals} decimals.` });
     return;
   }
   show(following ? { action: following, values: {} } : { ...open, isFilled: true, problem: null, values });
@@ -63,38 +67,39 @@ async function send(event) {
   show(sent);
   const outcome = await call(method, path, method === 'DELETE' && !given.length ? { query: body } : { body: { ...body, ...Object.fromEntries(given) } }).then(
     (answer) => ({ answer }),
-    (error) => ({ problem: error.isOpen ? 'The outcome is not known. Look at the audit log before you repeat this.' : problemOf(error) }));
+    (error) => ({ problem: error.isOpen ? say`The outcome is not known. Look at the audit log before you repeat this.` : problemOf(error) }));
   open = open === sent ? { ...sent, ...outcome, isSending: false } : open;
   page.read();
 }
 
-function input({ name, label, value = '', choices, type = 'text', unit, isOptional }) {
+function input({ name, label, value = '', choices, shown = String, type = 'text', unit, isOptional }) {
   const present = String(open.values[name] ?? value ?? '');
   if (type === 'number' && !choices) {
     return numberField({ name, label, unit, value: present, isRequired: !isOptional });
   }
   return html`<label class="field">${label}${choices
-    ? html`<select name=${name}>${choices.map((choice) => html`<option ?selected=${String(choice) === present}>${choice}</option>`)}</select>`
+    ? html`<select name=${name}>${choices.map((choice) => html`<option value=${choice}
+      ?selected=${String(choice) === present}>${shown(choice)}</option>`)}</select>`
     : html`<input name=${name} type=${type} value=${present} ?required=${!isOptional} autocomplete="off">`}</label>`;
 }
 
 function step({ action, isFilled, values, isSending, answer }) {
   const { fields = [], effect, warnings, result, next } = action;
   if (answer) {
-    return html`<form method="dialog"><p role="status">${result?.(answer) ?? `${answer.status}.`}</p>
-      <div class="pair"><button type="submit">Close</button></div></form>`;
+    return html`<form method="dialog"><p role="status">${result?.(answer) ?? (isWaiting(answer) ? say`This waits for a second operator.` : say`Done.`)}</p>
+      <div class="pair"><button type="submit">${say`Close`}</button></div></form>`;
   }
   if (!isFilled) {
     return html`<form @submit=${onFilled}>${action.hint ? html`<p>${action.hint}</p>` : nothing}${repeat(fields, (field) => field, input)}
-      <div class="pair"><button type="button" @click=${close}>Cancel</button><button type="submit" class="main">${next ? 'Propose' : 'Review'}</button></div></form>`;
+      <div class="pair"><button type="button" @click=${close}>${say`Cancel`}</button><button type="submit" class="main">${next ? say`Propose` : say`Review`}</button></div></form>`;
   }
   const lines = fields.filter(({ name, type }) => type !== 'password' && values[name] !== '')
-    .map(({ name, label, type, unit = '' }) => [label, type === 'number' ? `${number(values[name])} ${unit}` : values[name]]);
+    .map(({ name, label, type, unit = '', shown = String }) => [label, type === 'number' ? `${number(values[name])} ${unit}` : shown(values[name])]);
   return html`<form>${review(lines, [typeof effect === 'function' ? effect(values) : effect])}
-    ${warnings?.(values).map((text) => html`<p class="danger">${text}</p>`)}<p>The audit log records this under your name.</p>
+    ${warnings?.(values).map((text) => html`<p class="danger">${text}</p>`)}<p>${say`The audit log records this under your name.`}</p>
     <div class="pair"><button type="button" ?disabled=${isSending}
-        @click=${fields.length ? () => show({ ...open, isFilled: false }) : close}>${fields.length ? 'Back' : 'Cancel'}</button>
-      <button type="button" class="main" aria-disabled=${Boolean(isSending)} @click=${send}>Confirm</button></div></form>`;
+        @click=${fields.length ? () => show({ ...open, isFilled: false }) : close}>${fields.length ? say`Back` : say`Cancel`}</button>
+      <button type="button" class="main" aria-disabled=${Boolean(isSending)} @click=${send}>${say`Confirm`}</button></div></form>`;
 }
 
 export function actionDialog() {

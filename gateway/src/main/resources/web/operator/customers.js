@@ -6,7 +6,8 @@ import { moment, number } from '../locale.js';
 import { isOpen } from '../orders.js';
 import { nameOf, ofUser } from './actions.js';
 import { buttons } from './confirmation.js';
-import { amount, code, get, inWords, link, PAGE, panel, status, userLink } from './panel.js';
+import { amount, code, get, link, PAGE, panel, status, userLink } from './panel.js';
+import { inWords, say } from './say.js';
 
 /**
  * @typedef {import('./panel.js').Row} Row
@@ -14,10 +15,10 @@ import { amount, code, get, inWords, link, PAGE, panel, status, userLink } from 
  * @typedef {import('./panel.js').Columns} Columns
  */
 
-const WANTED = 'Name, id, order id, address, transaction or API key';
+const WANTED = say`Name, id, order id, address, transaction or API key`;
 
 const when = (/** @type {Row} */ row) => moment(row.timestamp);
-const blocked = (/** @type {Row} */ row) => status(!row.blocked, row.trading_only ? 'trading blocked' : row.blocked ? 'blocked' : 'active');
+const blocked = (/** @type {Row} */ row) => status(!row.blocked, row.trading_only ? say`trading blocked` : row.blocked ? say`blocked` : say`active`);
 
 /** @type {Columns} */
 export const SESSION = { Address: (row) => row.address, Client: (row) => clientName(row.client), Opened: (row) => moment(row.opened),
@@ -27,16 +28,16 @@ export const SESSION = { Address: (row) => row.address, Client: (row) => clientN
 const ORDER = { Order: (row) => row.order_id, Time: when, Market: (row) => row.market, Side: (row) => inWords(row.side),
   Type: (row) => inWords(row.order_type), Trigger: amount('stop_price'), Price: amount('price'), Quantity: amount('quantity'),
   Filled: amount('filled_quantity'),
-  Status: (row) => (isOpen(row) ? 'open' : inWords(row.order_status) + (row.close_reason ? `: ${inWords(row.close_reason)}` : '')),
-  Actions: (row) => (isOpen(row) ? buttons({ label: 'Cancel', method: 'DELETE', path: 'order', body: { order_id: row.order_id },
-    title: `Cancel order ${row.order_id}: ${inWords(row.side)} ${number(row.quantity)} in ${row.market}`,
-    effect: 'The order ends, and its money is available to the customer again.' }) : null) };
+  Status: (row) => (isOpen(row) ? inWords('OPEN') : inWords(row.order_status) + (row.close_reason ? `: ${inWords(row.close_reason)}` : '')),
+  Actions: (row) => (isOpen(row) ? buttons({ label: say`Cancel order`, method: 'DELETE', path: 'order', body: { order_id: row.order_id },
+    title: say`Cancel order ${row.order_id}: ${inWords(row.side)} ${number(row.quantity)} in ${row.market}`,
+    effect: say`The order ends, and its money is available to the customer again.` }) : null) };
 
 const orderId = (/** @type {Row} */ row) => row.order_id;
 
 /** @type {import('./panel.js').View<Row[][]>} */
 export const customers = {
-  title: 'Users',
+  title: say`Users`,
   read: (query) => Promise.all([get('/overview/users', query),
     /^\d{1,18}$/.test(query.search ?? '') ? get('/overview/orders', { order_id: query.search }) : []]),
   draw([rows, orders], query) {
@@ -46,11 +47,11 @@ export const customers = {
       location.hash = `users?${new URLSearchParams(text ? { search: text } : {})}`;
     };
     return [
-      panel('Users', rows, { User: userLink, Account: (row) => row.account_id, State: blocked },
-        html`${rows.length === PAGE ? link('Older', 'users', { ...query, before: rows[PAGE - 1].account_id }) : nothing}
+      panel(say`Users`, rows, { User: userLink, Account: (row) => row.account_id, State: blocked },
+        html`${rows.length === PAGE ? link(say`Older`, 'users', { ...query, before: rows[PAGE - 1].account_id }) : nothing}
           <form role="search" @submit=${search}><input type="search" name="search" size="48" aria-label=${WANTED} placeholder=${WANTED}
-            .value=${query.search ?? ''}><button type="submit">Search</button></form>`),
-      orders.length ? panel('Order with this id', orders, { User: (row) => userLink(row.user), ...ORDER }, nothing, orderId) : nothing];
+            .value=${query.search ?? ''}><button type="submit">${say`Search`}</button></form>`),
+      orders.length ? panel(say`Order with this id`, orders, { User: (row) => userLink(row.user), ...ORDER }, nothing, orderId) : nothing];
   },
 };
 
@@ -61,43 +62,43 @@ export const customers = {
  */
 const TABS = {
   orders: {
-    title: 'Orders',
+    title: say`Orders`,
     read: (path, { before, after }) => Promise.all([get(`${path}/orders`, { after, limit: PAGE }),
       get(`${path}/orders`, { status: 'all', before, limit: PAGE })]),
-    draw: ([open, all], query) => [panel('Open orders', open, ORDER, more('Later', open, query, { after: open.at(-1)?.order_id }), orderId),
-      panel('All orders', all, ORDER, more('Older', all, query, { before: all.at(-1)?.order_id }), orderId)],
+    draw: ([open, all], query) => [panel(say`Open orders`, open, ORDER, more(say`Later`, open, query, { after: open.at(-1)?.order_id }), orderId),
+      panel(say`All orders`, all, ORDER, more(say`Older`, all, query, { before: all.at(-1)?.order_id }), orderId)],
   },
   trades: {
-    title: 'Trades',
+    title: say`Trades`,
     async read(path, { market, before }) {
       const traded = (await get(`${path}/user/markets`)).filter((/** @type {Row} */ each) => each.has_traded);
       const chosen = market ?? traded[0]?.market;
       return [traded, chosen ? await get(`${path}/user/trades`, { market: chosen, before, limit: PAGE }) : []];
     },
-    draw: ([traded, trades], query) => panel(`Trades in ${trades[0]?.market ?? 'any market'}`, trades, { Time: when,
+    draw: ([traded, trades], query) => panel(trades.length ? say`Trades in ${trades[0].market}` : say`Trades`, trades, { Time: when,
       Order: (row) => link(row.order_id, 'users', { search: row.order_id }), Side: (row) => inWords(row.side), Price: amount('price'),
       Quantity: amount('quantity'), Value: amount('quote_quantity'), Fee: amount('fee', 'fee_asset'),
-      Role: (row) => (row.is_maker ? 'maker' : 'taker') },
+      Role: (row) => inWords(row.is_maker ? 'MAKER' : 'TAKER') },
     [traded.map(({ market }) => link(market, 'user', { id: query.id, tab: 'trades', market })),
-      more('Older', trades, query, { before: String(trades.at(-1)?.trade_id + 1) })]),
+      more(say`Older`, trades, query, { before: String(trades.at(-1)?.trade_id + 1) })]),
   },
   ledger: {
-    title: 'Ledger',
+    title: say`Ledger`,
     read: (path, { before }) => Promise.all([get(`${path}/user/ledger`, { before })]),
-    draw: ([entries], query) => panel('Ledger', entries, { Time: when, Asset: (row) => row.asset, Cause: (row) => inWords(row.cause),
+    draw: ([entries], query) => panel(say`Ledger`, entries, { Time: when, Asset: (row) => row.asset, Cause: (row) => inWords(row.cause),
       'Id of the cause': (row) => row.cause_id, 'Available changes by': amount('available_change'), 'Locked changes by': amount('locked_change'),
-      Available: amount('available'), Locked: amount('locked') }, more('Older', entries, query, { before: entries.at(-1)?.ledger_id })),
+      Available: amount('available'), Locked: amount('locked') }, more(say`Older`, entries, query, { before: entries.at(-1)?.ledger_id })),
   },
   transfers: {
-    title: 'Transfers',
+    title: say`Transfers`,
     read: (path, { before }) => Promise.all([get(`${path}/user/transfers`, { before }), get(`${path}/user/deposits`),
       get(`${path}/user/withdrawals`)]),
     draw: ([transfers, deposits, payouts], query) => [
-      panel('Transfers', transfers, { Time: when, Type: (row) => inWords(row.transfer_type), Amount: amount('quantity', 'asset'),
+      panel(say`Transfers`, transfers, { Time: when, Type: (row) => inWords(row.transfer_type), Amount: amount('quantity', 'asset'),
         Status: (row) => inWords(row.transfer_status), Withdrawal: (row) => row.withdrawal_id },
-      more('Older', transfers, query, { before: transfers.at(-1)?.transfer_id })),
-      panel('On networks', [...deposits, ...payouts].sort((a, b) => b.timestamp - a.timestamp), { Time: when,
-        Type: (row) => (row.deposit_status ? 'deposit' : 'withdrawal'), Amount: amount('quantity', 'asset'), Network: (row) => row.network,
+      more(say`Older`, transfers, query, { before: transfers.at(-1)?.transfer_id })),
+      panel(say`On networks`, [...deposits, ...payouts].sort((a, b) => b.timestamp - a.timestamp), { Time: when,
+        Type: (row) => inWords(row.deposit_status ? 'DEPOSIT' : 'WITHDRAWAL'), Amount: amount('quantity', 'asset'), Network: (row) => row.network,
         Status: (row) => inWords(row.deposit_status ?? row.withdrawal_status), Address: code('address'), Transaction: code('transaction_id') })],
   },
 };
@@ -114,16 +115,16 @@ export const customer = {
     return Promise.all([get(path), get('assets'), tabOf(query).read(path, query)]);
   },
   draw: ([found, assets, lists], query) => [
-    panel(`User ${nameOf(found)}`, [found], { Id: code('user_id'), Account: (row) => row.account_id, State: blocked,
-      'Fee tier': (row) => row.fee_tier, 'Audit log': (row) => link('Entries', 'audit', { subject: row.user_id }) },
+    panel(say`User ${nameOf(found)}`, [found], { Id: code('user_id'), Account: (row) => row.account_id, State: blocked,
+      'Fee tier': (row) => row.fee_tier, 'Audit log': (row) => link(say`Entries`, 'audit', { subject: row.user_id }) },
     buttons(...ofUser(found, assets))),
-    panel('Balances', found.balances, { Asset: (row) => row.asset, Available: amount('available'), Locked: amount('locked') }),
+    panel(say`Balances`, found.balances, { Asset: (row) => row.asset, Available: amount('available'), Locked: amount('locked') }),
     html`<div class="tabs">${Object.entries(TABS).map(([tab, each]) => html`<a href="#user?${new URLSearchParams({ id: query.id, tab })}"
       aria-current=${each === tabOf(query)}>${each.title}</a>`)}</div>`,
     tabOf(query).draw(lists, query),
-    panel('API keys', found.keys, { Key: code('api_key'), Name: (row) => row.name, Scopes: (row) => row.scopes.join(', '),
-      Networks: (row) => row.addresses.join(', ') || 'all', Created: (row) => moment(row.created),
+    panel(say`API keys`, found.keys, { Key: code('api_key'), Name: (row) => row.name, Scopes: (row) => row.scopes.join(', '),
+      Networks: (row) => row.addresses.join(', ') || say`all`, Created: (row) => moment(row.created),
       Expires: (row) => row.expires && moment(row.expires) }),
-    panel('Log-ins', found.log_ins, SESSION),
+    panel(say`Log-ins`, found.log_ins, SESSION),
   ],
 };

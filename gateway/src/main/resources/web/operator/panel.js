@@ -6,11 +6,12 @@ import { html, nothing } from '../lib/lit-html-3.3.3/lit-html.js';
 import { number } from '../locale.js';
 import { csv } from '../orders.js';
 import { nameOf } from './actions.js';
+import { say, translated } from './say.js';
 
 /**
  * @typedef {Record<string, any>} Row An object of an answer.
  * @typedef {Record<string, string>} Query The parameters in the address of a view.
- * @typedef {Record<string, (row: Row) => unknown>} Columns For each title, the cell of a row.
+ * @typedef {Record<string, (row: Row) => unknown>} Columns For each title in English, the cell of a row.
  */
 
 /**
@@ -30,21 +31,18 @@ export const get = (path, query = {}) => call('GET', path, { query });
  */
 export const panel = (title, rows, columns, tools = nothing, key = undefined) => html`<section class="panel" aria-label=${title}>
   <div class="head"><h2>${title}</h2><span class="space"></span>${tools}</div>
-  <div class="rows" tabindex="0">${table({ rows, key, empty: 'None.', columns: Object.entries(columns).map(([name, cell]) =>
-    [name, cell, name === 'Actions' ? 'buttons right' : 'kind' in cell ? String(cell.kind) : '']) })}</div></section>`;
+  <div class="rows" tabindex="0">${table({ rows, key, empty: say`None.`, columns: Object.entries(columns).map(([name, cell]) =>
+    [translated(name), cell, name === 'Actions' ? 'buttons right' : 'kind' in cell ? String(cell.kind) : '']) })}</div></section>`;
 
 /** @type {(name: string, unit?: string) => (row: Row) => string} A column with the number in a field, and the unit in another. */
 export const amount = (name, unit) => Object.assign((/** @type {Row} */ row) => `${number(row[name])} ${unit ? row[unit] : ''}`.trim(),
   { kind: 'right' });
 
 /** @type {(name: string) => (row: Row) => unknown} A column with an id or an address. */
-export const code = (name) => Object.assign((/** @type {Row} */ row) => (row[name] ? html`<code>${row[name]}</code>` : null), { kind: 'wide' });
+export const code = (name) => (row) => (row[name] ? html`<code>${row[name]}</code>` : null);
 
 /** @type {(isWell: boolean, text: string) => unknown} */
 export const status = (isWell, text) => html`<b class=${isWell ? 'up' : 'down'}>${text}</b>`;
-
-/** @type {(constant: string) => string} */
-export const inWords = (constant) => constant.toLowerCase().replaceAll('_', ' ');
 
 /** @type {(text: unknown, view: string, query: Query) => unknown} */
 export const link = (text, view, query) => html`<a href="#${view}?${new URLSearchParams(query)}">${text}</a>`;
@@ -52,8 +50,9 @@ export const link = (text, view, query) => html`<a href="#${view}?${new URLSearc
 /** @type {(row: Row | null) => unknown} */
 export const userLink = (row) => (!row ? null : row.account_id === 0 ? row.username : link(nameOf(row), 'user', { id: row.user_id }));
 
-/** @type {(rows: Row[], which: string) => unknown} */
-export const cut = (rows, which) => (rows.length === PAGE ? `Only the ${which} ${PAGE} are shown.` : nothing);
+/** @type {(rows: Row[], which: 'first' | 'newest' | 'oldest') => unknown} */
+export const cut = (rows, which) => (rows.length === PAGE ? { first: say`Only the first ${PAGE} are shown.`,
+  newest: say`Only the newest ${PAGE} are shown.`, oldest: say`Only the oldest ${PAGE} are shown.` }[which] : nothing);
 
 /** @type {(view: string, query: Query, ...fields: unknown[]) => unknown} Fields that are parameters of a view. */
 export const filters = (view, query, ...fields) => html`<form @submit=${(/** @type {Event} */ event) => event.preventDefault()}

@@ -3,8 +3,9 @@
 import { nothing } from '../lib/lit-html-3.3.3/lit-html.js';
 import { moment, number } from '../locale.js';
 import { depositResult, nameOf, ofWithdrawal } from './actions.js';
-import { buttons } from './confirmation.js';
-import { amount, code, cut, get, inWords, link, PAGE, panel, status, userLink } from './panel.js';
+import { buttons, isWaiting } from './confirmation.js';
+import { amount, code, cut, get, link, PAGE, panel, status, userLink } from './panel.js';
+import { inWords, say } from './say.js';
 
 /** @typedef {import('./panel.js').Row} Row */
 
@@ -19,59 +20,59 @@ const ON_CHAIN = { ...PAYMENT, Network: (/** @type {Row} */ row) => row.network,
 
 /** @type {(state: string, row: Row) => unknown} */
 function waiting(state, row) {
-  const need = { HELD: 'needs an approval', REVERSED: 'has left the chain: debit it by a correction' }[state];
+  const need = { HELD: say`needs an approval`, REVERSED: say`has left the chain: debit it by a correction` }[state];
   const isStuck = Date.now() - row.timestamp > STUCK_MS;
-  return status(!need && !isStuck, need ?? (isStuck ? `stuck: ${inWords(state)} for over an hour` : inWords(state)));
+  return status(!need && !isStuck, need ?? (isStuck ? say`stuck: ${inWords(state)} for over an hour` : inWords(state)));
 }
 
 /** @type {(row: Row) => unknown} */
 function walletState({ is_open: isOpen, timestamp, difference }) {
-  const problem = !isOpen ? 'stopped: see the log of the wallet' : Number(difference) ? 'differs from the books'
-    : Date.now() - timestamp > SILENT_MS ? `silent since ${moment(timestamp)}` : '';
-  return status(!problem, problem || 'open');
+  const problem = !isOpen ? say`stopped: see the log of the wallet` : Number(difference) ? say`differs from the books`
+    : Date.now() - timestamp > SILENT_MS ? say`silent since ${moment(timestamp)}` : '';
+  return status(!problem, problem || say`open`);
 }
 
-const approval = (/** @type {Row} */ row) => ({ label: 'Approve', scope: 'CUSTODY', path: `admin/users/${row.user.user_id}/deposit`,
-  title: `Approve ${number(row.quantity)} ${row.asset} for ${nameOf(row.user)}`, effect: 'The user can use the money at once. This cannot be undone.',
+const approval = (/** @type {Row} */ row) => ({ label: say`Approve`, scope: 'CUSTODY', path: `admin/users/${row.user.user_id}/deposit`,
+  title: say`Approve ${number(row.quantity)} ${row.asset} for ${nameOf(row.user)}`, effect: say`The user can use the money at once. This cannot be undone.`,
   body: { asset: row.asset, quantity: row.quantity, reference: row.reference }, result: (/** @type {any} */ answer) => depositResult(answer, row.user) });
 
 /** @type {import('./panel.js').View<[Row, Row[], Row[], Row]>} */
 export const payments = {
-  title: 'Payments',
+  title: say`Payments`,
   read: () => Promise.all([get('/overview/payments'), get('networks'), get('admin/wallet-statements'), get('admin/withdrawal-pause')]),
   draw: ([lists, networks, statements, pause]) => [
-    pause.paused_since ? panel('Withdrawals are paused', [pause], { Since: (row) => moment(row.paused_since) }, buttons({
-      label: 'End the pause', method: 'DELETE', path: 'admin/withdrawal-pause',
-      effect: 'Confirm only after you have compared the withdrawals since the restore with the wallets.' })) : nothing,
-    panel('Wallets', networks.map((row) => ({ ...row, ...statements.find((each) => each.network === row.network && each.asset === row.asset) })),
-      { Network: (row) => row.network, Asset: (row) => row.asset, State: walletState, Block: amount('height'), 'On the chain': amount('on_chain'),
+    pause.paused_since ? panel(say`Withdrawals are paused`, [pause], { Since: (row) => moment(row.paused_since) }, buttons({
+      label: say`End the pause`, method: 'DELETE', path: 'admin/withdrawal-pause',
+      effect: say`Confirm only after you have compared the withdrawals since the restore with the wallets.` })) : nothing,
+    panel(say`Wallets`, networks.map((row) => ({ ...row, ...statements.find((each) => each.network === row.network && each.asset === row.asset) })),
+      { Network: (row) => row.network, Asset: (row) => row.asset, State: walletState, 'Block height': amount('height'), 'On the chain': amount('on_chain'),
         'Net deposits': amount('net_deposits'), "Operator's coins": amount('operator_float'), Difference: amount('difference') }),
-    panel('Deposits that wait', lists.open_deposits, { ...ON_CHAIN, Confirmations: amount('confirmations'),
+    panel(say`Deposits that wait`, lists.open_deposits, { ...ON_CHAIN, Confirmations: amount('confirmations'),
       Status: (row) => waiting(row.deposit_status, row), Actions: (row) => (row.deposit_status === 'HELD' ? buttons(approval(row)) : null) },
     cut(lists.open_deposits, 'oldest'), (row) => `${row.asset} ${row.reference}`),
-    panel('Withdrawals that wait', lists.open_payouts, { ...ON_CHAIN, Status: (row) => waiting(row.withdrawal_status, row),
-      Actions: (row) => (row.withdrawal_status === 'HELD' ? link('Approvals', 'withdrawals', {})
-        : buttons({ ...ofWithdrawal({ ...row, ...row.user }, false)[1], effect: 'A payment that is signed is replaced first, and may still be made.' })) },
+    panel(say`Withdrawals that wait`, lists.open_payouts, { ...ON_CHAIN, Status: (row) => waiting(row.withdrawal_status, row),
+      Actions: (row) => (row.withdrawal_status === 'HELD' ? link(say`Approvals`, 'withdrawals', {})
+        : buttons({ ...ofWithdrawal({ ...row, ...row.user }, false)[1], effect: say`A payment that is signed is replaced first, and may still be made.` })) },
     cut(lists.open_payouts, 'oldest'), (row) => row.withdrawal_id),
-    panel('Credited deposits', lists.credits, PAYMENT, cut(lists.credits, 'newest')),
-    panel('Ended withdrawals', lists.ended_payouts, { ...ON_CHAIN, Status: (row) => inWords(row.withdrawal_status) },
+    panel(say`Credited deposits`, lists.credits, PAYMENT, cut(lists.credits, 'newest')),
+    panel(say`Ended withdrawals`, lists.ended_payouts, { ...ON_CHAIN, Status: (row) => inWords(row.withdrawal_status) },
       cut(lists.ended_payouts, 'newest')),
   ],
 };
 
 /** @type {import('./panel.js').View<Row[][]>} */
 export const corrections = {
-  title: 'Corrections',
+  title: say`Corrections`,
   read: (query) => Promise.all([get('admin/corrections', query), get('/overview/operators')]),
-  draw: ([rows, operators]) => panel('Corrections', rows, { Proposed: (row) => moment(row.timestamp),
+  draw: ([rows, operators]) => panel(say`Corrections`, rows, { Proposed: (row) => moment(row.timestamp),
     User: (row) => link(row.user_id.slice(0, 8), 'user', { id: row.user_id }), Direction: (row) => inWords(row.direction),
     Amount: amount('quantity', 'asset'), Reason: (row) => row.reason, Reference: (row) => row.reference,
     Operators: (row) => row.approved_by.map((/** @type {string} */ id) => operators.find((each) => each.user_id === id)?.username ?? id).join(', '),
-    Status: (row) => row.status.toLowerCase(),
-    Actions: ({ user_id: id, status: state, direction, asset, quantity, reason, reference }) => (state.startsWith('Waits') ? buttons({
-      label: 'Approve', title: `Approve: ${inWords(direction)} ${number(quantity)} ${asset}, user ${id}`, path: `admin/users/${id}/corrections`,
-      body: { direction, asset, quantity, reason, reference }, effect: 'The balance changes at once, if you are not the one who has proposed it.',
+    Status: (row) => inWords(row.status),
+    Actions: ({ user_id: id, status: state, direction, asset, quantity, reason, reference }) => (isWaiting({ status: state }) ? buttons({
+      label: say`Approve`, title: say`Approve: ${inWords(direction)} ${number(quantity)} ${asset}, user ${id}`, path: `admin/users/${id}/corrections`,
+      body: { direction, asset, quantity, reason, reference }, effect: say`The balance changes at once, if you are not the one who has proposed it.`,
     }) : null) },
-  rows.length === PAGE ? link('Older', 'corrections', { before: rows[PAGE - 1].timestamp }) : 'Propose one on the page of a user.',
+  rows.length === PAGE ? link(say`Older`, 'corrections', { before: rows[PAGE - 1].timestamp }) : say`Propose one on the page of a user.`,
   (row) => row.reference),
 };

@@ -5,6 +5,7 @@ import { html, nothing, svg } from '../lib/lit-html-3.3.3/lit-html.js';
 import { number, utcDay } from '../locale.js';
 import { sumOf } from '../numbers.js';
 import { amount, csvButton, filters, get, panel, userLink } from './panel.js';
+import { say } from './say.js';
 
 /**
  * @typedef {import('./panel.js').Row} Row
@@ -18,6 +19,7 @@ const OF_ASSET = { Revenue: amount('revenue'), Volume: amount('volume'), Deposit
   Liabilities: amount('liabilities') };
 const OF_MARKET = { Trades: amount('trades'), Quantity: amount('quantity', 'base'), Value: amount('value', 'quote'),
   'Revenue in the base': amount('base_fees', 'base'), 'Revenue in the quote': amount('quote_fees', 'quote') };
+const CHARTS = { revenue: say`Revenue`, volume: say`Volume`, liabilities: say`Liabilities` };
 const MARKET_FIELDS = ['market', 'trades', 'quantity', 'value', 'base_fees', 'quote_fees'];
 
 const date = (/** @type {number} */ ms) => new Date(ms).toISOString().slice(0, 10);
@@ -27,7 +29,7 @@ const dates = (query) => ({ from: date(Date.now() - (DAYS - 1) * DAY_MS), to: da
 
 /** @type {import('./panel.js').View<Row>} */
 export const reports = {
-  title: 'Reports',
+  title: say`Reports`,
   read(query) {
     const { from, to } = dates(query);
     // The fields must stay on the screen, so that a wrong period can be corrected.
@@ -47,16 +49,16 @@ export const reports = {
     const dated = marketDays.map((/** @type {Row} */ row) => ({ ...row, date: date(row.day) }));
     return [
       problem ? html`<p class="danger" role="alert">${problem}</p>` : nothing,
-      panel('By asset', totals, { Asset: (row) => row.asset, ...OF_ASSET }, [filters('reports', query, dateField('from', 'From, UTC', from),
-        dateField('to', 'To', to), choice('asset', 'Charts of', totals.map((row) => [row.asset]), asset)),
+      panel(say`By asset`, totals, { Asset: (row) => row.asset, ...OF_ASSET }, [filters('reports', query, dateField('from', say`From, UTC`, from),
+        dateField('to', say`Until, UTC`, to), choice('asset', say`Charts of`, totals.map((row) => [row.asset]), asset)),
       csvButton('assets', totals, ['asset', ...FLOWS, 'liabilities'])]),
-      days.length ? html`<div class="charts">${['Revenue', 'Volume', 'Liabilities'].map((title) => chart(title, days, asset))}</div>` : nothing,
-      panel('By market', markets, { Market: (row) => row.market, ...OF_MARKET }, [
-        filters('reports', query, choice('market', 'Show the days of', [[''], ...markets.map((/** @type {Row} */ row) => [row.market])], query.market)),
+      days.length ? html`<div class="charts">${Object.entries(CHARTS).map(([name, title]) => chart(name, title, days, asset))}</div>` : nothing,
+      panel(say`By market`, markets, { Market: (row) => row.market, ...OF_MARKET }, [
+        filters('reports', query, choice('market', say`Show the days of`, [[''], ...markets.map((/** @type {Row} */ row) => [row.market])], query.market)),
         csvButton('markets', markets, MARKET_FIELDS)]),
-      query.market ? panel(`${query.market} by day`, dated.toReversed(), { Day: day, ...OF_MARKET },
+      query.market ? panel(say`${query.market} by day`, dated.toReversed(), { Day: day, ...OF_MARKET },
         csvButton('market-days', dated, ['date', ...MARKET_FIELDS])) : nothing,
-      days.length ? panel(`${asset} by day`, days.filter((row) => row.liabilities_before !== undefined).toReversed(), { Day: day, ...OF_ASSET },
+      days.length ? panel(say`${asset} by day`, days.filter((row) => row.liabilities_before !== undefined).toReversed(), { Day: day, ...OF_ASSET },
         csvButton('asset-days', days, ['date', 'asset', ...FLOWS, 'liabilities'])) : nothing,
     ];
   },
@@ -72,14 +74,13 @@ const everyDay = (rows, fromMs) => rows.flatMap((row, index) => {
   return [...Array.from({ length: (row.day - firstMs) / DAY_MS }, (_, count) => ({ ...quiet, day: firstMs + count * DAY_MS })), row];
 }).map((row) => ({ ...row, date: date(row.day) }));
 
-/** @param {string} title @param {Row[]} days @param {string} asset */
-function chart(title, days, asset) {
-  const name = title.toLowerCase();
+/** @param {string} name @param {string} title @param {Row[]} days @param {string} asset */
+function chart(name, title, days, asset) {
   const highest = days.reduce((most, row) => (Math.abs(row[name]) > Math.abs(most[name]) ? row : most));
   const height = (/** @type {Row} */ row) => 100 * Math.abs(row[name]) / (Math.abs(highest[name]) || 1);
-  return html`<section class="panel" aria-label=${`${title} chart`}><div class="head"><h2>${title}</h2><span class="space"></span>
-      <small>at most ${number(highest[name])} ${asset}</small></div>
-    <svg viewBox=${`0 0 ${days.length} 100`} preserveAspectRatio="none" role="img" aria-label=${`${title} by day, as in the table`}>${
+  return html`<section class="panel" aria-label=${say`${title} chart`}><div class="head"><h2>${title}</h2><span class="space"></span>
+      <small>${say`at most ${number(highest[name])} ${asset}`}</small></div>
+    <svg viewBox=${`0 0 ${days.length} 100`} preserveAspectRatio="none" role="img" aria-label=${say`${title} by day, as in the table`}>${
   days.map((row, index) => svg`<rect class=${row[name] < 0 ? 'loss' : ''} x=${index + 0.1} width="0.8" y=${100 - height(row)}
     height=${height(row)}><title>${utcDay(row.day)}: ${number(row[name])} ${asset}</title></rect>`)}</svg>
     <div class="scale"><span>${utcDay(days[0].day)}</span><span>${utcDay(days[days.length - 1].day)}</span></div></section>`;
@@ -87,7 +88,7 @@ function chart(title, days, asset) {
 
 /** @type {import('./panel.js').View<[Row[], Row | undefined, Row]>} */
 export const related = {
-  title: 'Related accounts',
+  title: say`Related accounts`,
   async read(query) {
     const markets = await get('markets');
     const market = markets.find((/** @type {Row} */ each) => each.symbol === query.market) ?? markets[0];
@@ -98,13 +99,14 @@ export const related = {
   draw([markets, market, { trades_read: count, pairs }], query) {
     const rows = pairs.map((/** @type {Row} */ row) => ({ ...row, quote: market?.quote, first_user: row.first.user_id,
       second_user: row.second.user_id, first_percent: row.first.percent, second_percent: row.second.percent }));
-    return [panel('Accounts that mostly trade with each other', rows, { User: (row) => userLink(row.first),
-      With: (row) => (row.first_user === row.second_user ? 'itself' : userLink(row.second)), Trades: amount('trades'),
-      Value: amount('value', 'quote'), 'Of all that each has traded': (row) => `${row.first_percent} % and ${row.second_percent} %` },
-    [filters('related', query, choice('market', 'Market', markets.map((each) => [each.symbol]), market?.symbol),
-      dateField('to', 'Until, UTC', dates(query).to)),
+    return [panel(say`Accounts that mostly trade with each other`, rows, { User: (row) => userLink(row.first),
+      With: (row) => (row.first_user === row.second_user ? say`itself` : userLink(row.second)), Trades: amount('trades'),
+      Value: amount('value', 'quote'), 'Of all that each has traded': (row) => say`${row.first_percent} % and ${row.second_percent} %` },
+    [filters('related', query, choice('market', say`Market`, markets.map((each) => [each.symbol]), market?.symbol),
+      dateField('to', say`Until, UTC`, dates(query).to)),
     csvButton('related-accounts', rows, ['first_user', 'second_user', 'trades', 'value', 'first_percent', 'second_percent'])]),
-    market ? html`<p class="note">Among the last ${number(count)} trades of the market until that day: pairs with three or more trades,
-      which are more than half of what each has traded. That is a reason to look, not a proof of wash trading.</p>` : nothing];
+    market ? html`<p class="note">${
+      say`Among the last ${number(count)} trades of the market until that day: pairs with three or more trades, which are more than half of what each has traded.`}
+      ${say`That is a reason to look, not a proof of wash trading.`}</p>` : nothing];
   },
 };

@@ -1,6 +1,5 @@
 // Views of the operator page. `read` loads data for the URL parameters, and `draw` renders it.
 
-import { clientName } from '../clients.js';
 import { html, nothing } from '../lib/lit-html-3.3.3/lit-html.js';
 import { moment, number, percent } from '../locale.js';
 import { limits, nameOf, ofMarket, ofOwnLogIn, ofWithdrawal } from './actions.js';
@@ -10,77 +9,84 @@ import { newAsset, newMarket, removal } from './listing.js';
 import { cut, get, link, PAGE, panel, status, userLink } from './panel.js';
 import { corrections, payments } from './payments.js';
 import { related, reports } from './reports.js';
+import { inWords, say } from './say.js';
 
 /** The views with a title are in the navigation. */
 export const VIEWS = {
-  cluster: { title: 'Cluster', read: () => get('/overview/cluster'), draw: cluster },
-  sessions: { title: 'Sessions', read: () => get('/overview/sessions'), draw: sessions },
-  markets: { title: 'Markets', read: () => Promise.all([get('markets'), get('/overview/fees'), get('assets')]), draw: markets },
-  assets: { title: 'Assets', read: () => Promise.all([get('assets'), get('admin/withdrawal-limits')]), draw: assets },
+  cluster: { title: say`Cluster`, read: () => get('/overview/cluster'), draw: cluster },
+  sessions: { title: say`Sessions`, read: () => get('/overview/sessions'), draw: sessions },
+  markets: { title: say`Markets`, read: () => Promise.all([get('markets'), get('/overview/fees'), get('assets')]), draw: markets },
+  assets: { title: say`Assets`, read: () => Promise.all([get('assets'), get('admin/withdrawal-limits')]), draw: assets },
   users: customers,
   payments,
-  withdrawals: { title: 'Withdrawals', read: () => get('/overview/withdrawals'), draw: withdrawals },
+  withdrawals: { title: say`Withdrawals`, read: () => get('/overview/withdrawals'), draw: withdrawals },
   corrections,
   reports,
   related,
-  audit: { title: 'Audit log', read: (query) => Promise.all([get('admin/audit', query), get('/overview/operators')]), draw: audit },
-  operators: { title: 'Operators', read: () => get('/overview/operators'), draw: operators },
+  audit: { title: say`Audit log`, read: (query) => Promise.all([get('admin/audit', query), get('/overview/operators')]), draw: audit },
+  operators: { title: say`Operators`, read: () => get('/overview/operators'), draw: operators },
   user: customer,
   own: { read: () => Promise.all([get('user/second-factor'), get('sessions')]), draw: own },
 };
+
+/** The minor units of the largest value of a market that was given none. */
+const NO_MAXIMUM = 2n ** 61n - 1n;
+
+const range = (low, high) => (BigInt(high.replace('.', '')) === NO_MAXIMUM ? say`${number(low)} or more` : say`${number(low)} to ${number(high)}`);
 
 const pairs = (object) => Object.entries(object ?? {}).map(([name, value]) => `${name}: ${value}`).join(', ') || null;
 
 function cluster({ members, leader, term, health, gateways }) {
   const consumers = [{ name: 'persistence', store: 'PostgreSQL', ...health.persistence },
     { name: 'market-data', store: 'Redis', ...health.market_data }];
-  const role = (row) => (row.member === leader ? 'leader' : leader === null ? 'no leader' : 'follower');
+  const role = (row) => (row.member === leader ? say`leader` : leader === null ? say`no leader` : say`follower`);
   return [
-    panel('Members', members, { Member: (row) => row.member, Host: (row) => row.host,
-      State: (row) => (row.failure ? status(false, `down: ${row.failure}`) : status(leader !== null, role(row))),
-      'Recorded events in bytes': (row) => number(row.event_position) }, leader === null ? nothing : `Term ${term}`),
-    panel('Consumers', consumers, { Consumer: (row) => row.name, Writes: (row) => row.store,
-      State: (row) => status(row.status === 'fresh', row.status), 'At event': (row) => number(row.event_sequence),
+    panel(say`Members`, members, { Member: (row) => row.member, Host: (row) => row.host,
+      State: (row) => (row.failure ? status(false, say`down: ${row.failure}`) : status(leader !== null, role(row))),
+      'Recorded events in bytes': (row) => number(row.event_position) }, leader === null ? nothing : say`Term ${term}`),
+    panel(say`Consumers`, consumers, { Consumer: (row) => row.name, Writes: (row) => row.store,
+      State: (row) => status(row.status === 'fresh', inWords(row.status)), 'At event': (row) => number(row.event_sequence),
       'Events behind': (row) => row.event_sequence === undefined ? null : number(Math.max(0, health.event_sequence - row.event_sequence)) }),
-    panel('Gateways', gateways.length ? gateways : [{ url: 'this one', health }], { Address: (row) => row.url,
-      State: (row) => status(row.health?.status === 'ok', row.health?.status ?? 'no answer'), Cluster: (row) => row.health?.cluster,
+    panel(say`Gateways`, gateways.length ? gateways : [{ url: say`this one`, health }], { Address: (row) => row.url,
+      State: (row) => status(row.health?.status === 'ok', row.health ? inWords(row.health.status) : say`no answer`),
+      Cluster: (row) => row.health && inWords(row.health.cluster),
       'At event': (row) => number(row.health?.event_sequence) }),
   ];
 }
 
 function sessions({ gateway, connections, log_ins: logIns }) {
   return [
-    panel(`FIX and binary sessions at gateway ${gateway}`, connections, {
+    panel(say`FIX and binary sessions at gateway ${gateway}`, connections, {
       Account: (row) => link(row.account_id, 'users', { search: row.account_id }), Session: (row) => row.session_id,
       Protocol: (row) => row.protocol }, cut(connections, 'first')),
-    panel('Log-ins at all gateways', logIns, { User: userLink, ...SESSION }, cut(logIns, 'newest')),
+    panel(say`Log-ins at all gateways`, logIns, { User: userLink, ...SESSION }, cut(logIns, 'newest')),
   ];
 }
 
 function markets([rows, tiers, allAssets]) {
   const fees = { Maker: (row) => percent(row.maker_fee_ppm), Taker: (row) => percent(row.taker_fee_ppm) };
   return [
-    panel('Markets', rows, { Market: (row) => row.symbol, State: (row) => status(row.state === 'TRADING', row.state), ...fees,
+    panel(say`Markets`, rows, { Market: (row) => row.symbol, State: (row) => status(row.state === 'TRADING', row.state), ...fees,
       'Price step': (row) => number(row.tick_size), 'Quantity step': (row) => number(row.step_size),
-      Quantity: (row) => `${number(row.min_quantity)} to ${number(row.max_quantity)}`,
-      Value: (row) => `${number(row.min_notional)} to ${number(row.max_notional)}`,
+      Quantity: (row) => range(row.min_quantity, row.max_quantity),
+      Value: (row) => range(row.min_notional, row.max_notional),
       'Price range': (row) => (row.price_range_bps ? percent(row.price_range_bps * 100) : null),
       'Price band': (row) => (row.price_band_bps ? percent(row.price_band_bps * 100) : null),
       Actions: (row) => (row.state === 'DELISTED' ? null : buttons(...ofMarket(row), row.state === 'PRE_OPEN' && removal('markets', row.symbol))) },
-    allAssets.length > 1 ? buttons(newMarket(allAssets)) : html`<span>A market needs two ${link('assets', 'assets', {})}.</span>`, (row) => row.symbol),
-    panel('Auctions', rows.filter((row) => row.state === 'AUCTION'), { Market: (row) => row.symbol,
+    allAssets.length > 1 ? buttons(newMarket(allAssets)) : link(say`A market needs two assets.`, 'assets', {}), (row) => row.symbol),
+    panel(say`Auctions`, rows.filter((row) => row.state === 'AUCTION'), { Market: (row) => row.symbol,
       'Indicative price': (row) => (Number(row.auction_price) ? number(row.auction_price) : null),
       Quantity: (row) => number(row.auction_quantity), 'Surplus of buyers': (row) => number(row.auction_surplus),
       Ends: (row) => row.auction_end_time && moment(row.auction_end_time) }),
-    panel('Announced changes', rows.filter((row) => row.announced_rules), { Market: (row) => row.symbol,
+    panel(say`Announced changes`, rows.filter((row) => row.announced_rules), { Market: (row) => row.symbol,
       From: (row) => moment(row.effective_time),
       Rules: (row) => pairs(Object.fromEntries(Object.entries(row.announced_rules).filter(([name, value]) => value !== row[name]))) }),
-    panel('Fees of other tiers', tiers, { Market: (row) => row.symbol, Tier: (row) => row.fee_tier, ...fees }),
+    panel(say`Fees of other tiers`, tiers, { Market: (row) => row.symbol, Tier: (row) => row.fee_tier, ...fees }),
   ];
 }
 
 function assets([rows, allLimits]) {
-  return panel('Assets', rows.map((row) => ({ ...row, asset: row.symbol, ...allLimits.find((each) => each.asset === row.symbol) })), {
+  return panel(say`Assets`, rows.map((row) => ({ ...row, asset: row.symbol, ...allLimits.find((each) => each.asset === row.symbol) })), {
     Asset: (row) => row.asset, Decimals: (row) => row.decimals, 'Withdrawals of a user in 24 hours': (row) => number(row.per_day),
     'Two approvals above': (row) => number(row.approval_above), 'Deposits: two operators above': (row) => number(row.deposit_approval_above),
     Actions: (row) => buttons(limits(row), removal('assets', row.asset)) }, buttons(newAsset), (row) => row.asset);
@@ -88,27 +94,27 @@ function assets([rows, allLimits]) {
 
 function withdrawals({ to_approve: toApprove, to_pay: toPay }) {
   const list = (title, rows) => panel(title, rows, { Id: (row) => row.withdrawal_id, Requested: (row) => moment(row.timestamp),
-    User: userLink, Amount: (row) => `${number(row.quantity)} ${row.asset}`, To: (row) => row.address && html`<code>${row.address}</code>`,
+    User: userLink, Amount: (row) => `${number(row.quantity)} ${row.asset}`, 'To address': (row) => row.address && html`<code>${row.address}</code>`,
     'Approved by': (row) => row.approved_by.join(', ') || null,
     Actions: (row) => buttons(...ofWithdrawal(row, rows === toApprove)) }, cut(rows, 'oldest'), (row) => row.withdrawal_id);
-  return [list('To approve', toApprove), list('To pay', toPay)];
+  return [list(say`To approve`, toApprove), list(say`To pay`, toPay)];
 }
 
 function audit([rows, allOperators], query) {
   const actor = (id) => link(allOperators.find((each) => each.user_id === id)?.username ?? id.slice(0, 8), 'audit', { actor: id });
-  return panel(pairs(query) ? `Audit log (${pairs(query)})` : 'Audit log', rows, { Time: (row) => moment(row.timestamp),
-    Who: (row) => row.actor && actor(row.actor), From: (row) => row.address, Action: (row) => row.action.replace('/api/v1', ''),
+  return panel(pairs(query) ? say`Audit log (${pairs(query)})` : say`Audit log`, rows, { Time: (row) => moment(row.timestamp),
+    Who: (row) => row.actor && actor(row.actor), Address: (row) => row.address, Action: (row) => row.action.replace('/api/v1', ''),
     Request: (row) => pairs(row.request), Before: (row) => pairs(row.before),
-    Outcome: (row) => status(row.outcome === 'OK', row.outcome ?? 'unknown') },
-  rows.length === PAGE ? link('Older', 'audit', { ...query, before: rows.at(-1).entry_id }) : nothing);
+    Outcome: (row) => status(row.outcome === 'OK', row.outcome ?? say`unknown`) },
+  rows.length === PAGE ? link(say`Older`, 'audit', { ...query, before: rows.at(-1).entry_id }) : nothing);
 }
 
 function operators(rows) {
-  return panel('Operators', rows, { Name: (row) => link(nameOf(row), 'audit', { actor: row.user_id }), Role: (row) => row.role.toLowerCase(),
-    'Log-in': (row) => (row.has_password ? 'password' : 'none') + (row.has_second_factor ? ' and code' : ''),
-    'API keys': (row) => row.keys }, html`<span>Change them on a host with <code>bourse operator</code>.</span>`);
+  return panel(say`Operators`, rows, { Name: (row) => link(nameOf(row), 'audit', { actor: row.user_id }), Role: (row) => inWords(row.role),
+    'Log-in': (row) => (!row.has_password ? null : row.has_second_factor ? say`password and code` : say`password only`),
+    'API keys': (row) => row.keys }, html`<span>${say`Change them on a host with this command:`} <code>bourse operator</code></span>`);
 }
 
 function own([factor, logIns]) {
-  return panel('Your log-ins', logIns, SESSION, buttons(...ofOwnLogIn(factor)));
+  return panel(say`Your log-ins`, logIns, SESSION, buttons(...ofOwnLogIn(factor)));
 }

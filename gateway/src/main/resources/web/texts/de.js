@@ -105,6 +105,7 @@ export const texts = {
   wrongPassword: 'Benutzername oder Passwort ist falsch.', sessionOver: 'Ihre Sitzung ist beendet. Melden Sie sich neu an.',
   code: 'Code', recovery: 'Notfallcodes', recoveryCode: 'Notfallcode oder Code aus der E-Mail', createCodes: 'Neue Codes erstellen',
   recover: 'Passwort vergessen?',
+  changeHint: 'Ein neues Passwort meldet Sie auf allen Geräten ab.',
   recoveryHint: 'Jeder Notfallcode setzt ein vergessenes Passwort einmal zurück. Neue Codes oder ein neues Passwort beenden die früheren.',
   codesOnce: 'Die Codes werden nur jetzt gezeigt. Bewahren Sie sie sicher auf.',
   recoverHint: 'Ohne Notfallcode oder E-Mail-Adresse hilft der Support.',

@@ -94,6 +94,7 @@ export const texts = {
   wrongPassword: 'Username or password is wrong.', sessionOver: 'Your session has ended. Log in again.',
   code: 'Code',
   recovery: 'Recovery codes', recoveryCode: 'Recovery code, or code from the mail', createCodes: 'Create new codes', recover: 'Forgot your password?',
+  changeHint: 'Changing your password logs you out on every device.',
   recoveryHint: 'Each code resets a forgotten password once. Creating codes or changing the password ends the earlier codes.',
   codesOnce: 'The codes are shown only now. Keep them in a safe place.', recoverHint: 'Without a recovery code or a mail address, ask the support.',
   security: 'Security', newPassword: 'New password', changePassword: 'Change password',

@@ -100,6 +100,7 @@ export const texts = {
   wrongPassword: '用户名或密码错误。', sessionOver: '会话已结束，请重新登录。',
   code: '验证码',
   recovery: '恢复码', recoveryCode: '恢复码或邮件验证码', createCodes: '生成新的恢复码', recover: '忘记密码？',
+  changeHint: '修改密码后，所有设备都会退出登录。',
   recoveryHint: '每个恢复码可重置一次密码。生成新的恢复码或修改密码后，旧的恢复码失效。',
   codesOnce: '恢复码只显示这一次，请妥善保管。', recoverHint: '如果没有恢复码或邮箱，请联系客服。',
   security: '安全', newPassword: '新密码', changePassword: '修改密码', passwordChanged: '密码已修改，请用新密码登录。',

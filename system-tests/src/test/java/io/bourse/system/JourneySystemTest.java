@@ -28,7 +28,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
-import static io.bourse.system.OperatorPage.panel;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -86,12 +85,16 @@ final class JourneySystemTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"en-US, false, First steps", "en-US, true, First steps", "de-DE, false, Erste Schritte",
-        "de-DE, true, Erste Schritte", "zh-CN, false, 新手指引", "zh-CN, true, 新手指引"})
-    void shouldListDepositTradeWithdrawAndEarn(final String locale, final boolean isOnPhone, final String firstSteps)
-        throws Exception {
+    @CsvSource({
+        "en-US, false, First steps, Markets", "en-US, true, First steps, Markets",
+        "de-DE, false, Erste Schritte, Märkte", "de-DE, true, Erste Schritte, Märkte",
+        "zh-CN, false, 新手指引, 市场", "zh-CN, true, 新手指引, 市场"})
+    void shouldListDepositTradeWithdrawAndEarn(final String locale, final boolean isOnPhone, final String firstSteps,
+        final String markets) throws Exception {
         final Visitor operator = new Visitor(chromium, OperatorPage.address(exchange, "operatorUrl"), locale, isOnPhone);
         list(operator);
+        assertThat(operator.page.locator("h2").first()).hasText(markets);
+        inspect(operator, "Audit log");
         wallet = new TestWallet(
             new WalletRig(exchange, exchange.operator(), exchange.client(exchange.credentials().path("custodian")),
             null, null), "LOCAL", anvil.settings("ETH", "GOLD", anvil.token), anvil::mine);
@@ -115,26 +118,27 @@ final class JourneySystemTest {
     private void list(final Visitor operator) throws IOException {
         operator.fill("main", "username", "admin", "password", OperatorPage.password(exchange));
         operator.page.keyboard().press("Enter");
-        assertThat(operator.page.locator("h1")).hasText(BRAND + " operations");
-        operator.press("nav", "Assets");
+        assertThat(operator.page.locator("h1")).hasText(BRAND + " " + operator.translated("Operations"));
+        operator.press("nav", operator.translated("Assets"));
         for (final String symbol : List.of("ETH", "GOLD", "TYPO")) {
-            operator.press("main", "New asset");
+            operator.press("main", operator.translated("New asset"));
             operator.send("symbol", symbol, "chain_decimals", "18", "expected_supply", operator.number("120000000"));
             assertThat(operator.page.locator("[name=decimals]")).hasValue("9");
             confirm(operator);
         }
-        operator.press("tr:has-text('TYPO')", "Remove");
+        operator.press("tr:has-text('TYPO')", operator.translated("Remove"));
         confirmReviewed(operator);
-        assertThat(panel(operator.page, "Assets").locator("tbody tr")).hasCount(2);
+        assertThat(operator.page.locator(operator.panel("Assets") + " tbody tr")).hasCount(2);
         operator.inspect("operator-assets");
-        operator.press("nav", "Markets");
-        operator.press("main", "New market");
+        operator.press("nav", operator.translated("Markets"));
+        operator.press("main", operator.translated("New market"));
         operator.send("base", "GOLD", "quote", "ETH", "price", operator.number("0.025"));
         assertThat(operator.page.locator("[name=tick_size]")).hasValue(operator.number("0.000001"));
         operator.inspect("operator-listing");
         confirm(operator);
-        assertThat(panel(operator.page, "Markets").locator("[data-title='Price band']")).hasText("30 %");
-        operator.press("main", "State");
+        assertThat(operator.cells("Markets", "Price band")).hasText("30 %");
+        assertThat(operator.cells("Markets", "Value")).hasText(operator.translated("{0} or more").replace("{0}", "0"));
+        operator.press("main", operator.translated("State"));
         confirm(operator, "state", "TRADING");
         operator.inspect("operator-markets");
     }
@@ -146,8 +150,8 @@ final class JourneySystemTest {
 
     private static void confirmReviewed(final Visitor operator) {
         operator.read();
-        operator.press("dialog", "Confirm");
-        operator.press("dialog", "Close");
+        operator.press("dialog", operator.translated("Confirm"));
+        operator.press("dialog", operator.translated("Close"));
         assertThat(operator.page.locator("dialog")).hasCount(0);
     }
 
@@ -269,33 +273,44 @@ final class JourneySystemTest {
 
     private static void serve(final Visitor operator, final String transactionId) throws IOException {
         final Page page = operator.page;
-        operator.press("nav", "Users");
+        operator.press("nav", operator.translated("Users"));
         for (final String wanted : List.of(transactionId, "buy", "1")) {
             operator.fill("main", "search", wanted);
             page.keyboard().press("Enter");
-            assertThat(panel(page, "Users").locator("tbody a")).hasText(new String[] {"buy".equals(wanted) ? "buyer" : "-A1-B1"});
+            assertThat(page.locator(operator.panel("Users") + " tbody a"))
+                .hasText(new String[] {"buy".equals(wanted) ? "buyer" : "-A1-B1"});
         }
-        assertThat(panel(page, "Order with this id").locator("[data-title=Filled]")).hasText(operator.number("1200"));
+        assertThat(operator.cells("Order with this id", "Filled")).hasText(operator.number("1200"));
         operator.inspect("operator-search");
-        operator.press("[aria-label='Order with this id']", "-A1-B1");
-        assertThat(panel(page, "Open orders").locator("tbody tr")).hasCount(1);
+        operator.press(operator.panel("Order with this id"), "-A1-B1");
+        assertThat(page.locator(operator.panel("Open orders") + " tbody tr")).hasCount(1);
         operator.inspect("operator-orders");
-        operator.press("[aria-label='Open orders']", "Cancel");
+        operator.press(operator.panel("Open orders"), operator.translated("Cancel order"));
         confirmReviewed(operator);
-        assertThat(panel(page, "Open orders")).containsText("None");
+        assertThat(page.locator(operator.panel("Open orders"))).containsText(operator.translated("None."));
         for (final String tab : List.of("Trades", "Ledger", "Transfers")) {
-            operator.press(".tabs", tab);
-            assertThat(page.locator("section[aria-label^=" + tab + "] tbody tr").first()).isVisible();
+            operator.press(".tabs", operator.translated(tab));
+            assertThat(page.locator("section[aria-label*='" + operator.translated(tab) + "'] tbody tr").first()).isVisible();
             operator.inspect("operator-" + tab);
         }
-        operator.press("nav", "Payments");
-        assertThat(panel(page, "Ended withdrawals")).containsText("500 GOLD");
+        operator.press("nav", operator.translated("Payments"));
+        assertThat(page.locator(operator.panel("Ended withdrawals"))).containsText("500 GOLD");
         operator.inspect("operator-payments");
-        operator.press("nav", "Reports");
-        assertThat(panel(page, "By asset").locator("[data-title=Revenue]"))
+        operator.press("nav", operator.translated("Reports"));
+        assertThat(operator.cells("By asset", "Revenue"))
             .hasText(new String[] {operator.number("0.03"), operator.number("2.4")});
         assertEquals(List.of("asset,revenue,volume,deposits,withdrawals,liabilities", "ETH,0.03,30,50,0,49.97",
-            "GOLD,2.4,1200,2500,500,1997.6"), operator.download("[aria-label='By asset']"));
+            "GOLD,2.4,1200,2500,500,1997.6"), operator.download(operator.panel("By asset")));
         operator.inspect("operator-reports");
+        inspect(operator, "Cluster", "Sessions", "Withdrawals", "Corrections", "Related accounts", "Operators");
+    }
+
+    private static void inspect(final Visitor operator, final String... views) throws IOException {
+        for (final String view : views) {
+            operator.press("nav", operator.translated(view));
+            assertThat(operator.page.locator("nav [aria-current=page]")).hasText(operator.translated(view));
+            assertThat(operator.page.locator("main .panel").first()).isVisible();
+            operator.inspect("operator-" + view);
+        }
     }
 }

@@ -121,7 +121,7 @@ final class PageAccountSystemTest {
     void shouldResetAForgottenPassword() {
         final Page page = register("forgetful");
         open(page, "Security");
-        press(page, "Recovery codes");
+        press(page, "Create new codes");
         assertThat(page.locator("dialog .main")).hasText("Create new codes");
         page.locator("dialog [name=password]").fill("correct horse");
         page.locator("dialog .main").click();

@@ -27,6 +27,9 @@ final class Visitor {
     private static final String TEXT = """
         async (key) => (await import(document.querySelector('script[src$="app.js"]').src.replace('app.js', 'texts.js')))
             .t[key]""";
+    private static final String TRANSLATED = """
+        async (english) => (await import(document.querySelector('script[src$="app.js"]').src.replace('app.js', 'say.js')))
+            .translated(english)""";
     private static final int PHONE_WIDTH = 390;
 
     final Page page;
@@ -44,6 +47,21 @@ final class Visitor {
 
     String text(final String key) {
         return (String) page.evaluate(TEXT, key);
+    }
+
+    /** A text of the operator's page. */
+    String translated(final String english) {
+        return (String) page.evaluate(TRANSLATED, english);
+    }
+
+    /** The selector of a panel of the operator's page. */
+    String panel(final String english) {
+        return "section[aria-label='" + translated(english) + "']";
+    }
+
+    /** The cells of a column in such a panel. */
+    Locator cells(final String panel, final String column) {
+        return page.locator(panel(panel) + " [data-title='" + translated(column) + "']");
     }
 
     /** A number as the page prints it. */

@@ -34,8 +34,8 @@ public final class WebPages {
     /** What the operator's page needs in addition. */
     static final List<String> OPERATOR_FILES = List.of(
         "operator/actions.js", "operator/app.js", "operator/confirmation.js", "operator/customers.js", "operator/listing.js",
-        "operator/panel.js", "operator/payments.js", "operator/proposal.js", "operator/reports.js", "operator/style.css",
-        "operator/views.js");
+        "operator/panel.js", "operator/payments.js", "operator/proposal.js", "operator/reports.js", "operator/say.js",
+        "operator/style.css", "operator/translations.js", "operator/views.js");
 
     /** For documents. Browsers ignore them in scripts and styles, where they would be a tenth of what is sent. */
     private static final Map<String, String> HEADERS = Map.of(
