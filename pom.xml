@@ -76,7 +76,8 @@
     <opentelemetry.version>1.62.0</opentelemetry.version>
     <logback.version>1.5.38</logback.version>
     <slf4j.version>2.0.17</slf4j.version>
-    <quickfixj.version>2.3.1</quickfixj.version>
+    <quickfixj.version>3.0.2</quickfixj.version>
+    <quickfixj-messages.version>3.0.0</quickfixj-messages.version>
     <mina.version>2.1.4</mina.version>
     <exchange-core.version>0.5.3</exchange-core.version>
     <parity-match.version>0.7.0</parity-match.version>
@@ -218,6 +219,10 @@
           <!-- Its socket transport is used only by test clients, not by the gateway. -->
           <exclusion><groupId>org.apache.mina</groupId><artifactId>mina-core</artifactId></exclusion>
         </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.quickfixj</groupId><artifactId>quickfixj-messages-all</artifactId><version>${quickfixj-messages.version}</version>
+        <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
       </dependency>
       <dependency><groupId>org.apache.mina</groupId><artifactId>mina-core</artifactId><version>${mina.version}</version></dependency>
       <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer</artifactId><version>${jazzer.version}</version></dependency>

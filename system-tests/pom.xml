@@ -21,6 +21,7 @@
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId></dependency>
     <dependency><groupId>com.icegreen</groupId><artifactId>greenmail</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.quickfixj</groupId><artifactId>quickfixj-messages-all</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.apache.mina</groupId><artifactId>mina-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>
     <!-- Drives the Chromium of the machine; it downloads none. -->

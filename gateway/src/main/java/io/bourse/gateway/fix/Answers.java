@@ -241,7 +241,7 @@ final class Answers {
 
     /** A MassQuoteAcknowledgement. */
     static Message quoteAnswer(final Message request, final int status) {
-        final Message answer = of(MsgType.MASS_QUOTE_ACKNOWLEDGEMENT);
+        final Message answer = of(MsgType.MASS_QUOTE_ACK);
         copy(request, answer, QuoteID.FIELD);
         answer.setInt(QuoteStatus.FIELD, status);
         return answer;
@@ -254,7 +254,7 @@ final class Answers {
     /** An ExecutionReport about a rejected side of a quote. {@code quoteId} is null if it is not known. */
     static Message quoteRejected(
         final String symbol, final boolean isBuy, final String quoteId, final String execId, final RequestError reason) {
-        final Message order = of(MsgType.ORDER_SINGLE);
+        final Message order = of(MsgType.NEW_ORDER_SINGLE);
         order.setString(Symbol.FIELD, symbol);
         order.setChar(Side.FIELD, isBuy ? Side.BUY : Side.SELL);
         final Message report = refusal(order, execId, reason);

@@ -149,7 +149,7 @@ final class FixOrder {
     char fixType() {
         return switch (OrderTypes.withLimit(type, priceTicks)) {
             case MARKET -> OrdType.MARKET;
-            case STOP_LOSS -> OrdType.STOP_STOP_LOSS;
+            case STOP_LOSS -> OrdType.STOP;
             case STOP_LOSS_LIMIT -> OrdType.STOP_LIMIT;
             case TAKE_PROFIT, TAKE_PROFIT_LIMIT -> OrdType.MARKET_IF_TOUCHED;
             default -> OrdType.LIMIT;

@@ -20,7 +20,7 @@ import quickfix.IncorrectDataFormat;
 import quickfix.IncorrectTagValue;
 import quickfix.InvalidMessage;
 import quickfix.Message;
-import quickfix.MessageUtils;
+import quickfix.MessageSessionUtils;
 import quickfix.RejectLogon;
 import quickfix.Responder;
 import quickfix.Session;
@@ -331,7 +331,7 @@ final class FixSession extends ApplicationAdapter implements Responder {
 
     private void receive(final String text) {
         try {
-            final Message message = MessageUtils.parse(session, text);
+            final Message message = MessageSessionUtils.parse(session, text);
             if (isEnding && !MsgType.LOGOUT.equals(Answers.type(message))) {
                 return;
             }

@@ -197,7 +197,7 @@ final class OrderTerms {
             case OrdType.MARKET -> "MARKET";
             case OrdType.LIMIT -> limit;
             case OrdType.PEGGED -> isTrailing ? "STOP_LOSS" + suffix : limit;
-            case OrdType.STOP_STOP_LOSS -> "STOP_LOSS";
+            case OrdType.STOP -> "STOP_LOSS";
             case OrdType.STOP_LIMIT -> "STOP_LOSS_LIMIT";
             case OrdType.MARKET_IF_TOUCHED -> "TAKE_PROFIT" + suffix;
             default -> throw RequestError.badRequest("INVALID_ORDER_TYPE", "OrdType (40) must be 1, 2, 3, 4, J or P.");

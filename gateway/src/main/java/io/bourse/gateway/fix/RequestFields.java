@@ -70,7 +70,7 @@ final class RequestFields {
     static void rejectUnknownFields(final Message message) {
         rejectUnknownFields(message, switch (Answers.type(message)) {
             case MsgType.MASS_QUOTE -> PROTECTION;
-            case MsgType.ORDER_SINGLE -> Set.of(OrderTerms.PREVENTION_MODE);
+            case MsgType.NEW_ORDER_SINGLE -> Set.of(OrderTerms.PREVENTION_MODE);
             default -> Set.of();
         });
     }
@@ -81,8 +81,7 @@ final class RequestFields {
                 throw new FieldException(SessionRejectReason.INVALID_TAG_NUMBER, field.getTag());
             }
         });
-        fields.groupKeyIterator().forEachRemaining(
-            tag -> fields.getGroups(tag).forEach(group -> rejectUnknownFields(group, Set.of())));
+        fields.groupKeys().forEach(tag -> fields.getGroups(tag).forEach(group -> rejectUnknownFields(group, Set.of())));
     }
 
     /** Refuses the fields of a query that would be ignored. */

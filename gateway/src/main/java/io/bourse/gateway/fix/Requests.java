@@ -214,16 +214,16 @@ final class Requests {
             queries.answer(message);
         } else if (MsgType.LIST_STATUS_REQUEST.equals(Answers.type(message))) {
             search(message, orders.findList(RequestFields.listId(message)), list -> session.send(Answers.status(list, false)));
-        } else if (mayRepeat && MsgType.ORDER_SINGLE.equals(Answers.type(message))) {
+        } else if (mayRepeat && MsgType.NEW_ORDER_SINGLE.equals(Answers.type(message))) {
             enterOnce(message);
-        } else if (mayRepeat && MsgType.ORDER_LIST.equals(Answers.type(message))) {
+        } else if (mayRepeat && MsgType.NEW_ORDER_LIST.equals(Answers.type(message))) {
             throw Answers.MAYBE_ENTERED;
         } else {
             switch (Answers.type(message)) {
-                case MsgType.ORDER_SINGLE -> enter(message);
+                case MsgType.NEW_ORDER_SINGLE -> enter(message);
                 case MsgType.ORDER_CANCEL_REQUEST -> cancel(message);
                 case MsgType.ORDER_CANCEL_REPLACE_REQUEST -> replace(message);
-                case MsgType.ORDER_LIST -> enterList(message);
+                case MsgType.NEW_ORDER_LIST -> enterList(message);
                 case MsgType.LIST_CANCEL_REQUEST -> search(message, orders.findList(RequestFields.listId(message)),
                     list -> onSent(publisher.cancelOrderList(remember(message, 0, null), list.orderListId())));
                 case MsgType.MASS_QUOTE -> quote(message);

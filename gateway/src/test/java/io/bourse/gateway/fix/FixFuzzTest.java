@@ -15,6 +15,7 @@ import quickfix.FieldException;
 import quickfix.FieldNotFound;
 import quickfix.InvalidMessage;
 import quickfix.Message;
+import quickfix.ValidationSettings;
 
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
@@ -84,7 +85,7 @@ public final class FixFuzzTest {
             if (text.contains("\u000135=A\u0001")) {
                 Logon.of(text);
             }
-            final Message message = new Message(text, dictionary, false);
+            final Message message = new Message(text, dictionary, new ValidationSettings(), false);
             if (text.contains("\u000135=i\u0001")) {
                 RequestFields.protection(message);
             }
