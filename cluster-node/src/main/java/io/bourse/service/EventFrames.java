@@ -1,6 +1,7 @@
 package io.bourse.service;
 
 import io.bourse.engine.Engine;
+import io.bourse.engine.RuleLevel;
 import io.bourse.schema.EventHeaderEncoder;
 import io.bourse.schema.MessageHeaderEncoder;
 import io.bourse.wire.ChainHash;
@@ -111,7 +112,8 @@ final class EventFrames {
         final int hashed = length - EventFrame.TRAILER_LENGTH;
         final int hash = chain.next(chainHash, frame, 0, hashed);
         frame.putInt(hashed, hash, ByteOrder.LITTLE_ENDIAN);
-        if (!packet.hasRoom(frame)) {
+        final boolean hasOldRules = engine.ruleLevel() == RuleLevel.V0_8;
+        if (!packet.hasRoom(frame, hasOldRules ? EventPacketWriter.MAX_LENGTH : EventPacketWriter.TUNNEL_LENGTH)) {
             end();
         }
         packet.add(frame, chainHash);

@@ -33,6 +33,7 @@ final class ServiceBench implements ClientSession {
     /** Null for none, so that nothing is allocated. */
     Consumer<DirectBuffer> onAnswer;
     long eventCount;
+    int longestPacketLength;
     long timestampNs = 1_000;
     byte[] principal = {'g', 'w', '-', '1'};
     private final EventPacketReader packet = new EventPacketReader();
@@ -51,6 +52,7 @@ final class ServiceBench implements ClientSession {
             void append(
                 final DirectBuffer buffer, final int length, final int count, final long eventSequence, final long epoch,
                 final int chainHash) {
+                longestPacketLength = Math.max(longestPacketLength, length);
                 packet.wrap(buffer, 0, length);
                 while (packet.next()) {
                     eventCount++;

@@ -28,7 +28,7 @@ record Tunnel(Map<String, String> endpoints) {
     private static final String KEEPALIVE = "PersistentKeepalive = 25\n";
     private static final String OCTET = "(25[0-4]|2[0-4]\\d|1?\\d?\\d)";
     private static final int PORT = 51_820;
-    /** Holds the longest packet of the cluster, and with the 60 bytes of WireGuard over IPv4 it fills an Ethernet frame. */
+    /** Also holds the packets of a cluster from 0.8.0. With the 60 bytes of WireGuard over IPv4 it fills an Ethernet frame. */
     private static final int MTU = 1_440;
 
     /** Where a host with this folder is reached while its tunnel is down; empty if it has none. */

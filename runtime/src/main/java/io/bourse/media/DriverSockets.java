@@ -5,6 +5,8 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.media.ReceiveChannelEndpoint;
 import io.aeron.driver.media.ReceiveDestinationTransport;
 import io.aeron.driver.media.SendChannelEndpoint;
+import io.aeron.logbuffer.FrameDescriptor;
+import org.agrona.BitUtil;
 import org.agrona.CloseHelper;
 import org.agrona.collections.MutableBoolean;
 import org.agrona.concurrent.status.AtomicCounter;
@@ -13,6 +15,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.SelectionKey;
@@ -75,11 +78,38 @@ final class DriverSockets implements AutoCloseable {
                     register(receiveDatagramChannel, isReadable);
                 }
 
+                /** The replay of a recording fills packets up to the recording's MTU, which may be above the network's. */
+                @Override
+                public int send(final ByteBuffer frames) {
+                    final int end = frames.limit();
+                    final int split = endOfPacket(frames, driver.mtuLength());
+                    return split == end ? super.send(frames) :
+                        super.send(frames.limit(split)) + send(frames.limit(end).position(split));
+                }
+
                 @Override
                 public InetSocketAddress receive(final ByteBuffer buffer) {
                     return getAndClear(isReadable) ? super.receive(buffer) : null;
                 }
             });
+    }
+
+    /** The index after the frames that fit into a packet, or after the first one if that is longer. */
+    private static int endOfPacket(final ByteBuffer frames, final int packetLength) {
+        if (frames.remaining() <= packetLength) {
+            return frames.limit();
+        }
+        int end = endOfFrame(frames, frames.position());
+        while (end < frames.limit() && endOfFrame(frames, end) - frames.position() <= packetLength) {
+            end = endOfFrame(frames, end);
+        }
+        return end;
+    }
+
+    /** Of a padding frame only the header is sent, as the last of the frames. */
+    private static int endOfFrame(final ByteBuffer frames, final int start) {
+        final int length = frames.order(ByteOrder.LITTLE_ENDIAN).getInt(start);
+        return Math.min(frames.limit(), start + BitUtil.align(length, FrameDescriptor.FRAME_ALIGNMENT));
     }
 
     private void watchReceiveEndpoints(final MediaDriver.Context driver) {

@@ -36,8 +36,10 @@ public final class MediaDriverSettings {
      * are dropped and retransmitted.
      */
     private static final int BUFFER_BYTES_PER_BYTE = 8;
-    /** The least that holds the longest event. With the headers of UDP and IPv4 a packet has 1,436 bytes. */
-    public static final int NETWORK_MTU_LENGTH = 1408;
+    /** With the headers of UDP and IPv4 a packet has 1,404 bytes, which fits the usual MTU of WireGuard. */
+    public static final int NETWORK_MTU_LENGTH = 1376;
+    /** A recording keeps the MTU of its stream. That of the events must hold the longest frame of release 0.8. */
+    private static final int RECORDED_MTU_LENGTH = 1408;
     /** Loopback accepts packets of 64 KB. Each packet costs two system calls, so larger packets are nearly free. */
     private static final int LOOPBACK_MTU_LENGTH = 8 * 1024;
 
@@ -87,6 +89,7 @@ public final class MediaDriverSettings {
     public static MediaDriver.Context context(final String aeronDirectoryName, final boolean isOnLoopback) {
         final int bufferLength = socketBufferLength();
         final int mtuLength = isOnLoopback ? LOOPBACK_MTU_LENGTH : NETWORK_MTU_LENGTH;
+        final int ipcMtuLength = Math.max(mtuLength, RECORDED_MTU_LENGTH);
         return new MediaDriver.Context()
             .aeronDirectoryName(aeronDirectoryName)
             .dirDeleteOnStart(true)
@@ -96,9 +99,9 @@ public final class MediaDriverSettings {
             .ipcTermBufferLength(IPC_TERM_LENGTH)
             .socketSndbufLength(bufferLength)
             .socketRcvbufLength(bufferLength)
-            .initialWindowLength(Math.max(bufferLength / BUFFER_BYTES_PER_BYTE, mtuLength))
+            .initialWindowLength(Math.max(bufferLength / BUFFER_BYTES_PER_BYTE, ipcMtuLength))
             .mtuLength(mtuLength)
-            .ipcMtuLength(mtuLength)
+            .ipcMtuLength(ipcMtuLength)
             .clientLivenessTimeoutNs(CLIENT_LIVENESS_TIMEOUT_NS)
             .publicationUnblockTimeoutNs(PUBLICATION_UNBLOCK_TIMEOUT_NS)
             .imageLivenessTimeoutNs(IMAGE_LIVENESS_TIMEOUT_NS);

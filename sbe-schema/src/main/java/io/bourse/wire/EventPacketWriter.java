@@ -17,6 +17,8 @@ import java.nio.ByteOrder;
 public final class EventPacketWriter {
     /** Longest packet, in bytes: one Aeron frame with the minimum MTU of the stream. */
     public static final int MAX_LENGTH = EventFrame.MAX_LENGTH;
+    /** Longest packet by the rules of 0.9, in bytes. Its frame is a UDP packet that fits an MTU of 1420, as WireGuard has. */
+    public static final int TUNNEL_LENGTH = 1344;
 
     static final int EVENT_HEADER_LENGTH = EventHeaderEncoder.ENCODED_LENGTH;
     /** Offset of the first event. */
@@ -37,11 +39,11 @@ public final class EventPacketWriter {
         return eventCount;
     }
 
-    /** Whether the event in {@code frame}, see {@link EventFrame}, fits into the rest of the packet. */
-    public boolean hasRoom(final DirectBuffer frame) {
+    /** Whether the event in {@code frame}, see {@link EventFrame}, fits into the rest of a packet of this length. */
+    public boolean hasRoom(final DirectBuffer frame, final int packetLength) {
         return eventCount == 0 ||
             length + PREFIX_LENGTH + EventFrame.blockLength(frame, 0) - EVENT_HEADER_LENGTH + EventFrame.TRAILER_LENGTH <=
-                MAX_LENGTH;
+                packetLength;
     }
 
     /**

@@ -47,7 +47,7 @@ class EventPacketTest {
         int count = 0;
         while (true) {
             final UnsafeBuffer frame = frame(count);
-            if (!writer.hasRoom(frame)) {
+            if (!writer.hasRoom(frame, EventPacketWriter.MAX_LENGTH)) {
                 break;
             }
             add(frame);

@@ -110,7 +110,7 @@ final class MachineChecks {
                 failure = "no answer; unless ICMP is filtered, open the UDP ports " + endpoints.portBase() + " to "
                     + endpoints.answerPorts().getLast() + " between all hosts";
             } catch (final IOException e) {
-                failure = e.getMessage() + "; packets are fragmented unless the MTU is at least 1436, with IPv6 1456";
+                failure = e.getMessage() + "; packets are fragmented unless the MTU is at least 1404, with IPv6 1424";
             }
         }
         report.check(failure == null, WARNING, "ports, MTU", fact, failure);
