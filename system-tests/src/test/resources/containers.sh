@@ -1,11 +1,14 @@
 #!/usr/bin/env bash
-# Builds the Containerfile and runs compose.yaml with Docker Compose on podman. InstallationSystemTest runs this in namespaces that
-# end with it. No registry is used: the images of Debian, PostgreSQL and Valkey are made here, and those of monitoring are left out.
+# Builds the Containerfile and runs compose.yaml with Docker Compose, then the pods of the chart, on podman. InstallationSystemTest
+# runs this in namespaces that end with it.
+# No registry is used: the images of Debian, PostgreSQL and Valkey are made here, and those of monitoring are left out.
 # Environment: WORK, an empty folder; ARCHIVE, from ./bourse package; DEBIAN, an archive from debootstrap; POSTGRES and VALKEY, folders
 # with bin/postgres and bin/valkey-server; QUICK_STARTS, JVM options.
 set -euo pipefail
 WAIT_SECONDS_MAX=120
 CONFIG=/etc/bourse/hosts/gateway/bourse.conf
+GATEWAY=bourse-gateway-1
+URL=http://gateway:8080
 ROLES=(member-0 member-1 member-2 persistence market-data gateway)
 
 await() { # a command that must succeed in time
@@ -96,19 +99,19 @@ await_healthy() {
 }
 
 bourse() { # in the container of the gateway
-  podman exec bourse-gateway-1 bourse "$@"
+  podman exec $GATEWAY bourse "$@"
 }
 
 api() { # file of a key, method, path, JSON
-  podman exec --interactive bourse-gateway-1 bourse api "${@:2}" --key /dev/stdin --url http://gateway:8080 < "$WORK/$1"
+  podman exec --interactive $GATEWAY bourse api "${@:2}" --key /dev/stdin --url $URL < "$WORK/$1"
 }
 
 open_market() {
   local asset user
-  compose exec -T gateway bourse operator add alice --out /tmp/alice.json --config $CONFIG
-  compose exec -T gateway cat /tmp/alice.json > "$WORK/alice"
+  bourse operator add alice --out /tmp/alice.json --config $CONFIG
+  podman exec $GATEWAY cat /tmp/alice.json > "$WORK/alice"
   for user in seller buyer; do
-    curl --noproxy '*' -sf --json '{}' http://127.0.0.1:8080/api/v1/users > "$WORK/$user"
+    bourse api POST /api/v1/users '{}' --url $URL > "$WORK/$user"
   done
   for asset in SOL:seller USDC:buyer; do
     api alice POST /api/v1/admin/assets '{"symbol":"'"${asset%:*}"'","decimals":6}'
@@ -131,8 +134,56 @@ has_restarted() { # container
   [ "$(podman inspect --format '{{.RestartCount}}' "$1")" -ge 1 ]
 }
 
+# podman 4.3 has no StatefulSets and no binary secrets, and shares an emptyDir between pods, so volumes become folders. It would also
+# repeat the init container with the policy Always, publish all ports, and fail at the variable POD_IP.
+pods_of_chart() {
+  helm template bourse chart --set image="$(sed -n 's/^  image: //p' containers/compose.yaml)" \
+    | kubectl label --local --filename - --output json podman=true \
+    | jq -r 'select(.kind == "StatefulSet") | .metadata.name as $set | .spec as $spec
+      | range(if $set == "bourse-member" then 3 else 1 end) | "\($set)-\(.)" as $pod
+      | {apiVersion: "v1", kind: "Pod", metadata: {name: "\($pod).\($set)"}, spec: $spec.template.spec}
+      | .spec += {hostname: $pod, restartPolicy: "OnFailure"}
+      | .spec.volumes |= (. + [$spec.volumeClaimTemplates[]?.metadata]
+        | map({name, hostPath: {path: "\(env.WORK)/\(.secret.secretName // "\($pod)/\(.name)")"}}))
+      | del((.spec.initContainers[].env[] | select(.valueFrom)), (.spec.containers[] | .resources, .ports)) | "---", tojson'
+}
+
+play_chart() {
+  local kind
+  podman network create pods
+  mkdir -m 755 "$WORK/given"
+  openssl rand -hex 16 > "$WORK/given/password"
+  podman run --detach --network pods --name postgres --volume "$WORK/given:/given" --env POSTGRES_USER=bourse \
+    --env POSTGRES_DB=bourse --env POSTGRES_PASSWORD_FILE=/given/password postgres:18
+  podman run --detach --network pods --name redis redis:8.8 redis-server --save ''
+  ./bourse cluster init --members "$(echo bourse-member-{0,1,2}.bourse-member | tr ' ' ,)" --gateways bourse-gateway-0.bourse-gateway \
+    --consumers bourse-consumer-0.bourse-consumer --postgres-url jdbc:postgresql://postgres/bourse \
+    --postgres-password-file "$WORK/given/password" --redis-url redis://redis --out "$WORK/hosts"
+  for kind in member gateway consumer; do
+    mkdir -m 755 "$WORK/bourse-$kind-hosts"
+    (cd "$WORK/hosts" && tar -cz bourse-"$kind"-*) | install -m 644 /dev/stdin "$WORK/bourse-$kind-hosts/hosts.tar.gz"
+  done
+  install -d -o 10001 -g 10001 "$WORK"/bourse-{member-{0,1,2},gateway-0,consumer-0}/{configuration,temporary,memory,data}
+  # In another folder, because podman would build the image from a folder of its name.
+  pods_of_chart | env -C "$WORK/hosts" podman kube play --network pods -
+  GATEWAY=bourse-gateway-0.bourse-gateway-gateway
+  URL=http://bourse-gateway-0.bourse-gateway:8080
+  CONFIG=/etc/bourse/bourse.conf
+  bourse status --wait $WAIT_SECONDS_MAX
+}
+
+kill_leader() { # a format for the name of its container
+  local leader
+  # shellcheck disable=SC2059 # the format is the argument
+  leader="$(printf "$1" "$(bourse status --json --config $CONFIG | jq .leader)")"
+  echo "== kill $leader, after $SECONDS s"
+  kill -KILL "$(podman inspect --format '{{.State.Pid}}' "$leader")"
+  await has_restarted "$leader"
+}
+
 end() { # exit code
   [ "$1" = 0 ] || podman ps --all --quiet | xargs -rn 1 podman logs --names --tail 20 || true
+  podman pod rm --all --force --time 0
   podman rm --all --force --time 0
 }
 
@@ -141,12 +192,10 @@ trap 'end $?' EXIT
 start_podman
 build_images
 up
+curl --noproxy '*' -sf http://127.0.0.1:8080/api/v1/ready
 open_market
 trade
-leader="bourse-member-$(bourse status --json --config $CONFIG | jq .leader)-1"
-echo "== kill $leader, after $SECONDS s"
-kill -KILL "$(podman inspect --format '{{.State.Pid}}' "$leader")"
-await has_restarted "$leader"
+kill_leader bourse-member-%s-1
 trade
 await_healthy
 before="$(addresses)"
@@ -167,4 +216,15 @@ trade
 # The temporary folder is mounted noexec.
 bourse export trades --out /tmp/trades.parquet --config $CONFIG
 bourse sql 'select count(*) from trades' --config $CONFIG | grep -w 4
+compose down
+echo "== the pods of the chart, after $SECONDS s"
+play_chart
+open_market
+trade
+kill_leader bourse-member-%s.bourse-member-member
+trade
+bourse status --wait $WAIT_SECONDS_MAX
+# The readiness probe of a member.
+podman exec bourse-member-0.bourse-member-member /usr/lib/bourse/containers/healthy
+bourse sql 'select count(*) from trades' | grep -w 2
 echo "== done, after $SECONDS s"

@@ -1,5 +1,5 @@
 # The faults and checks that the comments "test:" in docs/OPERATIONS.md call. It follows three-hosts.sh.
-# Environment: JDK; CLIENT_CLASS_PATH, with GuideClients; SPANS, a file for the received spans.
+# Environment: JDK; CLIENT_CLASS_PATH, with GuideClients; SPANS, a file for the received spans; HAPROXY, its file.
 ADMIN="$WORK/10.0.0.11/root/home/admin"
 MONITORING="$WORK/10.0.0.11/root/usr/lib/bourse/monitoring"
 GATEWAY=http://10.0.0.11:8080/api/v1
@@ -45,10 +45,13 @@ start_orders() {
   await_order
 }
 
-start_clients() {
-  # The file of the package, without TLS for users.
-  sed 's/bind :443 .*/bind 127.0.0.1:8000/' "$MONITORING/../haproxy.cfg" > "$WORK/haproxy.cfg"
+start_balancer() { # with the file of this build, without TLS for users
+  sed 's/bind :443 .*/bind 127.0.0.1:8000/' "$HAPROXY" > "$WORK/haproxy.cfg"
   haproxy -f "$WORK/haproxy.cfg" > "$WORK/haproxy.log" 2>&1 &
+}
+
+start_clients() {
+  start_balancer
   start_orders
   start_prometheus
 }
@@ -71,6 +74,22 @@ assert_encrypted() {
   grep -aq '192.0.2.1[123].51820 > 192.0.2.1[123].51820' "$WORK/capture" || fail 'the capture has no packet between members'
   if grep -aq -e load-10 -e SOL_USDC "$WORK/capture"; then fail 'an order is in clear'; fi
   ip link set br0 promisc off
+}
+
+assert_unfragmented() { # with the usual MTU of WireGuard, also by long entries of the log and by replays
+  local host
+  for host in 10.0.0.11 10.0.0.12 10.0.0.13; do
+    ip -n $host link set bourse mtu 1420
+  done
+  on 10.0.0.11 <<'STEP'
+bourse api POST /api/v1/orders --key bob.json "$(jq -cn '{market: "SOL_USDC",
+  orders: [range(100) | {side: "BUY", price: "100", quantity: "0.01", time_in_force: "IOC"}]}')" > batch.json
+jq -e '[.orders[] | select(.code | not)] | length == 100' batch.json
+bourse reconcile
+STEP
+  for host in 10.0.0.11 10.0.0.12 10.0.0.13; do
+    ip netns exec $host nstat -asz IpFragCreates | grep -E 'IpFragCreates +0 ' || fail "$host has fragmented packets"
+  done
 }
 
 # ---- Alerts

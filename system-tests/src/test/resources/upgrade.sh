@@ -19,6 +19,7 @@ configure_hosts() {
 }
 
 start_clients() {
+  start_balancer
   start_orders
 }
 
@@ -36,6 +37,9 @@ assert_versions() { # of members 0, 1 and 2
 assert_upgraded() {
   version=$(dpkg-deb --field "$THIS_PACKAGE" Version)
   assert_versions "$version" "$version" "$version"
+  echo "figure: through haproxy: $(grep -cx ok "$WORK/balanced") orders with their cancels, $(grep -cvx ok "$WORK/balanced") failed"
+  http http://127.0.0.1:8000/api/v1/ready
+  grep -q ' load-balanced-' "$WORK/acknowledged"
   local host
   for host in 10.0.0.11 10.0.0.12 10.0.0.13; do
     http "http://$host:8080/api/v1/health" | jq -e ".version == \"$version\""

@@ -70,6 +70,7 @@ final class Guide {
             "WORK", work.toString(), "SPANS", folder.resolve("spans.txt").toString(), "PACKAGE", debianPackage.toString(),
             "THIS_PACKAGE", Packages.file(".deb").toString(), "POSTGRES", binaries.postgres().toString(),
             "REDIS", binaries.redisServer().toString(), "JDK", System.getProperty("java.home"),
+            "HAPROXY", ROOT.resolve("deploy/src/package/haproxy.cfg").toString(),
             "CLIENT_CLASS_PATH", RESOURCES + ":" + ROOT.resolve("deploy/target/lib/*")));
         said.lines().filter(line -> line.startsWith("figure: "))
             .forEach(line -> Figures.note(line.replace("figure:", folder.getFileName() + ",")));

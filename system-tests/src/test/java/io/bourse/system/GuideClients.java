@@ -73,6 +73,7 @@ final class GuideClients {
         }
         final PrintStream balanced = new PrintStream(work.resolve("balanced").toFile(), StandardCharsets.UTF_8);
         final RestClient user = at.apply("http://127.0.0.1:8000");
+        repeat(work, i -> order(user, "load-balanced-" + i, acknowledged));
         repeat(work, i -> balanced.println(orderAndCancel(user)));
         for (final int host : List.of(11, 12, 13, 20)) {
             relay(host);

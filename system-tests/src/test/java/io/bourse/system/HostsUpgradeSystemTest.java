@@ -18,7 +18,7 @@ final class HostsUpgradeSystemTest {
     @Test
     void shouldUpgradeAnInstallationOfTheLastReleaseAndLoseNothing() throws IOException, InterruptedException {
         Guide.assumeRunbooksAreWanted();
-        Hosts.requireHosts("curl", "jq", "nft");
+        Hosts.requireHosts("curl", "jq", "nft", "haproxy");
         final Path tree = Release.V0_8_0.tree();
         final Path earlier = Packages.file(Packages.of(tree), ".deb");
 

@@ -89,12 +89,12 @@ final class InstallationSystemTest {
     void shouldRunInContainers() throws IOException, InterruptedException {
         final String debian = System.getenv("BOURSE_TEST_DEBIAN");
         Assumptions.assumeTrue(debian != null, "SKIPPED containers: .ci/release runs them");
-        requireHosts("podman", "runc", "docker-compose", "curl", "jq");
+        requireHosts("podman", "runc", "docker-compose", "curl", "jq", "helm", "kubectl", "catatonit");
         final String said = runOnHosts("containers", TARGET.resolve("test-classes/containers.sh"), Map.of(
             "WORK", Files.createDirectories(TARGET.resolve("containers")).toString(), "DEBIAN", debian,
             "ARCHIVE", Packages.file(".tar.gz").toString(), "POSTGRES", new ServerBinaries().postgres().toString(),
             "VALKEY", System.getenv("BOURSE_TEST_REDIS") + "/valkey-server-9.1"));
-        Figures.note("containers of compose.yaml: " + said.lines().filter(line -> line.startsWith("== ")).toList());
+        Figures.note("containers: " + said.lines().filter(line -> line.startsWith("== ")).toList());
     }
 
     @Test
