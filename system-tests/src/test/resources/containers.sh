@@ -126,8 +126,8 @@ trade() {
   api buyer POST /api/v1/order '{"market":"SOL_USDC","side":"BUY","price":"10","quantity":"1"}' | jq -e '.order_status == "FILLED"'
 }
 
-addresses() {
-  podman inspect --format '{{range .NetworkSettings.Networks}}{{.IPAddress}}{{end}}' bourse-member-{0,1,2}-1
+addresses() { # containers
+  podman inspect --format '{{range .NetworkSettings.Networks}}{{.IPAddress}}{{end}}' "$@"
 }
 
 has_restarted() { # container
@@ -181,6 +181,20 @@ kill_leader() { # a format for the name of its container
   await has_restarted "$leader"
 }
 
+kill_leader_without_names() { # The name server is silent for longer than Java keeps an address.
+  local leader server
+  leader="bourse-member-$(bourse status --json --config $CONFIG | jq .leader)-1"
+  server="$(cat /run/containers/networks/aardvark-dns/aardvark.pid)"
+  kill -STOP "$server"
+  sleep 31
+  echo "== kill $leader without a name server, after $SECONDS s"
+  kill -KILL "$(podman inspect --format '{{.State.Pid}}' "$leader")"
+  URL="http://$(addresses $GATEWAY):8080" trade
+  echo "== traded, after $SECONDS s"
+  kill -CONT "$server"
+  await_healthy
+}
+
 end() { # exit code
   [ "$1" = 0 ] || podman ps --all --quiet | xargs -rn 1 podman logs --names --tail 20 || true
   podman pod rm --all --force --time 0
@@ -198,11 +212,12 @@ trade
 kill_leader bourse-member-%s-1
 trade
 await_healthy
-before="$(addresses)"
+kill_leader_without_names
+before="$(addresses bourse-member-{0,1,2}-1)"
 compose stop
 compose rm --force
 up
-if grep -Fx "$before" <(addresses); then
+if grep -Fx "$before" <(addresses bourse-member-{0,1,2}-1); then
   echo 'a member has kept its address'
   exit 1
 fi
@@ -215,7 +230,7 @@ await_healthy
 trade
 # The temporary folder is mounted noexec.
 bourse export trades --out /tmp/trades.parquet --config $CONFIG
-bourse sql 'select count(*) from trades' --config $CONFIG | grep -w 4
+bourse sql 'select count(*) from trades' --config $CONFIG | grep -w 5
 compose down
 echo "== the pods of the chart, after $SECONDS s"
 play_chart

@@ -11,6 +11,7 @@ import io.aeron.archive.client.RecordingDescriptorPoller;
 import io.aeron.archive.codecs.ControlResponseCode;
 import io.bourse.config.ClusterEndpoints;
 import io.bourse.config.PrincipalKey;
+import io.bourse.media.BackgroundResolver;
 import io.bourse.wire.EventFrame;
 import org.agrona.CloseHelper;
 
@@ -336,9 +337,12 @@ final class MemberEvents implements AutoCloseable {
     private static String localHost(final String channel) {
         final String remote = channel.substring(channel.indexOf('=') + 1);
         final int colon = remote.lastIndexOf(':');
+        final InetAddress member = BackgroundResolver.SHARED.address(remote.substring(0, colon));
+        if (member == null) {
+            return "localhost";
+        }
         try (DatagramSocket socket = new DatagramSocket()) {
-            socket.connect(new InetSocketAddress(
-                remote.substring(0, colon), Integer.parseInt(remote.substring(colon + 1))));
+            socket.connect(new InetSocketAddress(member, Integer.parseInt(remote.substring(colon + 1))));
             final InetAddress local = socket.getLocalAddress();
             return local.isAnyLocalAddress() ? "localhost" : local.getHostAddress();
         } catch (final SocketException | IllegalArgumentException unreachable) {

@@ -82,7 +82,8 @@ public final class MediaDriverSettings {
     public static MediaDriver.Context context(final String aeronDirectoryName, final ClusterEndpoints endpoints) {
         final AnswerPorts ports = new AnswerPorts(endpoints);
         return endpoints.isOnLoopback() ? context(aeronDirectoryName, true)
-            : context(aeronDirectoryName, false).senderPortManager(ports).receiverPortManager(ports);
+            : context(aeronDirectoryName, false).senderPortManager(ports).receiverPortManager(ports)
+                .nameResolver(BackgroundResolver.SHARED.keep(endpoints.hosts()));
     }
 
     /** Like {@link #context(String, ClusterEndpoints)}, for a caller that knows only whether all members are on loopback. */

@@ -6,6 +6,7 @@ import io.aeron.cluster.client.EgressListener;
 import io.aeron.security.CredentialsSupplier;
 import io.bourse.client.ClusterOperator.Leader;
 import io.bourse.config.ClusterEndpoints;
+import io.bourse.media.BackgroundResolver;
 import io.bourse.wire.MessageBatch;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -16,6 +17,7 @@ import java.net.DatagramSocket;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -170,7 +172,11 @@ final class ClusterConnection implements AutoCloseable {
         IOException failure = null;
         for (final String host : endpoints.hosts()) {
             try (DatagramSocket socket = new DatagramSocket()) {
-                socket.connect(new InetSocketAddress(InetAddress.getByName(host), endpoints.portBase()));
+                final InetAddress member = BackgroundResolver.SHARED.address(host);
+                if (member == null) {
+                    throw new UnknownHostException(host);
+                }
+                socket.connect(new InetSocketAddress(member, endpoints.portBase()));
                 final InetAddress address = socket.getLocalAddress();
                 return address instanceof Inet6Address ? "[" + address.getHostAddress() + "]" : address.getHostAddress();
             } catch (final IOException noWay) {
