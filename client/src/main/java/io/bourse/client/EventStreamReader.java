@@ -276,7 +276,7 @@ public final class EventStreamReader implements AutoCloseable {
     }
 
     /** Whether the past events with which {@link #fromRecent} begins have all been taken. */
-    boolean hasReadPast() {
+    public boolean hasReadPast() {
         return replayPosition != LIVE_END && Math.max(taken.nextPosition(), replayPosition) >= livePosition;
     }
 

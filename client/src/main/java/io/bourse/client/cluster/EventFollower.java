@@ -48,8 +48,8 @@ final class EventFollower implements AutoCloseable {
     }
 
     /**
-     * Whether the stream has been joined, so that every later event will be delivered. False again only after a loss of
-     * events.
+     * Whether the stream has been joined and its past is read, so that every later event will be delivered at once. A gateway
+     * that served earlier would go on accepting keys that another has revoked. False again only after a loss of events.
      */
     boolean hasFollowed() {
         return hasFollowed;
@@ -72,7 +72,7 @@ final class EventFollower implements AutoCloseable {
                 reader = EventStreamReader.fromRecent(aeron, endpoints, key, recentLength, this::onEvent);
             }
             final int workCount = reader.poll(POLL_LIMIT);
-            if (!hasFollowed && reader.isFollowing()) {
+            if (!hasFollowed && reader.isFollowing() && reader.hasReadPast()) {
                 hasFollowed = true;
                 failed = false;
                 LOGGER.info("following the event stream");
