@@ -10,6 +10,7 @@ import io.bourse.schema.ResultCode;
 import io.bourse.schema.TimeInForce;
 import io.bourse.wire.EventFrame;
 import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -22,6 +23,8 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -120,6 +123,59 @@ final class ClusterAgentTest {
         assertEquals(sweep.executedQuote(), sweep.fills().stream().mapToLong(Outcome.Fill::quoteAmount).sum());
         // Expect one result per command: seven for the setup, one per maker and one for the taker.
         MemberProcesses.await("results", () -> results.get() == 7 + makers + 1);
+    }
+
+    /** While it reads the past, a gateway does not see that a key is revoked. */
+    @Test
+    void shouldServeOnlyWhenItHasReadTheRecentEvents(@TempDir final Path folder) {
+        final MemberProcesses cluster = cluster(folder);
+        final TestMarket market = new TestMarket(connect(cluster).requests());
+        final List<CompletableFuture<Outcome>> orders =
+            IntStream.range(0, 1_000).mapToObj(i -> market.buy(10, 1, "order-" + i)).toList();
+        orders.forEach(TestMarket::ok);
+        final long past = TestMarket.get(orders.getLast()).eventSequence();
+        final SlowReader reader = new SlowReader();
+        final ClusterAgent second = closed(new ClusterAgent(new ClusterAgentConfiguration(
+            2, cluster.key(2), cluster.endpoints(), closed(AeronConnection.connect(null, cluster.endpoints())), DEADLINE_NS)));
+        second.clientSessionListener(reader, 1 << 20);
+
+        second.start();
+        MemberProcesses.await("connection", second.requests()::isConnected);
+
+        final long read = reader.eventSequence;
+        assertTrue(read >= past, () -> "connected at event " + read + " of " + past);
+    }
+
+    private static final class SlowReader implements ClientSessionListener {
+        private volatile long eventSequence;
+
+        @Override
+        public void onStreamEvent(final DirectBuffer buffer, final int offset) {
+            LockSupport.parkNanos(TimeUnit.MICROSECONDS.toNanos(200));
+            eventSequence = EventFrame.eventSequence(buffer, offset);
+        }
+
+        @Override
+        public void onEgressEvent(final DirectBuffer buffer, final int offset) {
+        }
+
+        @Override
+        public int doWork(final long nowNs) {
+            return 0;
+        }
+
+        @Override
+        public boolean wantsMarketSnapshot() {
+            return false;
+        }
+
+        @Override
+        public void onEventsLost() {
+        }
+
+        @Override
+        public void onNotSent(final long accountId, final int clientSessionId, final long request) {
+        }
     }
 
     @Test
