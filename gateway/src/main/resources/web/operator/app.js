@@ -21,9 +21,9 @@ let readCount = 0;
 let timer;
 let touchedMs = Date.now();
 
-/** Parses the URL fragment: #view or #view?parameters. */
+/** Parses the URL fragment: #view or #view?parameters. Without a slash after the #, a hidden link counts as a skip link. */
 function place() {
-  const [name, query] = location.hash.slice(1).split('?');
+  const [name, query] = location.hash.replace(/^#\/?/, '').split('?');
   return { view: Object.hasOwn(VIEWS, name) ? VIEWS[name] : VIEWS.cluster, query: Object.fromEntries(new URLSearchParams(query)) };
 }
 
@@ -102,7 +102,7 @@ function content({ view, query }) {
 function draw() {
   const here = place();
   render(html`<header><img src=${brand.logo} alt="" width="22" height="22"><h1>${brand.name} ${say`Operations`}</h1>
-    ${session ? html`<nav>${Object.entries(VIEWS).filter(([, view]) => view.title).map(([name, view]) => html`<a href="#${name}"
+    ${session ? html`<nav>${Object.entries(VIEWS).filter(([, view]) => view.title).map(([name, view]) => html`<a href="#/${name}"
         aria-current=${view === here.view ? 'page' : 'false'}>${view.title}</a>`)}</nav>
       <span class="space"></span><a href="#own">${session.username} (${inWords(session.role)})</a>
       <button type="button" @click=${() => logOut()}>${say`Log out`}</button>` : nothing}</header>
