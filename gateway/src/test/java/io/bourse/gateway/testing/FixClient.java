@@ -71,6 +71,7 @@ public final class FixClient extends ApplicationAdapter implements AutoCloseable
         final SessionSettings settings = new SessionSettings(new ByteArrayInputStream("""
             [default]
             ConnectionType=initiator
+            ValidateUnorderedGroupFields=N
             BeginString=FIX.4.4
             TargetCompID=BOURSE
             SocketConnectHost=127.0.0.1
