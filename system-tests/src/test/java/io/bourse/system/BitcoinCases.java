@@ -31,8 +31,8 @@ abstract class BitcoinCases {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private final WalletRig rig = WalletSystemTest.rig();
-    private final Customer alice = rig.alice();
-    private final Customer bob = rig.bob();
+    private final Customer alice = rig.alice().loggedIn();
+    private final Customer bob = rig.bob().loggedIn();
     private final String coin = "LTC" + WalletRig.nextNumber();
     private Process process;
     private JsonRpc outside;

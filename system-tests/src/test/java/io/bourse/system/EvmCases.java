@@ -9,8 +9,8 @@ import java.io.IOException;
 abstract class EvmCases {
     final WalletRig rig = WalletSystemTest.rig();
     final Anvil anvil = WalletSystemTest.anvil();
-    final Customer alice = rig.alice();
-    final Customer bob = rig.bob();
+    final Customer alice = rig.alice().loggedIn();
+    final Customer bob = rig.bob().loggedIn();
     final String network = "EVM" + WalletRig.nextNumber();
     final String ether = network + "E";
     final String gold = network + "G";

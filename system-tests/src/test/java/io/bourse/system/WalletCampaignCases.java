@@ -60,7 +60,7 @@ abstract class WalletCampaignCases extends EvmCases {
             anvil.send(anvil.token, alice.depositAddress(gold), "3");
             anvil.send(null, bob.depositAddress(ether), "0.5");
             final String outside = Anvil.newAddress();
-            recipients.put(withdraw(alice, gold, outside, "3"), outside);
+            recipients.put(withdraw(rig.alice().loggedIn(), gold, outside, "3"), outside);
             if (random.nextBoolean()) {
                 records = wallet.copyRecords();
             }

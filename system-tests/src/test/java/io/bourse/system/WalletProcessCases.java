@@ -35,7 +35,7 @@ abstract class WalletProcessCases {
     private final WalletRig rig = WalletSystemTest.rig();
     private final Anvil anvil = WalletSystemTest.anvil();
     private final ExchangeProcess exchange = rig.exchange();
-    private final Customer alice = rig.alice();
+    private final Customer alice = rig.alice().loggedIn();
     private FaultyProxy node;
 
     @BeforeEach

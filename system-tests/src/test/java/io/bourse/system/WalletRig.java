@@ -13,13 +13,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** A real exchange with two customers, which the tests of the wallet share. */
-record WalletRig(ExchangeProcess exchange, RestClient operator, RestClient custodian, Customer alice, Customer bob) {
+record WalletRig(ExchangeProcess exchange, RestClient operator, RestClient custodian, RegularCustomer alice,
+    RegularCustomer bob) {
     private static final AtomicInteger NUMBERS = new AtomicInteger();
 
     static WalletRig start(final ExchangeProcess exchange) {
         exchange.up();
         return new WalletRig(exchange, exchange.operator(), exchange.client(exchange.credentials().path("custodian")),
-            Customer.signUp(exchange.url(), "alice"), Customer.signUp(exchange.url(), "bob"));
+            new RegularCustomer(exchange, "alice"), new RegularCustomer(exchange, "bob"));
     }
 
     /** Makes the names of networks and assets unique. */
