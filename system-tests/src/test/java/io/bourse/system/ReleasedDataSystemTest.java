@@ -182,7 +182,9 @@ final class ReleasedDataSystemTest {
     }
 
     private void startEarlier(final ExchangeProcess exchange) {
-        earlier(exchange, "cluster", "up", "--no-demo", "--http-port", Integer.toString(exchange.httpPort()),
+        // The default profile of 0.4.0 spins on every core.
+        earlier(exchange, "cluster", "up", "--no-demo", release == Release.V0_4_0 ? "--profile=dev" : "--durability=process",
+            "--http-port", Integer.toString(exchange.httpPort()),
             "--cluster-port-base", Integer.toString(exchange.clusterPortBase()));
         exchange.awaitReady();
     }
