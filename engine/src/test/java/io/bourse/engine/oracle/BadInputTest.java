@@ -21,6 +21,8 @@ class BadInputTest {
         86_400_000_000_001L, 1_000_000_001L, 10_000, 1_000_001, -100_001};
     private static final int SEEDS_MIN = 6;
     private static final int SEEDS_MAX = 500;
+    /** The nine seeds from this one on meet every reason. Others can take a hundred. */
+    private static final long FIRST_FIXED_SEED = 23;
     private static final int WARM_UP = 300;
     private static final int HALT = 3;
     private static final int AUCTION = 6;
@@ -30,11 +32,11 @@ class BadInputTest {
     private final Set<CommandKind> tried = EnumSet.noneOf(CommandKind.class);
     private long lastId = 1L << 40;
 
-    /** Some reasons are rare, so seeds follow each other until all have occurred. */
+    /** Some reasons are rare, so fixed seeds follow the random ones until all have occurred. */
     @Test
     void shouldRefuseExtremesAndChangeNothing() {
         for (int run = 0; run < SEEDS_MIN || run < SEEDS_MAX && !isComplete(); run++) {
-            final Swarm swarm = new Swarm(Seeds.seed() + run);
+            final Swarm swarm = new Swarm(run < SEEDS_MIN ? Seeds.seed() + run : FIRST_FIXED_SEED + run - SEEDS_MIN);
             final Generator generator = new Generator(swarm);
             final NaiveEngine oracle = new NaiveEngine(swarm.limits);
             final EngineDriver driver = new EngineDriver(swarm.limits);
