@@ -207,6 +207,7 @@ start_podman
 build_images
 up
 curl --noproxy '*' -sf http://127.0.0.1:8080/api/v1/ready
+compose exec -T gateway bourse status --config $CONFIG
 open_market
 trade
 kill_leader bourse-member-%s-1
