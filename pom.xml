@@ -95,8 +95,10 @@
     <!-- Options of test JVMs, in addition to those in jvm.options. Netty tracks every buffer, but not each access to it. -->
     <test.jvm.flags>-Xmx1g -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Dsbe.enable.precedence.checks=true
       -Dio.netty.leakDetection.level=paranoid -Dio.netty.leakDetection.targetRecords=0</test.jvm.flags>
-    <!-- Most tests end before the optimising compiler has paid off. Modules whose tests compute for long set this empty. -->
-    <test.short.flags>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.short.flags>
+    <!-- Most tests end before the optimising compiler has paid off. Modules whose tests compute for long replace this.
+         Without the inlining, password hashes take a third of the gateway's tests. -->
+    <test.short.flags>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m
+      -XX:CompileCommand=quiet -XX:CompileCommand=inline,com.password4j.Argon2Function::*</test.short.flags>
     <!-- The profile slow includes them. -->
     <test.excluded.tags>slow</test.excluded.tags>
     <!-- False in the modules that other programs depend on. -->
@@ -309,7 +311,11 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>3.5.4</version>
           <configuration>
-            <argLine>"@${project.basedir}/../jvm.options" ${test.jvm.flags} ${test.short.flags} -Dbourse.fork=${surefire.forkNumber}</argLine>
+            <argLine>"@${project.basedir}/../jvm.options" ${test.jvm.flags} ${test.short.flags}</argLine>
+            <systemPropertyVariables>
+              <!-- Where the generation of the jOOQ classes has unpacked PostgreSQL. -->
+              <ot.epg.working-dir>${java.io.tmpdir}/bourse-embedded-postgres-${user.name}</ot.epg.working-dir>
+            </systemPropertyVariables>
             <trimStackTrace>false</trimStackTrace>
             <excludedGroups>${test.excluded.tags}</excludedGroups>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>

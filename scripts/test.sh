@@ -2,6 +2,8 @@
 # ./bourse test: runs the linters and Maven, and sums up the reports.
 
 SLOW_TESTS=-Pslow,publish
+# Two modules at a time, because many tests wait for timeouts. Maven 3.8 fails if two threads resume the same download.
+PARALLEL=(--threads 2 -Daether.connector.resumeDownloads=false)
 # Tests for ./bourse test --fast: no processes, no servers and a short fuzz run.
 FAST_TESTS=(-pl cluster-node -am -Dfuzz.seeds=100 -Dsurefire.failIfNoSpecifiedTests=false
   "-Dtest=io/bourse/wire/*Test,io/bourse/config/*Test,io/bourse/engine/**/*Test,io/bourse/accounts/**/*Test,io/bourse/service/*Test,!PlantedDefectsTest")
@@ -23,7 +25,7 @@ run_test() {
   rm -rf ./*/target/surefire-reports ./*/target/failsafe-reports ./*/target/figures.txt
   bash "$ROOT/scripts/lint.sh" || fail "the linters found errors"
   echo "running the tests (Maven log: $log)"
-  if ! maven verify "$@" 2>&1 | tee "$log" | SHOW_TESTS=1 show_progress; then
+  if ! maven verify "$@" "${PARALLEL[@]}" 2>&1 | tee "$log" | SHOW_TESTS=1 show_progress; then
     result=1
     echo
     grep -E '^\[ERROR\]' "$log" | head -n 60 || true

@@ -61,4 +61,19 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- The tests of the benchmarks use fixed ports and every core, so a parallel build must end them first. -->
+      <id>after-benchmarks</id>
+      <activation><property><name>maven.test.skip</name><value>!true</value></property></activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.bourse</groupId><artifactId>bourse-benchmarks</artifactId><version>${project.version}</version>
+          <type>pom</type><scope>test</scope>
+          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -16,12 +16,12 @@ import java.util.stream.Stream;
 final class QuickStarts {
     static final String FIRST_COMPILER_ONLY = "-XX:TieredStopAtLevel=1";
     /**
-     * Also trusts the classes, maps the AOT cache at its own address, which saves rewriting all of its pages, and compiles only
-     * what the process itself runs often.
+     * Also trusts the classes, maps the AOT cache at its own address, which saves rewriting all of its pages, compiles only
+     * what the process itself runs often, and inlines the steps of the password hash.
      */
     static final String OPTIONS =
         FIRST_COMPILER_ONLY + " -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:ArchiveRelocationMode=0"
-            + " -XX:-AOTReplayTraining";
+            + " -XX:-AOTReplayTraining -XX:CompileCommand=quiet -XX:CompileCommand=inline,com.password4j.Argon2Function::*";
 
     private static final Path ROOT = Path.of(System.getProperty("bourse.root", "..")).toAbsolutePath().normalize();
     private static final Path BUILD = ROOT.resolve("deploy/target");
@@ -40,10 +40,7 @@ final class QuickStarts {
         environment.merge("BOURSE_JAVA_OPTS", OPTIONS, (chosen, ours) -> ours + " " + chosen);
     }
 
-    /**
-     * Makes the AOT cache that a user has after the first start, unless it is there. This takes as long as the cache saves in
-     * three starts of a cluster, so only tests with many processes ask for it.
-     */
+    /** Makes the AOT cache that a user has after the first start, unless it is there. */
     static synchronized void makeCache() {
         if (isCacheMade) {
             return;

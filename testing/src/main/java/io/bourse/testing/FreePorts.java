@@ -1,27 +1,36 @@
 package io.bourse.testing;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.util.BitSet;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
 
 /**
  * Finds ports for servers that start later, or start again. They are below the range from which the kernel serves outgoing
- * connections and port 0, and this JVM gets none twice, so nothing takes them in the meantime. The choice does not follow the
- * seed, because two builds of one commit may share a machine.
+ * connections and port 0, and no other test gets them while this JVM lives, so nothing takes them in the meantime.
  */
 public final class FreePorts {
-    /** Each of up to three JVMs that test a module has its own range, so that none takes the port of a stopped server. */
-    private static final int LOWEST = 11_000 + 7_200 * (Integer.getInteger("bourse.fork", 1) - 1);
-    private static final int HIGHEST = LOWEST + 6_000;
+    private static final int LOWEST = 11_000;
+    private static final int HIGHEST = 31_000;
     private static final int PORTS_PER_MEMBER = 100;
     private static final int PORTS_USED_PER_MEMBER = 10;
     private static final int ATTEMPTS = 500;
-    private static final BitSet GIVEN = new BitSet();
+    /** A JVM locks the byte of each port that it has taken. */
+    private static final Path CLAIMS =
+        Path.of(System.getProperty("java.io.tmpdir"), "bourse-test-ports-" + System.getProperty("user.name"));
+
+    private static FileChannel claims;
 
     private FreePorts() {
     }
@@ -43,14 +52,44 @@ public final class FreePorts {
     }
 
     private static synchronized int reserve(final int... offsets) {
-        for (int i = 0; i < ATTEMPTS; i++) {
-            final int base = ThreadLocalRandom.current().nextInt(LOWEST, HIGHEST);
-            if (IntStream.of(offsets).allMatch(offset -> !GIVEN.get(base + offset) && isFree(base + offset))) {
-                IntStream.of(offsets).forEach(offset -> GIVEN.set(base + offset));
-                return base;
+        try {
+            for (int i = 0; i < ATTEMPTS; i++) {
+                final int base = ThreadLocalRandom.current().nextInt(LOWEST, HIGHEST);
+                if (claimAll(base, offsets) && IntStream.of(offsets).allMatch(offset -> isFree(base + offset))) {
+                    return base;
+                }
             }
+        } catch (final IOException ex) {
+            throw new UncheckedIOException(ex);
         }
         throw new IllegalStateException("no free ports between " + LOWEST + " and " + HIGHEST);
+    }
+
+    private static boolean claimAll(final int base, final int... offsets) throws IOException {
+        final List<FileLock> locks = new ArrayList<>();
+        for (final int offset : offsets) {
+            final FileLock lock = claim(base + offset);
+            if (lock == null) {
+                for (final FileLock each : locks) {
+                    each.release();
+                }
+                return false;
+            }
+            locks.add(lock);
+        }
+        return true;
+    }
+
+    /** Returns null if a JVM has the port. */
+    private static FileLock claim(final int port) throws IOException {
+        if (claims == null) {
+            claims = FileChannel.open(CLAIMS, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        }
+        try {
+            return claims.tryLock(port, 1, false);
+        } catch (final OverlappingFileLockException ours) {
+            return null;
+        }
     }
 
     private static boolean isFree(final int port) {

@@ -4,7 +4,6 @@ import io.bourse.testing.FreePorts;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import org.jooq.DSLContext;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -95,8 +94,6 @@ public final class TestPostgres {
 
     private static EmbeddedPostgres.Builder builder() {
         return EmbeddedPostgres.builder()
-            .setOverrideWorkingDirectory(new File(System.getProperty("java.io.tmpdir"),
-                "bourse-embedded-postgres-" + System.getProperty("user.name") + "-" + System.getProperty("bourse.fork", "1")))
             // A test that kills it must leave nothing in /dev/shm.
             .setServerConfig("dynamic_shared_memory_type", "mmap")
             .setServerConfig("fsync", "on")
