@@ -86,6 +86,7 @@ final class InstallationSystemTest {
     }
 
     @Test
+    @Timeout(value = Hosts.MINUTES_MAX + 1, unit = TimeUnit.MINUTES)
     void shouldRunInContainers() throws IOException, InterruptedException {
         final String debian = System.getenv("BOURSE_TEST_DEBIAN");
         Assumptions.assumeTrue(debian != null, "SKIPPED containers: .ci/release runs them");
