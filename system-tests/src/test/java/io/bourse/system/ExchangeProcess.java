@@ -114,7 +114,9 @@ final class ExchangeProcess implements AutoCloseable {
 
     /** Runs the start command and returns its result. */
     CommandResult launch(final String... moreOptions) {
-        QuickStarts.makeCache();
+        if (isCluster) {
+            QuickStarts.makeCache();
+        }
         final List<String> arguments = new ArrayList<>(isCluster ? List.of("cluster", "up") : List.of("up", "--detach"));
         arguments.addAll(List.of("--data", data.toString(), "--http-port", Integer.toString(httpPort),
             "--cluster-port-base", Integer.toString(clusterPortBase)));

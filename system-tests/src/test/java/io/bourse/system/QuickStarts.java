@@ -40,7 +40,10 @@ final class QuickStarts {
         environment.merge("BOURSE_JAVA_OPTS", OPTIONS, (chosen, ours) -> ours + " " + chosen);
     }
 
-    /** Makes the AOT cache that a user has after the first start, unless it is there. */
+    /**
+     * Makes the AOT cache that a user has after the first start, unless it is there. This takes as long as the cache saves in
+     * three starts of a cluster, so only tests with many processes ask for it.
+     */
     static synchronized void makeCache() {
         if (isCacheMade) {
             return;
@@ -65,6 +68,8 @@ final class QuickStarts {
             "-Dlogback.configurationFile=bourse-quiet-logback.xml", "-cp", classPath,
             "io.bourse.deploy.local.StartCache", Files.createTempDirectory("bourse-cache").resolve("data").toString(), "1");
         Files.move(unfinished, CACHE, StandardCopyOption.ATOMIC_MOVE);
+        // It has no profiles for the optimising compiler, and ./bourse up would keep it instead of making its own.
+        CACHE.toFile().deleteOnExit();
         Figures.note("AOT cache for the tests: " + TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs) + " s");
     }
 }
