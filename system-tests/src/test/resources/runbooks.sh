@@ -5,6 +5,8 @@ MONITORING="$WORK/10.0.0.11/root/usr/lib/bourse/monitoring"
 GATEWAY=http://10.0.0.11:8080/api/v1
 DATABASE_HOST=10.0.0.20
 WAIT_SECONDS_MAX=120
+SITE_GAP_MS_MAX=60000
+SITE_LOSS_MS_MAX=2000
 declare -A expected
 
 fail() {
@@ -396,16 +398,21 @@ grep 'the first site runs' refusal
 STEP
 }
 
+is_at_full_rate() { # the last 10,000 orders were acknowledged within 10 s
+  tail -n 10000 "$WORK/acknowledged" | awk 'NR == 1 { first = $1 } END { exit NR < 10000 || $1 - first > 10000 }'
+}
+
 lose_first_site() { # under load; its processes are only suspended, so that it can return
-  local before n
-  before=$(wc -l < "$WORK/acknowledged")
+  local n
   http --data '' http://10.0.0.1:4318/load
-  await has_orders $((before + 15000))
+  await has_orders 25000
+  await is_at_full_rate
   for n in 11 12 13 20; do
     ip link set "p$n" down
   done
   lost_ms=$((${EPOCHREALTIME/./} / 1000))
   signal_first_site STOP
+  touch "$WORK/lost"
   tail -n 10000 "$WORK/acknowledged" > "$WORK/before-loss"
 }
 
@@ -417,7 +424,7 @@ signal_first_site() {
 }
 
 trades_at_second_site() {
-  cp "$ADMIN"/{bob,alice-new}.json "$WORK/10.0.0.21/root/home/admin"
+  cp "$ADMIN"/{bob,alice}.json "$WORK/10.0.0.21/root/home/admin"
   http http://10.0.0.21:8080/api/v1/ready && on 10.0.0.21 <<'STEP'
 bourse api POST /api/v1/order '{"market":"SOL_USDC","side":"BUY","price":"147","quantity":"0.1"}' --key bob.json
 STEP
@@ -425,22 +432,24 @@ STEP
 
 assert_promoted() {
   await trades_at_second_site
-  echo "figure: second site trades $((${EPOCHREALTIME/./} / 1000 - lost_ms)) ms after the loss of the first"
+  local gap_ms=$((${EPOCHREALTIME/./} / 1000 - lost_ms))
+  echo "figure: second site trades $gap_ms ms after the loss of the first"
+  [ $gap_ms -le $SITE_GAP_MS_MAX ] || fail 'the second site trades too late'
   on 10.0.0.21 <<'STEP'
 bourse status --wait 120
 bourse reconcile
-bourse api GET /api/v1/admin/withdrawal-pause --key alice-new.json | grep paused_since
+bourse api GET /api/v1/admin/withdrawal-pause --key alice.json | grep paused_since
 STEP
   DATABASE_HOST=10.0.0.21
   sql "select client_order_id from orders where client_order_id like 'load-%'" > "$WORK/stored"
   local promised
   promised=$(date -d "$(cut -d ' ' -f 1 "$WORK/10.0.0.21/root/var/lib/bourse/standby/reach")" +%s%3N)
-  awk -v promised="$promised" 'NR == FNR { stored[$1]; next } FNR == 1 { first = $1 } { last = $1 }
+  awk -v promised="$promised" -v most=$SITE_LOSS_MS_MAX 'NR == FNR { stored[$1]; next } FNR == 1 { first = $1 } { last = $1 }
     !($2 in stored) && !lost++ { since = $1 }
     END {
       printf "figure: second site at %d orders/s: %d orders lost, those of %d ms\n", FNR * 1000 / (last - first), lost, lost ? last - since : 0
-      exit lost == FNR || lost && since < promised
-    }' "$WORK/stored" "$WORK/before-loss" || fail 'orders are lost that the promotion says it has'
+      exit lost == FNR || lost && (since < promised || last - since > most)
+    }' "$WORK/stored" "$WORK/before-loss" || fail 'too many orders are lost, or some that the promotion says it has'
 }
 
 has_stopped_first_site() {

@@ -1,7 +1,7 @@
 # The hosts of the guide, and another one with PostgreSQL and Redis. Each host has a network namespace and its own root folder, an in-memory
 # overlay of this machine's. Guide.java runs this script, runbooks.sh and the steps inside namespaces that end with it.
 # Environment: WORK, an empty folder; PACKAGE, a Debian package; POSTGRES, a folder with bin/postgres; REDIS, a program;
-# QUICK_STARTS, JVM options.
+# JAVA_OPTIONS, for all JVMs of Bourse.
 set -euo pipefail
 
 # Substitutes for ssh and systemd. The latter follows the units of the package and of wireguard-tools.
@@ -47,7 +47,7 @@ command=$(sed -n "s/^ExecStart=//p" $unit)
 forbidden=" 0 $(sed -n 's/^\(RestartPreventExitStatus\|SuccessExitStatus\)=//p' $unit | tr '\n' ' ')"
 trap 'rm "/run/$1.pid"' EXIT
 while true; do
-  env -i PATH=/usr/bin:/bin HOME=/var/lib/bourse BOURSE_JAVA_OPTS="$(java-options)" setpriv --reuid=bourse --regid=bourse --clear-groups \
+  env -i PATH=/usr/bin:/bin HOME=/var/lib/bourse BOURSE_JAVA_OPTS="$BOURSE_JAVA_OPTS" setpriv --reuid=bourse --regid=bourse --clear-groups \
     ${command//%i/${1#bourse@}} &
   echo $! > "/run/$1.pid"
   wait $! && code=0 || code=$?
@@ -56,12 +56,6 @@ while true; do
   case "$forbidden" in *" $code "*) exit ;; esac
   sleep 1
 done
-TOOL
-  cat > "$1/java-options" <<TOOL
-#!/bin/bash
-archive=/classes/\$(stat -c %s /usr/lib/bourse/lib/bourse-runtime-*.jar 2> /dev/null).jsa
-[ -e "\$archive" ] && sharing=-XX:SharedArchiveFile=\$archive || sharing=-XX:DumpLoadedClassList=/tmp/classes-%p
-echo "$QUICK_STARTS -Xlog:cds=off -Xlog:aot=off \$sharing"
 TOOL
   chmod +x "$1"/*
 }
@@ -85,7 +79,6 @@ add_folders() { # address
   mkdir -p "$root/home/admin" "$root/usr/local/bin" "$root/var/lib/bourse"
   mount -t tmpfs -o size=1g data "$root/var/lib/bourse"
   write_tools "$root/usr/local/bin"
-  mount --bind --mkdir "$WORK/archives" "$root/classes"
   cp "$WORK"/given/* "$root/home/admin"
   touch "$root/home/admin/${PACKAGE##*/}"
   mount --bind "$PACKAGE" "$root/home/admin/${PACKAGE##*/}"
@@ -128,16 +121,7 @@ on() { # address: runs the script on standard input on that host, as root
   echo "== on $1, after $SECONDS s"
   cat > "$WORK/$1/root/home/admin/step.sh"
   nsenter --net="/run/netns/$1" env -i PATH=/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin HOME=/home/admin \
-    chroot "$WORK/$1/root" bash -c 'cd && BOURSE_JAVA_OPTS=$(java-options) exec bash -euo pipefail -x step.sh' < /dev/null 2>&1
-}
-
-share_classes() { # The runbooks start 100 JVMs. They get an archive of the classes that earlier ones loaded.
-  on 10.0.0.11 <<'STEP'
-head -qn -1 /tmp/classes-* | grep -v -e '^#' -e '^@cp' -e ' source: ' | sed 's/ id: .*//' | awk '!seen[$0]++' > classes
-/usr/lib/bourse/runtime/bin/java @/usr/lib/bourse/jvm.options -Xshare:dump -XX:SharedClassListFile=classes -XX:SharedArchiveFile=/classes/new \
-  -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Xlog:cds=off -Xlog:aot=off -cp '/usr/lib/bourse/lib/*'
-mv /classes/new "/classes/$(stat -c %s /usr/lib/bourse/lib/bourse-runtime-*.jar).jsa"
-STEP
+    BOURSE_JAVA_OPTS="$JAVA_OPTIONS" chroot "$WORK/$1/root" bash -c 'cd && exec bash -euo pipefail -x step.sh' < /dev/null 2>&1
 }
 
 make_secrets() { # of PostgreSQL and Redis
@@ -175,7 +159,7 @@ start_redis() { # address
 declare -A stores
 SECONDS=0
 mount -t tmpfs hosts "$WORK"
-mkdir -p /run/netns "$WORK/archives"
+mkdir -p /run/netns
 mount -t tmpfs netns /run/netns
 ip link set lo up
 ip link add br0 address 02:00:00:00:00:01 type bridge

@@ -59,8 +59,12 @@ final class Guide {
         return script.toString();
     }
 
-    /** Runs a script in a folder of its own, on hosts that have a Debian package. Returns its output. */
-    static String follow(final Path folder, final Path debianPackage, final String steps)
+    /**
+     * Runs a script in a folder of its own, on hosts that have a Debian package. Returns its output.
+     *
+     * @param javaOptions empty for the defaults of an installation
+     */
+    static String follow(final Path folder, final Path debianPackage, final String javaOptions, final String steps)
         throws IOException, InterruptedException {
         final Path work = Files.createDirectories(folder.resolve("work"));
         final Path script = Files.writeString(folder.resolve("guide.sh"), Files.readString(RESOURCES.resolve("three-hosts.sh"))
@@ -70,7 +74,7 @@ final class Guide {
             "WORK", work.toString(), "SPANS", folder.resolve("spans.txt").toString(), "PACKAGE", debianPackage.toString(),
             "THIS_PACKAGE", Packages.file(".deb").toString(), "POSTGRES", binaries.postgres().toString(),
             "REDIS", binaries.redisServer().toString(), "JDK", System.getProperty("java.home"),
-            "HAPROXY", ROOT.resolve("deploy/src/package/haproxy.cfg").toString(),
+            "HAPROXY", ROOT.resolve("deploy/src/package/haproxy.cfg").toString(), "JAVA_OPTIONS", javaOptions,
             "CLIENT_CLASS_PATH", RESOURCES + ":" + ROOT.resolve("deploy/target/lib/*")));
         said.lines().filter(line -> line.startsWith("figure: "))
             .forEach(line -> Figures.note(line.replace("figure:", folder.getFileName() + ",")));

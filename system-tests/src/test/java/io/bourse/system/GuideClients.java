@@ -24,14 +24,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** The process beside the hosts of runbooks.sh: traders, a receiver of spans, SQL for the script, and a slow link. */
 final class GuideClients {
@@ -39,6 +38,8 @@ final class GuideClients {
     private static final int OTLP_PORT = 4318;
     private static final int BATCH_ORDERS = 100;
     private static final long BATCH_INTERVAL_MS = 100;
+    private static final int BATCHES_PER_STEP = 4;
+    private static final int BATCHES_PENDING_MAX = 10;
     private static final long LINK_DELAY_MS = 30;
     private static final int WIREGUARD_PORT = 51_820;
     private static final int RELAY_PORT_BASE = 52_000;
@@ -63,7 +64,7 @@ final class GuideClients {
         final Function<String, RestClient> at =
             url -> RestClient.anonymous(url).signedBy(key.path("api_key").asText(), key.path("api_secret").asText());
         server.createContext("/load", exchange -> {
-            load(at.apply("http://10.0.0.11:8080"), acknowledged);
+            load(work, at.apply("http://10.0.0.11:8080"), acknowledged);
             answer(exchange, 200, "");
         });
         server.start();
@@ -100,26 +101,29 @@ final class GuideClients {
         }
     }
 
-    /** Sends 1,000 orders a second until a request fails. */
-    private static void load(final RestClient trader, final PrintStream acknowledged) {
-        final AtomicInteger count = new AtomicInteger();
-        final AtomicBoolean hasFailed = new AtomicBoolean();
+    /** Sends 1,000 orders a second until the file {@code lost} exists. It begins slowly, while all hosts compile their code. */
+    private static void load(final Path work, final RestClient trader, final PrintStream acknowledged) {
+        final AtomicInteger batchCount = new AtomicInteger();
+        final Semaphore room = new Semaphore(BATCHES_PENDING_MAX);
         final Runnable batch = () -> {
-            final List<String> ids = Stream.generate(() -> "load-site-" + count.incrementAndGet()).limit(BATCH_ORDERS).toList();
+            final int number = batchCount.incrementAndGet();
+            final List<String> ids = IntStream.range(0, Math.min(BATCH_ORDERS, 1 + number / BATCHES_PER_STEP))
+                .mapToObj(i -> "load-site-" + number + "-" + i).toList();
             try {
                 final JsonNode orders = trader.post("/api/v1/orders", Map.of("market", "SOL_USDC", "orders", ids.stream()
                     .map(id -> Map.of("side", "BUY", "price", "100", "quantity", "0.01", "time_in_force", "IOC",
                         "client_order_id", id)).toList())).ok().json().path("orders");
                 final long nowMs = System.currentTimeMillis();
-                IntStream.range(0, BATCH_ORDERS).filter(i -> !orders.path(i).has("code"))
+                IntStream.range(0, ids.size()).filter(i -> !orders.path(i).has("code"))
                     .forEach(i -> acknowledged.println(nowMs + " " + ids.get(i)));
             } catch (final UncheckedIOException | AssertionError notAcknowledged) {
-                hasFailed.set(true);
                 System.out.println(notAcknowledged.getMessage());
+            } finally {
+                room.release();
             }
         };
         Executors.newSingleThreadScheduledExecutor().scheduleAtFixedRate(() -> {
-            if (!hasFailed.get()) {
+            if (!Files.exists(work.resolve("lost")) && room.tryAcquire()) {
                 Thread.startVirtualThread(batch);
             }
         }, 0, BATCH_INTERVAL_MS, TimeUnit.MILLISECONDS);

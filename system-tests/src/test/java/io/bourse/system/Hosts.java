@@ -17,6 +17,8 @@ final class Hosts {
     static final Path ROOT = Path.of(System.getProperty("bourse.root", "..")).toAbsolutePath().normalize();
     static final Path TARGET = Path.of(System.getProperty("bourse.target", "target")).toAbsolutePath().normalize();
     static final int MINUTES_MAX = 30;
+    /** The tests of {@code .ci/release} hold this lock, so that each has the machine to itself while it measures gaps. */
+    static final String MACHINE = "machine";
 
     private Hosts() {
     }
@@ -50,7 +52,6 @@ final class Hosts {
         final ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true)
             .redirectInput(Path.of("/dev/null").toFile()).redirectOutput(output.toFile());
         builder.environment().putAll(environment);
-        builder.environment().put("QUICK_STARTS", QuickStarts.OPTIONS);
         final Process process = builder.start();
         try {
             process.waitFor(MINUTES_MAX, TimeUnit.MINUTES);

@@ -3,6 +3,7 @@ package io.bourse.system;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,13 +17,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 @Tag("slow")
 final class HostsUpgradeSystemTest {
     @Test
+    @ResourceLock(Hosts.MACHINE)
     void shouldUpgradeAnInstallationOfTheLastReleaseAndLoseNothing() throws IOException, InterruptedException {
         Guide.assumeRunbooksAreWanted();
         Hosts.requireHosts("curl", "jq", "nft", "haproxy");
         final Path tree = Release.V0_8_0.tree();
         final Path earlier = Packages.file(Packages.of(tree), ".deb");
 
-        final String said = Guide.follow(Hosts.TARGET.resolve("hosts-upgrade"), earlier,
+        final String said = Guide.follow(Hosts.TARGET.resolve("hosts-upgrade"), earlier, "",
             Files.readString(Guide.RESOURCES.resolve("upgrade.sh")) + new Guide(tree).steps("## Three hosts", "### Tools")
                 + new Guide(Hosts.ROOT).steps(Guide.UPGRADE, Guide.AFTER_UPGRADE));
 

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -87,6 +88,7 @@ final class InstallationSystemTest {
 
     @Test
     @Timeout(value = Hosts.MINUTES_MAX + 1, unit = TimeUnit.MINUTES)
+    @ResourceLock(Hosts.MACHINE)
     void shouldRunInContainers() throws IOException, InterruptedException {
         final String debian = System.getenv("BOURSE_TEST_DEBIAN");
         Assumptions.assumeTrue(debian != null, "SKIPPED containers: .ci/release runs them");
@@ -94,7 +96,7 @@ final class InstallationSystemTest {
         final String said = runOnHosts("containers", TARGET.resolve("test-classes/containers.sh"), Map.of(
             "WORK", Files.createDirectories(TARGET.resolve("containers")).toString(), "DEBIAN", debian,
             "ARCHIVE", Packages.file(".tar.gz").toString(), "POSTGRES", new ServerBinaries().postgres().toString(),
-            "VALKEY", System.getenv("BOURSE_TEST_REDIS") + "/valkey-server-9.1"));
+            "VALKEY", System.getenv("BOURSE_TEST_REDIS") + "/valkey-server-9.1", "QUICK_STARTS", QuickStarts.OPTIONS));
         Figures.note("containers: " + said.lines().filter(line -> line.startsWith("== ")).toList());
     }
 

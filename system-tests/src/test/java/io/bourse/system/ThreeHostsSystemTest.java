@@ -4,6 +4,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -28,6 +29,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 @Timeout(value = Hosts.MINUTES_MAX + 1, unit = TimeUnit.MINUTES)
 @Tag("slow")
 final class ThreeHostsSystemTest {
+    private static final String SECOND_SITE = "### Second site";
     private static final Pattern ALERT = Pattern.compile("alert: (\\w+)");
     /** The first fields of an OTLP span in hexadecimal: trace id, span id, optional parent id, and the start of the name. */
     private static final Pattern SPAN = Pattern.compile("0a10(.{32})1208(.{16})(?:2208(.{16}))?2a..(.{14})");
@@ -40,18 +42,19 @@ final class ThreeHostsSystemTest {
 
     @Test
     void shouldTradeOverATunnelAfterTheStepsOfTheGuide() throws IOException, InterruptedException {
-        final String said = Guide.follow(
-            TARGET.resolve("three-hosts"), Packages.file(".deb"), new Guide(ROOT).steps("## Three hosts", "## Runbooks"));
+        final String said = Guide.follow(TARGET.resolve("three-hosts"), Packages.file(".deb"), QuickStarts.OPTIONS,
+            new Guide(ROOT).steps("## Three hosts", "## Runbooks"));
         assertTrue(said.contains("\"order_status\" : \"NEW\""), said);
     }
 
     @Test
+    @ResourceLock(Hosts.MACHINE)
     void shouldDoWhatTheRunbooksSay() throws IOException, InterruptedException {
         Guide.assumeRunbooksAreWanted();
         final Guide guide = new Guide(ROOT);
         final Path folder = TARGET.resolve("runbooks");
-        final String said = Guide.follow(folder, Packages.file(".deb"),
-            guide.steps("## Three hosts", Guide.UPGRADE) + guide.steps(Guide.AFTER_UPGRADE, "## The operator's page"));
+        final String said = Guide.follow(folder, Packages.file(".deb"), "",
+            guide.steps("## Three hosts", Guide.UPGRADE) + guide.steps(Guide.AFTER_UPGRADE, SECOND_SITE));
         ALERT.matcher(Files.readString(ROOT.resolve("deploy/src/package/monitoring/bourse-alerts.yml"))).results()
             .map(match -> match.group(1)).forEach(alert -> {
                 final int firedAt = said.indexOf("== fired " + alert + ",");
@@ -59,6 +62,16 @@ final class ThreeHostsSystemTest {
                 assertTrue(guide.text.contains("| `" + alert + "` |"), alert + " is not documented");
             });
         assertTraced(Files.readString(folder.resolve("spans.txt")));
+    }
+
+    @Test
+    @ResourceLock(Hosts.MACHINE)
+    void shouldTakeOverAtASecondSite() throws IOException, InterruptedException {
+        Guide.assumeRunbooksAreWanted();
+        final Guide guide = new Guide(ROOT);
+        final String said = Guide.follow(TARGET.resolve("second-site"), Packages.file(".deb"), "",
+            guide.steps("## Three hosts", "## Runbooks") + guide.steps(SECOND_SITE, "## The operator's page"));
+        assertTrue(said.contains("figure: second site at "), said);
     }
 
     /** Checks that the spans of gateway and persistence form traces. Processes that are stopped lose their last spans. */
