@@ -349,6 +349,7 @@ class CompatibleApiTest {
         POST /api/v3/order            | side=BUY&type=LIMIT&quantity=1&price=2&stopPrice=3      | -1106 | stopPrice
         POST /api/v3/order            | side=BUY&type=MARKET&quantity=1&newOrderRespType=ALL    | -1100 | newOrderRespType
         POST /api/v3/order            | side=BUY&type=STOP_LOSS&quantity=1                      | -1102 | trailingDelta
+        POST /api/v3/order            | side=BUY&type=LIMIT&quantity=1&price=2&timeInForce=GTD  | -1115 | timeInForce
         POST /api/v3/order/test       | side=BUY&type=LIMIT&quantity=1&price=0.5                | -1013 | NOTIONAL
         POST /api/v3/order/oco        | side=BUY&quantity=1&price=2&stopPrice=9&stopLimitprice=9 | -1104 | stopLimitprice
         POST /api/v3/orderList/oco    | side=BUY&quantity=1&aboveType=LIMIT_MAKER               | -1102 | abovePrice
@@ -487,6 +488,27 @@ class CompatibleApiTest {
         assertTypes("symbol,makerCommission,takerCommission:STRING", signed("GET", "/sapi/v1/asset/tradeFee", "").json().path(0));
         assertTypes("symbol,lastPrice,openPrice,highPrice,lowPrice,volume:STRING openTime,closeTime,firstId,lastId,count:NUMBER",
             send("GET", "/api/v3/ticker/24hr", "").json().path(0));
+    }
+
+    /** nautilus_trader sends both ids of an order, a content type without a body, and the number of a subscription as text. */
+    @Test
+    void shouldTakeTheRequestsOfNautilusTrader() throws Exception {
+        try (WebSocketClient socket = new WebSocketClient(exchange.port(), "/ws-api/v3")) {
+            socket.send(message(1, "session.logon", ""));
+            socket.awaitReply();
+            socket.send("{\"id\":\"2\",\"method\":\"userDataStream.subscribe\",\"params\":{}}");
+            final String subscription = socket.awaitReply().at("/result/subscriptionId").toString();
+            socket.send("{\"id\":\"3\",\"method\":\"userDataStream.unsubscribe\",\"params\":{\"subscriptionId\":\"" +
+                subscription + "\"}}");
+            final JsonNode ended = socket.awaitReply();
+            assertEquals("\"3\" 200", ended.path("id") + " " + ended.path("status"), ended::toString);
+        }
+        final String id = "O-20260101-000000-001-000-1";
+        final String query = timed("symbol=CCCQQQ&origClientOrderId=" + id + "&orderId=" +
+            signed("POST", "/api/v3/order", LIMIT + "3&newClientOrderId=" + id).text("orderId"));
+        final String target = "/api/v3/order?" + query + "&signature=" + RestClient.sign(user.apiSecret(), query);
+        assertEquals("CANCELED", user.send(user.request("DELETE", target, "")
+            .header("X-MBX-APIKEY", user.apiKey()).setHeader("Content-Type", "application/json")).text("status"));
     }
 
     /** hummingbot lists a market by its permission sets, and recognises three errors by code and text. */

@@ -107,8 +107,8 @@ public record OrderForm(Instrument instrument, Side side, NewOrder order) {
     /** This order as part of a list; 400 if it has terms that lists do not support. */
     public ClusterRequests.ListedOrder listed() {
         if (!order.entry().equals(NewOrder.Entry.NONE)) {
-            throw RequestError.badRequest("UNEXPECTED_FIELD", "An order of a list cannot have pricing, peg_offset or " +
-                "minimum_quantity.");
+            throw RequestError.badRequest(
+                "UNEXPECTED_FIELD", "An order of a list cannot be pegged, slide or have a minimum quantity.");
         }
         return new ClusterRequests.ListedOrder(side, order);
     }

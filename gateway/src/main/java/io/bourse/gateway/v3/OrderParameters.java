@@ -83,6 +83,9 @@ record OrderParameters(UnaryOperator<String> names) {
             }
         });
         terms.put(TERMS.get("type"), type);
+        if ("GTD".equalsIgnoreCase(terms.get(TERMS.get("timeInForce")))) {
+            throw RequestError.badRequest("INVALID_TIME_IN_FORCE", "This interface has no parameter for the date of GTD.");
+        }
         form.choice(names.apply("pegOffsetType"), "PRICE_LEVEL");
         final String side = form.required(names.apply("side"));
         final String clientOrderId = form.text(names.apply("newClientOrderId"));
