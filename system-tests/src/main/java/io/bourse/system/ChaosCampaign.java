@@ -2,6 +2,7 @@ package io.bourse.system;
 
 import io.bourse.client.rest.RestClient;
 import io.bourse.system.Attempt.Outcome;
+import org.agrona.CloseHelper;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -29,10 +30,10 @@ import java.util.stream.Stream;
 
 /** One chaos run: starts a new exchange and traders, injects faults one after the other, and finally checks every invariant. */
 final class ChaosCampaign {
-    /** Parameters of a run. */
+    /** Parameters of a run. Without {@code anvil} it has no chain and no wallet. */
     record Plan(
         long seed, int faults, int minutes, List<FaultKind> kinds, String durability, int leaderTimeoutMs, Load load,
-        Path folder, Map<String, Path> patches, String commit, boolean endsAtViolation) {
+        Path folder, Map<String, Path> patches, String commit, boolean endsAtViolation, String anvil) {
     }
 
     /** Number and rate of the traders, and the number of orders to be acknowledged between faults. */
@@ -69,6 +70,7 @@ final class ChaosCampaign {
     private final List<String> notes = new ArrayList<>();
     private ChaosFaults injector;
     private ChaosInvariants invariants;
+    private ChaosChain chain;
     private ChaosCustomers customers;
     private Thread customerThread;
     private volatile boolean isWatchingLeader = true;
@@ -101,9 +103,7 @@ final class ChaosCampaign {
             isWatchingLeader = false;
             watches.forEach(MarketWatch::stop);
             exchange.close();
-            if (customers != null) {
-                customers.close();
-            }
+            CloseHelper.closeAll(customers, chain);
         }
         final ChaosReport report = report();
         write(report);
@@ -118,11 +118,16 @@ final class ChaosCampaign {
         say("exchange serves, setting up " + plan.load().traders() + " traders and " + plan.load().binaryTraders() +
             " of the binary protocol");
         final RestClient operator = exchange.setUp();
+        if (plan.anvil() != null) {
+            chain = new ChaosChain(plan.anvil(), plan.folder().resolve("log/anvil.log"), operator);
+            chain.open(exchange);
+        }
         injector = new ChaosFaults(exchange, random, plan.kinds());
         Thread.ofPlatform().daemon().name("leader-watch").start(this::watchLeader);
         flowNs = System.nanoTime();
         startTraders(operator);
-        customers = new ChaosCustomers(ChaosExchange.GATEWAYS.stream().map(exchange::gatewayUrl).toList(), operator, plan.seed());
+        customers =
+            new ChaosCustomers(ChaosExchange.GATEWAYS.stream().map(exchange::gatewayUrl).toList(), operator, chain, plan.seed());
         customerThread = Thread.ofPlatform().daemon().name("customers").start(customers);
         for (final String gateway : ChaosExchange.GATEWAYS) {
             final MarketWatch watch = new MarketWatch(exchange.gatewayUrl(gateway));
@@ -187,6 +192,7 @@ final class ChaosCampaign {
     private boolean injectOne(final FaultKind kind) {
         final long beganNs = System.nanoTime();
         final ChaosFaults.Injected injected = injector.inject(kind);
+        final long height = chain == null ? 0 : chain.height();
         if (injected.holdMs() > 0) {
             Await.pause(TimeUnit.MILLISECONDS.toNanos(injected.holdMs()));
         }
@@ -201,7 +207,7 @@ final class ChaosCampaign {
         try {
             Await.until("all roles to be healthy", patience, () -> {
                 ailment[0] = "no answer";
-                ailment[0] = exchange.ailment();
+                ailment[0] = ailment(height);
                 noteAilment(ailment[0], healingNs);
                 return isDecidedByLogs(kind) || ailment[0].isEmpty() && progress.acknowledgements() > acknowledged + 5;
             });
@@ -231,6 +237,12 @@ final class ChaosCampaign {
         check(customers::quick);
         check(injector::violations);
         return true;
+    }
+
+    /** Empty if all is well, and the wallet has worked since this block. */
+    private String ailment(final long height) {
+        final String ailment = exchange.ailment();
+        return ailment.isEmpty() && chain != null ? chain.ailment(height) : ailment;
     }
 
     private boolean isDecided() {

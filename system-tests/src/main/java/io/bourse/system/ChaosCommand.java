@@ -52,6 +52,10 @@ final class ChaosCommand implements Callable<Integer> {
         description = "Fault kinds to inject, such as kill-leader; an unknown kind prints the list. Default: all")
     private List<String> kinds = List.of();
 
+    @Option(names = "--anvil", paramLabel = "PROGRAM",
+        description = "Foundry's local Ethereum node. With it, the wallet serves a chain, and has its faults too.")
+    private String anvil;
+
     @Option(names = "--traders", paramLabel = "N", defaultValue = "10", description = "Default: ${DEFAULT-VALUE}")
     private int traders;
 
@@ -125,7 +129,7 @@ final class ChaosCommand implements Callable<Integer> {
         final ChaosCampaign campaign = new ChaosCampaign(new ChaosCampaign.Plan(drawn, faults, minutes, possible,
             durability.toString(), leaderTimeoutMs,
             new ChaosCampaign.Load(traders, rate, binaryTraders, binaryRate, acknowledgedPerFault), folder, patches,
-            System.getProperty("bourse.commit", "unknown"), endsAtViolation), progress::println);
+            System.getProperty("bourse.commit", "unknown"), endsAtViolation, anvil), progress::println);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> progress.println("chaos: seed " + drawn + " ends")));
         final ChaosReport report = campaign.run();
         tell(campaign, report, progress);
@@ -144,7 +148,10 @@ final class ChaosCommand implements Callable<Integer> {
         if (!all.stream().map(FaultKind::text).toList().containsAll(kinds)) {
             throw new IllegalArgumentException("--kinds: there are " + text(all.stream()));
         }
-        return all.stream().filter(kind -> kinds.isEmpty() ?
+        if (anvil == null && kinds.stream().map(FaultKind::of).anyMatch(FaultKind::needsChain)) {
+            throw new IllegalArgumentException("--kinds: the faults of the wallet need --anvil");
+        }
+        return all.stream().filter(kind -> anvil != null || !kind.needsChain()).filter(kind -> kinds.isEmpty() ?
             kind != FaultKind.POWER_LOSS || durability == Durability.POWER : kinds.contains(kind.text())).toList();
     }
 
@@ -166,6 +173,7 @@ final class ChaosCommand implements Callable<Integer> {
         if (!report.violations().isEmpty()) {
             progress.println("chaos: FAILED; repeat with ./bourse chaos --seed " + report.seed() + " --faults " + faults +
                 " --durability " + durability + " --leader-timeout " + leaderTimeoutMs +
+                (anvil == null ? "" : " --anvil " + anvil) +
                 (kinds.isEmpty() ? "" : " --kinds " + String.join(",", kinds)));
         }
     }

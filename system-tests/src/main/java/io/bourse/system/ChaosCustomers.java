@@ -1,23 +1,26 @@
 package io.bourse.system;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import io.bourse.client.rest.RestClient;
 import io.bourse.client.rest.RestClient.Answer;
 
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * Users who sign up, make and revoke keys, deposit and withdraw, in an asset that nobody trades. One thread acts for them and for
- * the custodian, and repeats each request until it knows the outcome, so it knows exactly what must be true (I18, I19).
+ * Users who sign up, make and revoke keys, deposit and withdraw, in assets that nobody trades. One thread acts for them and for
+ * the custodian, and repeats each request until it knows the outcome, so it knows exactly what must be true (I18 to I20).
  */
 final class ChaosCustomers implements Runnable, AutoCloseable {
     private static final String ASSET = "COIN";
@@ -27,33 +30,38 @@ final class ChaosCustomers implements Runnable, AutoCloseable {
     private static final Duration PATIENCE = Duration.ofMinutes(10);
     /** Below the number of unknown keys for which a gateway holds back all requests of this address. */
     private static final int KEYS_PER_CHECK = 8;
+    /** Every so many customers one also uses the chain. The wallet asks for the balance of each of their addresses. */
+    private static final int CUSTOMERS_PER_CHAIN_USER = 12;
 
     private final ChaosWallet wallet = new ChaosWallet();
     private final List<String> urls;
     private final RestClient operator;
+    private final ChaosChain chain;
     private final Random random;
     private final List<Customer> customers = new ArrayList<>();
     private final List<RestClient> revoked = new CopyOnWriteArrayList<>();
     private final List<String> violations = new CopyOnWriteArrayList<>();
     private volatile boolean isRunning = true;
     private int revokedAtLastCheck;
-    private int paymentCount;
+    private int depositCount;
     private int withdrawalCount;
     private String url;
 
     private static final class Customer {
+        private final Map<String, String> addressIds = new HashMap<>();
         private Map<String, String> logIn;
         private String userId;
         private RestClient session;
         private RestClient key;
-        private String addressId;
         private long deposited;
         private long paid;
     }
 
-    ChaosCustomers(final List<String> urls, final RestClient operator, final long seed) {
+    /** @param chain null for none */
+    ChaosCustomers(final List<String> urls, final RestClient operator, final ChaosChain chain, final long seed) {
         this.urls = urls;
         this.operator = operator;
+        this.chain = chain;
         random = new Random(seed);
         operator.post("/api/v1/admin/assets", Map.of("symbol", ASSET, "decimals", 0)).ok();
     }
@@ -88,6 +96,10 @@ final class ChaosCustomers implements Runnable, AutoCloseable {
 
     /** After {@link #run} has returned: compares every customer and the totals with the books of the wallet. */
     List<String> atRest() {
+        if (chain != null) {
+            violations.addAll(chain.atRest((userId, asset) ->
+                balance(customers.stream().filter(it -> it.userId.equals(userId)).findFirst().orElseThrow(), asset)));
+        }
         try {
             Await.until("the end of all withdrawals", Duration.ofSeconds(90), () -> {
                 tellOutcomes();
@@ -97,7 +109,7 @@ final class ChaosCustomers implements Runnable, AutoCloseable {
             violations.add("I18 never paid: " + answer(at -> operator.at(at).get("/api/v1/admin/withdrawals")).body());
         }
         for (final Customer it : customers) {
-            final JsonNode balance = answer(at -> it.key.at(at).get(BALANCES)).json().path(0);
+            final JsonNode balance = balance(it, ASSET);
             final String name = it.logIn.get("username");
             if (balance.path("available").asLong() != it.deposited - it.paid || balance.path("locked").asLong() != 0 ||
                 wallet.paidTo(name) != it.paid) {
@@ -114,8 +126,8 @@ final class ChaosCustomers implements Runnable, AutoCloseable {
     }
 
     String summary() {
-        return customers.size() + " customers made " + (paymentCount - withdrawalCount) + " deposits and " + withdrawalCount +
-            " withdrawals, and revoked " + revoked.size() + " keys";
+        return customers.size() + " customers made " + depositCount + " deposits and " + withdrawalCount +
+            " withdrawals, and revoked " + revoked.size() + " keys" + (chain == null ? "" : "; " + chain.summary());
     }
 
     @Override
@@ -136,34 +148,58 @@ final class ChaosCustomers implements Runnable, AutoCloseable {
             customers.add(signUp());
             return;
         }
-        final Customer it = customers.get(random.nextInt(customers.size()));
+        final int index = random.nextInt(customers.size());
+        final Customer it = customers.get(index);
         final long quantity = 1 + random.nextInt(100);
         if (dice < 10) {
             replaceKey(it);
+        } else if (dice >= 85 && chain != null) {
+            payOnChain(customers.get(index - index % CUSTOMERS_PER_CHAIN_USER), ChaosChain.FEE + quantity);
         } else if (dice < 45 || quantity > it.deposited - it.paid) {
-            final Map<String, ?> deposit = Map.of("asset", ASSET, "quantity", 10 * quantity, "reference", "in " + ++paymentCount);
+            final Map<String, ?> deposit = Map.of("asset", ASSET, "quantity", 10 * quantity, "reference", "in " + ++depositCount);
             wallet.receive(10 * quantity);
             answer(at -> operator.at(at).post("/api/v1/admin/users/" + it.userId + "/deposit", deposit));
             it.deposited += 10 * quantity;
         } else {
-            final Map<String, ?> withdrawal = Map.of(
-                "asset", ASSET, "quantity", quantity, "address_id", it.addressId, "idempotency_key", "out " + ++paymentCount);
             // Withdrawals that the wallet will refuse hold money until then.
-            if (answer(at -> it.key.at(at).post("/api/v1/user/withdraw", withdrawal), 200, 422).isOk()) {
+            if (withdraw(it, ASSET, it.logIn.get("username"), quantity, 200, 422).isOk()) {
                 it.paid += ChaosWallet.pays(quantity) ? quantity : 0;
             }
             withdrawalCount++;
         }
     }
 
+    private void payOnChain(final Customer it, final long quantity) {
+        final String asset = ChaosChain.ASSETS.get(random.nextInt(ChaosChain.ASSETS.size()));
+        if (random.nextInt(3) == 0 || quantity > balance(it, asset).path("available").asLong()) {
+            chain.deposit(it.userId, asset,
+                answer(at -> it.key.at(at).get("/api/v1/user/deposit-address?asset=" + asset)).text("address"), 2 * quantity);
+        } else {
+            withdraw(it, asset, ChaosChain.ownAddress(it.userId), quantity);
+            chain.expectPayment(it.userId, asset, quantity);
+        }
+    }
+
+    private Answer withdraw(
+        final Customer it, final String asset, final String address, final long quantity, final Integer... statuses) {
+        final String addressId = it.addressIds.computeIfAbsent(asset, _ -> ofSession(it, session ->
+            session.post("/api/v1/user/addresses", Map.of("asset", asset, "address", address))).text("address_id"));
+        final Map<String, ?> withdrawal =
+            Map.of("asset", asset, "quantity", quantity, "address_id", addressId, "idempotency_key", UUID.randomUUID());
+        return answer(at -> it.key.at(at).post("/api/v1/user/withdraw", withdrawal), statuses);
+    }
+
+    /** A missing node if the customer never had the asset. */
+    private JsonNode balance(final Customer it, final String asset) {
+        return answer(at -> it.key.at(at).get(BALANCES)).json().valueStream()
+            .filter(each -> each.get("asset").asText().equals(asset)).findFirst().orElse(MissingNode.getInstance());
+    }
+
     private Customer signUp() {
         final Customer it = new Customer();
-        final String name = "customer" + customers.size();
-        it.logIn = Map.of("username", name, "password", PASSWORD);
+        it.logIn = Map.of("username", "customer" + customers.size(), "password", PASSWORD);
         answer(at -> RestClient.anonymous(at).post("/api/v1/users", it.logIn), 200, 409);
         logIn(it);
-        it.addressId = ofSession(it, session -> session.post("/api/v1/user/addresses", Map.of("asset", ASSET, "address", name)))
-            .text("address_id");
         it.key = newKey(it);
         return it;
     }

@@ -14,28 +14,32 @@ import io.bourse.deploy.metrics.MemberCounters;
 import io.bourse.deploy.servers.ServerBinaries;
 import io.bourse.gateway.users.Registry;
 import io.bourse.gateway.users.Users;
+import io.bourse.wallet.WalletFolder;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * An exchange on ten hosts: three members, two gateways, market-data, persistence, PostgreSQL and Redis. As in an
- * installation, each process is started with an argument file, and a supervisor restarts it one second after it ends.
+ * An exchange with a host each for three members, two gateways, market-data, persistence, PostgreSQL, Redis and the wallet. As
+ * in an installation, each process is started with an argument file, and a supervisor restarts it one second after it ends.
  */
 final class ChaosExchange implements AutoCloseable {
     static final List<String> MEMBERS = List.of("m0", "m1", "m2");
@@ -44,9 +48,11 @@ final class ChaosExchange implements AutoCloseable {
     static final String PERSISTENCE = "ps";
     static final String POSTGRES = "pg";
     static final String REDIS = "rd";
+    static final String WALLET = "wl";
 
     private static final List<String> ADDRESSES = List.of("m0 198.18.0.10", "m1 198.18.0.11", "m2 198.18.0.12",
-        "g1 198.18.0.20", "g2 198.18.0.21", "md 198.18.0.30", "ps 198.18.0.31", "pg 198.18.0.40", "rd 198.18.0.41");
+        "g1 198.18.0.20", "g2 198.18.0.21", "md 198.18.0.30", "ps 198.18.0.31", "pg 198.18.0.40", "rd 198.18.0.41",
+        "wl 198.18.0.50");
     private static final int CLUSTER_PORT_BASE = 9000;
     private static final int HTTP_PORT = 8080;
     private static final int BINARY_PORT = 9080;
@@ -57,6 +63,7 @@ final class ChaosExchange implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(240);
     private static final String MEMBER_DISK = "1g";
     private static final String POSTGRES_DISK = "4g";
+    private static final String WALLET_DISK = "256m";
     /** Total size of the in-memory file system for all disk images. */
     private static final String IMAGES = "8g";
 
@@ -67,8 +74,9 @@ final class ChaosExchange implements AutoCloseable {
     private final boolean canLosePower;
     private final Map<String, ChaosDisk> disks = new LinkedHashMap<>();
     private final ChaosNetwork network = new ChaosNetwork();
-    private final Map<String, ChaosProcess> processes = new LinkedHashMap<>();
+    private final Map<String, ChaosProcess> processes = new ConcurrentSkipListMap<>();
     private final ServerBinaries binaries = new ServerBinaries();
+    private Users.NewKey custodian;
     private Thread supervisor;
     private volatile boolean isSupervised;
 
@@ -164,6 +172,8 @@ final class ChaosExchange implements AutoCloseable {
                 users.create(userId, null, null, Users.Role.OPERATOR);
                 final Users.NewKey key = users.apiKeys().createKey(userId);
                 credentials.put(DemoSetup.OPERATOR, new Credential(userId.toString(), key.apiKey(), key.apiSecret()));
+                custodian = users.apiKeys()
+                    .createKey(userId, new Users.KeyTerms("wallet", EnumSet.of(Users.Scope.CUSTODY), null), null);
             }
             new DemoSetup(RestClient.anonymous(gatewayUrl("g1")), credentials).run();
             final Credential operator = credentials.of(DemoSetup.OPERATOR).orElseThrow();
@@ -174,6 +184,19 @@ final class ChaosExchange implements AutoCloseable {
             Thread.currentThread().interrupt();
             throw new IllegalStateException(ex);
         }
+    }
+
+    /** Starts the wallet, after {@link #setUp}, with the text of its {@code chains.json}. It asks only the first gateway. */
+    void startWallet(final String chains) throws IOException {
+        final Path wallet = folder.resolve("wallet");
+        addDisk(WALLET, wallet, "ext4", WALLET_DISK);
+        Files.writeString(Files.createFile(wallet.resolve(WalletFolder.CHAINS)), chains, StandardOpenOption.SYNC);
+        new WalletFolder(wallet, secret("wallet-passphrase")).createKeys();
+        writeSecret("wallet-api-secret", custodian.apiSecret());
+        java(WALLET, "io.bourse.wallet.Wallet", "--wallet-dir=" + wallet, "--passphrase-file=" + secret("wallet-passphrase"),
+            "--exchange-url=" + gatewayUrl("g1"), "--api-key=" + custodian.apiKey(),
+            "--api-secret-file=" + secret("wallet-api-secret"));
+        processes.get(WALLET).start();
     }
 
     /** Addresses of the gateways for the binary protocol. */
@@ -251,8 +274,8 @@ final class ChaosExchange implements AutoCloseable {
     List<String> stop() {
         isSupervised = false;
         final List<String> late = new ArrayList<>();
-        for (final String host : List.of("g1", "g2", MARKET_DATA, PERSISTENCE, "m0", "m1", "m2", REDIS, POSTGRES)) {
-            if (!processes.get(host).stop(host.equals(POSTGRES) ? "INT" : "TERM")) {
+        for (final String host : List.of(WALLET, "g1", "g2", MARKET_DATA, PERSISTENCE, "m0", "m1", "m2", REDIS, POSTGRES)) {
+            if (processes.containsKey(host) && !processes.get(host).stop(host.equals(POSTGRES) ? "INT" : "TERM")) {
                 late.add(host);
             }
         }
@@ -272,7 +295,7 @@ final class ChaosExchange implements AutoCloseable {
         });
     }
 
-    /** The disk of a member or of PostgreSQL; null for other hosts. */
+    /** The disk of a member, PostgreSQL or the wallet; null for other hosts. */
     ChaosDisk disk(final String host) {
         return disks.get(host);
     }
@@ -300,11 +323,10 @@ final class ChaosExchange implements AutoCloseable {
             for (final String member : MEMBERS) {
                 addDisk(member, memberFolder(member), member.equals("m1") ? "xfs" : "ext4", MEMBER_DISK);
             }
-            for (final String name : List.of("postgres-password", "redis-password", "webhook-secret")) {
+            for (final String name : List.of("postgres-password", "redis-password", "webhook-secret", "wallet-passphrase")) {
                 final byte[] secret = new byte[32];
                 new SecureRandom().nextBytes(secret);
-                Files.writeString(secret(name), HexFormat.of().formatHex(secret) + "\n");
-                Files.setPosixFilePermissions(secret(name), PosixFilePermissions.fromString("rw-------"));
+                writeSecret(name, HexFormat.of().formatHex(secret));
             }
             Users.createMasterKey(secret("master-key"));
         } catch (final IOException ex) {
@@ -426,6 +448,11 @@ final class ChaosExchange implements AutoCloseable {
             throw new UncheckedIOException(ex);
         }
         return "--principal-key-file=" + file;
+    }
+
+    private void writeSecret(final String name, final String text) throws IOException {
+        Files.writeString(secret(name), text + "\n");
+        Files.setPosixFilePermissions(secret(name), PosixFilePermissions.fromString("rw-------"));
     }
 
     private Path secret(final String name) {

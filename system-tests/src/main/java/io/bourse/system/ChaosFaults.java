@@ -76,6 +76,7 @@ final class ChaosFaults {
             case KILL_GATEWAY -> kill(gateway());
             case KILL_MARKET_DATA -> kill(ChaosExchange.MARKET_DATA);
             case KILL_PERSISTENCE -> kill(ChaosExchange.PERSISTENCE);
+            case KILL_WALLET -> kill(ChaosExchange.WALLET);
             case KILL_MEMBERS -> killAll(ChaosExchange.MEMBERS);
             case KILL_EVERYTHING -> killAll(everything());
             case POWER_LOSS -> losePower();
@@ -84,6 +85,7 @@ final class ChaosFaults {
             case PAUSE_GATEWAY -> pause(gateway(), LONG_PAUSES_MS);
             case PAUSE_MARKET_DATA -> pause(ChaosExchange.MARKET_DATA, LONG_PAUSES_MS);
             case PAUSE_PERSISTENCE -> pause(ChaosExchange.PERSISTENCE, LONG_PAUSES_MS);
+            case PAUSE_WALLET -> pause(ChaosExchange.WALLET, PAUSES_MS);
             case REDIS_KILL -> kill(ChaosExchange.REDIS);
             case REDIS_PAUSE -> pause(ChaosExchange.REDIS, PAUSES_MS);
             case REDIS_FLUSH -> flushRedis();

@@ -12,7 +12,8 @@ enum FaultKind {
     DISK_FULL, DISK_ERROR, TORN_TAIL, FLIPPED_BYTE, LOST_DISK,
     CLOCK_STEP, KILL_IN_SNAPSHOT, KILL_AFTER_SNAPSHOT,
     REDIS_KILL, REDIS_PAUSE, REDIS_FLUSH, POSTGRES_KILL, POSTGRES_PAUSE, KILL_IN_TRANSACTION,
-    POSTGRES_FAILOVER, POSTGRES_RESTORE, POSTGRES_DROP;
+    POSTGRES_FAILOVER, POSTGRES_RESTORE, POSTGRES_DROP,
+    KILL_WALLET, PAUSE_WALLET;
 
     /** Name on the command line, such as {@code kill-leader}. */
     String text() {
@@ -29,12 +30,16 @@ enum FaultKind {
         return this == POSTGRES_FAILOVER || this == POSTGRES_RESTORE || this == POSTGRES_DROP;
     }
 
+    boolean needsChain() {
+        return this == KILL_WALLET || this == PAUSE_WALLET;
+    }
+
     /** Whether a member is killed, paused or disconnected from another one, so that it must catch up with the log afterwards. */
     boolean takesMemberAway() {
         return switch (this) {
             case KILL_GATEWAY, KILL_MARKET_DATA, KILL_PERSISTENCE, PAUSE_GATEWAY, PAUSE_MARKET_DATA, PAUSE_PERSISTENCE,
                 ISOLATE_GATEWAY, DUPLICATES, REDIS_KILL, REDIS_PAUSE, REDIS_FLUSH, POSTGRES_KILL, POSTGRES_PAUSE,
-                KILL_IN_TRANSACTION, POSTGRES_FAILOVER, POSTGRES_RESTORE, POSTGRES_DROP -> false;
+                KILL_IN_TRANSACTION, POSTGRES_FAILOVER, POSTGRES_RESTORE, POSTGRES_DROP, KILL_WALLET, PAUSE_WALLET -> false;
             default -> true;
         };
     }

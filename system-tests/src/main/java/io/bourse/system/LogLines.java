@@ -82,6 +82,11 @@ final class LogLines {
         // PostgreSQL during and after a shutdown or crash.
         new Expected("terminating (connection|autovacuum|background) .*(administrator command|synchronization was lost|crash)"),
         new Expected("the database system is (shutting down|starting up|in recovery|not yet accepting)"),
+        // The wallet begins its round again. A gateway that was paused finds its requests too old, or executes one late.
+        new Expected("CHAIN: the exchange (does not answer|answers 503)"),
+        new Expected("CHAIN: the exchange answers 40\\d BAD_TIMESTAMP|cannot be ended: the exchange answers 404",
+            FaultKind.PAUSE_GATEWAY, FaultKind.PAUSE_WALLET),
+        new Expected("a round has failed$|SQLITE_IOERR", FaultKind.POWER_LOSS),
         // A member without a leader or an archive postpones the maintenance of its disk.
         new Expected("nothing was removed, retrying|could not check or report the free disk space"),
         new Expected("bytes are free on the disk of|percent of --storage-refusal", FaultKind.DISK_FULL),

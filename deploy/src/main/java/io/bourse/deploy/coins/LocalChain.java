@@ -29,14 +29,20 @@ public final class LocalChain implements AutoCloseable {
 
     /** @param program the path or name of anvil */
     public LocalChain(final String program, final int port, final Path log) {
+        this(program, Settings.HOST, port, log);
+    }
+
+    /** @param options further ones of anvil */
+    public LocalChain(final String program, final String host, final int port, final Path log, final String... options) {
         try {
-            process = new ProcessBuilder(program, "--host", Settings.HOST, "--port", Integer.toString(port), "--quiet")
+            process = new ProcessBuilder(Stream.concat(
+                Stream.of(program, "--host", host, "--port", Integer.toString(port), "--quiet"), Stream.of(options)).toList())
                 .redirectErrorStream(true).redirectOutput(log.toFile()).start();
         } catch (final IOException missing) {
             throw new StartupException("this needs anvil, a local Ethereum node: install it with " +
                 "\"npm install -g @foundry-rs/anvil\", or name the program with --anvil", missing);
         }
-        url = URI.create("http://" + Settings.HOST + ":" + port);
+        url = URI.create("http://" + host + ":" + port);
         node = new JsonRpc(url, null);
         if (!Processes.await(() -> !process.isAlive() || answers(), TIMEOUT_MS) || !process.isAlive()) {
             close();

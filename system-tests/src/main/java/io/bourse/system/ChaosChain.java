@@ -1,0 +1,153 @@
+package io.bourse.system;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.bourse.client.rest.RestClient;
+import io.bourse.deploy.coins.LocalChain;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.math.BigDecimal;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiFunction;
+
+/**
+ * The EVM chain of a campaign, with ether and a token, which Bourse's wallet serves. It makes a block each second and is spared
+ * by the faults. It knows what each customer has sent and must be paid (I20).
+ */
+final class ChaosChain implements AutoCloseable {
+    static final List<String> ASSETS = List.of("ETHER", "GOLD");
+    static final int FEE = 1;
+
+    private static final int PORT = 8545;
+    /** The operator's coins, so that no withdrawal waits for a sweep. */
+    private static final String HOT_COINS = "100000";
+    private static final Duration PATIENCE = Duration.ofSeconds(120);
+    private static final String TERMS = """
+        "decimals": 18, "min_deposit": "1", "min_withdrawal": "%d", "withdrawal_fee": "%d", "per_day": "10000000\""""
+        .formatted(FEE + 1, FEE);
+    private static final String CHAINS = """
+        {"CHAIN": {"kind": "evm", "url": "%s", "chain": "31337", "first_block": 1, "confirmations": 3, "max_fee_rate": "0.000001",
+          "poll_ms": 1000, "statement_seconds": 0, "assets": {"ETHER": {%s}, "GOLD": {"contract": "%s", %s}}}}
+        """;
+
+    private final LocalChain chain;
+    private final RestClient operator;
+    private final Map<Holder, Books> books = new HashMap<>();
+    private String owner;
+    private String token;
+    private int depositCount;
+    private int withdrawalCount;
+
+    private record Holder(String userId, String asset) {
+    }
+
+    /** What the exchange owes a customer, and what the customer's own address must have. */
+    private record Books(long owed, long paid) {
+        private Books plus(final Books other) {
+            return new Books(owed + other.owed, paid + other.paid);
+        }
+    }
+
+    ChaosChain(final String anvil, final Path log, final RestClient operator) {
+        // Without the last option anvil writes the state of each block into the home folder.
+        chain = new LocalChain(anvil, ChaosNetwork.CLIENT_ADDRESS, PORT, log,
+            "--block-time=1", "--balance=100000000", "--prune-history=512");
+        this.operator = operator;
+    }
+
+    /** Lists the assets, starts the wallet, and fills it. */
+    void open(final ChaosExchange exchange) {
+        owner = chain.account(0);
+        ASSETS.forEach(asset -> operator.post("/api/v1/admin/assets", Map.of("symbol", asset, "decimals", 8)).ok());
+        try {
+            token = chain.createToken(owner);
+            exchange.startWallet(CHAINS.formatted(chain.url(), TERMS, token, TERMS));
+        } catch (final IOException ex) {
+            throw new UncheckedIOException(ex);
+        }
+        Await.until("the first statements of the wallet", PATIENCE, () -> ailment(0).isEmpty());
+        final String hot = operator.get("/api/v1/admin/networks/CHAIN/addresses").ok().json().at("/0/address").asText();
+        ASSETS.forEach(asset -> chain.send(owner, contract(asset), hot, HOT_COINS));
+    }
+
+    static String ownAddress(final String userId) {
+        return "0x" + userId.replace("-", "") + "00000000";
+    }
+
+    void deposit(final String userId, final String asset, final String address, final long quantity) {
+        chain.send(owner, contract(asset), address, Long.toString(quantity));
+        books.merge(new Holder(userId, asset), new Books(quantity, 0), Books::plus);
+        depositCount++;
+    }
+
+    /** The exchange has acknowledged a withdrawal to the customer's own address. */
+    void expectPayment(final String userId, final String asset, final long quantity) {
+        books.merge(new Holder(userId, asset), new Books(-quantity, quantity - FEE), Books::plus);
+        withdrawalCount++;
+    }
+
+    long height() {
+        return Long.decode(chain.node().call("eth_blockNumber").asText());
+    }
+
+    /** Empty if the wallet has counted its coins after this block, and they are those of the ledger. */
+    String ailment(final long height) {
+        final JsonNode statements = operator.get("/api/v1/admin/wallet-statements").ok().json();
+        if (statements.valueStream().filter(it -> it.get("height").asLong() > height).count() < ASSETS.size()) {
+            return "the wallet has sent no new statement";
+        }
+        return statements.valueStream().allMatch(it -> it.get("difference").asText().equals("0")) ? ""
+            : "the wallet's coins differ from the ledger: " + statements;
+    }
+
+    /**
+     * After the customers have stopped: waits for the last confirmations, and compares chain and ledger with the books.
+     *
+     * @param balances gives the balance of a user in an asset, as the exchange shows it
+     */
+    List<String> atRest(final BiFunction<String, String, JsonNode> balances) {
+        final List<String> differences = new ArrayList<>();
+        try {
+            Await.until("the end of all payments on the chain", PATIENCE, () -> differences(balances).isEmpty());
+            // A second credit or payment would come now.
+            final long height = height() + 5;
+            Await.until("statements without a difference", PATIENCE, () -> ailment(height).isEmpty());
+        } catch (final AssertionError late) {
+            differences.add("I20 " + late.getMessage());
+        }
+        differences.addAll(differences(balances));
+        return differences;
+    }
+
+    String summary() {
+        return "the wallet served " + depositCount + " deposits and " + withdrawalCount + " withdrawals on the chain";
+    }
+
+    @Override
+    public void close() {
+        chain.close();
+    }
+
+    private List<String> differences(final BiFunction<String, String, JsonNode> balances) {
+        final List<String> differences = new ArrayList<>();
+        books.forEach((holder, expected) -> {
+            final JsonNode balance = balances.apply(holder.userId(), holder.asset());
+            final BigDecimal paid = chain.balance(contract(holder.asset()), ownAddress(holder.userId()));
+            if (balance.path("available").asDouble() != expected.owed() || balance.path("locked").asDouble() != 0 ||
+                paid.compareTo(BigDecimal.valueOf(expected.paid())) != 0) {
+                differences.add("I20 " + holder + " must have " + expected + ", was paid " + paid + ", and has " + balance);
+            }
+        });
+        return differences;
+    }
+
+    /** Null for ether. */
+    private String contract(final String asset) {
+        return asset.equals("GOLD") ? token : null;
+    }
+}
