@@ -19,17 +19,21 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 @Timeout(value = 900, unit = TimeUnit.SECONDS)
 @Tag("slow")
 final class ChaosTest {
-    private static final int FAULTS = 10;
+    private static final int FAULTS = 9;
     private static final int POWER_LOSSES = 2;
     /** This seed draws one power loss of the members alone and one of all hosts. */
     private static final long POWER_SEED = 1;
     private static final String SHORT_KINDS =
         "kill-leader,kill-gateway,kill-in-transaction,torn-tail,redis-flush,kill-in-snapshot,postgres-failover," +
-            "postgres-restore,postgres-drop,kill-wallet";
+            "postgres-restore,postgres-drop";
 
     @Test
     void shouldKeepEveryPromiseUnderAFewFaults() throws IOException, InterruptedException {
-        check("short", Seeds.seed(), FAULTS, "--kinds", SHORT_KINDS, "--anvil", Anvil.program());
+        if (WalletSystemTest.isOnPath("npm")) {
+            check("short", Seeds.seed(), FAULTS + 1, "--kinds", SHORT_KINDS + ",kill-wallet", "--anvil", Anvil.program());
+        } else {
+            check("short", Seeds.seed(), FAULTS, "--kinds", SHORT_KINDS);
+        }
     }
 
     /** Cuts the power of all members, once alone and once together with all other hosts. Unsynced data is lost. */

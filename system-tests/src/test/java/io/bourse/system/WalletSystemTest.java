@@ -48,12 +48,16 @@ final class WalletSystemTest {
     }
 
     static void assumeOnPath(final String program) {
+        Assumptions.assumeTrue(isOnPath(program));
+    }
+
+    static boolean isOnPath(final String program) {
         final boolean isThere = Stream.of(System.getenv("PATH").split(":"))
             .anyMatch(directory -> Files.isExecutable(Path.of(directory, program)));
         if (!isThere) {
             Figures.note("SKIPPED: the wallet is not fully tested, because " + program + " is not there");
         }
-        Assumptions.assumeTrue(isThere);
+        return isThere;
     }
 
     @Test
