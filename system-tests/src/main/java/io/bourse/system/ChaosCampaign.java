@@ -201,8 +201,7 @@ final class ChaosCampaign {
         final FaultRecord.ColdStart coldStart = kind.isColdStart() ? awaitColdStart(kind, beganNs) : null;
         final long acknowledged = progress.acknowledgements();
         final String[] ailment = {""};
-        // A database that has lost rows may have to store the whole run again.
-        final Duration patience = kind.losesRows() ? wellWithin.plusNanos((beganNs - flowNs) / 2) : wellWithin;
+        final Duration patience = kind.needsReplay() ? wellWithin.plusNanos((beganNs - flowNs) / 2) : wellWithin;
         boolean isWell = true;
         try {
             Await.until("all roles to be healthy", patience, () -> {

@@ -25,9 +25,10 @@ enum FaultKind {
         return this == KILL_MEMBERS || this == KILL_EVERYTHING || this == POWER_LOSS;
     }
 
-    /** Whether PostgreSQL loses rows that it had committed. */
-    boolean losesRows() {
-        return this == POSTGRES_FAILOVER || this == POSTGRES_RESTORE || this == POSTGRES_DROP;
+    /** Whether PostgreSQL or a member loses its data, and may have to store or execute the whole run again. */
+    boolean needsReplay() {
+        return this == POSTGRES_FAILOVER || this == POSTGRES_RESTORE || this == POSTGRES_DROP || this == LOST_DISK ||
+            this == FLIPPED_BYTE;
     }
 
     boolean needsChain() {
