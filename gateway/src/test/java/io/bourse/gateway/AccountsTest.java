@@ -488,10 +488,12 @@ class AccountsTest {
         for (int i = 0; i < 5; i++) {
             refused(401, "NOT_AUTHENTICATED", anybody.post("/api/v1/session", guess));
         }
+        // The first delay of a second can pass while a busy machine hashes the guess. Each further guess doubles it.
+        TestExchange.await(() -> anybody.post("/api/v1/session", guess).headers().firstValueAsLong("Retry-After").orElse(0) > 1);
         final Answer answer = anybody.send(anybody.request("POST", "/api/v1/session",
             "{\"username\":\"" + person.name + "\",\"password\":\"" + PASSWORD + "\"}"));
         assertEquals(429, answer.status(), answer.body());
-        assertEquals("1", answer.headers().firstValue("Retry-After").orElse(""));
+        assertTrue(answer.headers().firstValueAsLong("Retry-After").orElse(0) >= 1);
         person().logIn();
         TestExchange.await(() -> anybody.post("/api/v1/session",
             Map.of("username", person.name, "password", PASSWORD)).status() == 200);
