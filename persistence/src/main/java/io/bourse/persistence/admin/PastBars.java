@@ -73,7 +73,7 @@ public final class PastBars {
     public static boolean insert(
         final String url, final String user, final Path passwordFile, final String symbol, final List<Bar> bars)
         throws IOException, SQLException {
-        try (Connection connection = Postgres.of(url, user, passwordFile).open("bourse-past-bars")) {
+        try (Connection connection = Postgres.of(url, user, passwordFile).openForLongWork("bourse-past-bars")) {
             connection.setAutoCommit(false);
             final DSLContext dsl = Postgres.dsl(connection);
             final Instrument market = market(dsl, symbol);

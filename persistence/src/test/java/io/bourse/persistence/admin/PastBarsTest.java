@@ -59,9 +59,7 @@ class PastBarsTest {
             startMs += MINUTE_MS * (1 + random.nextInt(10));
         }
         final Postgres old = withMarket();
-        try (Connection connection = old.open("test")) {
-            PastBars.store(connection, 1, minutes);
-        }
+        importAll(old, minutes);
         final long tradeMs = startMs;
         final Postgres database = withMarket();
         trade(old, tradeMs);

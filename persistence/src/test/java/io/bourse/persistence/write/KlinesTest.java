@@ -45,7 +45,7 @@ class KlinesTest {
             "(2, 'BTC_USDC', 1, 2, 1, 1, 1, 1, 1, 1, 1, 1, 0, 0, 0, 'TRADING', 0)");
         minutes = randomMinutes(new Random(Seeds.seed()));
         final KlineRows trades = new KlineRows();
-        try (Connection connection = database.open("test")) {
+        try (Connection connection = database.openForLongWork("test")) {
             PastBars.store(connection, INSTRUMENT, minutes);
             for (final KlineRow bar : minutes) {
                 trades.addTrade(TRADED, 1, bar.startMs(), bar.closeTicks(), bar.volumeLots(), bar.quoteVolume(), true);
