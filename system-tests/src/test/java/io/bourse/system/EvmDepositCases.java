@@ -58,6 +58,19 @@ abstract class EvmDepositCases extends EvmCases {
     }
 
     @Test
+    void shouldStateNoDifferenceWhileACreditIsUnanswered() throws IOException {
+        open(anvil.token);
+        anvil.send(anvil.token, alice.depositAddress(gold), "20");
+        wallet.blocks(2);
+        anvil.mine();
+        wallet.exchange().loseAnswers("/deposits");
+        assertCoins("0", wallet.round().differences().get(gold));
+        assertCoins("20", alice.balance(gold));
+        wallet.exchange().loseAnswers(null);
+        wallet.assertBooksAgree();
+    }
+
+    @Test
     void shouldNotCreditATransferThatReturnsFalse() throws IOException {
         open(anvil.oddToken);
         final String id = anvil.send(anvil.oddToken, alice.depositAddress(gold), "2000000000");

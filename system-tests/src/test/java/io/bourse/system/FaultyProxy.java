@@ -23,6 +23,7 @@ final class FaultyProxy implements AutoCloseable {
     private final HttpServer server;
     private volatile String refusedMethod;
     private volatile String lostPath = NO_PATH;
+    private volatile String unansweredPath = NO_PATH;
 
     /** @param steps how many requests and answers may still pass */
     FaultyProxy(final URI target, final AtomicLong steps) throws IOException {
@@ -49,7 +50,7 @@ final class FaultyProxy implements AutoCloseable {
             call.getRequestHeaders().keySet().stream().filter(PASSED.asMatchPredicate())
                 .forEach(name -> request.header(name, call.getRequestHeaders().getFirst(name)));
             final HttpResponse<byte[]> response = HTTP.send(request.build(), HttpResponse.BodyHandlers.ofByteArray());
-            if (steps.decrementAndGet() >= 0) {
+            if (!call.getRequestURI().getPath().endsWith(unansweredPath) && steps.decrementAndGet() >= 0) {
                 answer(call, response.statusCode(), response.body());
             }
         }
@@ -68,6 +69,11 @@ final class FaultyProxy implements AutoCloseable {
     /** Drops the requests whose path has this end; null for none. */
     void lose(final String pathEnd) {
         lostPath = pathEnd == null ? NO_PATH : pathEnd;
+    }
+
+    /** Passes the requests whose path has this end, and drops their answers; null for none. */
+    void loseAnswers(final String pathEnd) {
+        unansweredPath = pathEnd == null ? NO_PATH : pathEnd;
     }
 
     String url() {

@@ -135,13 +135,14 @@ final class Custodian {
         try {
             answer = request.get();
         } catch (final UncheckedIOException ex) {
-            throw new Problem("the exchange does not answer: " + ex.getMessage());
+            throw new Problem.Unanswered("the exchange does not answer: " + ex.getMessage());
         }
         if (answer.isOk()) {
             return answer.json();
         }
         final String message =
             "the exchange answers " + answer.status() + " " + answer.text("code") + ": " + answer.text("reason");
-        throw REFUSALS.contains(answer.status()) ? new Problem.Refused(answer.text("code"), message) : new Problem(message);
+        throw REFUSALS.contains(answer.status()) ? new Problem.Refused(answer.text("code"), message)
+            : new Problem.Unanswered(message);
     }
 }

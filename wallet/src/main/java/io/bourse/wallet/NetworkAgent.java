@@ -105,9 +105,14 @@ public final class NetworkAgent implements AutoCloseable {
             matching.match(work.withdrawals().values());
             deposits.report();
             payer.pay(work);
-        } finally {
-            state();
+        } catch (final Problem problem) {
+            // Without an answer the records may lack a credit or a settlement that the ledger has.
+            if (!(problem instanceof Problem.Unanswered)) {
+                state();
+            }
+            throw problem;
         }
+        state();
         return true;
     }
 

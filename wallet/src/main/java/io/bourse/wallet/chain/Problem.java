@@ -9,6 +9,15 @@ public class Problem extends RuntimeException {
         super(message, null, false, false);
     }
 
+    /** The exchange may or may not have done what was asked. */
+    public static final class Unanswered extends Problem {
+        private static final long serialVersionUID = 1L;
+
+        public Unanswered(final String message) {
+            super(message);
+        }
+    }
+
     /** A node or the exchange has answered, and has not done what was asked. */
     public static final class Refused extends Problem {
         private static final long serialVersionUID = 1L;
