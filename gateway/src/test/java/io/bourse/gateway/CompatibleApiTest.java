@@ -490,6 +490,23 @@ class CompatibleApiTest {
             send("GET", "/api/v3/ticker/24hr", "").json().path(0));
     }
 
+    /** nautilus_trader drops a market whose maximum in NOTIONAL is beyond its numbers, but prefers MIN_NOTIONAL. */
+    @Test
+    void shouldAddTheOlderFilterIfTheLargestValueIsBeyondSomeClients() throws Exception {
+        final String info = "/api/v3/exchangeInfo?symbol=CCCQQQ";
+        final String rules = "/api/v1/admin/markets/CCC_QQQ/rules";
+        assertEquals("{\"filterType\":\"MIN_NOTIONAL\",\"minNotional\":\"1.00000000\"," +
+            "\"maxNotional\":\"2305843009213.69395100\",\"applyToMarket\":false,\"avgPriceMins\":0}",
+            user.get(info).json().findParents("filterType").getLast().toString());
+        try {
+            exchange.operator().post(rules, Map.of("max_notional", "9000000000")).ok();
+            TestExchange.await(() -> !user.get(info).ok().body().contains("MIN_NOTIONAL"));
+            assertEquals(List.of("9000000000.00000000"), user.get(info).json().findValuesAsText("maxNotional"));
+        } finally {
+            exchange.operator().post(rules, Map.of("max_notional", "2305843009213.693951")).ok();
+        }
+    }
+
     /** nautilus_trader sends both ids of an order, a content type without a body, and the number of a subscription as text. */
     @Test
     void shouldTakeTheRequestsOfNautilusTrader() throws Exception {

@@ -32,6 +32,8 @@ final class MarketEndpoints {
     private static final int ROWS_MAX = 1_000;
     /** A rule of the engine. */
     private static final int ICEBERG_PARTS_MAX = 1_000;
+    /** Coins that fit into 63 bits with nine decimals, as some clients hold amounts. */
+    private static final BigDecimal CLIENT_AMOUNT_MAX = BigDecimal.valueOf(Long.MAX_VALUE, 9);
 
     private final Services services;
 
@@ -151,6 +153,13 @@ final class MarketEndpoints {
             filters.add(Json.object("filterType", "PERCENT_PRICE", "multiplierUp", BigDecimal.ONE.add(band).toPlainString(),
                 "multiplierDown", BigDecimal.ONE.subtract(band).max(BigDecimal.ZERO).toPlainString(),
                 "avgPriceMins", TimeUnit.MILLISECONDS.toMinutes(instrument.rules().get(InstrumentRule.REFERENCE_WINDOW_MS))));
+        }
+        final String maxNotional = Spelling.quote(instrument, instrument.maxNotional());
+        // Such clients drop the market for this maximum, unless they find the older filter. ccxt then reads the maximum there.
+        if (new BigDecimal(maxNotional).compareTo(CLIENT_AMOUNT_MAX) > 0) {
+            filters.add(Json.object("filterType", "MIN_NOTIONAL", "minNotional",
+                Spelling.quote(instrument, instrument.minNotional()), "maxNotional", maxNotional,
+                "applyToMarket", false, "avgPriceMins", 0));
         }
         return filters;
     }
