@@ -23,8 +23,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -50,9 +48,6 @@ final class ChaosCampaign {
     private static final Duration WELL_WITHIN = Duration.ofSeconds(60);
     private static final long SLOW_RECOVERY_NS = TimeUnit.SECONDS.toNanos(5);
     private static final int FIRST_ACKNOWLEDGEMENTS = 100;
-    private static final int HISTORY_LINES = 40;
-    private static final Pattern CLIENT_ORDER_ID = Pattern.compile("\\bt\\d+-\\d+\\b|(?<=clientOrderId=)\\d+\\b");
-    private static final Pattern ORDER_ID = Pattern.compile("orderId=(\\d+)");
 
     private final Plan plan;
     private final Consumer<String> out;
@@ -405,21 +400,8 @@ final class ChaosCampaign {
         }
     }
 
-    /** History of the orders that a violation mentions, with the faults during that time. */
     List<String> shortestHistory(final String violation) {
-        final Set<String> named = new LinkedHashSet<>();
-        final Matcher ids = CLIENT_ORDER_ID.matcher(violation);
-        while (ids.find()) {
-            named.add(ids.group());
-        }
-        final Matcher numbers = ORDER_ID.matcher(violation);
-        while (numbers.find()) {
-            attempts().stream().filter(attempt -> attempt.orderId() == Long.parseLong(numbers.group(1)))
-                .forEach(attempt -> named.add(attempt.clientOrderId()));
-        }
-        final List<Attempt> about =
-            attempts().stream().filter(attempt -> named.contains(attempt.clientOrderId())).limit(HISTORY_LINES).toList();
-        return ChaosHistory.lines(about, faults, startNs);
+        return ChaosHistory.of(violation, attempts(), faults, startNs);
     }
 
     private List<Attempt> attempts() {

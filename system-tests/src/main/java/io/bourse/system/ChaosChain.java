@@ -92,7 +92,7 @@ final class ChaosChain implements AutoCloseable {
     }
 
     long height() {
-        return Long.decode(chain.node().call("eth_blockNumber").asText());
+        return chain.height();
     }
 
     /** Empty if the wallet has counted its coins after this block, and they are those of the ledger. */

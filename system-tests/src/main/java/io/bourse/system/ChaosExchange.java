@@ -7,9 +7,12 @@ import io.bourse.client.rest.RestClient;
 import io.bourse.client.rest.RestClient.Answer;
 import io.bourse.config.ClusterEndpoints;
 import io.bourse.config.ClusterKey;
+import io.bourse.deploy.config.DataFolder;
+import io.bourse.deploy.config.Secrets;
 import io.bourse.deploy.demo.DemoCredentials;
 import io.bourse.deploy.demo.DemoCredentials.Credential;
 import io.bourse.deploy.demo.DemoSetup;
+import io.bourse.deploy.local.OperatorAccount;
 import io.bourse.deploy.metrics.MemberCounters;
 import io.bourse.deploy.servers.ServerBinaries;
 import io.bourse.gateway.users.Registry;
@@ -23,17 +26,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumSet;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 
@@ -68,6 +66,7 @@ final class ChaosExchange implements AutoCloseable {
     private static final String IMAGES = "8g";
 
     private final Path folder;
+    private final Secrets secrets;
     private final String durability;
     private final int leaderTimeoutMs;
     private final Map<String, Path> patches;
@@ -90,6 +89,7 @@ final class ChaosExchange implements AutoCloseable {
         final Path folder, final String durability, final int leaderTimeoutMs, final Map<String, Path> patches,
         final boolean canLosePower) {
         this.folder = folder;
+        this.secrets = new Secrets(folder.resolve("secrets"));
         this.durability = durability;
         this.leaderTimeoutMs = leaderTimeoutMs;
         this.patches = Map.copyOf(patches);
@@ -125,7 +125,7 @@ final class ChaosExchange implements AutoCloseable {
     }
 
     Database database() {
-        return new Database(databaseUrl(), secret("postgres-password"));
+        return new Database(databaseUrl(), secrets.postgresPasswordFile());
     }
 
     String redisAddress() {
@@ -137,7 +137,7 @@ final class ChaosExchange implements AutoCloseable {
     }
 
     String redisPassword() {
-        return read(secret("redis-password"));
+        return Secrets.read(secrets.redisPasswordFile());
     }
 
     /** Starts all processes and waits until all gateways serve requests. */
@@ -164,16 +164,14 @@ final class ChaosExchange implements AutoCloseable {
     RestClient setUp() {
         try {
             final DemoCredentials credentials = DemoCredentials.open(folder.resolve("demo-credentials.json"));
-            final UUID userId = UUID.randomUUID();
             try (ClusterOperator members = ClusterOperator.connect(
                 new ClusterEndpoints(MEMBERS.stream().map(network::address).toList(), CLUSTER_PORT_BASE),
-                ClusterKey.readOrCreate(secret("cluster-key")).principal("admin-1"))) {
-                final Users users = new Users(Registry.of(members), secret("master-key"), Duration.ZERO);
-                users.create(userId, null, null, Users.Role.OPERATOR);
-                final Users.NewKey key = users.apiKeys().createKey(userId);
-                credentials.put(DemoSetup.OPERATOR, new Credential(userId.toString(), key.apiKey(), key.apiSecret()));
-                custodian = users.apiKeys()
-                    .createKey(userId, new Users.KeyTerms("wallet", EnumSet.of(Users.Scope.CUSTODY), null), null);
+                ClusterKey.readOrCreate(secrets.clusterKeyFile()).principal("admin-1"))) {
+                final Users users = new Users(Registry.of(members), secrets.masterKeyFile(), Duration.ZERO);
+                final Users.NewKey key = OperatorAccount.newKey(users, Users.KeyTerms.ALL);
+                credentials.put(DemoSetup.OPERATOR,
+                    new Credential(OperatorAccount.USER_ID.toString(), key.apiKey(), key.apiSecret()));
+                custodian = OperatorAccount.newKey(users, OperatorAccount.CUSTODIAN);
             }
             new DemoSetup(RestClient.anonymous(gatewayUrl("g1")), credentials).run();
             final Credential operator = credentials.of(DemoSetup.OPERATOR).orElseThrow();
@@ -191,11 +189,11 @@ final class ChaosExchange implements AutoCloseable {
         final Path wallet = folder.resolve("wallet");
         addDisk(WALLET, wallet, "ext4", WALLET_DISK);
         Files.writeString(Files.createFile(wallet.resolve(WalletFolder.CHAINS)), chains, StandardOpenOption.SYNC);
-        new WalletFolder(wallet, secret("wallet-passphrase")).createKeys();
-        writeSecret("wallet-api-secret", custodian.apiSecret());
-        java(WALLET, "io.bourse.wallet.Wallet", "--wallet-dir=" + wallet, "--passphrase-file=" + secret("wallet-passphrase"),
-            "--exchange-url=" + gatewayUrl("g1"), "--api-key=" + custodian.apiKey(),
-            "--api-secret-file=" + secret("wallet-api-secret"));
+        new WalletFolder(wallet, secrets.walletPassphraseFile()).createKeys();
+        final Path apiSecret = secrets.folder().resolve("wallet-api-secret");
+        DataFolder.writeAtomically(apiSecret, custodian.apiSecret() + "\n", "rw-------");
+        java(WALLET, "io.bourse.wallet.Wallet", "--wallet-dir=" + wallet, "--passphrase-file=" + secrets.walletPassphraseFile(),
+            "--exchange-url=" + gatewayUrl("g1"), "--api-key=" + custodian.apiKey(), "--api-secret-file=" + apiSecret);
         processes.get(WALLET).start();
     }
 
@@ -323,12 +321,6 @@ final class ChaosExchange implements AutoCloseable {
             for (final String member : MEMBERS) {
                 addDisk(member, memberFolder(member), member.equals("m1") ? "xfs" : "ext4", MEMBER_DISK);
             }
-            for (final String name : List.of("postgres-password", "redis-password", "webhook-secret", "wallet-passphrase")) {
-                final byte[] secret = new byte[32];
-                new SecureRandom().nextBytes(secret);
-                writeSecret(name, HexFormat.of().formatHex(secret));
-            }
-            Users.createMasterKey(secret("master-key"));
         } catch (final IOException ex) {
             throw new UncheckedIOException(ex);
         }
@@ -345,7 +337,7 @@ final class ChaosExchange implements AutoCloseable {
         final Path data = folder.resolve("postgres");
         addDisk(POSTGRES, data, "ext4", POSTGRES_DISK);
         Shell.run("unshare", "-U", binaries.postgres().resolve("bin/initdb").toString(), "-D", data.toString(),
-            "--username=" + USER, "--pwfile=" + secret("postgres-password"), "--auth=scram-sha-256", "--encoding=UTF8",
+            "--username=" + USER, "--pwfile=" + secrets.postgresPasswordFile(), "--auth=scram-sha-256", "--encoding=UTF8",
             "--locale=C");
         try {
             Files.writeString(data.resolve("pg_hba.conf"), "host all all 198.18.0.0/15 scram-sha-256\n");
@@ -366,16 +358,16 @@ final class ChaosExchange implements AutoCloseable {
         for (final String member : MEMBERS) {
             java(member, "io.bourse.node.ClusterNode", "--member-id=" + member.substring(1),
                 "--data-dir=" + memberFolder(member), "--aeron-dir=/dev/shm/chaos-" + member,
-                "--cluster-key-file=" + secret("cluster-key"), "--durability=" + durability,
+                "--cluster-key-file=" + secrets.clusterKeyFile(), "--durability=" + durability,
                 "--leader-timeout=" + leaderTimeoutMs);
         }
         for (final String gateway : GATEWAYS) {
             final String gatewayId = gateway.substring(1);
             java(gateway, "io.bourse.gateway.Gateway", "--gateway-id=" + gatewayId, principalKey("gw-" + gatewayId),
                 "--http-host=" + network.address(gateway), "--http-port=" + HTTP_PORT, "--binary-port=" + BINARY_PORT,
-                "--identity=signed", "--address-delay=0", "--custody-webhook-secret-file=" + secret("webhook-secret"),
+                "--identity=signed", "--address-delay=0", "--custody-webhook-secret-file=" + secrets.webhookSecretFile(),
                 "--custody-webhook=http://" + ChaosNetwork.CLIENT_ADDRESS + ":" + ChaosWallet.PORT + "/",
-                "--master-key-file=" + secret("master-key"), redisOption(),
+                "--master-key-file=" + secrets.masterKeyFile(), redisOption(),
                 postgresUrl(), postgresUser(), postgresPassword(), "--connections-per-address=500", "--sign-ups-per-hour=1000",
                 "--request-weight-per-minute=10000000", "--orders-per-10-seconds=1000000");
         }
@@ -414,7 +406,7 @@ final class ChaosExchange implements AutoCloseable {
     /** Creates the database, in place of any earlier one. */
     void createDatabase() throws java.sql.SQLException {
         try (java.sql.Connection connection = new Database(databaseUrl().replaceFirst("/bourse$", "/postgres"),
-            secret("postgres-password")).connect(); java.sql.Statement statement = connection.createStatement()) {
+            secrets.postgresPasswordFile()).connect(); java.sql.Statement statement = connection.createStatement()) {
             statement.execute("drop database if exists bourse with (force)");
             statement.execute("create database bourse");
         }
@@ -437,33 +429,10 @@ final class ChaosExchange implements AutoCloseable {
     }
 
     private String postgresPassword() {
-        return "--postgres-password-file=" + secret("postgres-password");
+        return "--postgres-password-file=" + secrets.postgresPasswordFile();
     }
 
     private String principalKey(final String principal) {
-        final Path file = secret(principal + "-key");
-        try {
-            ClusterKey.readOrCreate(secret("cluster-key")).principal(principal).write(file);
-        } catch (final IOException ex) {
-            throw new UncheckedIOException(ex);
-        }
-        return "--principal-key-file=" + file;
-    }
-
-    private void writeSecret(final String name, final String text) throws IOException {
-        Files.writeString(secret(name), text + "\n");
-        Files.setPosixFilePermissions(secret(name), PosixFilePermissions.fromString("rw-------"));
-    }
-
-    private Path secret(final String name) {
-        return folder.resolve("secrets").resolve(name);
-    }
-
-    private static String read(final Path file) {
-        try {
-            return Files.readString(file).trim();
-        } catch (final IOException ex) {
-            throw new UncheckedIOException(ex);
-        }
+        return "--principal-key-file=" + secrets.principalKeyFile(principal);
     }
 }

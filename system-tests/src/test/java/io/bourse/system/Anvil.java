@@ -65,15 +65,11 @@ final class Anvil implements AutoCloseable {
              "max_block_age_seconds": 7200, "assets": {
               "%s": {"decimals": 18, "min_deposit": "0.01", "min_withdrawal": "0.1", "withdrawal_fee": "0.01", "per_day": "1000"},
               "%s": {"contract": "%s", "decimals": 18, "min_deposit": "1", "min_withdrawal": "2", "withdrawal_fee": "1",
-                "per_day": "100000"}}}""".formatted(chain.url(), height(), ether, tokenSymbol, contract);
+                "per_day": "100000"}}}""".formatted(chain.url(), chain.height(), ether, tokenSymbol, contract);
     }
 
     JsonNode call(final String method, final Object... parameters) {
         return chain.node().call(method, parameters);
-    }
-
-    long height() {
-        return Long.decode(call("eth_blockNumber").asText());
     }
 
     void mine() {
@@ -97,12 +93,12 @@ final class Anvil implements AutoCloseable {
 
     /** Takes back the newest blocks, and returns their signed transactions, which the node forgets. */
     List<String> rollBack(final int depth) {
-        final long height = height();
+        final long height = chain.height();
         final List<String> signed = LongStream.rangeClosed(height - depth + 1, height).boxed()
             .flatMap(each -> call("eth_getBlockByNumber", "0x" + Long.toHexString(each), false).get("transactions").valueStream())
             .map(id -> call("eth_getRawTransactionByHash", id.asText()).asText()).toList();
         call("anvil_rollback", depth);
-        assertEquals(height - depth, height());
+        assertEquals(height - depth, chain.height());
         // Otherwise the next block could be the same again.
         call("anvil_setCoinbase", newAddress());
         return signed;

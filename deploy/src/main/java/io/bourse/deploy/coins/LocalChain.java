@@ -66,6 +66,10 @@ public final class LocalChain implements AutoCloseable {
         return node;
     }
 
+    public long height() {
+        return Long.decode(node.call("eth_blockNumber").asText());
+    }
+
     /** One of the node's ten accounts. */
     public String account(final int index) {
         return node.call("eth_accounts").get(index).asText();

@@ -118,7 +118,7 @@ public final class WalletDemoCommand implements Callable<Integer> {
     }
 
     private int report(final RestClient operator) {
-        final long height = Long.decode(chain.node().call("eth_blockNumber").asText());
+        final long height = chain.height();
         final Supplier<JsonNode> statements = () -> operator.get("/api/v1/admin/wallet-statements").ok().json();
         await("the wallet counts its coins", () ->
             statements.get().valueStream().allMatch(it -> it.get("height").asLong() > height));

@@ -27,11 +27,9 @@ import java.util.UUID;
 public final class OperatorAccount {
     /** The user of keys that belong to no person. It has the same id in every installation. */
     public static final UUID USER_ID = UUID.nameUUIDFromBytes("bourse/operator".getBytes(StandardCharsets.UTF_8));
+    public static final Users.KeyTerms CUSTODIAN = new Users.KeyTerms("custodian", EnumSet.of(Users.Scope.CUSTODY), null);
 
     private static final String LOG_IN = "admin";
-
-    private static final Users.KeyTerms CUSTODIAN =
-        new Users.KeyTerms("custodian", EnumSet.of(Users.Scope.CUSTODY), null);
 
     private OperatorAccount() {
     }
