@@ -306,6 +306,7 @@ final class ChaosCampaign {
         final Observed observed = invariants.observe();
         check(() -> invariants.atRest(observed));
         check(() -> invariants.publicData(observed));
+        check(customers::revokedKeys);
         if (isDecided()) {
             return;
         }

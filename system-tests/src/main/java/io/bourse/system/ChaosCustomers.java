@@ -117,12 +117,17 @@ final class ChaosCustomers implements Runnable, AutoCloseable {
                     wallet.paidTo(name) + ", and has " + balance);
             }
         }
-        revoked.forEach(key -> answer(at -> key.at(at).get(BALANCES), 401));
         final Answer totals = answer(at -> operator.at(at).get("/api/v1/admin/totals?asset=" + ASSET));
         if (totals.json().path("accounts_total").asLong() != wallet.holding()) {
             violations.add("I18 the wallet holds " + wallet.holding() + ", the exchange " + totals.body());
         }
         return all();
+    }
+
+    /** Tries every revoked key. Afterwards the gateways refuse valid keys of this address for some seconds, so it comes last. */
+    List<String> revokedKeys() {
+        return revoked.stream().filter(key -> answer(at -> key.at(at).get(BALANCES), 200, 401).isOk())
+            .map(key -> "I19 the revoked key " + key.apiKey() + " works").toList();
     }
 
     String summary() {
