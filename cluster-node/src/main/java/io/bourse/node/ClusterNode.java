@@ -33,9 +33,11 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A member of the cluster: media driver, archive, consensus module and the exchange's service, which start and stop together.
@@ -95,7 +97,7 @@ public final class ClusterNode implements AutoCloseable {
             node.fail(startFailure);
             node.awaitEnd();
             throw new NodeException(exitOf(startFailure),
-                "member " + options.memberId() + " does not start: " + startFailure, startFailure);
+                "member " + options.memberId() + " does not start: " + reason(startFailure), startFailure);
         }
     }
 
@@ -120,9 +122,7 @@ public final class ClusterNode implements AutoCloseable {
         }
         final Throwable failure = node.runAsProcess();
         if (failure != null) {
-            final boolean isKnown = failure instanceof NodeException;
-            System.err.println("cluster-node: member " + options.memberId() + " has ended: " +
-                (isKnown ? failure.getMessage() : failure));
+            System.err.println("cluster-node: member " + options.memberId() + " has ended: " + reason(failure));
             Runtime.getRuntime().halt(exitOf(failure).code());
         }
     }
@@ -377,6 +377,15 @@ public final class ClusterNode implements AutoCloseable {
     private String repairAdvice() {
         return ". If all others are healthy, ./bourse cluster repair " + memberId +
             " moves this member's folder aside and copies all data from them";
+    }
+
+    /** Aeron's exceptions name a file, and only their cause says what is wrong with it, such as a full disk. */
+    private static String reason(final Throwable failure) {
+        if (failure instanceof NodeException) {
+            return failure.getMessage();
+        }
+        final String cause = Stream.iterate(failure, Objects::nonNull, Throwable::getCause).toList().getLast().getMessage();
+        return cause == null || failure.toString().contains(cause) ? failure.toString() : failure + ": " + cause;
     }
 
     private static MemberExit exitOf(final Throwable failure) {

@@ -88,6 +88,18 @@ class DamageTest {
         }
     }
 
+    @Test
+    void shouldSayWhyAFileCannotBeOpened() throws Exception {
+        try (TestCluster cluster = new TestCluster(folder, 1).startAll()) {
+            cluster.stop(0);
+            final Path markFile = cluster.dataDir(0).resolve("archive/archive-mark.dat");
+            Files.delete(markFile);
+            Files.createDirectory(markFile);
+            final String message = assertThrows(NodeException.class, () -> cluster.start(0)).getMessage();
+            assertTrue(message.contains("Is a directory"), message);
+        }
+    }
+
     /** The member that replicates the corrupt data also sees the error, but must keep running. */
     @Test
     void shouldStopAMemberWhoseDamageAppearsWhileItRuns() throws Exception {
