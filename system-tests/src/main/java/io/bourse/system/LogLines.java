@@ -48,6 +48,8 @@ final class LogLines {
         // retries.
         new Expected("existing publication has clashing sessionId=.*alias=catchup|failed to create replay publication: .*clash"),
         new Expected("no session with the cluster .*retrying"),
+        // A member is cut off while a consumer connects to its archive. The consumer goes to another one.
+        new Expected("controlSessionId=.* terminated: failed to establish initial connection", MEMBER_AWAY),
         new Expected("the outcome \\w+ of audit entry \\d+ could not be written: .*ClusterUnavailableException", MEMBER_AWAY),
         // A gateway whose first question meets an election asks again.
         new Expected("the kind of the exchange is not known yet"),
