@@ -8,9 +8,8 @@ PARALLEL=(--threads 2 -Daether.connector.resumeDownloads=false)
 FAST_TESTS=(-pl cluster-node -am -Dfuzz.seeds=100 -Dsurefire.failIfNoSpecifiedTests=false
   "-Dtest=io/bourse/wire/*Test,io/bourse/config/*Test,io/bourse/engine/**/*Test,io/bourse/accounts/**/*Test,io/bourse/service/*Test,!PlantedDefectsTest")
 
-sum_of() { # attribute, module: sum over the <testsuite> elements of its reports
-  { grep -hs '<testsuite ' "$2"/target/{surefire,failsafe}-reports/TEST-*.xml || true; } \
-    | sed -n 's/.* '"$1"'="\([0-9]*\)".*/\1/p' | awk '{ n += $1 } END { print n + 0 }'
+count_of() { # names of elements, module: their number in its reports, whose totals leave out nested classes
+  { grep -Ehs "^ *<($1)[ />]" "$2"/target/{surefire,failsafe}-reports/TEST-*.xml || true; } | awk 'END { print NR }'
 }
 
 run_test() {
@@ -34,9 +33,9 @@ run_test() {
   echo
   printf '%-16s %8s %8s %8s\n' module tests failed skipped
   for module in $(modules); do
-    t=$(sum_of tests "$module")
-    f=$(($(sum_of failures "$module") + $(sum_of errors "$module")))
-    s=$(sum_of skipped "$module")
+    t=$(count_of testcase "$module")
+    f=$(count_of 'failure|error' "$module")
+    s=$(count_of skipped "$module")
     printf '%-16s %8d %8d %8d\n' "$module" "$t" "$f" "$s"
     total=$((total + t)) failed=$((failed + f)) skipped=$((skipped + s))
   done
