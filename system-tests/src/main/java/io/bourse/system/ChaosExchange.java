@@ -168,9 +168,8 @@ final class ChaosExchange implements AutoCloseable {
                 new ClusterEndpoints(MEMBERS.stream().map(network::address).toList(), CLUSTER_PORT_BASE),
                 ClusterKey.readOrCreate(secrets.clusterKeyFile()).principal("admin-1"))) {
                 final Users users = new Users(Registry.of(members), secrets.masterKeyFile(), Duration.ZERO);
-                final Users.NewKey key = OperatorAccount.newKey(users, Users.KeyTerms.ALL);
                 credentials.put(DemoSetup.OPERATOR,
-                    new Credential(OperatorAccount.USER_ID.toString(), key.apiKey(), key.apiSecret()));
+                    OperatorAccount.credential(OperatorAccount.newKey(users, Users.KeyTerms.ALL)));
                 custodian = OperatorAccount.newKey(users, OperatorAccount.CUSTODIAN);
             }
             new DemoSetup(RestClient.anonymous(gatewayUrl("g1")), credentials).run();

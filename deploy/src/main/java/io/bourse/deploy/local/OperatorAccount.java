@@ -79,7 +79,7 @@ public final class OperatorAccount {
         return users.apiKeys().createKey(USER_ID, terms, null);
     }
 
-    private static Credential credential(final Users.NewKey key) {
+    public static Credential credential(final Users.NewKey key) {
         return new Credential(USER_ID.toString(), key.apiKey(), key.apiSecret());
     }
 }

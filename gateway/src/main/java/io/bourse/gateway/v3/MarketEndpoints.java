@@ -133,6 +133,8 @@ final class MarketEndpoints {
     }
 
     static List<Object> filters(final Instrument instrument, final int ordersMax) {
+        final String minNotional = Spelling.quote(instrument, instrument.minNotional());
+        final String maxNotional = Spelling.quote(instrument, instrument.maxNotional());
         final List<Object> filters = new ArrayList<>(List.of(
             Json.object("filterType", "PRICE_FILTER", "minPrice", Spelling.price(instrument, instrument.priceStepTicks()),
                 "maxPrice", Spelling.price(instrument, instrument.maxPriceTicks()), "tickSize",
@@ -140,9 +142,8 @@ final class MarketEndpoints {
             lotSize("LOT_SIZE", instrument),
             lotSize("MARKET_LOT_SIZE", instrument),
             Json.object("filterType", "MAX_NUM_ORDERS", "maxNumOrders", ordersMax),
-            Json.object("filterType", "NOTIONAL", "minNotional", Spelling.quote(instrument, instrument.minNotional()),
-                "applyMinToMarket", false, "maxNotional", Spelling.quote(instrument, instrument.maxNotional()),
-                "applyMaxToMarket", false, "avgPriceMins", 0),
+            Json.object("filterType", "NOTIONAL", "minNotional", minNotional, "applyMinToMarket", false,
+                "maxNotional", maxNotional, "applyMaxToMarket", false, "avgPriceMins", 0),
             Json.object("filterType", "ICEBERG_PARTS", "limit", ICEBERG_PARTS_MAX),
             Json.object("filterType", "TRAILING_DELTA",
                 "minTrailingAboveDelta", 1, "maxTrailingAboveDelta", OrderForm.TRAILING_DELTA_MAX,
@@ -154,11 +155,9 @@ final class MarketEndpoints {
                 "multiplierDown", BigDecimal.ONE.subtract(band).max(BigDecimal.ZERO).toPlainString(),
                 "avgPriceMins", TimeUnit.MILLISECONDS.toMinutes(instrument.rules().get(InstrumentRule.REFERENCE_WINDOW_MS))));
         }
-        final String maxNotional = Spelling.quote(instrument, instrument.maxNotional());
-        // Such clients drop the market for this maximum, unless they find the older filter. ccxt then reads the maximum there.
+        // Some clients drop a market with such a maximum, unless they find the older filter. ccxt then reads the maximum there.
         if (new BigDecimal(maxNotional).compareTo(CLIENT_AMOUNT_MAX) > 0) {
-            filters.add(Json.object("filterType", "MIN_NOTIONAL", "minNotional",
-                Spelling.quote(instrument, instrument.minNotional()), "maxNotional", maxNotional,
+            filters.add(Json.object("filterType", "MIN_NOTIONAL", "minNotional", minNotional, "maxNotional", maxNotional,
                 "applyToMarket", false, "avgPriceMins", 0));
         }
         return filters;
