@@ -380,7 +380,7 @@ public final class ClusterNode implements AutoCloseable {
     }
 
     /** Aeron's exceptions name a file, and only their cause says what is wrong with it, such as a full disk. */
-    private static String reason(final Throwable failure) {
+    static String reason(final Throwable failure) {
         if (failure instanceof NodeException) {
             return failure.getMessage();
         }

@@ -10,6 +10,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -98,6 +100,12 @@ class DamageTest {
             final String message = assertThrows(NodeException.class, () -> cluster.start(0)).getMessage();
             assertTrue(message.contains("Is a directory"), message);
         }
+    }
+
+    @Test
+    void shouldNameAFullDiskThatOnlyTheCauseKnows() {
+        assertEquals("java.io.UncheckedIOException: failed to create new mark file: No space left on device", ClusterNode.reason(
+            new UncheckedIOException("failed to create new mark file", new IOException("No space left on device"))));
     }
 
     /** The member that replicates the corrupt data also sees the error, but must keep running. */
