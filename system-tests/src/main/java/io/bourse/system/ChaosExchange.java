@@ -17,6 +17,7 @@ import io.bourse.deploy.metrics.MemberCounters;
 import io.bourse.deploy.servers.ServerBinaries;
 import io.bourse.gateway.users.Registry;
 import io.bourse.gateway.users.Users;
+import io.bourse.persistence.Persistence;
 import io.bourse.wallet.WalletFolder;
 
 import java.io.IOException;
@@ -264,7 +265,10 @@ final class ChaosExchange implements AutoCloseable {
                 return gateway + " says " + health;
             }
         }
-        return "";
+        // The gateways' health tolerates a few seconds without persistence, which its start may take.
+        final long writers = database().number(
+            "select count(*) from pg_stat_activity where application_name = '" + Persistence.APPLICATION_NAME + "'");
+        return writers == 0 ? PERSISTENCE + " is not connected to PostgreSQL" : "";
     }
 
     /** Stops all processes gracefully. Returns those that did not stop in time. */
