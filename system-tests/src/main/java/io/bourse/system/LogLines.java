@@ -44,12 +44,17 @@ final class LogLines {
             MEMBER_AWAY),
         new Expected("Truncating Cluster Log|unexpected vote request|unexpected recording stop during catchup"),
         new Expected("(no|lost) (catchup|log) (progress|image)|log channel image unavailable|follower is lagging"),
+        // Aeron's further reasons to begin an election again, each about a member that has gone or has a newer term.
+        new Expected("unexpected (new leadership term event|commit position from new leader|image close during catchup)|" +
+            "log disconnected from leader|potential new election in progress|new leader detected due to commit position|" +
+            "timeout awaiting commit position|failed to send catchup position|ready follower failed to notify leader|" +
+            "replay already stopped for catchup|replay no longer relevant", MEMBER_AWAY),
         // If a follower is killed twice within seconds, the leader still has the replay of its first run. The follower
         // retries.
         new Expected("existing publication has clashing sessionId=.*alias=catchup|failed to create replay publication: .*clash"),
         new Expected("no session with the cluster .*retrying"),
-        // A member is cut off while a consumer connects to its archive. The consumer goes to another one.
-        new Expected("controlSessionId=.* terminated: failed to establish initial connection", MEMBER_AWAY),
+        // A member is cut off while a consumer uses its archive. The consumer goes to another one.
+        new Expected("controlSessionId=.* terminated: failed to (establish initial connection|send response for)", MEMBER_AWAY),
         new Expected("the outcome \\w+ of audit entry \\d+ could not be written: .*ClusterUnavailableException", MEMBER_AWAY),
         // A gateway whose first question meets an election asks again.
         new Expected("the kind of the exchange is not known yet"),
@@ -68,7 +73,7 @@ final class LogLines {
         new Expected("log recording stopped: eos=true"),
         // Clients of servers that have ended.
         new Expected("Failed to validate connection|marked as broken because of|unexpected postmaster exit|" +
-            "An I/O error occurred while sending to the backend|Connection error: Connection to \\S+ refused",
+            "An I/O error occurred while sending to the backend|JdbcUtils Connection error: ",
             FaultKind.POSTGRES_KILL, FaultKind.POSTGRES_PAUSE, FaultKind.KILL_EVERYTHING, FaultKind.POWER_LOSS,
             FaultKind.POSTGRES_FAILOVER, FaultKind.POSTGRES_RESTORE, FaultKind.POSTGRES_DROP),
         // Clients between the drop of the database and its migration.
