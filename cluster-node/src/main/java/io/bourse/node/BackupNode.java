@@ -135,7 +135,7 @@ public final class BackupNode implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(new Thread(node::close, "backup-stop"));
         final Throwable failure = node.awaitEnd();
         if (failure != null) {
-            System.err.println("cluster-backup: " + failure);
+            System.err.println("cluster-backup: " + ClusterNode.reason(failure));
             Runtime.getRuntime().halt(1);
         }
         System.exit(0);
