@@ -38,12 +38,17 @@ final class ChaosChain implements AutoCloseable {
     private final LocalChain chain;
     private final RestClient operator;
     private final Map<Holder, Books> books = new HashMap<>();
+    /** Deposits that the node has accepted, until a block is known to have executed them. */
+    private final List<Deposit> unexecuted = new ArrayList<>();
+    private final List<Deposit> executed = new ArrayList<>();
     private String owner;
     private String token;
-    private int depositCount;
     private int withdrawalCount;
 
     private record Holder(String userId, String asset) {
+    }
+
+    private record Deposit(Holder holder, long quantity, String transactionId) {
     }
 
     /** What the exchange owes a customer, and what the customer's own address must have. */
@@ -80,9 +85,8 @@ final class ChaosChain implements AutoCloseable {
     }
 
     void deposit(final String userId, final String asset, final String address, final long quantity) {
-        chain.send(owner, contract(asset), address, Long.toString(quantity));
-        books.merge(new Holder(userId, asset), new Books(quantity, 0), Books::plus);
-        depositCount++;
+        final String transactionId = chain.send(owner, contract(asset), address, Long.toString(quantity));
+        unexecuted.add(new Deposit(new Holder(userId, asset), quantity, transactionId));
     }
 
     /** The exchange has acknowledged a withdrawal to the customer's own address. */
@@ -125,7 +129,8 @@ final class ChaosChain implements AutoCloseable {
     }
 
     String summary() {
-        return "the wallet served " + depositCount + " deposits and " + withdrawalCount + " withdrawals on the chain";
+        return "the wallet served " + executed.size() + " deposits and " + withdrawalCount + " withdrawals on the chain" +
+            (unexecuted.isEmpty() ? "" : ", which never executed " + unexecuted);
     }
 
     @Override
@@ -133,14 +138,27 @@ final class ChaosChain implements AutoCloseable {
         chain.close();
     }
 
+    /** The exchange owes what the chain has executed. That the node has accepted a transaction is no proof of it. */
+    private void bookExecuted() {
+        for (final Deposit it : List.copyOf(unexecuted)) {
+            if (chain.node().call("eth_getTransactionReceipt", it.transactionId()).path("status").asText().equals("0x1")) {
+                books.merge(it.holder(), new Books(it.quantity(), 0), Books::plus);
+                unexecuted.remove(it);
+                executed.add(it);
+            }
+        }
+    }
+
     private List<String> differences(final BiFunction<String, String, JsonNode> balances) {
+        bookExecuted();
         final List<String> differences = new ArrayList<>();
         books.forEach((holder, expected) -> {
             final JsonNode balance = balances.apply(holder.userId(), holder.asset());
             final BigDecimal paid = chain.balance(contract(holder.asset()), ownAddress(holder.userId()));
             if (balance.path("available").asDouble() != expected.owed() || balance.path("locked").asDouble() != 0 ||
                 paid.compareTo(BigDecimal.valueOf(expected.paid())) != 0) {
-                differences.add("I20 " + holder + " must have " + expected + ", was paid " + paid + ", and has " + balance);
+                differences.add("I20 " + holder + " must have " + expected + ", was paid " + paid + ", and has " + balance +
+                    " after " + executed.stream().filter(it -> it.holder().equals(holder)).map(Deposit::transactionId).toList());
             }
         });
         return differences;
