@@ -138,7 +138,10 @@ final class ChaosChain implements AutoCloseable {
         chain.close();
     }
 
-    /** The exchange owes what the chain has executed. That the node has accepted a transaction is no proof of it. */
+    /**
+     * The exchange owes what the chain has executed. Anvil drops a transaction that it has accepted if the sender's previous one
+     * still waits at a lower price, and the wallet's payments move the price.
+     */
     private void bookExecuted() {
         for (final Deposit it : List.copyOf(unexecuted)) {
             if (chain.node().call("eth_getTransactionReceipt", it.transactionId()).path("status").asText().equals("0x1")) {
