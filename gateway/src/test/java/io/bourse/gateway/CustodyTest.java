@@ -290,6 +290,27 @@ class CustodyTest {
         }
     }
 
+    /** The history is given the time that a leader whose clock is an hour ahead would have written. */
+    @Test
+    void shouldReportAWithdrawalAtOnceWhenTheClockOfTheClusterIsAhead(@TempDir final Path folder) throws Exception {
+        final String id = withdraw("1", "ahead");
+        TestExchange.await(() -> exchange.changeRows(
+            "update withdrawal_targets set next_report = now() + interval '1 hour' where withdrawal_id = " + id) == 1);
+        final StringBuffer reported = new StringBuffer();
+        final HttpServer wallet = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0, "/", request -> {
+            reported.append(new String(request.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
+            request.sendResponseHeaders(204, -1);
+            request.close();
+        });
+        wallet.start();
+        try (Gateway _ = reporter(9, wallet.getAddress().getPort(), folder)) {
+            TestExchange.await(() -> reported.toString().contains("withdrawal-" + id + '"'));
+            ok(operator.post("/api/v1/admin/withdrawals/" + id, Map.of("outcome", "settle")));
+        } finally {
+            wallet.stop(0);
+        }
+    }
+
     /** The wallet service stalls after the headers of its first answer, and fails in another way at the second attempt. */
     @Test
     void shouldGoOnReportingAndSayWhyWhenAWalletServiceStalls(@TempDir final Path folder) throws Exception {

@@ -132,7 +132,7 @@ public final class MailAgent implements ClusterEventListener, AutoCloseable {
         final List<Notice> next = registry.list(Notice.class, Index.NOTICE_BY_DUE.path(), null, BATCH);
         waitingSince = next.stream().map(Notice::created).min(Instant::compareTo).orElse(null);
         final Instant now = Instant.now();
-        final List<Notice> due = next.stream().filter(each -> !each.due().isAfter(now)).toList();
+        final List<Notice> due = next.stream().filter(each -> isDue(each, now)).toList();
         if (due.isEmpty()) {
             return next.isEmpty() ? LOOK_MS : Math.min(LOOK_MS, Duration.between(now, next.getFirst().due()).toMillis() + 1);
         }
@@ -147,6 +147,11 @@ public final class MailAgent implements ClusterEventListener, AutoCloseable {
             }
         }
         return hasSent ? 0 : PAUSE_MS_MIN;
+    }
+
+    /** A first attempt is due at once, also if the cluster's clock is ahead of this one. */
+    static boolean isDue(final Notice notice, final Instant now) {
+        return notice.attempts() == 0 || !notice.due().isAfter(now);
     }
 
     private void send(final Transport server, final Notice notice) throws MessagingException {

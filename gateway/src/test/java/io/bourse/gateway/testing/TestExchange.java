@@ -291,6 +291,14 @@ public final class TestExchange implements AutoCloseable {
         }
     }
 
+    /** Writes to PostgreSQL in the place of persistence. Returns the number of rows. */
+    public int changeRows(final String sql) throws SQLException {
+        try (Connection connection = DriverManager.getConnection(option("--postgres-url"))) {
+            connection.createStatement().execute("set bourse.projection = on");
+            return connection.createStatement().executeUpdate(sql);
+        }
+    }
+
     /** The tables that differ from what the events lead to. */
     public List<String> tablesThatARebuildChanges() throws Exception {
         final List<Rebuild.Result> results =

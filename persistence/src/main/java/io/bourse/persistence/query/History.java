@@ -412,9 +412,14 @@ public final class History implements AutoCloseable {
             .and(isHeld ? HELD : HELD.not().and(WITHDRAWAL_ADDRESSES.NETWORK.isNull())), limit);
     }
 
-    /** The withdrawals that may be paid and of which the custodian's wallet service has to be told now, oldest first. */
+    /**
+     * The withdrawals that may be paid and of which the custodian's wallet service has to be told now, oldest first. A first
+     * report is due at once, also if the cluster's clock is ahead of this one.
+     */
     public List<TransferRow> unreportedWithdrawals(final int limit) {
-        return pendingWithdrawals(HELD.not().and(WITHDRAWAL_TARGETS.NEXT_REPORT.le(OffsetDateTime.now(ZoneOffset.UTC))), limit);
+        final Condition isFirst = WITHDRAWAL_TARGETS.NEXT_REPORT.isNotNull().and(WITHDRAWAL_TARGETS.REPORT_ATTEMPTS.eq(0));
+        return pendingWithdrawals(
+            HELD.not().and(isFirst.or(WITHDRAWAL_TARGETS.NEXT_REPORT.le(OffsetDateTime.now(ZoneOffset.UTC)))), limit);
     }
 
     /** The oldest withdrawal that may be paid and that the custodian's wallet service has not confirmed. */
