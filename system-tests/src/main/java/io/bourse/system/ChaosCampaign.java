@@ -301,7 +301,7 @@ final class ChaosCampaign {
         Await.until("all roles to be healthy", PATIENCE, () -> exchange.ailment().isEmpty());
         check(invariants::quick);
         Await.until("the last answer to a customer", PATIENCE, () -> !customerThread.isAlive());
-        check(customers::atRest);
+        check(() -> customers.atRest(injector.clockLead()));
         notes.add(customers.summary());
         final Observed observed = invariants.observe();
         check(() -> invariants.atRest(observed));

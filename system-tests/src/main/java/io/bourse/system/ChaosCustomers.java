@@ -94,14 +94,18 @@ final class ChaosCustomers implements Runnable, AutoCloseable {
         return all();
     }
 
-    /** After {@link #run} has returned: compares every customer and the totals with the books of the wallet. */
-    List<String> atRest() {
+    /**
+     * After {@link #run} has returned: compares every customer and the totals with the books of the wallet.
+     *
+     * @param clockLead a report that a fault has interrupted is repeated only when the cluster's time advances again
+     */
+    List<String> atRest(final Duration clockLead) {
         if (chain != null) {
             violations.addAll(chain.atRest((userId, asset) ->
                 balance(customers.stream().filter(it -> it.userId.equals(userId)).findFirst().orElseThrow(), asset)));
         }
         try {
-            Await.until("the end of all withdrawals", Duration.ofSeconds(90), () -> {
+            Await.until("the end of all withdrawals", clockLead.plusSeconds(90), () -> {
                 tellOutcomes();
                 return answer(at -> operator.at(at).get("/api/v1/admin/withdrawals")).json().isEmpty();
             });

@@ -41,6 +41,7 @@ final class ChaosFaults {
     private final Random random;
     private final DatabaseLosses losses;
     private final List<String> violations = new ArrayList<>();
+    private long clockAheadUntilNs = System.nanoTime();
 
     ChaosFaults(final ChaosExchange exchange, final Random random, final List<FaultKind> kinds) {
         this.exchange = exchange;
@@ -55,6 +56,11 @@ final class ChaosFaults {
     /** Violations that were detected while injecting faults. */
     List<String> violations() {
         return violations;
+    }
+
+    /** How long the cluster's time can still stand, after a member whose clock was ahead. */
+    Duration clockLead() {
+        return Duration.ofNanos(Math.max(0, clockAheadUntilNs - System.nanoTime()));
     }
 
     /** Whether this machine has the tools and rights for a kind of fault. */
@@ -301,6 +307,9 @@ final class ChaosFaults {
         return new Injected(text, 6_000, () -> {
             process.hold(true);
             process.kill();
+            if (seconds > 0) {
+                clockAheadUntilNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
+            }
             process.environment("LD_PRELOAD", "");
             process.environment("FAKETIME", "");
             process.environment("FAKETIME_DONT_FAKE_MONOTONIC", "");
