@@ -5,10 +5,11 @@ import io.bourse.testing.MutantCompiler;
 import io.bourse.testing.MutantLoader;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -22,14 +23,37 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 @Tag("slow")
 class PlantedDefectsTest {
     private static final long BUDGET_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long LIMIT_MINUTES = 15;
     private static final int DEFECTS_MIN = 24;
 
-    /** A defect may cause an endless loop, which only a time limit on another thread ends. */
+    /** The search has a JVM without the optimising compiler, which would compile the engine anew for each defect. */
     @Test
-    @Timeout(value = 15, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-    void shouldFindEveryPlantedDefect() throws ReflectiveOperationException, java.io.IOException {
+    void shouldFindEveryPlantedDefect(@TempDir final Path folder) throws IOException, InterruptedException {
         assertTrue(Defect.ALL.size() >= DEFECTS_MIN);
-        final List<String> missed = new ArrayList<>();
+        final Path log = folder.resolve("log");
+        final Process search = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "@../jvm.options", "-ea", "-Xmx1g", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:ReservedCodeCacheSize=240m",
+            "-cp", System.getProperty("java.class.path"), PlantedDefectsTest.class.getName())
+            .redirectErrorStream(true).redirectOutput(log.toFile()).start();
+        // A defect may cause an endless loop.
+        search.waitFor(LIMIT_MINUTES, TimeUnit.MINUTES);
+        search.destroyForcibly();
+        final String said = Files.readString(log);
+        System.out.print(said);
+        final List<String> missed =
+            Defect.ALL.stream().map(Defect::name).filter(name -> !said.contains(" ms  " + name + ": seed ")).toList();
+        Figures.note("planted defects: " + (Defect.ALL.size() - missed.size()) + " of " + Defect.ALL.size() + " found");
+        assertEquals(List.of(), missed, said);
+        assertEquals(0, search.waitFor(), said);
+    }
+
+    @Test
+    void shouldFindNothingInTheEngineAsItIs() throws ReflectiveOperationException {
+        assertNull(probe(Map.of()).apply(BUDGET_NS / 10));
+    }
+
+    /** Prints a line for each defect. */
+    static void main() throws IOException, ReflectiveOperationException {
         for (final Defect defect : Defect.ALL) {
             final Map<String, byte[]> classes = MutantCompiler.compile(
                 Path.of("src/main/java/io/bourse/engine", defect.file() + ".java"), defect.original(), defect.replacement());
@@ -37,17 +61,7 @@ class PlantedDefectsTest {
             final String found = probe(classes).apply(BUDGET_NS);
             System.out.printf("%6d ms  %s: %s%n",
                 TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begunNs), defect.name(), found == null ? "NOT FOUND" : found);
-            if (found == null) {
-                missed.add(defect.name());
-            }
         }
-        Figures.note("planted defects: " + (Defect.ALL.size() - missed.size()) + " of " + Defect.ALL.size() + " found");
-        assertEquals(List.of(), missed);
-    }
-
-    @Test
-    void shouldFindNothingInTheEngineAsItIs() throws ReflectiveOperationException {
-        assertNull(probe(Map.of()).apply(BUDGET_NS / 10));
     }
 
     @SuppressWarnings("unchecked")
