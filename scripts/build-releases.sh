@@ -5,7 +5,7 @@ set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 unset BOURSE_SKIP_BUILD
 mkdir -p target/releases
-# .ci/run begins this early, and a test then waits for it.
+# ./bourse test --slow begins this early, and a test then waits for it.
 exec 8> target/releases/lock
 flock 8
 

@@ -22,12 +22,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 /** An EVM chain that makes blocks only when told to, with the contracts of {@code chains/}, all owned by one account. */
 final class Anvil implements AutoCloseable {
     /** Has anvil, ccxt and the compiled contracts. */
-    static final Build PACKAGES = new Build("system-tests/target/chains", """
-        mkdir -p "$1"
-        cp system-tests/src/test/resources/chains/* deploy/src/main/resources/io/bourse/deploy/coins/DemoToken.sol "$1"
+    static final Build PACKAGES = new Build("system-tests/target/npm/chains", """
+        bash scripts/install-npm.sh chains
+        cp deploy/src/main/resources/io/bourse/deploy/coins/DemoToken.sol "$1"
         cd "$1"
-        cmp -s package-lock.json node_modules/.installed || npm ci --ignore-scripts --no-audit --no-fund
-        cp package-lock.json node_modules/.installed
         node compile.js
         ln -sf node_modules/@foundry-rs/anvil-*/bin/anvil anvil""");
 

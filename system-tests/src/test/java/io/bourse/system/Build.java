@@ -27,6 +27,11 @@ final class Build {
         task = new FutureTask<>(() -> run(ROOT.resolve(folder), script));
     }
 
+    /** A copy of a folder of the test resources, with its npm packages. */
+    static Build npm(final String name) {
+        return new Build("system-tests/target/npm/" + name, "bash scripts/install-npm.sh " + name);
+    }
+
     /** The folder, when it is complete. */
     Path folder() {
         task.run();

@@ -138,11 +138,7 @@ final class ClientLibrariesTest {
 
     private static void assumeNodePackages(final String library) {
         assumeThere(isOnPath("node") && isOnPath("npm"), library, "node or npm is not there");
-        if (!Files.exists(folder.resolve("node_modules"))) {
-            final CommandResult installation = exchange.run(
-                List.of("npm", "ci", "--prefix", folder.toString(), "--ignore-scripts", "--no-audit", "--no-fund"));
-            assumeThere(installation.exitCode() == 0, library, "npm cannot install it: " + installation.output());
-        }
+        Shell.run("ln", "-sf", Build.npm("clients").folder().resolve("node_modules").toString(), folder.toString());
     }
 
     @ParameterizedTest
@@ -155,8 +151,8 @@ final class ClientLibrariesTest {
                 "dependency:copy-dependencies", "-DoutputDirectory=" + jars));
             assumeThere(installation.exitCode() == 0, library, "Maven cannot fetch it: " + installation.output());
         }
-        serve(library, methodCount, Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp", jars + "/*",
-            folder.resolve(library + ".java").toString());
+        serve(library, methodCount, Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            QuickStarts.FIRST_COMPILER_ONLY, "-cp", jars + "/*", folder.resolve(library + ".java").toString());
     }
 
     @Test

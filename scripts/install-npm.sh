@@ -1,0 +1,20 @@
+#!/usr/bin/env bash
+# Copies the named folders of system-tests/src/test/resources to system-tests/target/npm, and installs their packages there. What
+# is installed already is kept.
+set -euo pipefail
+cd "$(dirname "${BASH_SOURCE[0]}")/../system-tests"
+
+for name in "$@"; do
+  folder="target/npm/$name"
+  mkdir -p "$folder"
+  (
+    # ./bourse test --slow begins this early, and a test then waits for it.
+    flock 8
+    cp -u "src/test/resources/$name"/* "$folder"
+    cd "$folder"
+    if ! cmp -s package-lock.json node_modules/.installed; then
+      npm ci --ignore-scripts --no-audit --no-fund
+      cp package-lock.json node_modules/.installed
+    fi
+  ) 8> "$folder.lock"
+done
