@@ -1,12 +1,13 @@
 package io.bourse.system;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import io.bourse.client.rest.RestClient;
+import io.bourse.deploy.config.DataFolder;
+import io.bourse.deploy.status.StatusCommand;
 
 import java.time.Duration;
+import java.util.List;
 
-/** Reads the output of {@code ./bourse cluster status --json}. */
+/** What {@code ./bourse cluster status --json} shows. It is read in this process, because a JVM per look would fill a core. */
 final class ClusterStatus {
     private ClusterStatus() {
     }
@@ -21,7 +22,12 @@ final class ClusterStatus {
         return "member-" + leader[0];
     }
 
-    private static JsonNode status(final ExchangeProcess exchange) throws JsonProcessingException {
-        return RestClient.JSON.readTree(exchange.command("status", "--json").output());
+    /** The value of a field for each member; empty where it is missing. */
+    static List<String> members(final ExchangeProcess exchange, final String field) {
+        return status(exchange).path("members").valueStream().map(member -> member.path(field).asText("")).toList();
+    }
+
+    private static JsonNode status(final ExchangeProcess exchange) {
+        return StatusCommand.collect(DataFolder.at(exchange.data()));
     }
 }

@@ -172,9 +172,8 @@ final class MemberCareSystemTest {
         final int member = Integer.parseInt(role.substring("member-".length()));
         final long startNs = System.nanoTime();
         exchange.command("start", Integer.toString(member)).ok();
-        Await.until(role + " to take part", RESTART_LIMIT, () -> RestClient.JSON.readTree(
-            exchange.command("status", "--json").output()).path("members").path(member).path("role").asText()
-            .matches("FOLLOWER|LEADER"));
+        Await.until(role + " to take part", RESTART_LIMIT,
+            () -> ClusterStatus.members(exchange, "role").get(member).matches("FOLLOWER|LEADER"));
         Figures.note("start of a killed member until it takes part, commands included: " +
             TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs) + " ms");
     }

@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -67,22 +66,29 @@ final class StandbySystemTest {
             assertRepair(exchange);
             assertNothingIsOpenBeyondThisHost(exchange);
             assertKeysAreNowhere(exchange);
-            final JsonNode state = exchange.observer().state();
-            final String shutdown = exchange.command("shutdown").ok().output();
-            assertTrue(shutdown.lastIndexOf("gateway") < shutdown.indexOf("have taken a snapshot"), shutdown);
-            exchange.up();
-            ExchangeObserver.assertNothingWasLost(state, exchange.observer().state());
-            assertStoredOnce(exchange);
             assertComesBack(exchange, "persistence");
             try (ExchangeProcess allInOne = ExchangeProcess.allInOne("standby-beside", "--no-demo")) {
                 allInOne.up();
                 ExchangeProcess.assertServeAfterPause(exchange, allInOne);
             }
-            exchange.down();
+            assertShutsDownWhole(exchange);
         }
     }
 
-    /** Checks that the supervisor of the exchange restarts a role. {@link MarketMakersSystemTest} kills all other roles. */
+    /** One process opens the folder afterwards, which is quicker than ten. */
+    private static void assertShutsDownWhole(final ExchangeProcess exchange) {
+        final JsonNode state = exchange.observer().state();
+        final List<Observed.StoredOrder> orders = exchange.database().orders();
+        final String shutdown = exchange.command("shutdown").ok().output();
+        assertTrue(shutdown.lastIndexOf("gateway") < shutdown.indexOf("have taken a snapshot"), shutdown);
+        Await.until("the end of all processes", PATIENCE, () -> exchange.processes().alive().isEmpty());
+        exchange.bourse("up", "--detach", "--no-demo", "--data", exchange.data().toString(), "--http-port",
+            Integer.toString(exchange.httpPort()), "--cluster-port-base", Integer.toString(exchange.clusterPortBase())).ok();
+        ExchangeObserver.assertNothingWasLost(state, exchange.observer().state());
+        assertEquals(orders, exchange.database().orders());
+    }
+
+    /** Checks that the supervisor of the exchange restarts a role. {@link MarketMakerCases} kills all other roles. */
     private void assertComesBack(final ExchangeProcess exchange, final String role) {
         final long pid = exchange.process(role).orElseThrow().pid();
         exchange.kill(role);
@@ -148,14 +154,7 @@ final class StandbySystemTest {
 
     /** Distinct values of a field over all members. */
     private static Set<String> members(final ExchangeProcess exchange, final String field) {
-        final Set<String> values = new HashSet<>();
-        try {
-            RestClient.JSON.readTree(exchange.command("status", "--json").output()).path("members")
-                .forEach(member -> values.add(member.path(field).asText("")));
-        } catch (final JsonProcessingException ex) {
-            values.add(ex.toString());
-        }
-        return values;
+        return Set.copyOf(ClusterStatus.members(exchange, field));
     }
 
     /** Flips a bit in the log of a stopped member. The member must report it and end, and one command must repair it. */

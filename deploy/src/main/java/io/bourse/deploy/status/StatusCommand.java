@@ -85,7 +85,7 @@ public final class StatusCommand implements Callable<Integer> {
     }
 
     /** Collects the status of a data folder once. */
-    static ObjectNode collect(final DataFolder folder) {
+    public static ObjectNode collect(final DataFolder folder) {
         final ObjectNode status = JSON.createObjectNode().put("data", folder.root().toString());
         final Optional<JsonNode> run = RunFile.read(folder);
         final ArrayNode processes = status.putArray("processes");

@@ -4,11 +4,7 @@ import io.bourse.Figures;
 import io.bourse.client.rest.RestClient;
 import io.bourse.deploy.config.DataFolder;
 import io.bourse.deploy.servers.RunFile;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
@@ -25,27 +21,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** FIX engines that share no code with the gateway, unmodified and without tag 789, crash and resume at another gateway. */
-@Tag("slow")
-@Timeout(value = 5, unit = TimeUnit.MINUTES)
-final class FixEnginesSystemTest {
+abstract class FixEngineCases {
     private static final Path PROGRAMS = Path.of("src/test/resources/fix-engines").toAbsolutePath();
     private static final long REPORT_WAIT_NS = TimeUnit.SECONDS.toNanos(60);
 
-    private static ExchangeProcess exchange;
+    private final ExchangeProcess exchange = FailoverSystemTest.exchange();
 
     @TempDir
     private Path folder;
-
-    @BeforeAll
-    static void start() {
-        exchange = ExchangeProcess.patientCluster("fix-engines", "--no-demo", "--gateways", "2");
-        exchange.up();
-    }
-
-    @AfterAll
-    static void stop() {
-        exchange.close();
-    }
 
     @Test
     void shouldServeQuickFixOfCpp() throws Exception {
@@ -60,11 +43,7 @@ final class FixEnginesSystemTest {
     @Test
     void shouldServeJsPureFix() throws Exception {
         assumeInstalled("jspurefix", "command -v node && command -v npm");
-        for (final String file : List.of("package.json", "package-lock.json", "jspurefix.js")) {
-            Files.copy(PROGRAMS.resolve(file), folder.resolve(file));
-        }
-        Shell.run("npm", "ci", "--prefix", folder.toString(), "--ignore-scripts", "--no-audit", "--no-fund");
-        assertResumesAtAnotherGateway("node", folder.resolve("jspurefix.js").toString());
+        assertResumesAtAnotherGateway("node", Build.npm("fix-engines").folder().resolve("jspurefix.js").toString());
     }
 
     private void assertResumesAtAnotherGateway(final String... program) throws Exception {
@@ -81,7 +60,7 @@ final class FixEnginesSystemTest {
         assertEquals(0, buyer.get("/api/v1/orders").ok().json().size());
     }
 
-    private static RestClient funded(final String asset, final String quantity) {
+    private RestClient funded(final String asset, final String quantity) {
         final RestClient user = RestClient.anonymous(exchange.url()).newUser();
         user.post("/api/v1/user/deposit", Map.of("asset", asset, "quantity", quantity, "idempotency_key", "first")).ok();
         return user;

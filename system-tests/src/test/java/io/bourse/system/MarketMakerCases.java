@@ -3,9 +3,7 @@ package io.bourse.system;
 import io.bourse.Figures;
 import io.bourse.client.rest.RestClient;
 import io.bourse.testing.Seeds;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -18,7 +16,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
@@ -26,64 +23,61 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * gateway and the whole cluster are killed in turn. The gate runs one round; {@code -Dmakers.seconds=120} repeats rounds for that
  * time.
  */
-@Timeout(900)
-@Tag("slow")
-final class MarketMakersSystemTest {
+abstract class MarketMakerCases {
     private static final String MARKET = "SOL_USDC";
     private static final int MAKERS = 10;
     private static final int REQUESTS_PER_SECOND = 20;
     private static final Duration PATIENCE = Duration.ofSeconds(120);
 
+    private final ExchangeProcess exchange = FailoverSystemTest.exchange();
     private final long seed = Seeds.seed();
     private final List<BinaryTrader> makers = new ArrayList<>();
     private final List<Progress> progress = new ArrayList<>();
 
     @Test
     void shouldKeepTheLedgerOfEachMakerEqualToTheEngine() throws Exception {
-        try (ExchangeProcess exchange = ExchangeProcess.patientCluster("makers", "--no-demo", "--gateways", "2")) {
-            exchange.up();
-            createMakers(exchange);
-            final long startNs = System.nanoTime();
-            int rounds = 0;
-            try (ExecutorService threads = Executors.newCachedThreadPool();
-                FixTrader desk = new FixTrader(RestClient.anonymous(exchange.url()).newUser(), port(exchange, "fixAddress"))) {
-                makers.forEach(threads::execute);
-                try {
-                    awaitQuotes("the start");
-                    do {
-                        killBehindTheGateways(exchange);
-                        kill(exchange, "gateway");
-                        kill(exchange, "gateway-2");
-                        kill(exchange, "member-0", "member-1", "member-2");
-                        rounds++;
-                    } while (System.nanoTime() - startNs < TimeUnit.SECONDS.toNanos(Long.getLong("makers.seconds", 0)));
-                } finally {
-                    makers.forEach(BinaryTrader::stop);
-                }
-                final int fixOrders = desk.verify(exchange.database(), PATIENCE);
-                assertTrue(fixOrders > 0);
-                Figures.note(fixOrders + " FIX orders through the kills, each executed once");
+        createMakers();
+        final int tradesBefore = exchange.observer().observe(List.of()).trades().size();
+        final long startNs = System.nanoTime();
+        int rounds = 0;
+        try (ExecutorService threads = Executors.newCachedThreadPool();
+            FixTrader desk = new FixTrader(RestClient.anonymous(exchange.url()).newUser(), port("fixAddress"))) {
+            makers.forEach(threads::execute);
+            try {
+                awaitQuotes("the start");
+                do {
+                    killBehindTheGateways();
+                    kill("gateway");
+                    kill("gateway-2");
+                    kill("member-0", "member-1", "member-2");
+                    rounds++;
+                } while (System.nanoTime() - startNs < TimeUnit.SECONDS.toNanos(Long.getLong("makers.seconds", 0)));
+            } finally {
+                makers.forEach(BinaryTrader::stop);
             }
-            final long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs);
-            exchange.awaitReady();
-            final Observed observed = exchange.observer().observe(makers.stream().map(BinaryTrader::client).toList());
-            final List<String> violations = new ArrayList<>(ExchangeChecker.violations(observed,
-                makers.stream().flatMap(maker -> maker.orders().stream()).toList(),
-                makers.stream().flatMap(maker -> maker.cancels().stream()).toList()));
-            for (final BinaryTrader maker : makers) {
-                violations.addAll(maker.differences(observed.trades()));
-                violations.addAll(maker.complaints());
-            }
-            assertEquals(List.of(), violations, "repeat with -Dseed=" + seed);
-            assertFalse(observed.trades().isEmpty());
-            Figures.note(MAKERS + " makers for " + seconds + " s, " + rounds + " rounds of kills: " + observed.orders().size() +
-                " orders, " + observed.trades().size() + " trades");
+            final int fixOrders = desk.verify(exchange.database(), PATIENCE);
+            assertTrue(fixOrders > 0);
+            Figures.note(fixOrders + " FIX orders through the kills, each executed once");
         }
+        final long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs);
+        exchange.awaitReady();
+        final Observed observed = exchange.observer().observe(makers.stream().map(BinaryTrader::client).toList());
+        final List<String> violations = new ArrayList<>(ExchangeChecker.violations(observed,
+            makers.stream().flatMap(maker -> maker.orders().stream()).toList(),
+            makers.stream().flatMap(maker -> maker.cancels().stream()).toList()));
+        for (final BinaryTrader maker : makers) {
+            violations.addAll(maker.differences(observed.trades()));
+            violations.addAll(maker.complaints());
+        }
+        assertEquals(List.of(), violations, "repeat with -Dseed=" + seed);
+        assertTrue(observed.trades().size() > tradesBefore);
+        Figures.note(MAKERS + " makers for " + seconds + " s, " + rounds + " rounds of kills: " + observed.orders().size() +
+            " orders, " + observed.trades().size() + " trades");
     }
 
-    private void createMakers(final ExchangeProcess exchange) throws IOException {
-        final String first = "127.0.0.1:" + port(exchange, "binaryAddress");
-        final String second = "127.0.0.1:" + (port(exchange, "binaryAddress") + 1);
+    private void createMakers() throws IOException {
+        final String first = "127.0.0.1:" + port("binaryAddress");
+        final String second = "127.0.0.1:" + (port("binaryAddress") + 1);
         final Database database = exchange.database();
         for (int i = 0; i < MAKERS; i++) {
             final RestClient user = RestClient.anonymous(exchange.url()).newUser();
@@ -95,16 +89,16 @@ final class MarketMakersSystemTest {
         }
     }
 
-    private static int port(final ExchangeProcess exchange, final String address) throws IOException {
+    private int port(final String address) throws IOException {
         return Integer.parseInt(
             RestClient.JSON.readTree(exchange.data().resolve("run.json").toFile()).path(address).asText().split(":")[1]);
     }
 
     /** Public data stays readable and right. A command ends with its outcome, or with 503 and Retry-After. */
-    private void killBehindTheGateways(final ExchangeProcess exchange) {
+    private void killBehindTheGateways() {
         exchange.awaitReady();
         try (ClosedBars bars = new ClosedBars(exchange.url(), MARKET)) {
-            end(exchange, ClusterStatus.leader(exchange));
+            end(ClusterStatus.leader(exchange));
             for (final String path : List.of("depth", "trades", "tickers", "klines")) {
                 RestClient.anonymous(exchange.url()).get("/api/v1/" + path + "?symbol=" + MARKET).ok();
             }
@@ -112,19 +106,19 @@ final class MarketMakersSystemTest {
             assertTrue(
                 answer.status() == 404 || answer.status() == 503 && !answer.header("Retry-After").isEmpty(), answer::toString);
             awaitQuotes("the kill of the leader");
-            kill(exchange, "market-data");
+            kill("market-data");
             exchange.awaitReady();
             bars.assertAsStored(exchange.database());
         }
     }
 
-    private void kill(final ExchangeProcess exchange, final String... roles) {
-        end(exchange, roles);
+    private void kill(final String... roles) {
+        end(roles);
         awaitQuotes("the kill of " + List.of(roles));
     }
 
     /** Kills the roles together. The supervisor of the exchange starts them again. */
-    private static void end(final ExchangeProcess exchange, final String... roles) {
+    private void end(final String... roles) {
         Await.until("the processes of " + List.of(roles), PATIENCE,
             () -> Stream.of(roles).allMatch(role -> exchange.process(role).isPresent()));
         final List<ProcessHandle> victims = Stream.of(roles).map(role -> exchange.process(role).orElseThrow()).toList();

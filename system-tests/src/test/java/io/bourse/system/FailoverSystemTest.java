@@ -1,0 +1,56 @@
+package io.bourse.system;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.ClassOrderer;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestClassOrder;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/**
+ * Clients trade on when they, or processes of the exchange, are killed. The cases share a cluster with two gateways, so their
+ * order matters: the FIX engines need an empty book, the makers all open orders to themselves, and the page leaves a member down.
+ */
+@Tag("slow")
+@Timeout(900)
+@TestClassOrder(ClassOrderer.OrderAnnotation.class)
+final class FailoverSystemTest {
+    private static ExchangeProcess exchange;
+
+    @BeforeAll
+    static void start() {
+        exchange = ExchangeProcess.patientCluster("failover", "--no-demo", "--gateways", "2");
+        exchange.up();
+    }
+
+    @AfterAll
+    static void stop() {
+        exchange.close();
+    }
+
+    static ExchangeProcess exchange() {
+        return exchange;
+    }
+
+    @Nested
+    @Order(1)
+    @Execution(ExecutionMode.SAME_THREAD)
+    final class FixEngines extends FixEngineCases {
+    }
+
+    @Nested
+    @Order(2)
+    @Execution(ExecutionMode.SAME_THREAD)
+    final class MarketMakers extends MarketMakerCases {
+    }
+
+    @Nested
+    @Order(3)
+    @Execution(ExecutionMode.SAME_THREAD)
+    final class Page extends PageFailoverCases {
+    }
+}
