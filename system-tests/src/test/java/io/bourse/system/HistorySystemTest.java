@@ -225,9 +225,9 @@ class HistorySystemTest {
             final int before = exchange.database().trades().size();
             Await.until("another trade", PATIENCE, () -> exchange.database().trades().size() > before);
             final List<String> trades = exchange.database().texts(rows + "trades");
-            final Process copy = new ProcessBuilder(System.getProperty("java.home") + "/bin/java", "@../jvm.options", "-cp",
-                "../deploy/target/lib/*", "io.bourse.persistence.examples.TradeCopy", "--cluster-hosts", "127.0.0.1",
-                "--cluster-port-base", run.path("clusterPortBase").asText(),
+            final Process copy = new ProcessBuilder(System.getProperty("java.home") + "/bin/java", "@../jvm.options",
+                QuickStarts.FIRST_COMPILER_ONLY, "-cp", "../deploy/target/lib/*", "io.bourse.persistence.examples.TradeCopy",
+                "--cluster-hosts", "127.0.0.1", "--cluster-port-base", run.path("clusterPortBase").asText(),
                 "--principal-key-file", run.path("adminKeyFile").asText(),
                 "--to", url + "?user=bourse&password=" + Files.readString(password).strip())
                 .redirectErrorStream(true).redirectOutput(exchange.data().resolveSibling("copy.log").toFile()).start();

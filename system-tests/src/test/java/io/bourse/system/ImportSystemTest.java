@@ -9,8 +9,11 @@ import io.bourse.deploy.servers.RunFile;
 import io.bourse.gateway.users.Registry;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import picocli.CommandLine;
 
 import java.io.IOException;
@@ -30,16 +33,21 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** An exchange moves here with its users, balances and bars, and its books add up afterwards. */
 @Tag("slow")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class ImportSystemTest {
     /** A test vector of bcrypt. */
     private static final String HASH = "$2a$05$CCCCCCCCCCCCCCCCCCCCC.E5YPO9kmyuRGyh0XouQYb4YMJKvyOeW";
     private static final String PASSWORD = "U*U";
     private static final Duration LIMIT = Duration.ofSeconds(90);
+    /** Longer than the leader keeps a silent session. */
+    private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(22);
     private static final long DAY_MS = Duration.ofDays(1).toMillis();
     private static final String BALANCES = "User;Currency;Available;Locked\nanna;tin;1.000,5;0,5\nben@example.org;EUR;500;\n";
 
     private static ExchangeProcess exchange;
     private static RestClient anybody;
+    private static ClusterOperator silent;
+    private static long silentSinceNs;
 
     @BeforeAll
     static void start() {
@@ -52,6 +60,9 @@ final class ImportSystemTest {
             "base", base, "quote", "EUR", "tick_size", "0.01", "step_size", "0.01", "maker_fee_ppm", 1000,
             "taker_fee_ppm", 2000)).ok());
         exchange.operator().get("/api/v1/admin/audit").ok();
+        silent = RunFile.connect(CommandLine.populateCommand(new TargetOption(), "--data=" + exchange.data()));
+        assertTrue(Registry.of(silent).isOpen());
+        silentSinceNs = System.nanoTime();
     }
 
     @AfterAll
@@ -60,6 +71,7 @@ final class ImportSystemTest {
     }
 
     @Test
+    @Order(1)
     void shouldImportUsersAndBalancesOnceAndAccountForTheirTrades() throws IOException {
         final String users = "\uFEFFOur customers\r\n\r\nPassword Hash;Login;E-Mail\r\n" + HASH + ";Anna;anna@example.org\r\n" +
             HASH + ";ben@example.org;\r\n";
@@ -98,15 +110,13 @@ final class ImportSystemTest {
         exchange.command("reconcile").ok();
     }
 
-    /** The first pass through a large file takes longer than the leader keeps a silent session. */
+    /** As after the first pass through a large file. The silence began before the previous test. */
     @Test
+    @Order(2)
     void shouldAskTheMembersAgainAfterALongSilence() throws InterruptedException {
-        try (ClusterOperator members =
-            RunFile.connect(CommandLine.populateCommand(new TargetOption(), "--data=" + exchange.data()))) {
-            assertTrue(Registry.of(members).isOpen());
-            TimeUnit.SECONDS.sleep(22);
-            assertTrue(Registry.of(members).isOpen());
-        }
+        TimeUnit.NANOSECONDS.sleep(silentSinceNs + SILENCE_NS - System.nanoTime());
+        assertTrue(Registry.of(silent).isOpen());
+        silent.close();
     }
 
     /** As during a snapshot of a large state. */

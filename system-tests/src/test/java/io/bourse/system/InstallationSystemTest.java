@@ -47,7 +47,7 @@ final class InstallationSystemTest {
         final Path folder = Files.createTempDirectory("bourse-installation");
         final int metricsPort = FreePorts.clusterBlock(1);
         final List<String> asSomebody = new ArrayList<>(List.of(
-            "env", "-i", "PATH=/usr/bin:/bin", "LANG=xx_XX.UTF-8", "BOURSE_JAVA_OPTS=" + FIRST_COMPILER_ONLY,
+            "env", "-i", "PATH=/usr/bin:/bin", "LANG=xx_XX.UTF-8", "BOURSE_JAVA_OPTS=" + QuickStarts.OPTIONS,
             "BOURSE_METRICS_PORT=" + metricsPort));
         if (isRoot) {
             if (Shell.run("sh", "-c", "unshare --mount true 2> /dev/null; echo $?").equals("0")) {
