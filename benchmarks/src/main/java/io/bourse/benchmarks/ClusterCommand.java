@@ -13,7 +13,6 @@ import io.bourse.tools.load.BinaryLoadClient;
 import io.bourse.tools.load.ClusterLoadClient;
 import io.bourse.tools.load.LoadAccounts;
 import io.bourse.tools.load.LoadClient;
-import io.bourse.tools.load.LoadException;
 import io.bourse.tools.load.LoadGenerator;
 import io.bourse.tools.load.OrderMix;
 import io.bourse.tools.load.RestLoadClient;
@@ -102,7 +101,7 @@ final class ClusterCommand implements Callable<Integer> {
         final Map<ClusterSubject, List<ClusterMeasurement>> all = new EnumMap<>(ClusterSubject.class);
         for (int run = 1; run <= runs; run++) {
             for (final ClusterSubject subject : subjects) {
-                final ClusterMeasurement measured = measureWithRetry(subject, progress);
+                final ClusterMeasurement measured = measure(subject);
                 all.computeIfAbsent(subject, key -> new ArrayList<>()).add(measured);
                 progress.printf("run %d of %d: %-13s %,8.0f messages/s%n", run, runs, subject.text(),
                     measured.figures.get(Figure.RATE));
@@ -116,17 +115,6 @@ final class ClusterCommand implements Callable<Integer> {
         }
         out.flush();
         return 0;
-    }
-
-    /** One stall of the machine must not discard half an hour of results. */
-    private ClusterMeasurement measureWithRetry(final ClusterSubject subject, final PrintWriter progress) {
-        try {
-            return measure(subject);
-        } catch (final LoadException e) {
-            progress.println(subject.text() + " failed and is repeated once: " + e.getMessage());
-            progress.flush();
-            return measure(subject);
-        }
     }
 
     private ClusterMeasurement measure(final ClusterSubject subject) {
