@@ -43,9 +43,10 @@
           <!-- The exchanges under test run as separate processes; this timeout ends a run that hangs. -->
           <forkedProcessTimeoutInSeconds>4200</forkedProcessTimeoutInSeconds>
           <runOrder>alphabetical</runOrder>
-          <!-- Two classes at a time, one from each end of the alphabet: a single one leaves a core idle while it waits. -->
+          <!-- Two classes at a time, one from each end of their order: a single one leaves a core idle while it waits. -->
           <properties>
             <configurationParameters>
+              junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
               junit.jupiter.execution.parallel.enabled = true
               junit.jupiter.execution.parallel.mode.classes.default = concurrent
               junit.jupiter.execution.parallel.config.strategy = fixed

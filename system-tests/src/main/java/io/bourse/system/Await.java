@@ -6,10 +6,10 @@ import java.util.concurrent.locks.LockSupport;
 
 /** Waits for conditions instead of fixed times. */
 final class Await {
-    private static final long PAUSE_MIN_NS = 20_000_000L;
+    private static final long PAUSE_MIN_NS = 40_000_000L;
     private static final long PAUSE_MAX_NS = 250_000_000L;
     /** A pause is this part of the time waited so far, so that asking takes little from the processes that must answer. */
-    private static final int PAUSE_DIVISOR = 20;
+    private static final int PAUSE_DIVISOR = 10;
 
     private Await() {
     }

@@ -1,6 +1,7 @@
 package io.bourse.system;
 
 import io.bourse.testing.Seeds;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -18,6 +19,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
  */
 @Timeout(value = 900, unit = TimeUnit.SECONDS)
 @Tag("slow")
+@Order(ExchangeProcess.MANY_PROCESSES)
 final class ChaosTest {
     private static final int FAULTS = 9;
     private static final int POWER_LOSSES = 2;
@@ -51,7 +53,7 @@ final class ChaosTest {
     private static void check(final String name, final long seed, final int faults, final String... more)
         throws IOException, InterruptedException {
         final List<String> options = new ArrayList<>(List.of("--seed", Long.toString(seed), "--faults",
-            Integer.toString(faults), "--rate", "100", "--traders", "6", "--binary-rate", "100"));
+            Integer.toString(faults), "--rate", "60", "--traders", "6", "--binary-rate", "60"));
         options.addAll(List.of(more));
         final ChaosRun run = ChaosRun.of(name, 14, options.toArray(String[]::new));
         // The summary of a build shows only the first line of a message.

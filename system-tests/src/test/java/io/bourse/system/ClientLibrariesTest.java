@@ -14,6 +14,7 @@ import io.bourse.testing.FreePorts;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -44,6 +45,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  */
 @Timeout(value = 400, unit = TimeUnit.SECONDS)
 @Tag("slow")
+@Order(ExchangeProcess.MANY_PROCESSES)
 final class ClientLibrariesTest {
     private static final Path RESOURCES = Path.of("src/test/resources/clients").toAbsolutePath();
     private static final String COUNT = "METHODS ";

@@ -1,6 +1,7 @@
 package io.bourse.system;
 
 import io.bourse.Figures;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -21,6 +22,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** Runs {@code ./bourse demo failover} with the shortest duration. */
 @Timeout(value = 240, unit = TimeUnit.SECONDS)
 @Tag("slow")
+@Order(ExchangeProcess.MANY_PROCESSES)
 final class FailoverDemoSystemTest {
     private static final Pattern FOLDER = Pattern.compile("exchange in (/\\S+)");
 

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * order matters: the FIX engines need an empty book, the makers all open orders to themselves, and the page leaves a member down.
  */
 @Tag("slow")
+@Order(ExchangeProcess.MANY_PROCESSES)
 @Timeout(900)
 @TestClassOrder(ClassOrderer.OrderAnnotation.class)
 final class FailoverSystemTest {

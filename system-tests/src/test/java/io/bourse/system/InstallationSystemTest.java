@@ -5,6 +5,7 @@ import io.bourse.client.rest.RestClient;
 import io.bourse.deploy.servers.ServerBinaries;
 import io.bourse.testing.FreePorts;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -33,6 +34,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** Tests the packages that {@code ./bourse package} builds under the conditions of other machines. */
 @Timeout(value = 480, unit = TimeUnit.SECONDS)
 @Tag("slow")
+@Order(ExchangeProcess.MANY_PROCESSES)
 final class InstallationSystemTest {
     /** A user without an entry in /etc/passwd. */
     private static final String NOBODY = "54321";

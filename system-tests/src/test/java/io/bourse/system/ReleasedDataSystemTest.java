@@ -5,6 +5,7 @@ import io.bourse.client.rest.RestClient;
 import io.bourse.config.Version;
 import io.bourse.system.ExchangeProcess.CommandResult;
 import io.bourse.system.StoredExchange.State;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -24,6 +25,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The folders and backups that earlier releases stored open in this one. */
 @Tag("slow")
+@Order(ExchangeProcess.MANY_PROCESSES)
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 final class ReleasedDataSystemTest {
     private static final String MIGRATIONS = "select count(*) from flyway_schema_history";

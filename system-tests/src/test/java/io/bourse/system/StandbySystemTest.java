@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.rest.RestClient;
 import io.bourse.system.ExchangeProcess.CommandResult;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -31,6 +32,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  */
 @Timeout(value = 480, unit = TimeUnit.SECONDS)
 @Tag("slow")
+@Order(ExchangeProcess.MANY_PROCESSES)
 final class StandbySystemTest {
     private static final String MARKET = "SOL_USDC";
     private static final String PRICE = "150.00";

@@ -1,6 +1,7 @@
 package io.bourse.system;
 
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -28,6 +29,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** Runs the guide and the runbooks of docs/OPERATIONS.md in order. {@link HostsUpgradeSystemTest} runs the upgrade. */
 @Timeout(value = Hosts.MINUTES_MAX + 1, unit = TimeUnit.MINUTES)
 @Tag("slow")
+@Order(ExchangeProcess.MANY_PROCESSES)
 final class ThreeHostsSystemTest {
     private static final String SECOND_SITE = "### Second site";
     private static final Pattern ALERT = Pattern.compile("alert: (\\w+)");
