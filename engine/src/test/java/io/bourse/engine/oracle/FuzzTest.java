@@ -2,7 +2,6 @@ package io.bourse.engine.oracle;
 
 import io.bourse.Figures;
 import io.bourse.testing.Seeds;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
@@ -13,23 +12,24 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
  * Runs random commands on engine and oracle. Events are compared after each command and state periodically, with snapshots
- * and replays in between. {@code -Dfuzz.seeds=} sets the number of seeds of the first test.
+ * and replays in between. {@code -Dfuzz.seeds=} sets the number of seeds.
  */
 class FuzzTest {
-    private static final int SEEDS = Integer.getInteger("fuzz.seeds", 500);
-    private static final int MORE_SEEDS = 4_600;
+    /** So many reach every command, reason and event. */
+    private static final int COVERING_SEEDS = 5_100;
+    private static final int SEEDS = Integer.getInteger("fuzz.seeds", COVERING_SEEDS);
     private static final int COMMANDS_PER_SEED = Integer.getInteger("fuzz.commands", 2_000);
     private static final long TIMEOUT_NS = TimeUnit.MINUTES.toNanos(20);
 
     @Test
     void shouldDoWhatTheOracleDoes() {
-        compare(Seeds.seed(), SEEDS);
+        final Coverage coverage = compare(Seeds.seed(), SEEDS);
+        if (SEEDS >= COVERING_SEEDS) {
+            assertCovered(coverage);
+        }
     }
 
-    @Test
-    @Tag("slow")
-    void shouldDoSoForEveryCommandReasonAndEvent() {
-        final Coverage coverage = compare(Seeds.seed() + SEEDS, MORE_SEEDS);
+    private static void assertCovered(final Coverage coverage) {
         assertEquals(List.of(), coverage.missing(), "never occurred");
         assertTrue(coverage.of(EventKind.TRADE) * 100 > 3 * coverage.commands, "trades: " + coverage);
         assertTrue(coverage.of(EventKind.TRIGGERED) * 1_000 > 3 * coverage.commands, "triggered stops: " + coverage);
