@@ -48,6 +48,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 @Order(ExchangeProcess.MANY_PROCESSES)
 final class ClientLibrariesTest {
     private static final Path RESOURCES = Path.of("src/test/resources/clients").toAbsolutePath();
+    private static final Build NODE_PACKAGES = Build.npm("clients");
     private static final String COUNT = "METHODS ";
 
     private static final int BINARY_PORT = FreePorts.tcp();
@@ -140,7 +141,7 @@ final class ClientLibrariesTest {
 
     private static void assumeNodePackages(final String library) {
         assumeThere(isOnPath("node") && isOnPath("npm"), library, "node or npm is not there");
-        Shell.run("ln", "-sf", Build.npm("clients").folder().resolve("node_modules").toString(), folder.toString());
+        Shell.run("ln", "-sf", NODE_PACKAGES.folder().resolve("node_modules").toString(), folder.toString());
     }
 
     @ParameterizedTest

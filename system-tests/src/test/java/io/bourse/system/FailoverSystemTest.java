@@ -17,7 +17,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  */
 @Tag("slow")
 @Order(ExchangeProcess.MANY_PROCESSES)
-@Timeout(900)
 @TestClassOrder(ClassOrderer.OrderAnnotation.class)
 final class FailoverSystemTest {
     private static ExchangeProcess exchange;
@@ -39,18 +38,21 @@ final class FailoverSystemTest {
 
     @Nested
     @Order(1)
+    @Timeout(300)
     @Execution(ExecutionMode.SAME_THREAD)
     final class FixEngines extends FixEngineCases {
     }
 
     @Nested
     @Order(2)
+    @Timeout(900)
     @Execution(ExecutionMode.SAME_THREAD)
     final class MarketMakers extends MarketMakerCases {
     }
 
     @Nested
     @Order(3)
+    @Timeout(300)
     @Execution(ExecutionMode.SAME_THREAD)
     final class Page extends PageFailoverCases {
     }

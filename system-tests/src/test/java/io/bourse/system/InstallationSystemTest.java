@@ -49,7 +49,7 @@ final class InstallationSystemTest {
         final Path folder = Files.createTempDirectory("bourse-installation");
         final int metricsPort = FreePorts.clusterBlock(1);
         final List<String> asSomebody = new ArrayList<>(List.of(
-            "env", "-i", "PATH=/usr/bin:/bin", "LANG=xx_XX.UTF-8", "BOURSE_JAVA_OPTS=" + QuickStarts.OPTIONS,
+            "env", "-i", "PATH=/usr/bin:/bin", "LANG=xx_XX.UTF-8", "BOURSE_JAVA_OPTS=" + FIRST_COMPILER_ONLY,
             "BOURSE_METRICS_PORT=" + metricsPort));
         if (isRoot) {
             if (Shell.run("sh", "-c", "unshare --mount true 2> /dev/null; echo $?").equals("0")) {

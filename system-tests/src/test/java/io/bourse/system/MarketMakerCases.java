@@ -37,7 +37,7 @@ abstract class MarketMakerCases {
     @Test
     void shouldKeepTheLedgerOfEachMakerEqualToTheEngine() throws Exception {
         createMakers();
-        final int tradesBefore = exchange.observer().observe(List.of()).trades().size();
+        final int tradesBefore = exchange.database().trades().size();
         final long startNs = System.nanoTime();
         int rounds = 0;
         try (ExecutorService threads = Executors.newCachedThreadPool();
