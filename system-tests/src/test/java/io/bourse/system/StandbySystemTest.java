@@ -58,7 +58,8 @@ final class StandbySystemTest {
             }
             exchange.command("kill", "gateway").ok();
             place(second);
-            exchange.command("start", "gateway").ok();
+            exchange.command("up").ok();
+            assertEquals("connected", RestClient.anonymous(exchange.url()).get("/api/v1/health").text("cluster"));
             exchange.awaitReady();
             awaitStored(exchange);
             assertNotEquals(0, exchange.command("kill", "nobody").exitCode());
