@@ -12,6 +12,11 @@ count_of() { # names of elements, module: their number in its reports, whose tot
   { grep -Ehs "^ *<($1)[ />]" "$2"/target/{surefire,failsafe}-reports/TEST-*.xml || true; } | awk 'END { print NR }'
 }
 
+show_errors() { # Maven log: in the list of failed tests, only the first line of a message has the prefix
+  echo
+  awk '/^\[/ { whole = /^\[ERROR\]   [^ ]/ } (whole || /^\[ERROR\]/) && ++lines <= 150' "$1"
+}
+
 # Uses the processor while the tests of the first modules wait for timeouts. If it fails, the test that needs it says why.
 prepare_slow_tests() {
   set -m
@@ -36,11 +41,7 @@ run_test() {
   rm -rf ./*/target/surefire-reports ./*/target/failsafe-reports ./*/target/figures.txt
   bash "$ROOT/scripts/lint.sh" || fail "the linters found errors"
   echo "running the tests (Maven log: $log)"
-  if ! maven verify "$@" "${PARALLEL[@]}" 2>&1 | tee "$log" | SHOW_TESTS=1 show_progress; then
-    result=1
-    echo
-    grep -E '^\[ERROR\]' "$log" | head -n 60 || true
-  fi
+  maven verify "$@" "${PARALLEL[@]}" 2>&1 | tee "$log" | SHOW_TESTS=1 show_progress || result=1
   local total=0 failed=0 skipped=0 t f s
   echo
   printf '%-16s %8s %8s %8s\n' module tests failed skipped
@@ -63,6 +64,7 @@ run_test() {
     sed -n 's/.*<testsuite .* name="io.bourse.\([^"]*\)" time="\([0-9.]*\)".*/\2 \1/p' ./*/target/surefire-reports/TEST-*.xml \
       | sort -rn | awk 'NR <= 15 { printf "%6d s  %s\n", $1, $2 }'
   fi
+  [ "$result" -eq 0 ] || show_errors "$log"
   echo
   if [ "$result" -ne 0 ] && [ "$failed" -eq 0 ]; then
     echo "the build failed outside the tests: see $log"

@@ -162,7 +162,9 @@ final class ReleasedDataSystemTest {
         assertRefused("has commands after its newest snapshot", refusal);
         final String steps = refusal.output().lines().filter(line -> line.matches("  (mkdir|target/).*"))
             .collect(Collectors.joining("\n"));
-        exchange.run(List.of("bash", "-e", "-o", "pipefail", "-c", steps)).ok();
+        final CommandResult result = exchange.run(List.of("bash", "-e", "-o", "pipefail", "-c", steps));
+        assertEquals(0, result.exitCode(),
+            () -> result.output() + Shell.attempt("tail", "-n", "40", exchange.data() + "/log/bourse.log").output());
     }
 
     private static void assertRefused(final String reason, final CommandResult result) {
