@@ -43,6 +43,8 @@ class DamageTest {
                 deposit(gateway, 30);
                 awaitEvents(cluster, gateway, 30);
                 kill(third);
+                // In an election the member may have ended its recording, and a torn frame in that is damage.
+                RecordedFiles.reopen(cluster.dataDir(THIRD), LOG);
                 RecordedFiles.tearTail(cluster.dataDir(THIRD), LOG);
                 RecordedFiles.tearTail(cluster.dataDir(THIRD), EventFrame.STREAM_ID);
                 third = cluster.startProcess(THIRD);
@@ -63,6 +65,8 @@ class DamageTest {
                     deposit(gateway, 5);
                     awaitEvents(cluster, gateway, streamId == LOG ? 45 : 50);
                 }
+            } catch (final AssertionError failure) {
+                throw new AssertionError(failure.getMessage() + "\n" + Files.readString(cluster.output(THIRD)), failure);
             } finally {
                 kill(third);
             }
