@@ -3,6 +3,7 @@ package io.bourse.system;
 import io.bourse.Figures;
 import io.bourse.client.rest.RestClient;
 import io.bourse.config.Version;
+import io.bourse.deploy.process.LogTail;
 import io.bourse.system.ExchangeProcess.CommandResult;
 import io.bourse.system.StoredExchange.State;
 import org.junit.jupiter.api.Order;
@@ -163,8 +164,7 @@ final class ReleasedDataSystemTest {
         final String steps = refusal.output().lines().filter(line -> line.matches("  (mkdir|target/).*"))
             .collect(Collectors.joining("\n"));
         final CommandResult result = exchange.run(List.of("bash", "-e", "-o", "pipefail", "-c", steps));
-        assertEquals(0, result.exitCode(),
-            () -> result.output() + Shell.attempt("tail", "-n", "40", exchange.data() + "/log/bourse.log").output());
+        assertEquals(0, result.exitCode(), () -> result.output() + LogTail.of(exchange.data().resolve("log/bourse.log"), 40));
     }
 
     private static void assertRefused(final String reason, final CommandResult result) {

@@ -88,7 +88,7 @@ public final class LocalCluster {
     }
 
     private boolean isReady(final Settings settings) {
-        return RunFile.read(folder).isPresent() && settings.httpUrls().stream().allMatch(url -> HealthCheck.of(url).isServing());
+        return RunFile.read(folder).isPresent() && HealthCheck.areServing(settings.httpUrls());
     }
 
     /**

@@ -76,8 +76,7 @@ final class MemberMaintenance {
     }
 
     private void awaitGateways() {
-        final boolean areServing = StartWait.await(
-            () -> settings.httpUrls().stream().allMatch(url -> HealthCheck.of(url).isServing()),
+        final boolean areServing = StartWait.await(() -> HealthCheck.areServing(settings.httpUrls()),
             () -> HealthCheck.of(settings.httpUrl()), ACTIVE_TIMEOUT_MS, progress::step);
         if (!areServing) {
             throw new StartupException("not every gateway serves after " + ACTIVE_TIMEOUT_MS / 1000 + " s; the first one says: "

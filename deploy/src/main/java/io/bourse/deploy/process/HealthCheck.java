@@ -14,6 +14,7 @@ import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Collectors;
 
 /** Client of the gateway's health endpoint. */
@@ -38,6 +39,11 @@ public final class HealthCheck {
     }
 
     private HealthCheck() {
+    }
+
+    /** Whether every gateway serves requests now. */
+    public static boolean areServing(final List<String> httpUrls) {
+        return httpUrls.stream().allMatch(url -> of(url).isServing());
     }
 
     /** Sends one request. */
