@@ -13,7 +13,10 @@ import io.bourse.schema.WithdrawalOutcome;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
+import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
 import java.util.UUID;
 
 import static io.bourse.persistence.database.TestPostgres.text;
@@ -246,6 +249,28 @@ class EventBatchTest {
                 assertEquals(hostile[i], history.orders().find(1, i + 1, null).orElseThrow().clientOrderId());
                 assertEquals(i + 1, history.orders().find(1, 0, hostile[i]).orElseThrow().orderId());
             }
+        }
+    }
+
+    @Test
+    void shouldReadOnlyTheNewTradesForTheTotalsOfADayThatBeganWithFew() throws Exception {
+        log.accepted(1, 1, "", 1, Side.SELL, 100, 1, 0, TimeInForce.GTC).orderResult(1, OrderStatus.NEW);
+        log.accepted(2, 2, "", 1, Side.BUY, 100, 1, 0, TimeInForce.GTC)
+            .trade(1, 1, 100, 1, 1, 2, 0, 0, Side.BUY).orderResult(2, OrderStatus.FILLED);
+        AgentSteps.apply(database, log);
+        try (Connection connection = TestPostgres.open(database); Statement statement = connection.createStatement()) {
+            // PostgreSQL keeps a plan from its sixth use on.
+            statement.execute("analyze trades; select add_market_days(1, 1, 0) from generate_series(1, 10)");
+            connection.setAutoCommit(false);
+            statement.execute("insert into trades select (jsonb_populate_record(t, jsonb_build_object('trade_id', n))).*" +
+                " from trades t, generate_series(2, 1000) n");
+            final String read =
+                "select sum(seq_tup_read + idx_tup_fetch) from pg_stat_xact_user_tables where relname like 'trades_2%'";
+            final long before = Long.parseLong(Postgres.texts(statement, read).getFirst());
+
+            statement.execute("select add_market_days(1, 996, 0)");
+
+            assertEquals(List.of(Long.toString(before + 5)), Postgres.texts(statement, read));
         }
     }
 
