@@ -30,8 +30,8 @@ public final class PersistenceOptions extends ClientOptions {
         description = "File whose first line is the role's password; only its owner may read it. Default: no password.")
     private Path postgresPasswordFile;
 
-    @Option(names = "--batch-events", defaultValue = "32768", showDefaultValue = ALWAYS,
-        paramLabel = "EVENTS", description = "Maximum events per transaction, 1 to 65536; reached only under load.")
+    @Option(names = "--batch-events", defaultValue = "131072", showDefaultValue = ALWAYS,
+        paramLabel = "EVENTS", description = "Maximum events per transaction, 1 to 262144; reached only under load.")
     private int batchEvents;
 
     @Option(names = "--commit-interval-ms", defaultValue = "20", showDefaultValue = ALWAYS,

@@ -57,6 +57,9 @@ import java.sql.SQLException;
  * event that cannot be processed is kept as {@link #failure}, and all events after it are ignored.
  */
 final class EventBatch implements EventHandler {
+    /** A row of users or custody takes several times the memory of another event. */
+    private static final int ROW_SIZE = 4;
+
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final AssetDefinedDecoder assetDefined = new AssetDefinedDecoder();
     private final InstrumentDefinedDecoder instrumentDefined = new InstrumentDefinedDecoder();
@@ -93,7 +96,7 @@ final class EventBatch implements EventHandler {
     private EventCheckpoint from = new EventCheckpoint();
     private final EventCheckpoint to = new EventCheckpoint();
     private long completeUntilNs;
-    private int eventCount;
+    private int size;
     private boolean endsCommand;
     private InconsistentEventsException failure;
 
@@ -116,7 +119,7 @@ final class EventBatch implements EventHandler {
         balances.clear();
         accounts.clear();
         completeUntilNs = 0;
-        eventCount = 0;
+        size = 0;
         endsCommand = false;
         failure = null;
     }
@@ -141,8 +144,9 @@ final class EventBatch implements EventHandler {
         completeUntilNs = timeNs;
     }
 
-    int eventCount() {
-        return eventCount;
+    /** Number of events, of which those with a row of users or custody count several times. */
+    int size() {
+        return size;
     }
 
     /**
@@ -177,7 +181,7 @@ final class EventBatch implements EventHandler {
             to.set(
                 checkpoint.epoch(), checkpoint.eventSequence(), checkpoint.startPosition(), checkpoint.nextPosition(),
                 checkpoint.chainHash());
-            eventCount++;
+            size += header.templateId() == RowChangedDecoder.TEMPLATE_ID ? ROW_SIZE : 1;
         } catch (final RuntimeException refused) {
             failure = new InconsistentEventsException(
                 "event " + checkpoint + " template=" + EventFrame.templateId(buffer, offset) + ": " + refused.getMessage(),

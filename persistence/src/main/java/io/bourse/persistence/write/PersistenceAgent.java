@@ -48,10 +48,10 @@ public final class PersistenceAgent implements Agent {
     static final long RETRY_NS_MIN = TimeUnit.MILLISECONDS.toNanos(100);
     static final long RETRY_NS_MAX = TimeUnit.SECONDS.toNanos(3);
     static final long STANDBY_RETRY_NS = TimeUnit.MILLISECONDS.toNanos(500);
-    /** Age at which a batch is committed although its last command is incomplete. */
+    /** Age at which a batch is committed although the rest of its last command has not arrived. */
     static final long INCOMPLETE_COMMAND_NS_MAX = TimeUnit.SECONDS.toNanos(2);
     /** Maximum size of a batch, at which it is committed even if its last command is incomplete. */
-    public static final int BATCH_EVENTS_MAX = 64 * 1024;
+    public static final int BATCH_EVENTS_MAX = 256 * 1024;
     public static final int POLL_EVENTS_MAX = 256;
     /** Longest interval between transactions under load, as a multiple of the commit interval. */
     static final int COMMIT_INTERVALS_MAX = 10;
@@ -208,7 +208,7 @@ public final class PersistenceAgent implements Agent {
             workCount++;
         }
         final int targetEvents = batch.from().eventSequence() < carefulThroughSequence ? 1 : batchEvents;
-        final boolean wasEmpty = batch.eventCount() == 0;
+        final boolean wasEmpty = batch.size() == 0;
         final int limit = pollLimit(targetEvents, nowNs);
         final int events = source.poll(limit);
         // While polling event by event for the end of a command, report more work: that event is usually available already.
@@ -220,7 +220,7 @@ public final class PersistenceAgent implements Agent {
             if (batch.failure() != null) {
                 throw batch.failure();
             }
-            if (batch.eventCount() > 0 ? isComplete(targetEvents, nowNs) : isQuiet(nowNs)) {
+            if (batch.size() > 0 ? isComplete(targetEvents, events == 0, nowNs) : isQuiet(nowNs)) {
                 beginWrite(nowNs);
                 workCount++;
             }
@@ -229,19 +229,20 @@ public final class PersistenceAgent implements Agent {
     }
 
     private int pollLimit(final int targetEvents, final long nowNs) {
-        final int eventCount = batch.eventCount();
-        final boolean isDue = write == null && eventCount > 0 && isOldEnough(nowNs);
-        if (eventCount < targetEvents && !isDue) {
-            return Math.min(POLL_EVENTS_MAX, targetEvents - eventCount);
+        final int size = batch.size();
+        final boolean isDue = write == null && size > 0 && isOldEnough(nowNs);
+        if (size < targetEvents && !isDue) {
+            return Math.min(POLL_EVENTS_MAX, targetEvents - size);
         }
         // Poll single events, so that the batch ends at the end of a command.
-        return batch.endsCommand() || eventCount >= BATCH_EVENTS_MAX && !batch.isWithinRow() ? 0 : 1;
+        return batch.endsCommand() || size >= BATCH_EVENTS_MAX && !batch.isWithinRow() ? 0 : 1;
     }
 
-    private boolean isComplete(final int targetEvents, final long nowNs) {
+    private boolean isComplete(final int targetEvents, final boolean isSourceEmpty, final long nowNs) {
+        final boolean isStuck = isSourceEmpty && nowNs - batchBeganNs >= INCOMPLETE_COMMAND_NS_MAX;
         return batch.endsCommand() ?
-            batch.eventCount() >= targetEvents || isOldEnough(nowNs) :
-            !batch.isWithinRow() && (batch.eventCount() >= BATCH_EVENTS_MAX || nowNs - batchBeganNs >= INCOMPLETE_COMMAND_NS_MAX);
+            batch.size() >= targetEvents || isOldEnough(nowNs) :
+            !batch.isWithinRow() && (batch.size() >= BATCH_EVENTS_MAX || isStuck);
     }
 
     private boolean isOldEnough(final long nowNs) {

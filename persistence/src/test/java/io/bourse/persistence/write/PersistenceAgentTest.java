@@ -10,11 +10,13 @@ import io.bourse.persistence.query.Consistency;
 import io.bourse.persistence.query.History;
 import io.bourse.schema.BalanceCause;
 import io.bourse.schema.CloseReason;
+import io.bourse.schema.CommandResultDecoder;
 import io.bourse.schema.OrderStatus;
 import io.bourse.schema.Side;
 import io.bourse.schema.TimeInForce;
 import io.bourse.testing.FreePorts;
 import io.bourse.testing.Seeds;
+import io.bourse.wire.EventFrame;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.SystemNanoClock;
@@ -27,7 +29,9 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.InstantSource;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -139,6 +143,33 @@ class PersistenceAgentTest {
     }
 
     @Test
+    void shouldEndAnOldBatchWithACommandWhoseEventsHaveArrived() {
+        new SimulatedMarket(log, SEED, ACCOUNTS).run(3_000);
+        final Set<Long> commandEnds = new HashSet<>(Set.of(0L));
+        final Set<Long> stored = new HashSet<>();
+        final AtomicLong clockNs = new AtomicLong();
+        final PersistenceAgent agent = new PersistenceAgent(
+            () -> database.open("test"),
+            (from, handler) -> log.open(from, (buffer, offset, length, place) -> {
+                if (EventFrame.templateId(buffer, offset) == CommandResultDecoder.TEMPLATE_ID) {
+                    commandEnds.add(place.eventSequence());
+                }
+                handler.onEvent(buffer, offset, length, place);
+            }),
+            () -> clockNs.addAndGet(PersistenceAgent.INCOMPLETE_COMMAND_NS_MAX), 500, 1, Layout.LOCK_KEY);
+
+        try (History history = new History(database, java.time.InstantSource.system())) {
+            AgentSteps.awaitWith(agent, () -> {
+                stored.add(history.appliedEventSequence());
+                return stored.contains(log.eventSequence());
+            });
+        }
+        agent.onClose();
+
+        assertTrue(commandEnds.containsAll(stored), stored::toString);
+    }
+
+    @Test
     void shouldStandByWhileAnotherInstanceWritesAndTakeOverWhenItEnds() throws Exception {
         final SimulatedMarket market = new SimulatedMarket(log, SEED, ACCOUNTS).run(1_000);
         final PersistenceAgent first = AgentSteps.agent(database, log);
@@ -174,7 +205,7 @@ class PersistenceAgentTest {
             final EventSource source = log.open(batch.from(), batch);
             do {
                 source.poll(1);
-            } while (batch.eventCount() < 500 || !batch.endsCommand());
+            } while (batch.size() < 500 || !batch.endsCommand());
             assertTrue(CheckpointTable.move(Postgres.dsl(connection), batch.from(), batch.to(), 0));
             batch.write(connection, Postgres.dsl(connection));
             connection.commit();
