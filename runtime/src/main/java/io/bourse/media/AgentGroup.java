@@ -19,18 +19,22 @@ public final class AgentGroup {
 
     private final Runnable driverWake;
     private final long sleepNsMax;
+    /** Input that ends the pause of an agent, long before flow control would stop its sender. */
+    private final int backlogBytes;
     private volatile Waiter[] waiters = {};
     /** Used by the thread of the driver. */
     private int knownCount;
 
-    AgentGroup(final Runnable driverWake, final long sleepNsMax) {
+    /** @param windowLength bytes that a stream may be ahead of its slowest reader */
+    AgentGroup(final Runnable driverWake, final long sleepNsMax, final int windowLength) {
+        backlogBytes = windowLength / 4;
         this.driverWake = driverWake;
         this.sleepNsMax = sleepNsMax;
     }
 
     /** A group for a media driver in another process, which cannot notify this one. Its agents poll once a millisecond. */
     public static AgentGroup polling() {
-        return new AgentGroup(() -> { }, Waiter.SLEEP_NS_MIN);
+        return new AgentGroup(() -> { }, Waiter.SLEEP_NS_MIN, 0);
     }
 
     /** Adds an agent that sleeps. */
@@ -40,7 +44,7 @@ public final class AgentGroup {
 
     /** Adds an agent that spins if the core is its own. */
     public Waiter waiter(final Inputs inputs, final Core core) {
-        return add(new Waiter(inputs, driverWake, sleepNsMax, () -> Long.MAX_VALUE, core));
+        return add(new Waiter(inputs, driverWake, sleepNsMax, backlogBytes, () -> Long.MAX_VALUE, core));
     }
 
     /**
@@ -49,7 +53,7 @@ public final class AgentGroup {
      * @param sleepLimitNs returns the longest time that the agent may sleep, in ns; called before each sleep
      */
     public Waiter waiter(final Inputs inputs, final LongSupplier sleepLimitNs) {
-        return add(new Waiter(inputs, driverWake, sleepNsMax, sleepLimitNs, Core.SHARED));
+        return add(new Waiter(inputs, driverWake, sleepNsMax, backlogBytes, sleepLimitNs, Core.SHARED));
     }
 
     /** Wakes the driver and all agents. May be called from any thread. */
@@ -73,7 +77,7 @@ public final class AgentGroup {
                 all[i].inputs.find(counters);
             }
             if (all[i].inputs.haveArrived(counters) || hasChanged) {
-                all[i].wake();
+                all[i].onInput(hasChanged);
             }
         }
         knownCount = all.length;

@@ -28,8 +28,10 @@ import java.util.concurrent.locks.ReentrantLock;
 public final class EmbeddedDriver implements AutoCloseable {
     /** Longest sleep, in ms. Timers and heartbeats of the agents on this thread are delayed by up to this time. */
     static final long SLEEP_MS_MAX = 16;
-    /** First sleep after work, in ms: for clients that cannot wake the driver, and for what Aeron polls only now and then. */
+    /** A short sleep after work, in ms: for clients that cannot wake the driver, and for what Aeron polls only now and then. */
     private static final long SLEEP_MS_MIN = 2;
+    /** After this many short sleeps in vain there are none, until the driver has a command or finds work unannounced. */
+    private static final int VAIN_SLEEPS_MAX = 4;
     /** Bytes that a driver moves in a duty cycle for a heartbeat or a status message. Client messages are longer. */
     private static final int HOUSEKEEPING_BYTES_MAX = 48;
     /** A driver that has moved this many bytes since it last slept is behind, and does not pause. */
@@ -47,7 +49,9 @@ public final class EmbeddedDriver implements AutoCloseable {
     private DriverFolder folder;
     private DriverCommands commands;
     private AgentInvoker attached;
-    private long sleepMs = SLEEP_MS_MIN;
+    private boolean hasWorked;
+    private boolean hasOverslept;
+    private int vainSleeps;
     private long bytesSinceSleep;
     private volatile boolean isAsleep;
     private volatile boolean isWoken;
@@ -69,7 +73,7 @@ public final class EmbeddedDriver implements AutoCloseable {
     private EmbeddedDriver(final MediaDriver.Context context, final DriverSockets sockets, final Waiting waiting) {
         this.sockets = sockets;
         this.waiting = waiting;
-        agents = new AgentGroup(this::wake, AgentGroup.SLEEP_NS_MAX);
+        agents = new AgentGroup(this::wake, AgentGroup.SLEEP_NS_MAX, context.initialWindowLength());
         driver = MediaDriver.launch(
             context.threadingMode(ThreadingMode.INVOKER).asyncExecutorIdleStrategy(agents.waiter(Inputs.none())));
     }
@@ -194,7 +198,8 @@ public final class EmbeddedDriver implements AutoCloseable {
             @Override
             public void reset() {
                 if (runLock.isHeldByCurrentThread()) {
-                    sleepMs = SLEEP_MS_MIN;
+                    hasWorked = true;
+                    vainSleeps = 0;
                 }
             }
         };
@@ -230,11 +235,15 @@ public final class EmbeddedDriver implements AutoCloseable {
         }
         final int driverBytes = invokeDriver();
         final int workCount = callerWorkCount + invokeAttached();
-        agents.dispatch(driver.context().countersManager(), commands.haveMoved());
+        final boolean hasControlTraffic = commands.haveMoved();
+        agents.dispatch(driver.context().countersManager(), hasControlTraffic);
         bytesSinceSleep += driverBytes;
-        if (workCount > 0 || driverBytes > HOUSEKEEPING_BYTES_MAX) {
-            sleepMs = SLEEP_MS_MIN;
+        final boolean isWork = workCount > 0 || driverBytes > HOUSEKEEPING_BYTES_MAX;
+        hasWorked |= isWork;
+        if (hasControlTraffic || isWork && hasOverslept) {
+            vainSleeps = 0;
         }
+        hasOverslept = false;
         if (workCount > 0 || driverBytes > 0 || waiting.core().spin()) {
             sockets.select(0);
         } else {
@@ -243,14 +252,17 @@ public final class EmbeddedDriver implements AutoCloseable {
     }
 
     private void sleep() {
-        if (waiting.pauseNs() > 0 && sleepMs == SLEEP_MS_MIN && bytesSinceSleep < BACKLOG_BYTES) {
+        if (waiting.pauseNs() > 0 && hasWorked && bytesSinceSleep < BACKLOG_BYTES) {
             LockSupport.parkNanos(waiting.pauseNs());
-            sleepMs = SLEEP_MS_MAX;
+            hasWorked = false;
         }
         bytesSinceSleep = 0;
+        final boolean isShort = hasWorked && vainSleeps < VAIN_SLEEPS_MAX;
         isAsleep = true;
-        if (sockets.select(isWoken ? 0 : sleepMs) == 0 && !isWoken) {
-            sleepMs = SLEEP_MS_MAX;
+        hasOverslept = sockets.select(isWoken ? 0 : isShort ? SLEEP_MS_MIN : SLEEP_MS_MAX) == 0 && !isWoken;
+        if (hasOverslept) {
+            hasWorked = false;
+            vainSleeps += isShort ? 1 : 0;
         }
         isAsleep = false;
         isWoken = false;

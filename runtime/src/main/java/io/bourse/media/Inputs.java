@@ -85,6 +85,11 @@ public final class Inputs {
         return sum != before || hasRoomAgain;
     }
 
+    /** The sum of the positions of all inputs, as of the last call of {@link #haveArrived}. */
+    long position() {
+        return sum;
+    }
+
     /** The counter of the end of a publication or an image. */
     private static int positionOf(final CountersReader counters, final long registrationId, final int otherwise) {
         for (int id = 0; isUsed(counters, id); id++) {

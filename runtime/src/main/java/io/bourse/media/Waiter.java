@@ -16,25 +16,31 @@ import java.util.function.LongSupplier;
 public final class Waiter implements IdleStrategy {
     /** Shortest sleep, in ns. Also the resolution of a selector. */
     static final long SLEEP_NS_MIN = TimeUnit.MILLISECONDS.toNanos(1);
-    private static final long BATCH_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long BATCH_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
     final Inputs inputs;
     private final Runnable driverWake;
     private final LongSupplier sleepLimitNs;
     private final Core core;
     private final long sleepNsMax;
+    private final int backlogBytes;
     private BooleanSupplier isBatching = () -> false;
     private boolean isPauseDue;
     private long sleepNs = SLEEP_NS_MIN;
     private boolean hasOutput;
     private volatile boolean isWoken;
     private volatile Thread sleeper;
+    private volatile Thread pauser;
+    private volatile long inputPosition;
+    private volatile long pauseEndPosition;
 
     Waiter(
-        final Inputs inputs, final Runnable driverWake, final long sleepNsMax, final LongSupplier sleepLimitNs, final Core core) {
+        final Inputs inputs, final Runnable driverWake, final long sleepNsMax, final int backlogBytes,
+        final LongSupplier sleepLimitNs, final Core core) {
         this.inputs = inputs;
         this.driverWake = driverWake;
         this.sleepNsMax = sleepNsMax;
+        this.backlogBytes = backlogBytes;
         this.sleepLimitNs = sleepLimitNs;
         this.core = core;
     }
@@ -55,11 +61,23 @@ public final class Waiter implements IdleStrategy {
         }
     }
 
+    /** Wakes the agent. Only a backlog or control traffic ends its pause. Called by the thread of the driver. */
+    void onInput(final boolean hasControlTraffic) {
+        inputPosition = inputs.position();
+        wake();
+        if (hasControlTraffic || inputPosition >= pauseEndPosition) {
+            LockSupport.unpark(pauser);
+        }
+    }
+
     @Override
     public void idle(final int workCount) {
         if (workCount > 0) {
             sleepNs = sleepNsMax;
             isPauseDue = isBatching.getAsBoolean();
+            if (isPauseDue) {
+                pauseEndPosition = inputPosition + backlogBytes;
+            }
             driverWake.run();
         } else {
             idle();
@@ -78,7 +96,11 @@ public final class Waiter implements IdleStrategy {
         }
         if (isPauseDue) {
             isPauseDue = false;
-            LockSupport.parkNanos(BATCH_PAUSE_NS);
+            pauser = Thread.currentThread();
+            if (inputPosition < pauseEndPosition) {
+                LockSupport.parkNanos(BATCH_PAUSE_NS);
+            }
+            pauser = null;
         }
         final boolean hasWorked = sleepNs == sleepNsMax && isWoken;
         sleeper = Thread.currentThread();

@@ -14,6 +14,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -51,7 +53,7 @@ final class AgentGroupTest {
 
     @Test
     void shouldWakeAnAgentThatIsSignalled() throws InterruptedException {
-        final AgentGroup group = new AgentGroup(() -> { }, HOURS);
+        final AgentGroup group = new AgentGroup(() -> { }, HOURS, 0);
         final AtomicInteger ball = new AtomicInteger();
         final Thread even = player(group, ball, 0);
         final Thread odd = player(group, ball, 1);
@@ -60,13 +62,15 @@ final class AgentGroupTest {
         assertEquals(ROUNDS, ball.get());
     }
 
-    /** With sleeps alone, these messages would take five minutes. */
-    @Test
-    void shouldWakeTheMediaDriverForItsPublishersAndAnAgentForItsPackets() {
-        final EmbeddedDriver driver = EmbeddedDriver.launch(driverContext());
+    /** With sleeps or whole pauses, these messages would take five minutes. Each is a quarter of the window. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldWakeTheMediaDriverForItsPublishersAndAnAgentForItsPackets(final boolean isBatching) {
+        final EmbeddedDriver driver =
+            EmbeddedDriver.launch(driverContext().mtuLength(2_048).initialWindowLength(4 * MESSAGE.capacity()));
         resources.push(driver);
         final Aeron aeron = connect(driver);
-        final IdleStrategy idle = driver.agents().waiter(Inputs.ofClient(aeron.clientId()));
+        final IdleStrategy idle = driver.agents().waiter(Inputs.ofClient(aeron.clientId())).batchingWhile(() -> isBatching);
         final Subscription subscription = aeron.addSubscription("aeron:udp?endpoint=127.0.0.1:0", 1);
         while (subscription.tryResolveChannelEndpointPort() == null) {
             idle.idle(0);

@@ -13,16 +13,19 @@ import org.junit.jupiter.api.io.TempDir;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 @Timeout(60)
 class EmbeddedDriverTest {
     private static final int PACKETS = 10;
     private static final int MTU = 1_024;
+    private static final long HALF_A_SLEEP_NS = TimeUnit.MILLISECONDS.toNanos(EmbeddedDriver.SLEEP_MS_MAX) / 2;
 
     @TempDir
     private Path temporary;
@@ -53,6 +56,24 @@ class EmbeddedDriverTest {
             receiver.threadFactory(null).newThread(firstBatch).start();
 
             assertEquals(PACKETS, firstBatch.get());
+        }
+    }
+
+    /** Such a client is in another process. With long sleeps alone, hardly any of its messages would be sent sooner. */
+    @Test
+    void shouldLookSoonForTheNextMessageOfAClientThatCannotWakeIt() {
+        try (EmbeddedDriver driver = launch("driver"); Aeron aeron = connect(driver)) {
+            final Subscription subscription = aeron.addSubscription("aeron:udp?endpoint=127.0.0.1:0", 1);
+            await(() -> subscription.resolvedEndpoint() != null);
+            final Publication publication = aeron.addPublication("aeron:udp?endpoint=" + subscription.resolvedEndpoint(), 1);
+            int promptCount = 0;
+            for (int i = 0; i < 200; i++) {
+                await(() -> publication.offer(new UnsafeBuffer(new byte[100])) > 0);
+                final long sentNs = System.nanoTime();
+                await(() -> subscription.poll((buffer, offset, length, header) -> { }, 1) > 0);
+                promptCount += System.nanoTime() - sentNs < HALF_A_SLEEP_NS ? 1 : 0;
+            }
+            assertTrue(promptCount > 40, promptCount + " of 200");
         }
     }
 
