@@ -1,12 +1,12 @@
 package io.bourse.client;
 
 /**
- * Spaces the writes of a consumer of the event stream, so that they take at most a fifth of the time. A quiet exchange is
+ * Spaces the writes of a consumer of the event stream, so that they take at most a tenth of the time. A quiet exchange is
  * written at once. Under load, writes take longer and become rarer. Larger batches cost far less per event, because all
  * changes of one order, balance or price level become one. Used by one thread.
  */
 public final class WritePacer {
-    private static final int INTERVAL_PER_DURATION = 5;
+    private static final int INTERVAL_PER_DURATION = 10;
 
     private final long intervalNsMax;
     private long beganNs;

@@ -15,7 +15,7 @@ final class WritePacerTest {
 
     @Test
     void shouldWaitLongerAfterALongerWriteUpToTheLimit() {
-        pacer.onWrite(1_000, 1_010);
+        pacer.onWrite(1_000, 1_005);
         assertFalse(pacer.isDue(1_049));
         assertTrue(pacer.isDue(1_050));
         pacer.onWrite(2_000, 2_090);

@@ -24,9 +24,9 @@ final class MarketDataAgent implements Agent {
     /** Maximum number of events per duty cycle. */
     static final int POLL_EVENTS_MAX = 1_000;
     /** Number of events at which a write no longer waits for the {@link WritePacer}. */
-    static final int FULL_BATCH_EVENTS = 10_000;
+    static final int FULL_BATCH_EVENTS = 20_000;
     /** Longest interval between writes under load. */
-    static final long WRITE_INTERVAL_NS_MAX = 50_000_000L;
+    static final long WRITE_INTERVAL_NS_MAX = 100_000_000L;
     /** Interval at which an idle process checks that Redis still holds what it wrote. */
     static final long CHECK_INTERVAL_NS = 4_000_000_000L;
     /** Interval at which a standby process checks whether the active one still writes. */
