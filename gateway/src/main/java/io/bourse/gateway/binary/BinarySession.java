@@ -275,8 +275,10 @@ final class BinarySession extends SimpleChannelInboundHandler<ByteBuf> implement
         heardNs = System.nanoTime();
         state = State.ACTIVE;
         timer.cancel(false);
+        // Sessions with the same interval are watched at the same time, which wakes their event loop once.
+        final long intervalNs = TimeUnit.MILLISECONDS.toNanos(heartbeatMs) / 4;
         timer = context.executor().scheduleAtFixedRate(
-            this::watch, heartbeatMs / 4, heartbeatMs / 4, TimeUnit.MILLISECONDS);
+            this::watch, intervalNs - Math.floorMod(heardNs, intervalNs), intervalNs, TimeUnit.NANOSECONDS);
         answers.logonAck(executedRequest, nextReport, newestReport, accountId, server.requestsPerSecond(),
             server.clients().retainedSinceNs());
         pump();
