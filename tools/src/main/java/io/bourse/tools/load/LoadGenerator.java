@@ -4,6 +4,7 @@ import org.HdrHistogram.Histogram;
 
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * Sends requests through a {@link LoadClient} on the calling thread. With a rate it is an open loop: each request has a scheduled
@@ -29,6 +30,8 @@ public final class LoadGenerator {
 
     private static final long LATENCY_NS_MAX = TimeUnit.MINUTES.toNanos(10);
     private static final long ANSWER_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
+    /** Longest time between polls of the client, which sends heartbeats. */
+    private static final long IDLE_POLL_NS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final int BURST = 64;
     private static final int NO_ACCOUNT = -1;
 
@@ -153,7 +156,10 @@ public final class LoadGenerator {
                 TimeUnit.NANOSECONDS.toSeconds(ANSWER_TIMEOUT_NS) + " s; is the exchange up?");
         }
         final long timeoutNs = nextNs == Long.MAX_VALUE ? TimeUnit.MILLISECONDS.toNanos(1) : nextNs - nowNs;
-        if (timeoutNs > 0) {
+        if (sent == answered) {
+            // No answer can come, and a selector would take several sleeps to be as punctual.
+            LockSupport.parkNanos(Math.min(timeoutNs, IDLE_POLL_NS));
+        } else if (timeoutNs > 0) {
             client.await(timeoutNs);
         }
     }
