@@ -27,6 +27,8 @@ final class ClusterProcesses implements AutoCloseable {
     private static final int READY_TIMEOUT_SECONDS = 200;
     private static final int STOP_TIMEOUT_SECONDS = 10;
     private static final long TICKS_PER_SECOND = 100;
+    /** With fewer, two spinning threads leave too little to the other threads of the order path, the consumers and the load. */
+    private static final int CORES_FOR_SPINNING_GATEWAY = 4;
 
     private final Map<String, ProcessHandle> processes = new LinkedHashMap<>();
     /** Ctrl-C does not reach the processes of {@code cluster up}. */
@@ -122,7 +124,9 @@ final class ClusterProcesses implements AutoCloseable {
                 "--members", Integer.toString(subject.memberCount()));
             if (subject.isSpinning()) {
                 restartSpinning("member-0", 0);
-                restartSpinning("gateway", 1);
+                if (Runtime.getRuntime().availableProcessors() >= CORES_FOR_SPINNING_GATEWAY) {
+                    restartSpinning("gateway", 1);
+                }
                 run("io.bourse.deploy.Bourse", "cluster", "up", "--data", data().toString());
             }
             readPidFiles();

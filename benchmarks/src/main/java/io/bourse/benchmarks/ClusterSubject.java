@@ -18,7 +18,7 @@ enum ClusterSubject {
     WIDE,
     /** An echo of one member, whose consensus thread spins. */
     SPINNING_ECHO,
-    /** Like binary, with one member; its consensus thread and the media driver of the gateway spin. */
+    /** Like binary, with one member; its consensus thread spins, and with enough cores the media driver of the gateway. */
     SPINNING;
 
     /** The subject with which this one is compared. */
