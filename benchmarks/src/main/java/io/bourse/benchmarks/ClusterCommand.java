@@ -1,5 +1,6 @@
 package io.bourse.benchmarks;
 
+import io.bourse.benchmarks.ClusterMeasurement.Results;
 import io.bourse.client.AeronConnection;
 import io.bourse.client.cluster.ClusterAgent;
 import io.bourse.client.cluster.ClusterAgentConfiguration;
@@ -98,13 +99,13 @@ final class ClusterCommand implements Callable<Integer> {
             StartCache.make(cache);
             jvmOptions = List.of("-XX:AOTCache=" + cache.toRealPath(), "-Xlog:aot=off", "-Xlog:cds=off");
         }
-        final Map<ClusterSubject, List<ClusterMeasurement>> all = new EnumMap<>(ClusterSubject.class);
+        final Map<ClusterSubject, List<Results>> all = new EnumMap<>(ClusterSubject.class);
         for (int run = 1; run <= runs; run++) {
             for (final ClusterSubject subject : subjects) {
-                final ClusterMeasurement measured = measure(subject);
+                final Results measured = measure(subject).results();
                 all.computeIfAbsent(subject, key -> new ArrayList<>()).add(measured);
                 progress.printf("run %d of %d: %-13s %,8.0f messages/s%n", run, runs, subject.text(),
-                    measured.figures.get(Figure.RATE));
+                    measured.figures().get(Figure.RATE));
                 progress.flush();
             }
         }

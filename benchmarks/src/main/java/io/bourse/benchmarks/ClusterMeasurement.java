@@ -32,9 +32,8 @@ final class ClusterMeasurement {
     private static final HttpClient HTTP = HttpClient.newHttpClient();
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    final Map<Figure, Double> figures = new EnumMap<>(Figure.class);
-    /** Processor time per message at the highest rate, by role, in us. */
-    final Map<String, Double> cpuUsByRole = new LinkedHashMap<>();
+    private final Map<Figure, Double> figures = new EnumMap<>(Figure.class);
+    private final Map<String, Double> cpuUsByRole = new LinkedHashMap<>();
     private final ClusterSubject subject;
     private final LoadGenerator load;
     private final int window;
@@ -46,6 +45,11 @@ final class ClusterMeasurement {
         this.load = load;
         this.window = window;
         this.durationNs = durationNs;
+    }
+
+    /** What has been measured, without the clients and their buffers. */
+    Results results() {
+        return new Results(figures, cpuUsByRole);
     }
 
     /** To be called first. */
@@ -161,6 +165,10 @@ final class ClusterMeasurement {
             Thread.currentThread().interrupt();
             throw new BenchException("interrupted", e);
         }
+    }
+
+    /** @param cpuUsByRole processor time per message at the highest rate, in us */
+    record Results(Map<Figure, Double> figures, Map<String, Double> cpuUsByRole) {
     }
 
     private record Step(long beganNs, long eventSequence) {

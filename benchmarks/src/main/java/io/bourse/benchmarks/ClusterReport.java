@@ -2,6 +2,7 @@ package io.bourse.benchmarks;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.bourse.benchmarks.ClusterMeasurement.Results;
 
 import java.io.PrintWriter;
 import java.util.List;
@@ -12,9 +13,9 @@ import java.util.function.Function;
 
 /** What {@code ./bourse bench cluster} prints: medians, and their ratios to the reference of each subject. */
 final class ClusterReport {
-    private final Map<ClusterSubject, List<ClusterMeasurement>> runs;
+    private final Map<ClusterSubject, List<Results>> runs;
 
-    ClusterReport(final Map<ClusterSubject, List<ClusterMeasurement>> runs) {
+    ClusterReport(final Map<ClusterSubject, List<Results>> runs) {
         this.runs = runs;
     }
 
@@ -25,10 +26,11 @@ final class ClusterReport {
         for (final Figure figure : Figure.values()) {
             // The reference has no consumers that could hold it back.
             final Figure compared = figure == Figure.SUSTAINED_RATE ? Figure.STORED_RATE : figure;
-            row(out, figure.title, run -> run.figures.get(figure), run -> figure.isCompared ? run.figures.get(compared) : null);
+            row(out, figure.title, run -> run.figures().get(figure),
+                run -> figure.isCompared ? run.figures().get(compared) : null);
         }
-        runs.values().stream().flatMap(list -> list.getFirst().cpuUsByRole.keySet().stream()).distinct().forEach(role ->
-            row(out, "  " + role, run -> run.cpuUsByRole.get(role), run -> run.cpuUsByRole.get(role)));
+        runs.values().stream().flatMap(list -> list.getFirst().cpuUsByRole().keySet().stream()).distinct().forEach(role ->
+            row(out, "  " + role, run -> run.cpuUsByRole().get(role), run -> run.cpuUsByRole().get(role)));
     }
 
     ObjectNode json() {
@@ -36,7 +38,7 @@ final class ClusterReport {
         for (final ClusterSubject subject : runs.keySet()) {
             final ObjectNode figures = report.putObject(subject.text());
             for (final Figure figure : Figure.values()) {
-                final double value = median(subject, run -> run.figures.get(figure));
+                final double value = median(subject, run -> run.figures().get(figure));
                 if (value >= 100) {
                     figures.put(figure.key, Math.round(value));
                 } else if (!Double.isNaN(value)) {
@@ -48,8 +50,8 @@ final class ClusterReport {
     }
 
     private void row(
-        final PrintWriter out, final String title, final Function<ClusterMeasurement, Double> figure,
-        final Function<ClusterMeasurement, Double> ofReference) {
+        final PrintWriter out, final String title, final Function<Results, Double> figure,
+        final Function<Results, Double> ofReference) {
         if (runs.keySet().stream().allMatch(subject -> Double.isNaN(median(subject, figure)))) {
             return;
         }
@@ -64,7 +66,7 @@ final class ClusterReport {
     }
 
     /** Of two middle values the higher one; NaN if no run has the figure. */
-    private double median(final ClusterSubject subject, final Function<ClusterMeasurement, Double> figure) {
+    private double median(final ClusterSubject subject, final Function<Results, Double> figure) {
         final List<Double> sorted =
             runs.getOrDefault(subject, List.of()).stream().map(figure).filter(Objects::nonNull).sorted().toList();
         return sorted.isEmpty() ? Double.NaN : sorted.get(sorted.size() / 2);
