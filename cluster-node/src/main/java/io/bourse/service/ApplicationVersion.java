@@ -17,6 +17,7 @@ public final class ApplicationVersion {
     private static final int FIRST_WITH_PACKETS = SemanticVersion.compose(0, 5, 0);
     private static final int FIRST_WITH_KEPT_RULES = SemanticVersion.compose(0, 8, 0);
     private static final int FIRST_OF_0_9 = SemanticVersion.compose(0, 9, 0);
+    private static final int FIRST_OF_0_10 = SemanticVersion.compose(0, 10, 0);
 
     private ApplicationVersion() {
     }
@@ -45,7 +46,10 @@ public final class ApplicationVersion {
 
     /** The rules by which the terms of a known version are executed. */
     static RuleLevel ruleLevel(final int version) {
-        return version < FIRST_OF_0_9 ? RuleLevel.V0_8 : RuleLevel.V0_9;
+        if (version < FIRST_OF_0_9) {
+            return RuleLevel.V0_8;
+        }
+        return version < FIRST_OF_0_10 ? RuleLevel.V0_9 : RuleLevel.V0_10;
     }
 
     /** Whether a member of this program can follow a leader of a version. */

@@ -32,6 +32,7 @@ class ApplicationVersionTest {
     @Test
     void shouldFollowLeadersWhoseRulesItHas() {
         assertEquals(RuleLevel.V0_8, ApplicationVersion.ruleLevel(ApplicationVersion.parse("0.8.7")));
+        assertEquals(RuleLevel.V0_9, ApplicationVersion.ruleLevel(ApplicationVersion.parse("0.9.3")));
         assertEquals(RuleLevel.newest(), ApplicationVersion.ruleLevel(ApplicationVersion.CURRENT));
         assertTrue(ApplicationVersion.canFollow(ApplicationVersion.parse("0.8.0")));
         assertFalse(ApplicationVersion.canFollow(ApplicationVersion.parse("0.4.0")));

@@ -93,7 +93,7 @@ class GoldenSnapshotTest {
             Thread.onSpinWait();
         }
         if (Boolean.getBoolean("snapshot.rewrite")) {
-            Files.write(FILE, join(write(GoldenState.engine())));
+            Files.write(FILE, join(write(GoldenState.engine(RuleLevel.V0_9))));
         }
     }
 
@@ -105,7 +105,7 @@ class GoldenSnapshotTest {
 
     @Test
     void shouldWriteTheSameBytesAsEver() throws IOException {
-        final byte[] written = join(write(GoldenState.engine()));
+        final byte[] written = join(write(GoldenState.engine(RuleLevel.V0_9)));
         assertTrue(golden().size() > 3, "records are cut within a message");
         assertArrayEquals(Files.readAllBytes(FILE), written, "the format has changed: see docs/SNAPSHOT.md");
     }
@@ -125,7 +125,7 @@ class GoldenSnapshotTest {
     void shouldLoadTheGoldenFile() throws IOException {
         final Engine engine = GoldenState.emptyEngine();
         final SnapshotLoader loader = load(golden(), engine);
-        assertEquals(GoldenState.engine().stateHash(), engine.stateHash());
+        assertEquals(GoldenState.engine(RuleLevel.V0_9).stateHash(), engine.stateHash());
         assertEquals(EPOCH, loader.epoch());
         assertEquals(EVENT_SEQUENCE, loader.eventSequence());
         assertEquals(CHAIN_HASH, loader.chainHash());

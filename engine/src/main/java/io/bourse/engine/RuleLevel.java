@@ -8,7 +8,9 @@ public enum RuleLevel {
     /** Release 0.8. */
     V0_8(8),
     /** Release 0.9. */
-    V0_9(9);
+    V0_9(9),
+    /** Release 0.10. */
+    V0_10(10);
 
     private static final RuleLevel[] ALL = values();
 

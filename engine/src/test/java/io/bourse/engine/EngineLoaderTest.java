@@ -236,7 +236,7 @@ class EngineLoaderTest {
         refuses("format version=12", RecordKind.ENGINE, "formatVersion", 12);
         refuses("limit code=1 is out of its range", RecordKind.ENGINE, "limit", -1);
         refuses("the level of rules", RecordKind.ENGINE, "ruleLevel", 8);
-        refuses("the level of rules", RecordKind.ENGINE, "ruleLevel", 10);
+        refuses("the level of rules", RecordKind.ENGINE, "ruleLevel", RuleLevel.newest().code() + 1);
         refuses("the kind of the exchange", RecordKind.ENGINE, "exchangeKind", 3);
         refuses("the recent ids are", RecordKind.ENGINE, "idCountOfPeriod", -1);
         refuses("the recent ids of accountId=1", RecordKind.ACCOUNT, "idPeriod", 1);

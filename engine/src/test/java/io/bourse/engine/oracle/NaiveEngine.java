@@ -98,10 +98,13 @@ final class NaiveEngine {
     }
 
     private void raiseRules(final int level) {
-        if (level == 9 && !state.hasRulesOf9()) {
-            state.rules = level;
+        if (level <= state.rules || level > 10) {
+            return;
+        }
+        if (!state.hasRulesOf9()) {
             state.quoteSets.forEach(set -> set.usedNs = state.nowNs);
         }
+        state.rules = level;
     }
 
     /** Handles a storage report. It has no account or gateway and does not run due work. */

@@ -53,7 +53,7 @@ final class ScenarioText {
             case LOGON -> "logon " + it[0] + " epoch=" + it[1];
             case MALFORMED -> "malformed " + account;
             case TIMER -> "timer";
-            case RULES -> it[0] == 9 ? "rules 9" : null;
+            case RULES -> it[0] == 9 || it[0] == 10 ? "rules " + it[0] : null;
             case STORAGE -> "storage " + it[0] + " " + (it[2] != 0 ? "low" : "ok") + " of=" + it[1];
             case NEW_ORDER, REPLACE, CANCEL, CANCEL_UNFILLED, AMEND -> orderLine(command);
             case AMEND_AND_RENAME -> NaiveText.isText(it, Command.NEW_ID) ? orderLine(command) : null;
