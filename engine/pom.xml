@@ -34,7 +34,7 @@
 
   <profiles>
     <profile>
-      <!-- Mutation testing, see docs/TESTING.md: mvn -Ppit -pl engine -am process-test-classes -->
+      <!-- Mutation testing, see docs/contribute/testing.md: mvn -Ppit -pl engine -am process-test-classes -->
       <id>pit</id>
       <properties>
         <pit.classes>io.bourse.engine.*</pit.classes>

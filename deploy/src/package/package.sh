@@ -30,7 +30,7 @@ cp "$ROOT"/{bourse,jvm.options,LICENSE,README.md,CHANGELOG.md,ARCHITECTURE.md,CO
 cp -r "$HERE"/{licences,monitoring,containers,chart,haproxy.cfg} "$tree"
 "$tree/runtime/bin/java" -cp "$tree/lib/*" io.bourse.deploy.release.Notices \
   "$ROOT/deploy/target/bom.json" "$HERE/components.json" "$ROOT/deploy/target/spdx/licenses" "$tree"
-cp -r "$ROOT"/docs/{*.md,images} "$tree/docs"
+cp -r "$ROOT"/docs/* "$tree/docs"
 mkdir "$tree/systemd"
 cp "$HERE"/bourse@* "$tree/systemd"
 chmod -R u+w,go-w,a+rX "$tree"

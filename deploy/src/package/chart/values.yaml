@@ -1,4 +1,4 @@
-# See docs/OPERATIONS.md, Kubernetes.
+# See docs/operate/containers.md.
 image: bourse:0.10.0
 imagePullSecrets: []
 # As many as bourse cluster init was given.
@@ -28,7 +28,7 @@ backup:
   store: null
   schedule: '17 * * * *'
   keepDays: 30
-  # An existing secret with AWS_ACCESS_KEY_ID and the other variables of docs/BACKUP.md, and BACKUP_KEY. Default: RELEASE-backup
+  # An existing secret with AWS_ACCESS_KEY_ID and the other variables of docs/operate/backup.md, and BACKUP_KEY. Default: RELEASE-backup
   secret: null
 # Needs the Prometheus operator.
 podMonitor: {enabled: false, labels: {}}

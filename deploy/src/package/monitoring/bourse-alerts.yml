@@ -1,4 +1,4 @@
-# Alerts of a Bourse exchange. Severity "page" needs action now, "ticket" within a day. The runbooks are in docs/OPERATIONS.md.
+# Alerts of a Bourse exchange. Severity "page" needs action now, "ticket" within a day. The runbooks are in docs/operate/runbooks.md.
 groups:
   - name: bourse
     rules:

@@ -1,4 +1,4 @@
-# Alerts for an installation with a wallet, with mail or with a second site. docs/OPERATIONS.md says what to do.
+# Alerts for an installation with a wallet, with mail or with a second site. docs/reference/alerts.md says what to do.
 groups:
   - name: bourse-wallet
     rules:

@@ -1,4 +1,4 @@
-# Scrapes the hosts of docs/OPERATIONS.md, Three hosts. Replace the addresses with your own.
+# Scrapes the hosts of docs/operate/install.md. Replace the addresses with your own.
 global:
   scrape_interval: 10s
   evaluation_interval: 10s

@@ -28,7 +28,7 @@
 
     <composite name="commandHeader" description="Identifies the sender and the command's sequence number">
       <type name="inSequence" primitiveType="int64" description="1, 2, 3 ... per gateway epoch; 0 for queries, which are not sequenced"/>
-      <type name="correlationId" primitiveType="int64" description="Chosen by the gateway, echoed in the answer; the number of a request of a client session"/>
+      <type name="correlationId" primitiveType="int64" description="Chosen by the gateway, echoed in the response; the number of a request of a client session"/>
       <type name="accountId" primitiveType="int64" description="Account for which the command is executed; 0 for the operator"/>
       <type name="gatewayId" primitiveType="int32" description="Must be that of the authenticated principal"/>
       <type name="clientSessionId" primitiveType="int32" description="Client session that sent the request, see OpenSession; 0 for none"/>
@@ -291,16 +291,16 @@
 
   <!-- ======== commands: gateway to cluster ======== -->
 
-  <sbe:message name="GatewayLogon" id="1" description="First message of a gateway process; answered by GatewayLogonReply">
+  <sbe:message name="GatewayLogon" id="1" description="First message of a gateway process; the response is GatewayLogonReply">
     <field name="header" id="1" type="commandHeader"/>
     <field name="gatewayEpoch" id="2" type="int64" description="Increases with each gateway restart; a higher epoch restarts the sequence at 1"/>
   </sbe:message>
-  <sbe:message name="NewOrder" id="2">
+  <sbe:message name="NewOrder" id="2" description="Enters an order">
     <field name="header" id="1" type="commandHeader"/>
     <field name="clientOrderId" id="2" type="packed4" description="Unique among the open orders of the account; zeros for none"/>
     <field name="priceTicks" id="3" type="int64" description="Limit; 0 for MARKET"/>
     <field name="quantityLots" id="4" type="int64" description="0 when quoteAmount is used"/>
-    <field name="quoteAmount" id="5" type="int64" description="MARKET BUY by amount, in quote minor units; else 0"/>
+    <field name="quoteAmount" id="5" type="int64" description="Amount of the quote asset to spend or receive with a MARKET order; else 0"/>
     <field name="instrumentId" id="6" type="int32"/>
     <field name="side" id="7" type="Side"/>
     <field name="orderType" id="8" type="OrderType"/>
@@ -316,18 +316,18 @@
     <field name="pegOffsetLevels" id="18" type="int32" sinceVersion="2" description="Price levels behind the best price of a peg; else 0"/>
     <field name="pricing" id="19" type="Pricing" sinceVersion="2"/>
   </sbe:message>
-  <sbe:message name="CancelOrder" id="3" description="By order id, else by client order id">
+  <sbe:message name="CancelOrder" id="3" description="Cancels an order, by order id or by client order id">
     <field name="header" id="1" type="commandHeader"/>
     <field name="clientOrderId" id="2" type="packed4"/>
     <field name="orderId" id="3" type="int64"/>
   </sbe:message>
-  <sbe:message name="CancelAll" id="4" description="All open orders of the account">
+  <sbe:message name="CancelAll" id="4" description="Cancels all open orders of the account, or those that match the fields below">
     <field name="header" id="1" type="commandHeader"/>
-    <field name="instrumentId" id="2" type="int32" description="0 for every instrument"/>
-    <field name="sessionId" id="3" type="int64" sinceVersion="1" description="0 for every session"/>
+    <field name="instrumentId" id="2" type="int32" description="0 forevery instrument"/>
+    <field name="sessionId" id="3" type="int64" sinceVersion="1" description="0 forevery session"/>
     <field name="side" id="4" type="Side" sinceVersion="1" description="255 (null) for both"/>
   </sbe:message>
-  <sbe:message name="ReplaceOrder" id="5" description="Cancels one order and enters a new one on its instrument and side: the new one only if the cancel succeeded. Loses time priority">
+  <sbe:message name="ReplaceOrder" id="5" description="Cancels an order and enters a new one on the same instrument and side. The new order is entered only if the cancel succeeds. Time priority is lost">
     <field name="header" id="1" type="commandHeader"/>
     <field name="originalClientOrderId" id="2" type="packed4"/>
     <field name="clientOrderId" id="3" type="packed4" description="Client order id of the new order"/>
@@ -349,39 +349,39 @@
     <field name="pegOffsetLevels" id="19" type="int32" sinceVersion="2" description="Price levels behind the best price of a peg; else 0"/>
     <field name="pricing" id="20" type="Pricing" sinceVersion="2"/>
   </sbe:message>
-  <sbe:message name="AmendOrder" id="6" description="Changes the price and total quantity of a resting order; it keeps time priority if the price is the same and the quantity does not increase">
+  <sbe:message name="AmendOrder" id="6" description="Changes the limit price and the total quantity of a resting order. The order keeps its time priority if the price is the same and the quantity is not higher">
     <field name="header" id="1" type="commandHeader"/>
     <field name="clientOrderId" id="2" type="packed4"/>
     <field name="orderId" id="3" type="int64" description="0 to go by clientOrderId"/>
     <field name="priceTicks" id="4" type="int64"/>
     <field name="quantityLots" id="5" type="int64" description="Total quantity, including the executed part"/>
   </sbe:message>
-  <sbe:message name="EndSession" id="7" description="Cancels the cancel-on-disconnect orders of a session">
+  <sbe:message name="EndSession" id="7" description="Cancels the orders of a session that have cancelOnDisconnect set">
     <field name="header" id="1" type="commandHeader"/>
     <field name="sessionId" id="2" type="int64"/>
   </sbe:message>
-  <sbe:message name="SetDeadManTimer" id="8" description="Cancels all orders of the account unless it is set again in time">
+  <sbe:message name="SetDeadManTimer" id="8" description="Starts a timer that cancels all orders of the account unless it is set again in time">
     <field name="header" id="1" type="commandHeader"/>
     <field name="timeoutNs" id="2" type="int64" description="0 stops it; at most a day"/>
   </sbe:message>
-  <sbe:message name="OpenSession" id="9" description="A client of the account is connected to this gateway. Its requests are numbered and each is executed once">
+  <sbe:message name="OpenSession" id="9" description="A client of the account has connected to this gateway. Its requests are numbered, and each is executed once">
     <field name="header" id="1" type="commandHeader"/>
     <field name="sessionId" id="2" type="int32" description="Chosen by the client, at least 1"/>
   </sbe:message>
-  <sbe:message name="Deposit" id="10">
+  <sbe:message name="Deposit" id="10" description="Credits an amount to the account">
     <field name="header" id="1" type="commandHeader"/>
-    <field name="idempotencyId" id="2" type="id128" description="A retry with the same id has no further effect"/>
+    <field name="idempotencyId" id="2" type="id128" description="A repeated id has no further effect and gets the same response"/>
     <field name="amount" id="3" type="int64"/>
     <field name="assetId" id="4" type="int32"/>
   </sbe:message>
-  <sbe:message name="RequestWithdrawal" id="11" description="Locks the amount until settled or rejected">
+  <sbe:message name="RequestWithdrawal" id="11" description="Locks the amount until the withdrawal is settled or rejected">
     <field name="header" id="1" type="commandHeader"/>
     <field name="idempotencyId" id="2" type="id128"/>
     <field name="amount" id="3" type="int64"/>
     <field name="assetId" id="4" type="int32"/>
     <field name="settleAtOnce" id="5" type="uint8" description="1: request and settlement in one step, for play money"/>
   </sbe:message>
-  <sbe:message name="FinishWithdrawal" id="12" description="Operator only">
+  <sbe:message name="FinishWithdrawal" id="12" description="Operator only. Settles or rejects a withdrawal">
     <field name="header" id="1" type="commandHeader"/>
     <field name="withdrawalId" id="2" type="int64"/>
     <field name="outcome" id="3" type="WithdrawalOutcome"/>
@@ -391,12 +391,12 @@
     <field name="externalId" id="2" type="id128"/>
     <field name="masterAccountId" id="3" type="int64" sinceVersion="2" description="Master of a sub-account; else 0"/>
   </sbe:message>
-  <sbe:message name="DefineAsset" id="14" description="Operator only">
+  <sbe:message name="DefineAsset" id="14" description="Operator only. Defines an asset">
     <field name="header" id="1" type="commandHeader"/>
     <field name="symbol" id="2" type="packed2"/>
     <field name="decimals" id="3" type="int32" description="0 to 18"/>
   </sbe:message>
-  <sbe:message name="DefineInstrument" id="15" description="Operator only">
+  <sbe:message name="DefineInstrument" id="15" description="Operator only. Defines an instrument">
     <field name="header" id="1" type="commandHeader"/>
     <field name="symbol" id="2" type="packed2"/>
     <field name="tickQuoteUnits" id="3" type="int64" description="Price of one whole base unit at one tick, in quote minor units"/>
@@ -408,13 +408,13 @@
     <field name="maxNotional" id="9" type="int64" description="Quote minor units"/>
     <field name="baseAssetId" id="10" type="int32"/>
     <field name="quoteAssetId" id="11" type="int32"/>
-    <field name="makerFeePpm" id="12" type="int32" description="0 to 1,000,000 parts per million of the received amount"/>
+    <field name="makerFeePpm" id="12" type="int32" description="-100,000 to 1,000,000 parts per million of the received amount; negative: a rebate"/>
     <field name="takerFeePpm" id="13" type="int32"/>
-    <field name="priceRangeBasisPoints" id="14" type="int32" description="A market order trades within this distance of the last trade; 0: unlimited"/>
+    <field name="priceRangeBasisPoints" id="14" type="int32" description="Largest distance from the reference price at which a market order trades; 0: unlimited"/>
     <field name="initialState" id="15" type="InstrumentState"/>
-    <field name="referencePriceTicks" id="16" type="int64" sinceVersion="1" description="Reference price before the first trade; 0 for none"/>
+    <field name="referencePriceTicks" id="16" type="int64" sinceVersion="1" description="Reference of the price band before the first trade; 0: no band until then"/>
     <field name="priceBandBasisPoints" id="17" type="int32" sinceVersion="1" description="0: no band"/>
-    <field name="priceBandMode" id="18" type="uint8" sinceVersion="1" description="0: an order priced outside the band is rejected; 1: its unfilled part expires"/>
+    <field name="priceBandMode" id="18" type="uint8" sinceVersion="1" description="0: orders with a limit outside the band are rejected; 1: they trade within the band, and the unfilled part expires"/>
     <field name="referenceWindowMs" id="19" type="int32" sinceVersion="2" description="Time over which the reference price is averaged; 0: it is the last trade"/>
   </sbe:message>
   <sbe:message name="SetInstrumentState" id="16" description="Operator only">
@@ -423,14 +423,14 @@
     <field name="state" id="3" type="InstrumentState"/>
   </sbe:message>
 
-  <sbe:message name="Transfer" id="17" description="From the account of the header to another">
+  <sbe:message name="Transfer" id="17" description="Transfers money from the account in the header to another account">
     <field name="header" id="1" type="commandHeader"/>
     <field name="idempotencyId" id="2" type="id128"/>
     <field name="toAccountId" id="3" type="int64"/>
     <field name="amount" id="4" type="int64"/>
     <field name="assetId" id="5" type="int32"/>
   </sbe:message>
-  <sbe:message name="BlockAccount" id="18" description="Operator only. Kill switch: cancels all its orders and refuses new ones">
+  <sbe:message name="BlockAccount" id="18" description="Operator only. Kill switch of an account: cancels all its orders and rejects new ones">
     <field name="header" id="1" type="commandHeader"/>
     <field name="targetAccountId" id="2" type="int64"/>
     <field name="blocked" id="3" type="uint8" description="0: not blocked; 1: frozen; 2: only trading is blocked"/>
@@ -468,15 +468,15 @@
     <field name="listType" id="9" type="OrderListType"/>
     <field name="cancelOnDisconnect" id="10" type="uint8" description="As in NewOrder; applies to all orders"/>
   </sbe:message>
-  <sbe:message name="CancelOrderList" id="23" description="All open orders of a list">
+  <sbe:message name="CancelOrderList" id="23" description="Cancels all open orders of a list">
     <field name="header" id="1" type="commandHeader"/>
     <field name="orderListId" id="2" type="int64"/>
   </sbe:message>
-  <sbe:message name="MassQuote" id="24" description="Replaces quotes of a market maker; both sides are post-only orders">
+  <sbe:message name="MassQuote" id="24" description="Replaces quotes of a market maker. Both sides of a quote are post-only orders">
     <field name="header" id="1" type="commandHeader"/>
     <field name="sessionId" id="2" type="int64" description="As in NewOrder; its end cancels the quotes"/>
     <field name="quoteSetId" id="3" type="int32" description="Set up by ResetProtection"/>
-    <group name="quotes" id="4" dimensionType="groupSizeEncoding" description="1 to 15">
+    <group name="quotes" id="4" dimensionType="groupSizeEncoding" description="It has 1 to 15 entries">
       <field name="bidPriceTicks" id="1" type="int64"/>
       <field name="bidQuantityLots" id="2" type="int64" description="Open quantity; 0: the side is withdrawn"/>
       <field name="askPriceTicks" id="3" type="int64"/>
@@ -514,7 +514,7 @@
 
   <!-- Commands from id 60 on exist only by the rules of 0.9. They are dropped while a member of 0.8 leads. -->
 
-  <sbe:message name="DeclareExchangeKind" id="60" description="Operator only. The first declaration holds for ever">
+  <sbe:message name="DeclareExchangeKind" id="60" description="Operator only. The first declaration holds forever. Commands from id 60 on are dropped, like any unknown message, while a member of 0.8 leads">
     <field name="header" id="1" type="commandHeader"/>
     <field name="kind" id="2" type="ExchangeKind" description="DEMO or REAL"/>
   </sbe:message>
@@ -531,7 +531,7 @@
     <field name="rules" id="3" type="instrumentRules" description="The null value keeps a rule"/>
     <field name="instrumentId" id="4" type="int32"/>
   </sbe:message>
-  <sbe:message name="AccountsCommand" id="63" description="Changes users or custody. An operator's tool sends it as gateway 0, without a sequence number">
+  <sbe:message name="AccountsCommand" id="63" description="Changes users or custody. A rejection of those rules is a result with the code NOT_AUTHORISED and the number of the rejection as count. An admin-N may send it too, as gateway 0 and without a sequence number; it gets an AccountsReply">
     <field name="header" id="1" type="commandHeader"/>
     <data name="command" id="2" type="bytes"/>
   </sbe:message>
@@ -542,13 +542,13 @@
   <sbe:message name="SetLimit" id="65" description="Operator only">
     <field name="header" id="1" type="commandHeader"/>
     <field name="value" id="2" type="int32"/>
-    <field name="which" id="3" type="Limit"/>
+    <field name="which" id="3" type="Limit" description="Code of an io.bourse.engine.Limit"/>
   </sbe:message>
 
-  <sbe:message name="Batch" id="66" description="Followed by messages of the gateway, each after its length (uint16)">
+  <sbe:message name="Batch" id="66" description="All messages that wait in a gateway, as one log entry of up to 8,128 bytes. Each follows its length (uint16), and is handled like an entry of its own, 1 ns later than the one before it. A batch whose lengths do not add up is dropped. A single message is sent without a batch">
     <field name="messageCount" id="1" type="uint16"/>
   </sbe:message>
-  <sbe:message name="WithNonce" id="67" description="Followed by a command with the same header, which is executed only if the nonce is new">
+  <sbe:message name="WithNonce" id="67" description="Followed by a command with the same header. If UseNonce would accept the nonce, the command is executed; otherwise its result is that rejection">
     <field name="header" id="1" type="commandHeader"/>
     <field name="nonceAccountId" id="2" type="int64"/>
     <field name="nonce" id="3" type="int64" description="As in UseNonce"/>
@@ -573,43 +573,43 @@
   <sbe:message name="QueryBalances" id="30">
     <field name="header" id="1" type="commandHeader"/>
   </sbe:message>
-  <sbe:message name="QueryOrder" id="31" description="One open order of the account, by order id, else by client order id">
+  <sbe:message name="QueryOrder" id="31" description="Returns one open order of the account, by order id or by client order id">
     <field name="header" id="1" type="commandHeader"/>
     <field name="clientOrderId" id="2" type="packed4"/>
     <field name="orderId" id="3" type="int64"/>
   </sbe:message>
-  <sbe:message name="QueryOpenOrders" id="32" description="Answered with a page of open orders in order of id">
+  <sbe:message name="QueryOpenOrders" id="32" description="The response is a page of open orders in order of id">
     <field name="header" id="1" type="commandHeader"/>
     <field name="afterOrderId" id="2" type="int64"/>
-    <field name="instrumentId" id="3" type="int32" description="0 for every instrument"/>
+    <field name="instrumentId" id="3" type="int32" description="0 forevery instrument"/>
   </sbe:message>
-  <sbe:message name="QueryAssetTotals" id="33" description="Operator only. Returns the totals of each asset for reconciliation">
+  <sbe:message name="QueryAssetTotals" id="33" description="Operator only. Returns the totals of an asset, to check that they balance">
     <field name="header" id="1" type="commandHeader"/>
     <field name="assetId" id="2" type="int32"/>
   </sbe:message>
-  <sbe:message name="QueryStateHash" id="34" description="Operator only">
+  <sbe:message name="QueryStateHash" id="34" description="Operator only. Returns a hash of the engine state">
     <field name="header" id="1" type="commandHeader"/>
   </sbe:message>
-  <sbe:message name="QueryExchangeKind" id="35" description="Not answered while a member of 0.8 leads">
+  <sbe:message name="QueryExchangeKind" id="35" description="It gets no response while a member of 0.8 leads">
     <field name="header" id="1" type="commandHeader"/>
   </sbe:message>
-  <sbe:message name="QueryAccounts" id="36" description="Reads rows of users or custody. Not answered while a member of 0.8 leads">
+  <sbe:message name="QueryAccounts" id="36" description="Reads rows of users or custody, for a gateway or an admin-N. It gets no response while a member of 0.8 leads">
     <field name="header" id="1" type="commandHeader"/>
     <data name="find" id="2" type="bytes"/>
   </sbe:message>
-  <sbe:message name="QueryLimit" id="37" description="Not answered while a member of 0.8 leads">
+  <sbe:message name="QueryLimit" id="37" description="It gets no response while a member of 0.8 leads">
     <field name="header" id="1" type="commandHeader"/>
-    <field name="which" id="2" type="Limit"/>
+    <field name="which" id="2" type="Limit" description="As in SetLimit"/>
   </sbe:message>
-  <sbe:message name="QueryPriceCheck" id="38" description="Whether the price band refuses a limit. Not answered while a member of 0.8 leads">
+  <sbe:message name="QueryPriceCheck" id="38" description="Whether the price band rejects a limit. It gets no response while a member of 0.8 leads">
     <field name="header" id="1" type="commandHeader"/>
     <field name="priceTicks" id="2" type="int64"/>
     <field name="instrumentId" id="3" type="int32"/>
   </sbe:message>
 
-  <!-- ======== messages of other principals: attributed to the session, not sequenced, not answered ======== -->
+  <!-- ======== messages of other principals: attributed to the session, without a sequence number or a response ======== -->
 
-  <sbe:message name="ConsumerProgress" id="40" description="Sent by market-data or persistence: events before this position are stored and no longer needed">
+  <sbe:message name="ConsumerProgress" id="40" description="Sent by market-data and persistence: the events before this position are stored and not needed again">
     <field name="nextPosition" id="1" type="int64" description="Event stream position behind the newest event that is stored"/>
   </sbe:message>
   <sbe:message name="StorageReport" id="42" description="Sent by a member to report whether its disk is nearly full">
@@ -617,10 +617,10 @@
     <field name="freePercent" id="2" type="int32" description="Informational only"/>
     <field name="isLow" id="3" type="uint8" description="1 or 0"/>
   </sbe:message>
-  <sbe:message name="RequestMarketSnapshot" id="41" description="Writes a market snapshot to the event stream. Sent by market-data if its store is empty and early events are purged, and by a gateway for its first subscriber">
+  <sbe:message name="RequestMarketSnapshot" id="41" description="Sent by market-data when its store is empty and the first events are no longer available, and by a gateway for its first subscriber of market data. The engine then writes a market snapshot into the event stream">
     <field name="reserved" id="1" type="int64"/>
   </sbe:message>
-  <sbe:message name="StateReport" id="45" description="A member's state hash at a log position; accepted only from that member">
+  <sbe:message name="StateReport" id="45" description="Sent by a member: hash of its state at a log position. Accepted only from the member itself">
     <field name="logPosition" id="1" type="int64" description="Log position at which the hash was computed"/>
     <field name="hash" id="2" type="int64"/>
     <field name="hashVersion" id="3" type="int32" description="Version of the hashed format; only reports of the same version are compared"/>
@@ -637,7 +637,7 @@
     <field name="eventPosition" id="5" type="int64" description="End of the newest event in the event stream"/>
     <field name="resultCode" id="6" type="ResultCode"/>
   </sbe:message>
-  <sbe:message name="SequenceReply" id="51" description="Reply to an out-of-sequence message, which is not executed">
+  <sbe:message name="SequenceReply" id="51" description="Response to a command that does not have the next number of its gateway. The command was not executed">
     <field name="correlationId" id="1" type="int64" description="Correlation id of the message that was not executed"/>
     <field name="inSequence" id="2" type="int64"/>
     <field name="lastInSequence" id="3" type="int64"/>
@@ -654,7 +654,7 @@
       <field name="assetId" id="3" type="int32"/>
     </group>
   </sbe:message>
-  <sbe:message name="OrdersReply" id="53" description="Answer to QueryOrder and QueryOpenOrders">
+  <sbe:message name="OrdersReply" id="53" description="Response to QueryOrder and QueryOpenOrders">
     <field name="correlationId" id="1" type="int64"/>
     <field name="accountId" id="2" type="int64"/>
     <field name="eventSequence" id="3" type="int64"/>
@@ -689,7 +689,7 @@
       <field name="labels" id="25" type="labels"/>
     </group>
   </sbe:message>
-  <sbe:message name="AssetTotalsReply" id="54" description="accounts + fees = deposits - withdrawals">
+  <sbe:message name="AssetTotalsReply" id="54" description="The totals balance if accounts + fees = deposits - withdrawals">
     <field name="correlationId" id="1" type="int64"/>
     <field name="accountsTotal" id="2" type="int64" description="Available and locked of all accounts"/>
     <field name="feesCollected" id="3" type="int64"/>
@@ -708,7 +708,7 @@
   </sbe:message>
   <sbe:message name="ExchangeKindReply" id="56">
     <field name="correlationId" id="1" type="int64"/>
-    <field name="kind" id="2" type="ExchangeKind"/>
+    <field name="kind" id="2" type="ExchangeKind" description="UNDECIDED 0, DEMO 1 or REAL 2"/>
   </sbe:message>
   <sbe:message name="AccountsReply" id="57" description="To a QueryAccounts, and to the AccountsCommand of an operator's tool">
     <field name="correlationId" id="1" type="int64"/>
@@ -729,7 +729,7 @@
     <field name="resultCode" id="2" type="ResultCode" description="OK, PRICE_OUTSIDE_BAND or UNKNOWN_INSTRUMENT"/>
   </sbe:message>
 
-  <!-- ======== events: recorded in packets, one or more for a command; each by itself in the egress answer ======== -->
+  <!-- ======== events: recorded in packets, one or more for a command; each by itself in the egress message ======== -->
 
   <sbe:message name="EventPacket" id="99" description="Begins a frame of the recorded stream, see io.bourse.wire.EventPacketWriter">
     <field name="header" id="1" type="eventHeader" description="Header of the first event in the packet"/>
@@ -794,7 +794,7 @@
     <field name="side" id="9" type="Side"/>
     <field name="orderType" id="10" type="OrderType"/>
     <field name="timeInForce" id="11" type="TimeInForce"/>
-    <field name="stopPriceTicks" id="12" type="int64" sinceVersion="1" description="Current trigger price of a stop; else 0"/>
+    <field name="stopPriceTicks" id="12" type="int64" sinceVersion="1" description="Trigger price of a stop order, for a trailing stop the current one; 0 for all others"/>
     <field name="displayLots" id="13" type="int64" sinceVersion="1" description="Display quantity of an iceberg; else 0"/>
     <field name="expireTimeNs" id="14" type="int64" sinceVersion="1" description="Expiry time of a GTD order; else 0"/>
     <field name="sessionId" id="15" type="int64" sinceVersion="1" description="The client's session, opaque; 0 for none"/>
@@ -856,19 +856,19 @@
     <field name="takerFeeAssetId" id="19" type="int32" sinceVersion="2" description="Before version 2 the asset that the taker received"/>
     <field name="isAuction" id="20" type="uint8" sinceVersion="2" description="1: both orders rested in the book, and the price is that of the auction"/>
   </sbe:message>
-  <sbe:message name="BalanceChanged" id="109" description="One line of the ledger: sums of the deltas are the balances">
+  <sbe:message name="BalanceChanged" id="109" description="One ledger entry. The balance of an account is the sum of its deltas">
     <field name="header" id="1" type="eventHeader"/>
     <field name="accountId" id="2" type="int64" description="0 for the fee account"/>
     <field name="available" id="3" type="int64" description="After the change"/>
     <field name="locked" id="4" type="int64" description="After the change"/>
     <field name="availableDelta" id="5" type="int64"/>
     <field name="lockedDelta" id="6" type="int64"/>
-    <field name="referenceId" id="7" type="int64" description="Order id, trade id or withdrawal id, by cause; 0 for deposits"/>
+    <field name="referenceId" id="7" type="int64" description="Order id, trade id or withdrawal id, depending on the cause; 0 for deposits"/>
     <field name="assetId" id="8" type="int32"/>
-    <field name="instrumentId" id="9" type="int32" description="0 if not applicable"/>
+    <field name="instrumentId" id="9" type="int32" description="0 if the change is not related to an instrument"/>
     <field name="cause" id="10" type="BalanceCause"/>
   </sbe:message>
-  <sbe:message name="BookDelta" id="110" description="New total of one price level; at most one per level and command, at the end of the command">
+  <sbe:message name="BookDelta" id="110" description="New total quantity of a price level. Each command has at most one per level, after its other events">
     <field name="header" id="1" type="eventHeader"/>
     <field name="updateId" id="2" type="int64" description="1, 2, 3 ... per instrument; only a restore leaves a gap"/>
     <field name="priceTicks" id="3" type="int64"/>
@@ -914,7 +914,7 @@
     <field name="keepsPriority" id="11" type="uint8"/>
     <field name="reportNumber" id="12" type="int64" description="Report sequence number within the account, see io.bourse.engine.Order"/>
   </sbe:message>
-  <sbe:message name="OrderTriggered" id="115" description="A stop enters the market">
+  <sbe:message name="OrderTriggered" id="115" description="A stop order was triggered and enters the market">
     <field name="header" id="1" type="eventHeader"/>
     <field name="orderId" id="2" type="int64"/>
     <field name="accountId" id="3" type="int64"/>
@@ -925,7 +925,7 @@
     <field name="side" id="8" type="Side"/>
     <field name="reportNumber" id="9" type="int64" description="Report sequence number within the account, see io.bourse.engine.Order"/>
   </sbe:message>
-  <sbe:message name="PreventedMatch" id="116" description="Self-trade prevention has kept two orders from trading">
+  <sbe:message name="PreventedMatch" id="116" description="Self-trade prevention kept two orders from trading with each other">
     <field name="header" id="1" type="eventHeader"/>
     <field name="preventedMatchId" id="2" type="int64" description="1, 2, 3 ... per instrument"/>
     <field name="priceTicks" id="3" type="int64" description="Price of the resting order"/>
@@ -951,7 +951,7 @@
     <field name="amount" id="5" type="int64"/>
     <field name="assetId" id="6" type="int32"/>
   </sbe:message>
-  <sbe:message name="AccountChanged" id="118" description="Settings of an account, or its kill switch">
+  <sbe:message name="AccountChanged" id="118" description="The settings of an account or its kill switch have changed">
     <field name="header" id="1" type="eventHeader"/>
     <field name="accountId" id="2" type="int64"/>
     <field name="tradeGroup" id="3" type="int64"/>
@@ -979,7 +979,7 @@
     <field name="makerFeePpm" id="4" type="int32"/>
     <field name="takerFeePpm" id="5" type="int32"/>
   </sbe:message>
-  <sbe:message name="MarketSnapshotBegin" id="123" description="Begins a snapshot of the market state at this position, which ends with MarketSnapshotEnd. It changes no state">
+  <sbe:message name="MarketSnapshotBegin" id="123" description="Begins a snapshot of the public market state at this point of the stream. It ends with MarketSnapshotEnd. A snapshot changes nothing">
     <field name="header" id="1" type="eventHeader"/>
     <field name="assetCount" id="2" type="int32"/>
     <field name="instrumentCount" id="3" type="int32"/>
@@ -990,7 +990,7 @@
     <field name="assetId" id="3" type="int32"/>
     <field name="decimals" id="4" type="int32"/>
   </sbe:message>
-  <sbe:message name="MarketSnapshotInstrument" id="125" description="The levels of its book follow">
+  <sbe:message name="MarketSnapshotInstrument" id="125" description="An instrument. The levels of its book follow">
     <field name="header" id="1" type="eventHeader"/>
     <field name="symbol" id="2" type="packed2"/>
     <field name="tickQuoteUnits" id="3" type="int64"/>
@@ -1013,7 +1013,7 @@
     <field name="announcedRules" id="20" type="instrumentRules" sinceVersion="2"/>
     <field name="announcedNs" id="21" type="int64" sinceVersion="2" description="When announcedRules take effect; 0: no change is announced"/>
   </sbe:message>
-  <sbe:message name="MarketSnapshotLevel" id="126" description="A level of the preceding instrument; bids first, best price first">
+  <sbe:message name="MarketSnapshotLevel" id="126" description="A price level of the preceding instrument. Bids come first, best price first">
     <field name="header" id="1" type="eventHeader"/>
     <field name="priceTicks" id="2" type="int64"/>
     <field name="quantityLots" id="3" type="int64" description="As in BookDelta"/>
@@ -1035,7 +1035,7 @@
     <field name="header" id="1" type="eventHeader"/>
     <field name="levelCount" id="2" type="int64"/>
   </sbe:message>
-  <sbe:message name="OrderListAccepted" id="128" description="Its orders are accepted next, from the last to the first, with the ids orderListId, orderListId + 1 and so on">
+  <sbe:message name="OrderListAccepted" id="128" description="The OrderAccepted events of its orders follow, from the last order to the first, with the ids orderListId, orderListId + 1 and so on">
     <field name="header" id="1" type="eventHeader"/>
     <field name="orderListId" id="2" type="int64"/>
     <field name="accountId" id="3" type="int64"/>
@@ -1072,7 +1072,7 @@
     <field name="maxPriceTicks" id="2" type="int64"/>
     <field name="instrumentId" id="3" type="int32"/>
   </sbe:message>
-  <sbe:message name="RowChanged" id="133" description="A piece of a row of users or custody; its pieces are consecutive. Only by the rules of 0.9">
+  <sbe:message name="RowChanged" id="133" description="A piece of a row of users or custody. The pieces of a row are consecutive events; io.bourse.wire.RowEvents joins them">
     <field name="header" id="1" type="eventHeader"/>
     <field name="isFirst" id="2" type="uint8"/>
     <field name="isLast" id="3" type="uint8"/>
@@ -1088,13 +1088,13 @@
     <field name="header" id="1" type="eventHeader"/>
     <field name="instrumentId" id="2" type="int32"/>
   </sbe:message>
-  <sbe:message name="CommandResult" id="120" description="Ends every sequenced command, accepted or rejected: exactly one, always last">
+  <sbe:message name="CommandResult" id="120" description="The last event of every sequenced command, accepted or rejected. Each command has exactly one">
     <field name="header" id="1" type="eventHeader"/>
     <field name="clientOrderId" id="2" type="packed4"/>
     <field name="correlationId" id="3" type="int64"/>
     <field name="inSequence" id="4" type="int64"/>
     <field name="accountId" id="5" type="int64"/>
-    <field name="subjectId" id="6" type="int64" description="Id of the affected order, account, withdrawal, asset or instrument; 0 for none"/>
+    <field name="subjectId" id="6" type="int64" description="Id of the order, account, withdrawal, asset or instrument that the command refers to; 0 if none was created"/>
     <field name="executedLots" id="7" type="int64"/>
     <field name="executedQuote" id="8" type="int64"/>
     <field name="remainingLots" id="9" type="int64"/>
@@ -1102,10 +1102,10 @@
     <field name="locked" id="11" type="int64"/>
     <field name="gatewayId" id="12" type="int32"/>
     <field name="clientSessionId" id="13" type="int32"/>
-    <field name="count" id="14" type="int32" description="CancelAll: orders cancelled; MassQuote: sides rejected; OpenSession: the session id"/>
+    <field name="count" id="14" type="int32" description="CancelAll: number of cancelled orders; MassQuote: number of rejected sides; OpenSession: id of the session"/>
     <field name="commandTemplateId" id="15" type="uint16"/>
     <field name="resultCode" id="16" type="ResultCode"/>
-    <field name="orderStatus" id="17" type="OrderStatus" description="255 (null) where no order is concerned"/>
-    <field name="reportNumber" id="18" type="int64" description="Report number of the result of a session request; for OpenSession, the account's newest report number; else 0"/>
+    <field name="orderStatus" id="17" type="OrderStatus" description="255 (null) if the command does not refer to an order"/>
+    <field name="reportNumber" id="18" type="int64" description="Requests of client sessions: number of this event among the reports of the account; OpenSession: number of the newest report; else 0"/>
   </sbe:message>
 </sbe:messageSchema>

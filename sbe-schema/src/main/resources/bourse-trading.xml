@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8" standalone="yes"?>
 <!--
-  The binary protocol of market makers, docs/PROTOCOL.md.
+  The binary protocol of market makers, docs/clients/binary-protocol.md.
 
   Units: prices are ticks and quantities lots of the instrument, see Instrument; money is minor units of its asset; times are
   nanoseconds since 1970. 0 means "none" unless a field says otherwise.
@@ -74,24 +74,24 @@
       <validValue name="REJECTED">6</validValue>
       <validValue name="EXPIRED_IN_MATCH">7</validValue>
     </enum>
-    <enum name="SessionCode" encodingType="uint16" description="Codes of the gateway; those below 1000 are the exchange's, see ENGINE.md">
+    <enum name="SessionCode" encodingType="uint16" description="Codes of the gateway. Codes below 1000 come from the engine">
       <validValue name="LOGGED_OUT" description="The client asked for it">1000</validValue>
       <validValue name="MALFORMED_FRAME" description="Invalid length, schema, template or version">1001</validValue>
-      <validValue name="NOT_LOGGED_ON" description="Another message came before Logon, or Logon came twice">1002</validValue>
-      <validValue name="LOGON_TIMEOUT" description="No Logon in time, or the exchange has not answered one">1003</validValue>
-      <validValue name="NOT_AUTHENTICATED" description="Unknown key, or a wrong signature">1004</validValue>
+      <validValue name="NOT_LOGGED_ON" description="Another message was sent before Logon, or Logon was sent twice">1002</validValue>
+      <validValue name="LOGON_TIMEOUT" description="No Logon arrived in time, or the exchange did not response in time">1003</validValue>
+      <validValue name="NOT_AUTHENTICATED" description="Unknown or revoked key, or a wrong or repeated signature">1004</validValue>
       <validValue name="BAD_TIMESTAMP" description="More than 5 s from the gateway's clock">1005</validValue>
-      <validValue name="SCOPE_MISSING" description="The key was made without the scope TRADE">1006</validValue>
-      <validValue name="INVALID_FIELD" description="A field of Logon is out of its range">1007</validValue>
-      <validValue name="REPORTS_GONE" description="The first requested report is no longer retained">1008</validValue>
+      <validValue name="SCOPE_MISSING" description="A logon needs the scope READ or TRADE, a request TRADE">1006</validValue>
+      <validValue name="INVALID_FIELD" description="A field of Logon, Subscribe or RetransmitRequest is out of range">1007</validValue>
+      <validValue name="REPORTS_GONE" description="The requested reports are no longer retained">1008</validValue>
       <validValue name="SESSION_MOVED" description="The session was opened on another connection">1009</validValue>
-      <validValue name="HEARTBEAT_MISSED" description="No message was received for two heartbeat intervals">1010</validValue>
-      <validValue name="TOO_SLOW" description="The client did not read its reports. It can log on again and resume">1011</validValue>
-      <validValue name="GATEWAY_STOPS" description="Connect to another gateway">1012</validValue>
-      <validValue name="BUSY" description="The gateway is at capacity">1013</validValue>
-      <validValue name="THROTTLED" description="More requests a second than LogonAck allows">1014</validValue>
-      <validValue name="NO_LEADER" description="The exchange did not take the request in time">1015</validValue>
-      <validValue name="NUMBER_TOO_LOW" description="The request number is not above that of the request before">1016</validValue>
+      <validValue name="HEARTBEAT_MISSED" description="Nothing was received for twice the heartbeat interval">1010</validValue>
+      <validValue name="TOO_SLOW" description="The client does not keep up with its reports. It continues where it was after another Logon">1011</validValue>
+      <validValue name="GATEWAY_STOPS" description="The gateway shuts down. Connect to another one">1012</validValue>
+      <validValue name="BUSY" description="The gateway has no free capacity. When its queue is half full, as during an election, each account may add 16 KiB more">1013</validValue>
+      <validValue name="THROTTLED" description="More requests per second than LogonAck allows">1014</validValue>
+      <validValue name="NO_LEADER" description="The exchange did not accept the request in time, or the gateway has lost the cluster">1015</validValue>
+      <validValue name="NUMBER_TOO_LOW" description="The request number is not higher than that of the previous request">1016</validValue>
     </enum>
     <enum name="InstrumentState" encodingType="uint8">
       <validValue name="PRE_OPEN">1</validValue>
@@ -117,7 +117,7 @@
 
   <!-- ======== session ======== -->
 
-  <sbe:message name="Logon" id="1" description="First message of a connection. The signature covers the block before it">
+  <sbe:message name="Logon" id="1" description="The first message of a connection. The signature covers the first 50 bytes of the block. For an HMAC key, signature is the HMAC-SHA256 with the text of api_secret as its key. For an Ed25519 key, the 64 bytes fill signature and signatureEnd. The exchange accepts each signature once">
     <field name="apiKey" id="1" type="ApiKey"/>
     <field name="sessionId" id="2" type="int32" description="Chosen by the client, at least 1. Names a sequence of requests of the account"/>
     <field name="timestampNs" id="3" type="int64" description="At most 5 s from the gateway's clock"/>
@@ -130,36 +130,36 @@
   <sbe:message name="LogonAck" id="2" description="Accepts the logon. Reports follow, starting at nextReport">
     <field name="lastRequest" id="1" type="int64" description="Highest request number executed; the next one must be higher"/>
     <field name="nextReport" id="2" type="int64" description="Number of the first report that follows"/>
-    <field name="newestReport" id="3" type="int64" description="Newest report at logon. A request up to lastRequest that has no RequestDone by this report was not executed"/>
+    <field name="newestReport" id="3" type="int64" description="Newest report at the time of the Logon. When it has arrived, a request up to lastRequest without a RequestDone was not executed"/>
     <field name="accountId" id="4" type="int64"/>
-    <field name="requestsPerSecond" id="5" type="int32" description="More are refused as THROTTLED; cancels have a separate limit of twice the size"/>
+    <field name="requestsPerSecond" id="5" type="int32" description="Requests above this limit are rejected with THROTTLED. Cancels have a separate limit of twice the size"/>
     <field name="retainedSinceNs" id="6" type="int64" sinceVersion="1" description="Reports from this time on are available"/>
   </sbe:message>
-  <sbe:message name="LogonReject" id="3" description="Rejects the logon. The connection is then closed">
+  <sbe:message name="LogonReject" id="3" description="Rejects the Logon. The gateway then closes the connection. A Logon that the exchange does not response within 5 s gets a Logout LOGON_TIMEOUT (1003) instead">
     <field name="oldestReport" id="1" type="int64" description="With REPORTS_GONE: the oldest retained report"/>
     <field name="code" id="2" type="uint16"/>
   </sbe:message>
   <sbe:message name="Heartbeat" id="4" description="Sent by both sides when they have sent nothing else for the agreed time">
     <field name="newestReport" id="1" type="int64" description="From the gateway: newest report sent. From the client: newest report received"/>
   </sbe:message>
-  <sbe:message name="Logout" id="5" description="From the client: has the same effect as a disconnect. From the gateway: gives the reason for closing the connection">
+  <sbe:message name="Logout" id="5" description="From the client: ends the connection; the effect is the same as that of a lost connection. From the gateway: the reason why it closes the connection">
     <field name="code" id="1" type="SessionCode"/>
   </sbe:message>
 
   <!-- ======== requests ======== -->
 
-  <sbe:message name="NewOrder" id="10">
-    <field name="request" id="1" type="int64" description="Request number; must be strictly increasing"/>
+  <sbe:message name="NewOrder" id="10" description="Enters an order. A MARKET order must have the time in force IOC">
+    <field name="request" id="1" type="int64" description="Request number, higher than all earlier ones of the session"/>
     <field name="sendTimeNs" id="2" type="int64" description="Echoed in RequestDone"/>
     <field name="clientOrderId" id="3" type="int64" description="Unique among the open orders of the account; 0 for none. In REST it is the same number as a text"/>
     <field name="price" id="4" type="int64" description="Limit; 0 for orders without one"/>
     <field name="quantity" id="5" type="int64" description="0 when quoteAmount is used"/>
-    <field name="quoteAmount" id="6" type="int64" description="MARKET BUY for an amount of the quote asset; else 0"/>
+    <field name="quoteAmount" id="6" type="int64" description="Amount of the quote asset to spend or receive with a MARKET order; else 0"/>
     <field name="stopPrice" id="7" type="int64" description="Trigger of a stop, or activation price of a trailing stop; else 0"/>
     <field name="displayQuantity" id="8" type="int64" description="Display quantity of an iceberg; else 0"/>
     <field name="expireTimeNs" id="9" type="int64" description="Expiry time of a GTD order; else 0"/>
     <field name="instrumentId" id="10" type="int32"/>
-    <field name="trailingDeltaBasisPoints" id="11" type="int32" description="Trailing stops; else 0"/>
+    <field name="trailingDeltaBasisPoints" id="11" type="int32" description="Trailing distance of a trailing stop; else 0"/>
     <field name="side" id="12" type="Side"/>
     <field name="orderType" id="13" type="OrderType"/>
     <field name="timeInForce" id="14" type="TimeInForce"/>
@@ -168,16 +168,16 @@
     <field name="minimumQuantity" id="17" type="int64" sinceVersion="1" description="Minimum executed quantity of a LIMIT IOC order; else 0"/>
     <field name="pegOffsetLevels" id="18" type="int32" sinceVersion="1" description="Price levels behind the best price of a peg, up to 100; else 0"/>
     <field name="pricing" id="19" type="Pricing" sinceVersion="1" description="With a peg, price is 0 or a cap. OrderAccepted has the resulting price"/>
-    <field name="strategyId" id="20" type="int64" sinceVersion="3" description="A label of the client; 0 for none"/>
+    <field name="strategyId" id="20" type="int64" sinceVersion="3" description="A label of the client, which Bourse stores and reports; 0 for none"/>
     <field name="strategyType" id="21" type="int64" sinceVersion="3" description="A label of the client; 0 for none"/>
   </sbe:message>
-  <sbe:message name="CancelOrder" id="11" description="By order id, else by client order id">
+  <sbe:message name="CancelOrder" id="11" description="Cancels an order, by order id or by client order id">
     <field name="request" id="1" type="int64"/>
     <field name="sendTimeNs" id="2" type="int64"/>
     <field name="orderId" id="3" type="int64" description="0 to go by clientOrderId"/>
     <field name="clientOrderId" id="4" type="int64"/>
   </sbe:message>
-  <sbe:message name="AmendOrder" id="12" description="Changes the price and total quantity of a resting order; it keeps time priority if the price is the same and the quantity does not increase">
+  <sbe:message name="AmendOrder" id="12" description="Changes the limit price and the total quantity of a resting order. The order keeps its time priority if the price is the same and the quantity is not higher">
     <field name="request" id="1" type="int64"/>
     <field name="sendTimeNs" id="2" type="int64"/>
     <field name="orderId" id="3" type="int64" description="0 to go by clientOrderId"/>
@@ -185,7 +185,7 @@
     <field name="price" id="5" type="int64"/>
     <field name="quantity" id="6" type="int64" description="Total quantity, including the executed part"/>
   </sbe:message>
-  <sbe:message name="ReplaceOrder" id="13" description="Cancels an order and enters another on its instrument and side: both or neither">
+  <sbe:message name="ReplaceOrder" id="13" description="Cancels an order and enters a new one on the same instrument and side: both or neither">
     <field name="request" id="1" type="int64"/>
     <field name="sendTimeNs" id="2" type="int64"/>
     <field name="originalOrderId" id="3" type="int64" description="0 to go by originalClientOrderId"/>
@@ -205,18 +205,18 @@
     <field name="strategyId" id="17" type="int64" sinceVersion="3"/>
     <field name="strategyType" id="18" type="int64" sinceVersion="3"/>
   </sbe:message>
-  <sbe:message name="MassCancel" id="14" description="All open orders of the account, or some of them">
+  <sbe:message name="MassCancel" id="14" description="Cancels all open orders of the account, or those that match the fields below">
     <field name="request" id="1" type="int64"/>
     <field name="sendTimeNs" id="2" type="int64"/>
-    <field name="instrumentId" id="3" type="int32" description="0 for every instrument"/>
+    <field name="instrumentId" id="3" type="int32" description="0 forevery instrument"/>
     <field name="side" id="4" type="Side" description="255 for both"/>
     <field name="onlySession" id="5" type="uint8" description="1: only orders of this session"/>
   </sbe:message>
-  <sbe:message name="MassQuote" id="15" description="Replaces quotes of a quote set. Both sides of a quote are post-only orders">
+  <sbe:message name="MassQuote" id="15" description="Replaces up to 15 two-sided quotes of a market maker. Each side is a post-only order with cancelOnDisconnect. A new side is reported with OrderAccepted. A changed side is usually reported with OrderAmended and keeps its orderId. If it has traded, it may be replaced instead: OrderClosed, then OrderAccepted. An unchanged side keeps its time priority. For each rejected side there is a QuoteRejected before the RequestDone. The request counts as one request per quote towards the limit of LogonAck">
     <field name="request" id="1" type="int64"/>
     <field name="sendTimeNs" id="2" type="int64"/>
     <field name="quoteSetId" id="3" type="int32" description="Set up by ResetProtection"/>
-    <group name="quotes" id="4" dimensionType="groupSizeEncoding" description="1 to 15">
+    <group name="quotes" id="4" dimensionType="groupSizeEncoding" description="It has 1 to 15 entries">
       <field name="bidPrice" id="1" type="int64"/>
       <field name="bidQuantity" id="2" type="int64" description="Open quantity; 0: the side is withdrawn"/>
       <field name="askPrice" id="3" type="int64"/>
@@ -224,16 +224,16 @@
       <field name="instrumentId" id="5" type="int32"/>
     </group>
   </sbe:message>
-  <sbe:message name="ResetProtection" id="16" description="Sets the limits of a quote set and lets it accept quotes">
+  <sbe:message name="ResetProtection" id="16" description="Sets the limits of a quote set: before its first quote, and after a fill has reached a limit. In that case all quotes of the set were cancelled (OrderClosed, reason PROTECTION), and MassQuote is rejected with QUOTE_SET_DISABLED 65 until the next ResetProtection">
     <field name="request" id="1" type="int64"/>
     <field name="sendTimeNs" id="2" type="int64"/>
-    <field name="windowNs" id="3" type="int64" description="1 ns to 1 h"/>
+    <field name="windowNs" id="3" type="int64" description="1 ns to 1 h. A window begins with the first fill after the previous one"/>
     <field name="maxQuantity" id="4" type="int64" description="Traded quantity per window that triggers the protection; 0: no limit"/>
     <field name="maxFills" id="5" type="int32" description="Number of fills per window that triggers the protection; 0: no limit"/>
-    <field name="quoteSetId" id="6" type="int32" description="Chosen by the client, at least 1"/>
+    <field name="quoteSetId" id="6" type="int32" description="Chosen by the client, at least 1. An account has at most 16 quote sets"/>
   </sbe:message>
 
-  <sbe:message name="NewOrderList" id="17" sinceVersion="2" description="Orders that depend on each other: all are entered, or none">
+  <sbe:message name="NewOrderList" id="17" sinceVersion="2" description="Enters orders that depend on each other: all or none. The working order comes first; in a pair, the limit order comes before the stop. The fields of an order are those of NewOrder. The orders are accepted from the last to the first, and each OrderAccepted has the orderListId. RequestDone describes the first order; after a rejection its clientOrderId names the order at fault. A number of orders that does not fit the type is rejected with INVALID_ORDER_LIST 64. Each order counts towards the limit of LogonAck. A list has ended when all its orders have">
     <field name="request" id="1" type="int64"/>
     <field name="sendTimeNs" id="2" type="int64"/>
     <field name="clientListId" id="3" type="int64" description="0 for none. REST shows the same number as a string"/>
@@ -241,7 +241,7 @@
     <field name="instrumentId" id="5" type="int32"/>
     <field name="listType" id="6" type="OrderListType"/>
     <field name="cancelOnDisconnect" id="7" type="uint8" description="For all orders of the list"/>
-    <group name="orders" id="8" dimensionType="groupSizeEncoding" description="2 or 3">
+    <group name="orders" id="8" dimensionType="groupSizeEncoding" description="It has 2 or 3 entries">
       <field name="clientOrderId" id="1" type="int64"/>
       <field name="price" id="2" type="int64"/>
       <field name="quantity" id="3" type="int64"/>
@@ -258,16 +258,16 @@
     </group>
   </sbe:message>
 
-  <sbe:message name="CancelOrderList" id="18" sinceVersion="2" description="All open orders of a list">
+  <sbe:message name="CancelOrderList" id="18" sinceVersion="2" description="Cancels the open orders of a list. count of RequestDone is their number">
     <field name="request" id="1" type="int64"/>
     <field name="sendTimeNs" id="2" type="int64"/>
     <field name="orderListId" id="3" type="int64" description="From OrderAccepted or OpenOrder"/>
   </sbe:message>
 
-  <sbe:message name="NewOrderBatch" id="40" sinceVersion="2" description="Independent orders. An entry has the layout of NewOrder after sendTimeNs">
+  <sbe:message name="NewOrderBatch" id="40" sinceVersion="2" description="Enters up to 100 independent orders. Each entry is a NewOrder request of its own: it has its own number, counts towards the limit, and gets its own RequestDone or RequestRefused. The entries are executed in order; requests of others may come between them. After a loss of the connection, lastRequest may lie within a batch. Send the unanswered entries above it again with their numbers, singly or as a batch">
     <field name="request" id="1" type="int64" description="Number of the first entry; the others have the following numbers"/>
     <field name="sendTimeNs" id="2" type="int64"/>
-    <group name="orders" id="3" dimensionType="groupSizeEncoding" description="1 to 100">
+    <group name="orders" id="3" dimensionType="groupSizeEncoding" description="It has 1 to 100 entries">
       <field name="clientOrderId" id="1" type="int64"/>
       <field name="price" id="2" type="int64"/>
       <field name="quantity" id="3" type="int64"/>
@@ -290,10 +290,10 @@
     </group>
   </sbe:message>
 
-  <sbe:message name="CancelOrderBatch" id="41" sinceVersion="2" description="Independent cancels. An entry has the layout of CancelOrder after sendTimeNs">
+  <sbe:message name="CancelOrderBatch" id="41" sinceVersion="2" description="Cancels up to 100 orders. Each entry is a CancelOrder request of its own, as described for NewOrderBatch">
     <field name="request" id="1" type="int64" description="Number of the first entry; the others have the following numbers"/>
     <field name="sendTimeNs" id="2" type="int64"/>
-    <group name="cancels" id="3" dimensionType="groupSizeEncoding" description="1 to 100">
+    <group name="cancels" id="3" dimensionType="groupSizeEncoding" description="It has 1 to 100 entries">
       <field name="orderId" id="1" type="int64" description="0 to use clientOrderId"/>
       <field name="clientOrderId" id="2" type="int64"/>
     </group>
@@ -301,16 +301,16 @@
 
   <!-- ======== queries ======== -->
 
-  <sbe:message name="OpenOrdersRequest" id="20" description="Answered with an OpenOrder for each open order of the account, and a QueryDone">
+  <sbe:message name="OpenOrdersRequest" id="20" description="The response is an OpenOrder for each open order of the account, and a QueryDone">
     <field name="queryId" id="1" type="int64" description="Echoed"/>
   </sbe:message>
-  <sbe:message name="BalancesRequest" id="21" description="Answered with a Balance for each asset that the account has, and a QueryDone">
+  <sbe:message name="BalancesRequest" id="21" description="The response is a Balance for each asset that the account has, and a QueryDone">
     <field name="queryId" id="1" type="int64"/>
   </sbe:message>
-  <sbe:message name="InstrumentsRequest" id="22" description="Answered with an Instrument for each one, and a QueryDone. Changes of state follow as they happen">
+  <sbe:message name="InstrumentsRequest" id="22" description="The response is an Instrument for each instrument, and a QueryDone. From then on, each change of state is sent as an InstrumentStatus, and each change of rules as InstrumentRules">
     <field name="queryId" id="1" type="int64"/>
   </sbe:message>
-  <sbe:message name="RetransmitRequest" id="23" sinceVersion="1" description="Answered with earlier reports and a QueryDone">
+  <sbe:message name="RetransmitRequest" id="23" sinceVersion="1" description="The response is earlier reports and a QueryDone. New reports continue meanwhile. A Logon needs no RetransmitRequest to resume">
     <field name="queryId" id="1" type="int64"/>
     <field name="firstReport" id="2" type="int64" description="At least 1"/>
     <field name="count" id="3" type="int32" description="At least 1. The range must end before the next new report of this connection"/>
@@ -318,19 +318,19 @@
 
   <!-- ======== market data ======== -->
 
-  <sbe:message name="Subscribe" id="30" description="Answered with a snapshot or the missed updates, then with every change of the book and every trade">
+  <sbe:message name="Subscribe" id="30" description="The response is a snapshot or the missed updates, then with every change of the book and every trade">
     <field name="instrumentId" id="1" type="int32"/>
     <field name="nextTrade" id="2" type="int64" description="Id of the first requested trade; 0 for new trades only"/>
     <field name="nextUpdateId" id="3" type="int64" sinceVersion="1" description="updateId of the last BestPrices received + 1; 0 for a snapshot"/>
     <field name="depth" id="4" type="BookDepth" sinceVersion="1"/>
   </sbe:message>
-  <sbe:message name="Unsubscribe" id="31">
+  <sbe:message name="Unsubscribe" id="31" description="Ends the subscription to an instrument">
     <field name="instrumentId" id="1" type="int32"/>
   </sbe:message>
 
   <!-- ======== reports: numbered without gaps over all sessions of the account ======== -->
 
-  <sbe:message name="OrderAccepted" id="110">
+  <sbe:message name="OrderAccepted" id="110" description="The engine has accepted an order">
     <field name="report" id="1" type="int64"/>
     <field name="timeNs" id="2" type="int64" description="Timestamp in the replicated log"/>
     <field name="orderId" id="3" type="int64"/>
@@ -354,7 +354,7 @@
     <field name="strategyId" id="21" type="int64" sinceVersion="3"/>
     <field name="strategyType" id="22" type="int64" sinceVersion="3"/>
   </sbe:message>
-  <sbe:message name="Fill" id="111" description="One for each order of the account that has traded">
+  <sbe:message name="Fill" id="111" description="A trade of an order. If both orders of a trade belong to the account, each has its own Fill. The client order id is in the OrderAccepted of the order">
     <field name="report" id="1" type="int64"/>
     <field name="timeNs" id="2" type="int64"/>
     <field name="orderId" id="3" type="int64"/>
@@ -369,7 +369,7 @@
     <field name="isMaker" id="12" type="uint8" description="1: the order was resting"/>
     <field name="feeAssetId" id="13" type="int32" sinceVersion="1" description="Base or quote asset"/>
   </sbe:message>
-  <sbe:message name="OrderAmended" id="112">
+  <sbe:message name="OrderAmended" id="112" description="The price or quantity of an order has changed, or a pending order of a list has entered the market">
     <field name="report" id="1" type="int64"/>
     <field name="timeNs" id="2" type="int64"/>
     <field name="orderId" id="3" type="int64"/>
@@ -382,17 +382,17 @@
     <field name="side" id="10" type="Side"/>
     <field name="keepsPriority" id="11" type="uint8"/>
   </sbe:message>
-  <sbe:message name="OrderTriggered" id="113" description="A stop enters the market">
+  <sbe:message name="OrderTriggered" id="113" description="A stop order was triggered and enters the market">
     <field name="report" id="1" type="int64"/>
     <field name="timeNs" id="2" type="int64"/>
     <field name="orderId" id="3" type="int64"/>
     <field name="clientOrderId" id="4" type="int64"/>
     <field name="stopPrice" id="5" type="int64"/>
-    <field name="lastPrice" id="6" type="int64" description="Price of the triggering trade"/>
+    <field name="lastPrice" id="6" type="int64" description="Price of the trade that triggered the order"/>
     <field name="instrumentId" id="7" type="int32"/>
     <field name="side" id="8" type="Side"/>
   </sbe:message>
-  <sbe:message name="OrderClosed" id="114" description="An order was cancelled or has expired. One that is filled ends with its last Fill">
+  <sbe:message name="OrderClosed" id="114" description="An order was cancelled or has expired. A filled order has no OrderClosed; its last Fill has remaining 0">
     <field name="report" id="1" type="int64"/>
     <field name="timeNs" id="2" type="int64"/>
     <field name="orderId" id="3" type="int64"/>
@@ -403,9 +403,9 @@
     <field name="instrumentId" id="8" type="int32"/>
     <field name="side" id="9" type="Side"/>
     <field name="status" id="10" type="OrderStatus" description="CANCELLED or EXPIRED"/>
-    <field name="reason" id="11" type="uint8" description="See the list of reasons"/>
+    <field name="reason" id="11" type="uint8" description="Why the order ended; the error reference lists the close reasons"/>
   </sbe:message>
-  <sbe:message name="MatchPrevented" id="115" description="Self-trade prevention has kept the order from trading with another one of its owner">
+  <sbe:message name="MatchPrevented" id="115" description="Self-trade prevention kept the order from trading with another order of the same owner">
     <field name="report" id="1" type="int64"/>
     <field name="timeNs" id="2" type="int64"/>
     <field name="orderId" id="3" type="int64"/>
@@ -416,17 +416,17 @@
     <field name="side" id="8" type="Side"/>
     <field name="isMaker" id="9" type="uint8"/>
   </sbe:message>
-  <sbe:message name="RequestDone" id="116" description="Sent once for each executed or rejected request, after the reports that it caused">
+  <sbe:message name="RequestDone" id="116" description="The exchange has executed or rejected a request. Each request has one RequestDone, after the reports of its effects">
     <field name="report" id="1" type="int64"/>
     <field name="timeNs" id="2" type="int64" description="Timestamp in the replicated log"/>
     <field name="request" id="3" type="int64"/>
-    <field name="orderId" id="4" type="int64" description="The affected order; 0 for none"/>
+    <field name="orderId" id="4" type="int64" description="Order that the request refers to; 0 if there is none"/>
     <field name="clientOrderId" id="5" type="int64"/>
     <field name="executed" id="6" type="int64" description="Cumulative executed quantity of the order"/>
     <field name="executedQuote" id="7" type="int64" description="Quote minor units"/>
     <field name="remaining" id="8" type="int64"/>
     <field name="sendTimeNs" id="9" type="int64" description="Echoed where the request came in on this connection; else 0"/>
-    <field name="receivedTimeNs" id="10" type="int64" description="When this gateway received the request; 0 if it came on another connection"/>
+    <field name="receivedTimeNs" id="10" type="int64" description="Time at which this gateway received the request, if it arrived on this connection; else 0"/>
     <field name="sentTimeNs" id="11" type="int64" description="When this gateway sent the report"/>
     <field name="sessionId" id="12" type="int32" description="Session that sent the request"/>
     <field name="count" id="13" type="int32" description="Orders cancelled by MassCancel; sides rejected by MassQuote"/>
@@ -443,15 +443,15 @@
     <field name="side" id="6" type="Side"/>
   </sbe:message>
 
-  <!-- ======== answers without a number ======== -->
+  <!-- ======== responses without a report number ======== -->
 
-  <sbe:message name="RequestRefused" id="120" description="A request never reached the exchange. Send it again under a new number">
+  <sbe:message name="RequestRefused" id="120" description="This copy of the request was not executed. After its first transmission, send it again with a new number. After a resend, or with NUMBER_TOO_LOW, an earlier copy may have been executed: look for its RequestDone, or log on again and compare lastRequest, before you use a new number">
     <field name="request" id="1" type="int64"/>
     <field name="sendTimeNs" id="2" type="int64" description="Echoed"/>
-    <field name="retryAfterMs" id="3" type="int32" description="0: waiting alone does not help"/>
+    <field name="retryAfterMs" id="3" type="int32" description="Time to wait before a new attempt; 0: waiting does not help"/>
     <field name="code" id="4" type="uint16"/>
   </sbe:message>
-  <sbe:message name="OpenOrder" id="121">
+  <sbe:message name="OpenOrder" id="121" description="One open order, in response to an OpenOrdersRequest">
     <field name="queryId" id="1" type="int64"/>
     <field name="timeNs" id="2" type="int64" description="Time of entry"/>
     <field name="orderId" id="3" type="int64"/>
@@ -462,7 +462,7 @@
     <field name="executed" id="8" type="int64"/>
     <field name="stopPrice" id="9" type="int64"/>
     <field name="instrumentId" id="10" type="int32"/>
-    <field name="sessionId" id="11" type="int32" description="Session that entered the order; 0 for none"/>
+    <field name="sessionId" id="11" type="int32" description="Session that entered the order; 0 if it was entered in another way"/>
     <field name="side" id="12" type="Side"/>
     <field name="orderType" id="13" type="OrderType"/>
     <field name="timeInForce" id="14" type="TimeInForce"/>
@@ -474,7 +474,7 @@
     <field name="strategyId" id="20" type="int64" sinceVersion="3"/>
     <field name="strategyType" id="21" type="int64" sinceVersion="3"/>
   </sbe:message>
-  <sbe:message name="Balance" id="122">
+  <sbe:message name="Balance" id="122" description="One balance, in response to a BalancesRequest">
     <field name="queryId" id="1" type="int64"/>
     <field name="available" id="2" type="int64"/>
     <field name="locked" id="3" type="int64" description="Reserved by orders and withdrawals"/>
@@ -482,7 +482,7 @@
     <field name="decimals" id="5" type="int32" description="A whole unit has 10^decimals minor units"/>
     <field name="symbol" id="6" type="Symbol"/>
   </sbe:message>
-  <sbe:message name="Instrument" id="123" description="Price = price x tickSize / 10^quoteDecimals; quantity = quantity x lotSize / 10^baseDecimals">
+  <sbe:message name="Instrument" id="123" description="One instrument, in response to an InstrumentsRequest. The decimal price is price x tickSize / 10^quoteDecimals, and the decimal quantity is quantity x lotSize / 10^baseDecimals">
     <field name="queryId" id="1" type="int64"/>
     <field name="tickSize" id="2" type="int64" description="Minor units of the quote asset for a whole unit of the base asset"/>
     <field name="lotSize" id="3" type="int64" description="Minor units of the base asset"/>
@@ -504,13 +504,13 @@
     <field name="priceStep" id="19" type="int64" sinceVersion="1" description="Prices are multiples of this many ticks"/>
     <field name="quantityStep" id="20" type="int64" sinceVersion="1" description="Quantities are multiples of this many lots"/>
   </sbe:message>
-  <sbe:message name="InstrumentStatus" id="124">
+  <sbe:message name="InstrumentStatus" id="124" description="The state of an instrument has changed">
     <field name="timeNs" id="1" type="int64"/>
     <field name="instrumentId" id="2" type="int32"/>
     <field name="state" id="3" type="InstrumentState"/>
   </sbe:message>
 
-  <sbe:message name="InstrumentRules" id="126" sinceVersion="2" description="The current rules of an instrument, or announced ones">
+  <sbe:message name="InstrumentRules" id="126" sinceVersion="2" description="The rules that an operator can change. It follows each Instrument, and is sent after each change or announcement to the subscribers of the instrument and to connections that have sent an InstrumentsRequest. The current rules come first and void any earlier announcement. If a change is announced, a second message follows. The same rules may be sent more than once">
     <field name="effectiveNs" id="1" type="int64" description="0: the current rules; else the time at which these take effect"/>
     <field name="priceStep" id="2" type="int64" description="Prices are multiples of this many ticks"/>
     <field name="quantityStep" id="3" type="int64" description="Quantities are multiples of this many lots"/>
@@ -527,26 +527,26 @@
     <field name="interruptionMs" id="14" type="int64" description="Length of a volatility auction; 0: none"/>
     <field name="instrumentId" id="15" type="int32"/>
   </sbe:message>
-  <sbe:message name="QueryDone" id="125">
+  <sbe:message name="QueryDone" id="125" description="Ends the response to a query">
     <field name="queryId" id="1" type="int64"/>
-    <field name="newestReport" id="2" type="int64" description="Newest report reflected in the answer; 0 for instruments"/>
-    <field name="count" id="3" type="int32" description="Number of preceding answer messages"/>
-    <field name="code" id="4" type="uint16" description="0 or an error code"/>
+    <field name="newestReport" id="2" type="int64" description="Newest report reflected in the response; 0 for instruments"/>
+    <field name="count" id="3" type="int32" description="Number of preceding response messages"/>
+    <field name="code" id="4" type="uint16" description="0, or the reason why there are no responses"/>
   </sbe:message>
 
-  <sbe:message name="BookBegin" id="130" description="Begins a snapshot, which replaces the book. BestPrices ends it">
+  <sbe:message name="BookBegin" id="130" description="Begins a snapshot of the book, which replaces everything received before. BestPrices ends it. BookLevels come bids first, best price first">
     <field name="updateId" id="1" type="int64" description="Id of the newest change in the snapshot"/>
     <field name="instrumentId" id="2" type="int32"/>
-    <field name="levelCount" id="3" type="int32"/>
-    <field name="code" id="4" type="uint16" description="0 or an error code"/>
+    <field name="levelCount" id="3" type="int32" description="Number of BookLevels that follow"/>
+    <field name="code" id="4" type="uint16" description="0, or the reason why there is no book"/>
   </sbe:message>
-  <sbe:message name="BookLevel" id="131">
+  <sbe:message name="BookLevel" id="131" description="One price level of a snapshot">
     <field name="price" id="1" type="int64"/>
     <field name="quantity" id="2" type="int64"/>
     <field name="instrumentId" id="3" type="int32"/>
     <field name="side" id="4" type="Side"/>
   </sbe:message>
-  <sbe:message name="BookChange" id="132" description="New total of one price">
+  <sbe:message name="BookChange" id="132" description="New total quantity at one price">
     <field name="updateId" id="1" type="int64" description="1, 2, 3 ... per instrument; only a restore leaves a gap"/>
     <field name="timeNs" id="2" type="int64" description="Timestamp in the replicated log"/>
     <field name="price" id="3" type="int64"/>
@@ -555,7 +555,7 @@
     <field name="instrumentId" id="6" type="int32"/>
     <field name="side" id="7" type="Side"/>
   </sbe:message>
-  <sbe:message name="PublicTrade" id="133">
+  <sbe:message name="PublicTrade" id="133" description="A trade of the instrument">
     <field name="tradeId" id="1" type="int64" description="1, 2, 3 ... per instrument. A gap means that the client was too slow"/>
     <field name="timeNs" id="2" type="int64"/>
     <field name="price" id="3" type="int64"/>
@@ -583,7 +583,7 @@
     <field name="instrumentId" id="8" type="int32"/>
     <field name="isChanged" id="9" type="uint8" description="0: the update has changed neither the best prices nor their quantities"/>
   </sbe:message>
-  <sbe:message name="AuctionIndication" id="136" sinceVersion="1" description="The result of an auction if it ended now">
+  <sbe:message name="AuctionIndication" id="136" sinceVersion="1" description="What an auction would trade if it ended now. Sent at most every 100 ms, after a change of the book, and never retransmitted. During an auction the book may be crossed. At its end, each trade is an EXECUTE for both orders, and the PublicTrade has the price">
     <field name="price" id="1" type="int64" description="0: the book is not crossed"/>
     <field name="quantity" id="2" type="int64"/>
     <field name="surplus" id="3" type="int64" description="Unmatched at that price: positive for buyers, negative for sellers"/>

@@ -1,4 +1,4 @@
-# The faults and checks that the comments "test:" in docs/OPERATIONS.md call. It follows three-hosts.sh.
+# The faults and checks that the comments "test:" in docs/operate/runbooks.md call. It follows three-hosts.sh.
 # Environment: JDK; CLIENT_CLASS_PATH, with GuideClients; SPANS, a file for the received spans; HAPROXY, its file.
 ADMIN="$WORK/10.0.0.11/root/home/admin"
 MONITORING="$WORK/10.0.0.11/root/usr/lib/bourse/monitoring"

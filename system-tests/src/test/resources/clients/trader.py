@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""A client of the binary protocol, written from docs/PROTOCOL.md with nothing but the standard library of Python 3.
+"""A client of the binary protocol, written from docs/clients/binary-protocol.md with nothing but the standard library of Python 3.
 
     python3 trader.py 127.0.0.1:9080[,ADDRESS...] API_KEY API_SECRET [SYMBOL]
 

@@ -8,7 +8,7 @@ import { changed, state } from '../state.js';
 import { t } from '../texts.js';
 
 /**
- * @typedef {Record<string, any>} Row An object of an answer; docs/API.md has the fields.
+ * @typedef {Record<string, any>} Row An object of an answer; docs/reference/rest.md has the fields.
  * @typedef {Record<string, string>} Query The parameters in the address of a page.
  */
 

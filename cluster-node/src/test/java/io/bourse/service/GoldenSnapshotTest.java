@@ -49,7 +49,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
  * Pins the snapshot format with a file that contains every record kind. Regenerate it only for a deliberate format change, with
- * {@code -Dsnapshot.rewrite=true}. See docs/SNAPSHOT.md.
+ * {@code -Dsnapshot.rewrite=true}. See docs/reference/snapshot-records.md.
  */
 @Timeout(120)
 class GoldenSnapshotTest {
@@ -66,7 +66,7 @@ class GoldenSnapshotTest {
     private static final Path BEFORE_NONCES_FILE = Path.of("src/test/resources/snapshots/golden-7.bin");
     private static final Path BEFORE_LIMITS_FILE = Path.of("src/test/resources/snapshots/golden-9.bin");
     private static final Path BEFORE_LABELS_FILE = Path.of("src/test/resources/snapshots/golden-10.bin");
-    private static final Path DOCUMENT = Path.of("../docs/SNAPSHOT.md");
+    private static final Path DOCUMENT = Path.of("../docs/reference/snapshot-records.md");
     private static final long EPOCH = 77;
     private static final long EVENT_SEQUENCE = 7;
     private static final int CHAIN_HASH = -777;
@@ -107,7 +107,7 @@ class GoldenSnapshotTest {
     void shouldWriteTheSameBytesAsEver() throws IOException {
         final byte[] written = join(write(GoldenState.engine(RuleLevel.V0_9)));
         assertTrue(golden().size() > 3, "records are cut within a message");
-        assertArrayEquals(Files.readAllBytes(FILE), written, "the format has changed: see docs/SNAPSHOT.md");
+        assertArrayEquals(Files.readAllBytes(FILE), written, "the format has changed: see docs/reference/snapshot-records.md");
     }
 
     @Test

@@ -25,7 +25,7 @@ import java.util.concurrent.Callable;
     description = {"Sends a request to a gateway, signed with a key if one is named, and prints the answer. For example:",
         "  ./bourse api POST /api/v1/users '{}' > me.json",
         "  ./bourse api GET /api/v1/user/balances --key me.json",
-        "Exit code 1 if it is refused. docs/API.md has every request."})
+        "Exit code 1 if it is refused. docs/reference/rest.md lists all routes."})
 final class ApiCommand implements Callable<Integer> {
     private static final String LOCAL = "http://127.0.0.1:8080";
     private static final ObjectMapper JSON = new ObjectMapper();

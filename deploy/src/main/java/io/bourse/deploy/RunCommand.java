@@ -31,7 +31,7 @@ import java.util.concurrent.Callable;
     description = "Runs a role of this host in the foreground until it is stopped, for a supervisor such as systemd. Logs to " +
         "standard output.",
     footer = {"%nExit codes: 0 stopped on request, 1 failed, 2 wrong options or configuration; those of members and of roles " +
-        "that are cut off are in docs/OPERATIONS.md."})
+        "that are cut off are in docs/operate/members.md#exit-codes."})
 final class RunCommand implements Callable<Integer> {
     /** Name of the command. */
     static final String NAME = "run";

@@ -121,7 +121,7 @@ final class UpCommand implements Callable<Integer> {
 
               open        %s/
               operate     %s
-              trade       %s:%d (binary protocol: docs/PROTOCOL.md), %s:%d (FIX 4.4: docs/FIX.md)
+              trade       %s:%d (binary protocol: docs/clients/binary-protocol.md), %s:%d (FIX 4.4: docs/clients/fix.md)
               keys        %s
               PostgreSQL  %s (user %s, password in %s)
               Redis       %s
@@ -147,7 +147,7 @@ final class UpCommand implements Callable<Integer> {
             """.formatted(url, DemoMarket.all().getFirst().symbol(), userId);
     }
 
-    /** Shows the sign-up request, which needs no signature. All others do, see docs/API.md. */
+    /** Shows the sign-up request, which needs no signature. All others do, see docs/clients/rest.md. */
     private static String signUp(final String url) {
         return """
             Try:

@@ -62,21 +62,26 @@ public final class AccountOperations {
             ? RejectReason.NOT_AUTHORISED : accountCommands.create(externalIdHigh, externalIdLow, masterAccountId, result));
     }
 
-    /** Sets the {@link AccountBlock} code of an account and its family; for the operator. See docs/ENGINE.md section 11. */
+    /**
+     * Sets the {@link AccountBlock} code of an account and its family; for the operator. See
+     * docs/contribute/engine.md#sessions-and-blocks.
+     */
     public void blockAccount(final CommandHeader header, final long accountId, final int blocked) {
         cycle.begin(header);
         cycle.end(header, header.accountId != 0
             ? RejectReason.NOT_AUTHORISED : accountCommands.blockAccount(accountId, blocked, result));
     }
 
-    /** Blocks (1) or unblocks (0) a session; for the operator. Outcomes: see docs/ENGINE.md section 11. */
+    /** Blocks (1) or unblocks (0) a session; for the operator. Outcomes: see docs/contribute/engine.md#sessions-and-blocks. */
     public void blockSession(final CommandHeader header, final long accountId, final long sessionId, final int blocked) {
         cycle.begin(header);
         cycle.end(header, header.accountId != 0
             ? RejectReason.NOT_AUTHORISED : accountCommands.blockSession(accountId, sessionId, blocked, result));
     }
 
-    /** Sets trade group, fee tier and risk limits of an account; for the operator. See docs/ENGINE.md section 12. */
+    /**
+     * Sets trade group, fee tier and risk limits of an account; for the operator. See docs/contribute/engine.md#account-settings.
+     */
     public void setAccountSettings(
         final CommandHeader header, final long accountId, final long tradeGroup, final int feeTier,
         final int maxOpenOrders, final long maxOpenNotional) {
@@ -153,7 +158,7 @@ public final class AccountOperations {
 
     /**
      * Moves money from the account to another one; for the operator (account 0), from the collected fees. Idempotent like
-     * deposits. See docs/ENGINE.md section 2.
+     * deposits. See docs/contribute/engine.md#money-and-definitions.
      */
     public void transfer(
         final CommandHeader header, final long toAccountId, final int assetId, final long amount,

@@ -2,7 +2,7 @@ package io.bourse.engine;
 
 import io.bourse.engine.book.Side;
 
-/** Brings triggered stops and pending orders of lists to the market (docs/ENGINE.md, sections 7 and 14). */
+/** Brings triggered stops and pending orders of lists to the market (docs/clients/orders.md). */
 final class Activations {
     private final EngineListener listener;
     private final OrderLifecycle lifecycle;

@@ -5,7 +5,7 @@ import io.bourse.engine.book.Side;
 
 import java.util.Arrays;
 
-/** Call auctions: the price at which a crossed book clears, and its trades (docs/ENGINE.md, section 18). */
+/** Call auctions: the price at which a crossed book clears, and its trades (docs/clients/matching.md#auctions). */
 final class Auctions {
     private static final int INITIAL_LEVELS = 64;
 

@@ -4,7 +4,7 @@ import io.bourse.engine.collection.IntrusiveList;
 
 /**
  * Records which requests of clients have been executed, so that a client can resend any request without an answer, through any
- * gateway. See docs/ENGINE.md section 11.
+ * gateway. See docs/contribute/engine.md#sessions-and-blocks.
  */
 final class ClientSessions {
     /** After this time without use, a session can be replaced by a new one of its account. */

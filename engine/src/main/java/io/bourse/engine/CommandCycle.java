@@ -1,6 +1,6 @@
 package io.bourse.engine;
 
-/** The steps before and after every command (docs/ENGINE.md, section 1). */
+/** The steps before and after every command (docs/contribute/engine.md#processing-a-command). */
 final class CommandCycle {
     final CommandResult result = new CommandResult();
     /** Engine time, ns since the epoch. */

@@ -275,7 +275,7 @@ public final class Engine {
 
     /**
      * Enters a list of orders that depend on each other: all of them, or none. Result: as for a single order, about the first
-     * order of the list; if an order is rejected, the reason and its client order id. See docs/ENGINE.md section 14.
+     * order of the list; if an order is rejected, the reason and its client order id. See docs/clients/orders.md#order-lists.
      */
     public void newOrderList(final CommandHeader header, final OrderListRequest request) {
         cycle.begin(header);
@@ -323,7 +323,7 @@ public final class Engine {
      * Replaces up to {@link MassQuoteRequest#QUOTES_MAX} quotes of a quote set of the account. A rejected side is withdrawn and
      * reported by {@link EngineListener#onQuoteRejected}. Outcomes: subject quote set id and the number of rejected sides
      * (count); UNKNOWN_ACCOUNT, ACCOUNT_BLOCKED, SESSION_BLOCKED, QUOTE_SET_DISABLED and, if a quote is not well-formed,
-     * UNKNOWN_INSTRUMENT, INVALID_QUANTITY, INVALID_PRICE, QUOTE_CROSSED. See docs/ENGINE.md section 17.
+     * UNKNOWN_INSTRUMENT, INVALID_QUANTITY, INVALID_PRICE, QUOTE_CROSSED. See docs/clients/market-making.md.
      */
     public void massQuote(final CommandHeader header, final MassQuoteRequest request) {
         cycle.begin(header);
@@ -348,7 +348,7 @@ public final class Engine {
     /**
      * Changes the limit and total quantity of a resting order of the account, identified as in {@link #cancelOrder}. The order
      * keeps its place in the queue if the limit stays the same and the total does not rise. Outcomes: the new status; see
-     * docs/ENGINE.md section 6.
+     * docs/clients/orders.md#changing-an-order.
      */
     public void amendOrder(
         final CommandHeader header, final long orderId,
@@ -386,7 +386,7 @@ public final class Engine {
 
     /**
      * Accepts a request of the account (0: of an operator) once, before a gateway executes it. Rejects: UNKNOWN_ACCOUNT,
-     * MALFORMED (timestamp below 1), ALREADY_EXECUTED. See docs/ENGINE.md section 10.
+     * MALFORMED (timestamp below 1), ALREADY_EXECUTED. See docs/contribute/engine.md#nonces.
      */
     public void useNonce(final CommandHeader header, final long nonce, final long timestampMs) {
         cycle.begin(header);

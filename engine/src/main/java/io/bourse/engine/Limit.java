@@ -16,13 +16,13 @@ public enum Limit {
     LEVELS,
     /** Gateways that have ever logged on. */
     GATEWAYS(1_024),
-    /** Stored answers to deposits, withdrawals and transfers. */
+    /** Stored results of deposits, withdrawals and transfers. */
     REMEMBERED_TRANSFERS,
-    /** The same for an account. */
+    /** Stored results of deposits, withdrawals and transfers of one account. */
     REMEMBERED_TRANSFERS_PER_ACCOUNT,
     /** Ids of withdrawals, transfers and play money in 30 days. */
     TRANSFER_IDS,
-    /** The same for a family. */
+    /** Ids of withdrawals, transfers and play money of a family in 30 days. */
     TRANSFER_IDS_PER_ACCOUNT,
     /** Pending withdrawals. */
     PENDING_WITHDRAWALS,
@@ -30,7 +30,7 @@ public enum Limit {
     BLOCKED_SESSIONS,
     /** Trailing stops of an instrument. */
     TRAILING_ORDERS,
-    /** Due work at the start of a command. */
+    /** Expired orders, fired timers and ended sessions that are processed at the start of a command. */
     EXPIRIES_PER_COMMAND,
     /** Stops and pending orders that one command activates. */
     TRIGGERS_PER_COMMAND,

@@ -64,8 +64,8 @@ public final class MarketOperations {
 
     /**
      * Changes rules of an instrument, in place of any change announced before; for the operator. Outcomes: subject instrument
-     * id; NOT_AUTHORISED, UNKNOWN_INSTRUMENT, INVALID_STATE (delisted), INVALID_DEFINITION, UNFUNDED_REBATE. See docs/ENGINE.md
-     * section 19.
+     * id; NOT_AUTHORISED, UNKNOWN_INSTRUMENT, INVALID_STATE (delisted), INVALID_DEFINITION, UNFUNDED_REBATE. See
+     * docs/clients/matching.md#changes-of-a-market.
      */
     public void changeInstrument(final CommandHeader header, final InstrumentChange change) {
         changeInstrument(header, change, InstrumentChange.KEEP);
@@ -82,7 +82,7 @@ public final class MarketOperations {
             ? RejectReason.NOT_AUTHORISED : instrumentCommands.change(change, maxPriceTicks, result));
     }
 
-    /** Sets the rates of a fee tier of an instrument; for the operator. See docs/ENGINE.md section 12. */
+    /** Sets the rates of a fee tier of an instrument; for the operator. See docs/contribute/engine.md#account-settings. */
     public void setFeeRates(
         final CommandHeader header, final int instrumentId, final int feeTier, final int makerFeePpm, final int takerFeePpm) {
         cycle.begin(header);

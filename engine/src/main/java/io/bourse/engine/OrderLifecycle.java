@@ -121,7 +121,7 @@ final class OrderLifecycle {
 
     /**
      * Updates the other orders of a list when one has ended. If a working order has executed something and was not cancelled,
-     * its pending orders enter; in all other cases the others end, too (docs/ENGINE.md, section 14).
+     * its pending orders enter; in all other cases the others end, too (docs/clients/orders.md#order-lists).
      *
      * @param cancelled why it was cancelled; null: it was filled or has expired
      */

@@ -2,7 +2,7 @@ package io.bourse.engine;
 
 import io.bourse.engine.book.Side;
 
-/** Enters lists of orders: all of them or none (docs/ENGINE.md, section 14). */
+/** Enters lists of orders: all of them or none (docs/clients/orders.md#order-lists). */
 final class OrderListCommands {
     private final EngineListener listener;
     private final Ledger ledger;

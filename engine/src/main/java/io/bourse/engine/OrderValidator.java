@@ -5,7 +5,8 @@ import io.bourse.engine.book.Side;
 
 /**
  * Decides whether an order is accepted, before anything changes: a sequence of checks, cheapest and most general first. Their
- * order is part of the specification (docs/ENGINE.md section 3, whose numbers are used here) and is tested.
+ * order is part of the specification (docs/contribute/engine.md#checks-of-a-new-order, whose numbers are used here) and is
+ * tested.
  */
 final class OrderValidator {
     private final Expiries expiries;

@@ -3,7 +3,7 @@ package io.bourse.engine;
 import io.bourse.engine.book.Side;
 
 /**
- * Replaces the quotes of market makers (docs/ENGINE.md, section 17). Each side of a quote is a resting order that belongs to a
+ * Replaces the quotes of market makers (docs/clients/market-making.md). Each side of a quote is a resting order that belongs to a
  * quote set. It is found by account, quote set, instrument and side.
  */
 final class QuoteCommands {

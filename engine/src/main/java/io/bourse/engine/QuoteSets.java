@@ -5,7 +5,7 @@ import io.bourse.engine.collection.IntrusiveList;
 
 /**
  * The quote sets of all accounts and their protection. When a fill reaches a limit of a set, all its quotes are cancelled, and
- * the set accepts no quotes until it is reset. See docs/ENGINE.md section 17.
+ * the set accepts no quotes until it is reset. See docs/clients/market-making.md.
  */
 final class QuoteSets {
     /** Longest window, ns. */

@@ -2,7 +2,8 @@ package io.bourse.engine;
 
 /**
  * The price around which an instrument is protected: the time-weighted average of its trade prices over the last complete
- * window (docs/ENGINE.md, section 8). It needs no timer, because reading it accounts for the time since the last trade.
+ * window (docs/clients/matching.md#price-protection). It needs no timer, because reading it accounts for the time since the last
+ * trade.
  */
 final class ReferencePrice {
     /** Longest window. Its square must fit into 63 bits. */

@@ -91,7 +91,7 @@ public enum RejectReason {
     INVALID_SETTING(59),
     /** Negative or longer than a day. */
     INVALID_TIMEOUT(60),
-    /** The members with enough free disk space are not a majority; see docs/OPERATIONS.md. */
+    /** The members with enough free disk space are not a majority; see docs/operate/runbooks.md. */
     STORAGE_LOW(61),
     /** The deposit, withdrawal, transfer or numbered request was executed before, and its answer is no longer stored. */
     ALREADY_EXECUTED(62),

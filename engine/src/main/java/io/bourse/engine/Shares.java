@@ -2,7 +2,7 @@ package io.bourse.engine;
 
 /**
  * Keeps the end of each common table for those who hold little of it, so that a few users cannot take it from all others
- * (docs/ENGINE.md, section 21).
+ * (docs/clients/limits.md).
  */
 final class Shares {
     /** In a table that costs no money, a family that has fewer entries holds little. A FIX connection needs two sessions. */

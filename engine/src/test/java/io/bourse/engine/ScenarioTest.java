@@ -26,7 +26,8 @@ class ScenarioTest {
     private static final Path FOLDER = Path.of("src/test/resources/scenarios");
     private static final String DASHES = "----";
     private static final int BLOCKS_MIN = 150;
-    private static final Path RULES = Path.of("../docs/ENGINE.md");
+    private static final Path RULES = Path.of("../docs/contribute/engine.md");
+    private static final Path ERRORS = Path.of("../docs/reference/errors.md");
 
     static Stream<Path> shouldDoExactlyThis() throws IOException {
         final List<Path> files;
@@ -86,19 +87,19 @@ class ScenarioTest {
         assertEquals("indication SOL_USD 70@70 surplus=0", driver.execute("timer at=1000000000").getFirst());
     }
 
-    /** The rules document must list every reject code with a scenario that produces it. */
+    /** The reference must list every reject code with a scenario that produces it. */
     @Test
     void shouldShowEveryRejectWhereTheRulesSaySo() throws IOException {
-        final String rules = Files.readString(RULES);
+        final String rules = Files.readString(ERRORS);
         final List<String> wrong = new ArrayList<>();
         for (final RejectReason reason : RejectReason.values()) {
-            final Matcher row = Pattern.compile("\\| " + reason.code() + " \\| " + reason.name() + " \\| [^|]+ \\| " +
-                "\\[[a-z-]+]\\(\\.\\./engine/src/test/resources/scenarios/([a-z-]+\\.txt)\\) \\|").matcher(rules);
+            final Matcher row = Pattern.compile("\\| " + reason.code() + " \\| `" + reason.name() + "` \\| .+ \\| " +
+                "\\[[a-z-]+]\\(\\.\\./\\.\\./engine/src/test/resources/scenarios/([a-z-]+\\.txt)\\) \\|").matcher(rules);
             if (!row.find() || !Files.readString(FOLDER.resolve(row.group(1))).contains("\nresult " + reason.name())) {
                 wrong.add(reason.code() + " " + reason.name());
             }
         }
-        assertEquals(List.of(), wrong, "no such row in " + RULES + ", or it links a scenario without that reject");
+        assertEquals(List.of(), wrong, "no such row in " + ERRORS + ", or it links a scenario without that reject");
     }
 
     @Test

@@ -213,7 +213,7 @@ class BinaryMarketDataTest {
             .map(level -> level == null ? Map.entry(0L, 0L) : level).toList();
     }
 
-    /** Builds a book as docs/PROTOCOL.md describes, and checks each message against it. */
+    /** Builds a book as docs/clients/binary-protocol.md describes, and checks each message against it. */
     private static final class Reader extends PolledClient {
         private final TreeMap<Long, LinkedHashMap<Long, Long>> queues = new TreeMap<>();
         private final TreeMap<Long, Long> levels = new TreeMap<>();

@@ -264,7 +264,7 @@ class CustodyTest {
         ok(operator.post("/api/v1/admin/withdrawals/" + id, Map.of("outcome", "reject")));
     }
 
-    /** The wallet service is the example of docs/API.md. It starts late, and the gateway that reports later still. */
+    /** The wallet service is the example of docs/clients/rest.md. It starts late, and the gateway that reports later still. */
     @Test
     void shouldReportWithdrawalsToAWalletServiceUntilItReceivesThem(@TempDir final Path folder) throws Exception {
         Assumptions.assumeTrue(isPython(), "SKIPPED: python3 is not there");
@@ -371,8 +371,8 @@ class CustodyTest {
 
     private static String example() throws Exception {
         final Matcher example = Pattern.compile("```python\n(.*?)```", Pattern.DOTALL)
-            .matcher(Files.readString(Path.of("..", "docs", "API.md")));
-        assertTrue(example.find(), "docs/API.md has no example of a receiver");
+            .matcher(Files.readString(Path.of("../docs/clients/rest.md")));
+        assertTrue(example.find(), "docs/clients/rest.md has no example of a receiver");
         return example.group(1);
     }
 

@@ -243,7 +243,7 @@ class MarketDataAgentTest {
         joinAndAwaitBook();
     }
 
-    /** Uses only the Redis permissions listed in docs/HISTORY.md. */
+    /** Uses only the Redis permissions listed in docs/operate/history.md. */
     @Test
     void shouldDoWithAUserWhoMayTouchNothingElse() {
         awaitApplied();

@@ -12,10 +12,10 @@ import javax.xml.parsers.DocumentBuilderFactory;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/** Checks that docs/INTERNAL-PROTOCOL.md lists every message, field and result code of the schema. */
+/** Checks that docs/reference/internal-messages.md lists every message, field and result code of the schema. */
 class ProtocolDocumentTest {
     private static final Path SCHEMA = Path.of("src/main/resources/bourse-internal.xml");
-    private static final Path DOCUMENT = Path.of("../docs/INTERNAL-PROTOCOL.md");
+    private static final Path DOCUMENT = Path.of("../docs/reference/internal-messages.md");
 
     @Test
     void shouldDocumentEveryMessageFieldAndResultCode() throws Exception {

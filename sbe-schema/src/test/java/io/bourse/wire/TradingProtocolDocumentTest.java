@@ -26,10 +26,13 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Checks that docs/PROTOCOL.md matches the schema and that the generated codecs decode its examples as documented. */
+/**
+ * Checks that docs/reference/binary-messages.md matches the schema and that the generated codecs decode its examples as
+ * documented.
+ */
 class TradingProtocolDocumentTest {
     private static final Path SCHEMA = Path.of("src/main/resources/bourse-trading.xml");
-    private static final Path DOCUMENT = Path.of("../docs/PROTOCOL.md");
+    private static final Path DOCUMENT = Path.of("../docs/reference/binary-messages.md");
     private static final String FENCE = "```\n";
     private static final int LENGTH_FIELD = 2;
 
@@ -127,17 +130,12 @@ class TradingProtocolDocumentTest {
         final List<String> missing = new ArrayList<>();
         for (final Element enumeration : elements(schema, "enum")) {
             final String name = enumeration.getAttribute("name");
-            final List<String> values = new ArrayList<>();
+            final String section = document.split("\n### " + name + "\n")[1].split("\n#")[0];
             for (final Element value : elements(enumeration, "validValue")) {
-                values.add(value.getTextContent() + " " + value.getAttribute("name"));
                 final String row = "| " + value.getTextContent() + " | " + value.getAttribute("name") + " | ";
-                if (name.equals("SessionCode") && !document.contains(row)) {
-                    missing.add(row);
+                if (!section.contains(row)) {
+                    missing.add(name + " " + row);
                 }
-            }
-            final String row = "| " + name + " | " + String.join(", ", values) + " |";
-            if (!name.equals("SessionCode") && !document.contains(row)) {
-                missing.add(row);
             }
         }
         assertEquals(List.of(), missing);

@@ -82,7 +82,7 @@ final class ChaosCommand implements Callable<Integer> {
     @Option(names = "--data", paramLabel = "DIR", description = "Where logs and report go. Default: below system-tests/target")
     private Path data;
 
-    @Option(names = "--publish", description = "Replace the report in docs/chaos and renew the tables of docs/RELIABILITY.md.")
+    @Option(names = "--publish", description = "Replace the report in docs/chaos and renew docs/reference/fault-results.md.")
     private boolean isPublished;
 
     @Option(names = "--fail-fast", description = "End at the first violation, without the remaining faults and checks.")

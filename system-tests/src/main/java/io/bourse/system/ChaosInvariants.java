@@ -22,7 +22,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Checks the invariants of RELIABILITY.md that are visible from outside: inexpensive ones after every fault, all at the end. */
+/**
+ * Checks the invariants of docs/contribute/fault-injection.md that are visible from outside: inexpensive ones after every fault,
+ * all at the end.
+ */
 final class ChaosInvariants {
     private static final String MARKET = "SOL_USDC";
     private static final Duration PATIENCE = Duration.ofSeconds(60);

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The newest report of each durability, and the tables of docs/RELIABILITY.md that are generated from these reports. */
+/** The newest report of each durability, and the tables of docs/reference/fault-results.md that follow from them. */
 final class PublishedRuns {
     private static final String BEGIN = "<!-- generated from docs/chaos/*.json by ./bourse chaos --publish: begin -->";
     private static final String END = "<!-- generated: end -->";
@@ -42,7 +42,7 @@ final class PublishedRuns {
     }
 
     Path document() {
-        return root.resolve("docs/RELIABILITY.md");
+        return root.resolve("docs/reference/fault-results.md");
     }
 
     /** Returns the document with regenerated tables. */

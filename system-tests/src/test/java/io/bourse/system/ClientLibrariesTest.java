@@ -187,7 +187,7 @@ final class ClientLibrariesTest {
         assertEquals("3 lots at 100 ticks", Shell.run(project.command(List.of()).toArray(String[]::new)));
     }
 
-    /** This client was written from docs/PROTOCOL.md alone, which shows that the document is sufficient. */
+    /** This client was written from docs/clients/binary-protocol.md alone, which shows that the document is sufficient. */
     @Test
     void shouldServeAClientOfTheBinaryProtocolWithoutAnyLibrary() {
         assumeThere(isOnPath("python3"), "trader.py", "python3 is not there");

@@ -17,7 +17,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-/** Executes the commands of docs/OPERATIONS.md on simulated hosts. */
+/** Executes the commands of docs/operate/runbooks.md on simulated hosts. */
 final class Guide {
     static final String UPGRADE = "### Rolling upgrade";
     static final String AFTER_UPGRADE = "### Grow";
@@ -32,7 +32,8 @@ final class Guide {
 
     /** The guide of a source tree. */
     Guide(final Path tree) throws IOException {
-        text = Files.readString(tree.resolve("docs/OPERATIONS.md"));
+        final Path runbooks = tree.resolve("docs/operate/runbooks.md");
+        text = Files.readString(Files.exists(runbooks) ? runbooks : tree.resolve("docs/OPERATIONS.md"));
     }
 
     static void assumeRunbooksAreWanted() {

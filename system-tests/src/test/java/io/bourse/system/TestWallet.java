@@ -141,7 +141,7 @@ final class TestWallet implements AutoCloseable {
         assertTrue(problems.stream().anyMatch(each -> each.contains(part)), problems::toString);
     }
 
-    /** The invariant of docs/WALLET.md, for each asset. */
+    /** The invariant of docs/operate/wallet.md, for each asset. */
     void assertBooksAgree() {
         final Round round = round();
         assertEquals(List.of(), round.problems());

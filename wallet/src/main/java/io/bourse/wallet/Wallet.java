@@ -69,10 +69,12 @@ public final class Wallet implements AutoCloseable {
     private static void run(final String network, final ChainSettings settings, final NetworkAgent agent) {
         final AtomicReference<Round> last = new AtomicReference<>(new Round(List.of(), true, 0, Map.of()));
         Gauge.builder("bourse.wallet.problems", () -> last.get().problems().size()).tag("network", network)
-            .register(Metrics.globalRegistry);
-        Gauge.builder("bourse.wallet.height", () -> last.get().height()).tag("network", network).register(Metrics.globalRegistry);
+            .description("Problems that stop deposits or withdrawals on a network").register(Metrics.globalRegistry);
+        Gauge.builder("bourse.wallet.height", () -> last.get().height()).tag("network", network)
+            .description("Newest block that the wallet has scanned").register(Metrics.globalRegistry);
         settings.assets().keySet().forEach(asset ->
             Gauge.builder("bourse.wallet.difference", () -> last.get().differences().getOrDefault(asset, BigDecimal.ZERO))
+                .description("Difference between the coins on the chain and those that the ledger expects")
                 .tag("network", network).tag("asset", asset).register(Metrics.globalRegistry));
         LOGGER.info("{} starts", network);
         try (agent) {

@@ -1,2 +1,2 @@
-/** The wallet: joins chains to the exchange through the routes of a custodian. docs/WALLET.md describes it. */
+/** The wallet: joins chains to the exchange through the routes of a custodian. docs/operate/wallet.md describes it. */
 package io.bourse.wallet;

@@ -19,7 +19,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The keys, and {@code chains.json} as people save it. The example is that of docs/WALLET.md. */
+/** The keys, and {@code chains.json} as people save it. The example is that of docs/operate/wallet.md. */
 class WalletFolderTest {
     @TempDir
     private Path folder;
@@ -29,7 +29,7 @@ class WalletFolderTest {
     @BeforeEach
     void open() throws IOException {
         wallet = folder("a long passphrase");
-        example = Files.readString(Path.of("../docs/WALLET.md")).split("```json\n")[1].split("```")[0];
+        example = Files.readString(Path.of("../docs/operate/wallet.md")).split("```json\n")[1].split("```")[0];
     }
 
     @Test

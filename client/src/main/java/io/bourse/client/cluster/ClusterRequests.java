@@ -102,7 +102,7 @@ public final class ClusterRequests {
      * Enters orders that depend on each other: all or none. The outcome is that of the first order.
      *
      * @param clientListId up to 36 ASCII characters; empty for none
-     * @param orders       as many as the list type requires, see docs/ENGINE.md
+     * @param orders       as many as the list type requires, see docs/clients/orders.md#order-lists
      */
     public CompletableFuture<Outcome> newOrderList(
         final long accountId, final int instrumentId, final OrderListType type, final String clientListId,

@@ -12,7 +12,7 @@ import java.util.List;
  * Orders of one instrument that depend on each other.
  *
  * @param clientListId up to 36 ASCII characters; empty for none
- * @param orders       as many as the type requires, see docs/ENGINE.md
+ * @param orders       as many as the type requires, see docs/clients/orders.md#order-lists
  */
 public record NewOrderList(int instrumentId, OrderListType type, String clientListId, List<ListedOrder> orders) {
     /** Maximum number of orders of a list. */

@@ -18,7 +18,7 @@ import java.util.concurrent.Callable;
 
 /** {@code ./bourse wallet}. */
 @Command(name = "wallet", mixinStandardHelpOptions = true, description =
-    "Makes or restores the keys of the wallet (docs/WALLET.md).")
+    "Makes or restores the keys of the wallet (docs/operate/wallet.md).")
 public final class WalletCommand implements Callable<Integer> {
     private static final int INPUT_LENGTH_MAX = 4_096;
 

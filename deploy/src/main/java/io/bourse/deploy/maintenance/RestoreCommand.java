@@ -44,7 +44,8 @@ import java.util.stream.Stream;
         + "an empty database; all other roles must be stopped.")
 public final class RestoreCommand implements Callable<Integer> {
     static final String PAUSED =
-        "Withdrawals are paused. Compare them with the wallet, then DELETE /api/v1/admin/withdrawal-pause; see docs/BACKUP.md.";
+        "Withdrawals are paused. Compare them with the wallet, then DELETE /api/v1/admin/withdrawal-pause; "
+            + "see docs/operate/backup.md#after-a-restore.";
 
     /** A part of a backup. */
     private enum Part { MEMBERS, POSTGRES }

@@ -91,7 +91,7 @@ public final class RemoteMembers {
         members().forEach(other -> state(other).filter(MemberState::isActive).map(MemberState::version).ifPresent(running -> {
             if (!ApplicationVersion.canFollow(ApplicationVersion.parse(running))) {
                 throw new StartupException("the members run version " + running + ", which cannot run beside "
-                    + SemanticVersion.toString(ApplicationVersion.CURRENT) + " of this host; see Upgrade in docs/OPERATIONS.md");
+                    + SemanticVersion.toString(ApplicationVersion.CURRENT) + " of this host; see docs/operate/upgrade.md");
             }
             if (isLeader && other != member && ApplicationVersion.isBehind(ApplicationVersion.parse(running))) {
                 throw new StartupException("member " + member + " leads and is upgraded last: member " + other
@@ -191,7 +191,7 @@ public final class RemoteMembers {
                 .findFirst().orElse(-1);
             return leader[0] >= 0;
         }, 4 * ELECTION_TIMEOUT_MS)) {
-            throw new StartupException("no member leads; see bourse status, and Lost quorum in docs/OPERATIONS.md");
+            throw new StartupException("no member leads; see bourse status, and docs/operate/runbooks.md#lost-quorum");
         }
         return leader[0];
     }

@@ -5,8 +5,8 @@ import io.bourse.engine.EngineLimits;
 import io.bourse.engine.RejectReason;
 
 /**
- * An independent implementation of docs/ENGINE.md, written for clarity with flat lists, linear scans and BigInteger. It shares
- * only the commands and outcome codes with the engine.
+ * An independent implementation of docs/contribute/engine.md, written for clarity with flat lists, linear scans and BigInteger.
+ * It shares only the commands and outcome codes with the engine.
  */
 final class NaiveEngine {
     final NaiveState state;

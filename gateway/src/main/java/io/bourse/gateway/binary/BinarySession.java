@@ -12,6 +12,7 @@ import io.bourse.schema.ResultCode;
 import io.bourse.trading.InstrumentState;
 import io.bourse.trading.LogonDecoder;
 import io.bourse.trading.SessionCode;
+import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Metrics;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelConfig;
@@ -182,7 +183,8 @@ final class BinarySession extends SimpleChannelInboundHandler<ByteBuf> implement
         }
         state = State.CLOSED;
         timer.cancel(false);
-        Metrics.counter("bourse.binary.disconnects", "reason", reason).increment();
+        Counter.builder("bourse.binary.disconnects").description("Connections of the binary protocol that have ended")
+            .tag("reason", reason).register(Metrics.globalRegistry).increment();
         answers.close();
         if (accountId != 0) {
             server.clients().leave(this, graceMs);

@@ -20,8 +20,8 @@ import java.util.regex.Pattern;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /**
- * Coverage-guided fuzzing of {@link FrameDecoder}, seeded with the examples of docs/PROTOCOL.md. Its result must not depend on
- * TCP segments, and the generated codecs must be able to read each accepted message within its frame.
+ * Coverage-guided fuzzing of {@link FrameDecoder}, seeded with the examples of docs/reference/binary-messages.md. Its result must
+ * not depend on TCP segments, and the generated codecs must be able to read each accepted message within its frame.
  */
 @Tag("slow")
 public final class FrameFuzzTest {
@@ -75,6 +75,7 @@ public final class FrameFuzzTest {
     /** Jazzer runs in another folder, so the document is found from that of the test classes. */
     private static List<MatchResult> examples() throws Exception {
         final Path classes = Path.of(FrameFuzzTest.class.getProtectionDomain().getCodeSource().getLocation().toURI());
-        return EXAMPLE.matcher(Files.readString(classes.resolve("../../../docs/PROTOCOL.md"))).results().toList();
+        final Path document = classes.resolve("../../../docs/reference/binary-messages.md");
+        return EXAMPLE.matcher(Files.readString(document)).results().toList();
     }
 }

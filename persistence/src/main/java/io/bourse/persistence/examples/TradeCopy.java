@@ -24,7 +24,7 @@ import java.sql.Statement;
 
 /**
  * Copies every trade into a second database, exactly once. Rows and checkpoint are committed together, so the program may be
- * killed at any time. It needs only the module {@code client} and a JDBC driver. See docs/HISTORY.md.
+ * killed at any time. It needs only the module {@code client} and a JDBC driver. See docs/operate/history.md.
  */
 public final class TradeCopy implements EventHandler {
     private static final int EVENTS_PER_COMMIT = 10_000;

@@ -78,7 +78,7 @@ public final class FirstState {
     private long transferCount;
     private BigDecimal executedLots = BigDecimal.ZERO;
 
-    /** A record of docs/SNAPSHOT.md. */
+    /** A record of docs/reference/snapshot-records.md. */
     public interface Fields {
         /** The value of the field that is the nth with this name, from 0; null if there is none. */
         Long find(String name, int nth);

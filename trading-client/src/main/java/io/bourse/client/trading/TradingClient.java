@@ -25,8 +25,8 @@ import java.nio.ByteOrder;
 import java.nio.channels.Selector;
 
 /**
- * A client of the binary protocol, docs/PROTOCOL.md. It stays connected to one of several gateways. Each request is executed
- * at most once and each report is delivered exactly once, across all connection losses.
+ * A client of the binary protocol, docs/clients/binary-protocol.md. It stays connected to one of several gateways. Each request
+ * is executed at most once and each report is delivered exactly once, across all connection losses.
  *
  * <pre>{@code
  * try (TradingClient client = new TradingClient(configuration)) {

@@ -27,8 +27,8 @@ import io.bourse.trading.RequestDoneDecoder;
  * Receives the messages of {@link TradingClient#poll}. Override the methods that you need.
  *
  * <p>Reports cover the whole account: all its sessions, and REST. They arrive in the order of their numbers, each exactly
- * once, across all connections. docs/PROTOCOL.md describes the fields of each message. Prices are in ticks and quantities in
- * lots, see {@link #onInstrument}; times are in ns since 1970; money is in minor units of its asset.
+ * once, across all connections. docs/reference/binary-messages.md describes the fields of each message. Prices are in ticks and
+ * quantities in lots, see {@link #onInstrument}; times are in ns since 1970; money is in minor units of its asset.
  *
  * <p>A decoder is valid only during the call: copy the values that you keep. Listener methods may send requests, but must not
  * call {@link TradingClient#poll}.

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** A network in {@code chains.json}. docs/WALLET.md describes the fields; the optional ones have their defaults here. */
+/** A network in {@code chains.json}. docs/operate/wallet.md describes the fields; the optional ones have their defaults here. */
 public record ChainSettings(
     String kind, URI url, Path cookieFile, String chain, String addressFormat, Long firstBlock, Integer confirmations,
     BigDecimal maxFeeRate, Integer replaceAfterBlocks, Long gasLimit, Boolean traces, BigDecimal dust, String coldAddress,

@@ -1,0 +1,104 @@
+package io.bourse.deploy.reference;
+
+import io.bourse.engine.CloseReason;
+import io.bourse.engine.RejectReason;
+import io.bourse.gateway.request.RequestErrors;
+import io.bourse.schema.ResultCode;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The codes with which the engine and the gateway reject a request, and the reasons for which an order ends. */
+final class ErrorPage {
+    private static final String SCENARIOS = "engine/src/test/resources/scenarios";
+    private static final String CODE = "[A-Z][A-Z_]+";
+    /** These packages translate errors into the codes of their own protocols. */
+    private static final List<String> OTHER_PROTOCOLS = List.of("v3", "fix", "binary");
+    private static final int REASONS_PER_CODE = 3;
+    /** The HTTP status of each factory method of RequestError that does not take one. */
+    private static final Map<String, String> STATUSES = Map.of("RequestError.badRequest", "400", "RequestError.forbidden", "403",
+        "RequestError.notFound", "404", "RequestError.conflict", "409", "RequestError.tooMany", "429",
+        "RequestError.unavailable", "503", "unknown", "400");
+
+    private record GatewayError(String code, String status, String reason) {
+    }
+
+    private ErrorPage() {
+    }
+
+    static String text(final Path root) throws IOException {
+        final Map<String, String> closeReasons = Sources.javadoc(root, CloseReason.class);
+        return new Page("Error codes", "RejectReason, CloseReason and the calls of RequestError").paragraph("""
+            A code never changes its meaning, so a program should branch on the code and not on the text that comes with it.
+            [Retries and unknown outcomes](../clients/retries.md) says which errors are safe to retry.""")
+            .heading(2, "Rejections of the engine").paragraph("""
+            REST and FIX report the name, and the binary protocol reports the number. Each scenario shows commands that lead to
+            the rejection.""")
+            .table(rejections(root), "Number", "Name", "HTTP status", "Meaning", "Scenario")
+            .heading(2, "Errors of the gateway").paragraph("""
+            REST and WebSocket also return these codes. The table shows up to three of the reasons that come with a code; an
+            ellipsis stands for a value of the request. The gateway's codes in the binary protocol are those of
+            [SessionCode](binary-messages.md#sessioncode).""")
+            .table(gatewayErrors(root), "Code", "HTTP status", "Reasons")
+            .heading(2, "Close reasons").paragraph("An order that is cancelled or expires has one of these reasons.")
+            .table(Arrays.stream(CloseReason.values())
+                .map(reason -> List.of("" + reason.code(), Page.code(reason), closeReasons.get(reason.name()))).toList(),
+                "Number", "Name", "Meaning").toString();
+    }
+
+    private static List<List<String>> rejections(final Path root) throws IOException {
+        final Map<String, String> meanings = Sources.javadoc(root, RejectReason.class);
+        final Map<String, String> scenarios = new TreeMap<>();
+        try (Stream<Path> files = Files.list(root.resolve(SCENARIOS))) {
+            for (final Path file : files.toList()) {
+                scenarios.put(file.getFileName().toString(), Files.readString(file));
+            }
+        }
+        final List<List<String>> rows = new ArrayList<>();
+        for (final RejectReason reason : RejectReason.values()) {
+            final String result = "\nresult " + reason + "\\b";
+            final String file = scenarios.keySet().stream()
+                .max(Comparator.comparingInt(name -> scenarios.get(name).split(result, -1).length)).orElseThrow();
+            final int status = RequestErrors.of(ResultCode.valueOf(reason.name())).status();
+            rows.add(List.of("" + reason.code(), Page.code(reason), "" + status,
+                meanings.get(reason.name()), "[" + file.replace(".txt", "") + "](../../" + SCENARIOS + "/" + file + ")"));
+        }
+        return rows;
+    }
+
+    private static List<List<String>> gatewayErrors(final Path root) throws IOException {
+        final List<Path> folders;
+        try (Stream<Path> packages = Files.list(root.resolve("gateway/src/main/java/io/bourse/gateway"))) {
+            folders = packages.filter(folder -> !OTHER_PROTOCOLS.contains(folder.getFileName().toString())).sorted().toList();
+        }
+        final Map<String, List<GatewayError>> byCode =
+            Sources.calls(folders, "Error").stream().flatMap(ErrorPage::error)
+                .filter(error -> error.code().matches(CODE))
+                .collect(Collectors.groupingBy(GatewayError::code, TreeMap::new, Collectors.toList()));
+        return byCode.entrySet().stream().map(errors -> List.of(Page.code(errors.getKey()),
+            errors.getValue().stream().map(GatewayError::status).distinct().sorted().collect(Collectors.joining(", ")),
+            errors.getValue().stream().map(GatewayError::reason).filter(reason -> !reason.equals(Sources.UNKNOWN)).distinct()
+                .sorted(Comparator.comparing((String reason) -> reason.contains(Sources.UNKNOWN)).thenComparing(String::length))
+                .limit(REASONS_PER_CODE).collect(Collectors.joining(" ")))).toList();
+    }
+
+    private static Stream<GatewayError> error(final Sources.Call call) {
+        final List<String> arguments = call.arguments();
+        if (arguments.size() >= 2 && STATUSES.containsKey(call.target())) {
+            return Stream.of(new GatewayError(arguments.get(0), STATUSES.get(call.target()), arguments.get(1)));
+        }
+        if (arguments.size() >= 3 && arguments.getFirst().matches("[45]\\d\\d")) {
+            return Stream.of(new GatewayError(arguments.get(1), arguments.get(0), arguments.get(2)));
+        }
+        return Stream.empty();
+    }
+}
