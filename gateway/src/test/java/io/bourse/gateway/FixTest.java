@@ -2,6 +2,7 @@ package io.bourse.gateway;
 
 import io.bourse.client.rest.RestClient;
 import io.bourse.gateway.testing.FixClient;
+import io.bourse.gateway.testing.RawFixClient;
 import io.bourse.gateway.testing.TestExchange;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -284,6 +285,41 @@ class FixTest {
         fields.put(change.split("=")[0], change.split("=")[1]);
         final List<String> answers = answers(message("A", logon(10)), message("0", fields));
         assertTrue(answers.stream().anyMatch(each -> each.startsWith("5 ") && each.contains(reason)), answers.toString());
+    }
+
+    @Test
+    void shouldExecuteRequestsAfterAResetWithinTheSession() throws Exception {
+        final RestClient user = exchange.trader("FIX", "QUO");
+        try (RawFixClient desk = new RawFixClient(first.fixPort(), user, 1)) {
+            desk.logOn("");
+            for (int i = 0; i < 5; i++) {
+                desk.send("D", limit("r-" + i, 1, "1", "2"));
+            }
+            desk.await("150=0 11=r-4");
+
+            desk.continueWith(1);
+            assertEquals(1, desk.logOn("141=Y").getHeader().getInt(34));
+            desk.send("q", "11=all 530=7");
+
+            desk.await("35=r 11=all 533=5");
+        }
+        try (RawFixClient desk = new RawFixClient(second.fixPort(), user, 3)) {
+            assertFields("789=4", desk.logOn("789=100"));
+        }
+    }
+
+    @Test
+    void shouldNotKeepAnEarlyRequestAcrossAReset() throws Exception {
+        try (RawFixClient desk = new RawFixClient(first.fixPort(), exchange.trader("QUO"), 1)) {
+            desk.logOn("");
+            desk.continueWith(3);
+            desk.send("D", limit("early", 1, "1", "2"));
+
+            desk.continueWith(1);
+            desk.send("A", "98=0 108=30 141=Y");
+
+            assertTrue(text(desk.await("35=5"), 58).startsWith("Messages are missing"));
+        }
     }
 
     @Test

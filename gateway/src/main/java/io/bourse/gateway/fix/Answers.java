@@ -193,10 +193,17 @@ final class Answers {
         return answer;
     }
 
-    /** The reject of a request of an earlier connection, of which only the number and the ClOrdID are known. */
-    static Message refusal(final long number, final String clientOrderId, final RequestError reason) {
-        return refusal(
+    /**
+     * The reject of a request of an earlier connection, of which only the number and the ClOrdID are known. It has no RefSeqNum
+     * if the client has restarted its sequence numbers since, because that would name another message.
+     */
+    static Message refusal(final long number, final int numbering, final String clientOrderId, final RequestError reason) {
+        final Message answer = refusal(
             Integer.toString(RequestNumber.msgSeqNum(number)), String.valueOf(RequestNumber.type(number)), clientOrderId, reason);
+        if (RequestNumber.numbering(number) != numbering) {
+            answer.removeField(RefSeqNum.FIELD);
+        }
+        return answer;
     }
 
     /** A BusinessMessageReject. {@code clientOrderId} is the id of the request; empty for none. */

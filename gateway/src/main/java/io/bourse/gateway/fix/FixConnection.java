@@ -273,7 +273,7 @@ final class FixConnection extends SimpleChannelInboundHandler<String> implements
     private void start(final long savedReport, final long newestReport, final Long sentNumbers) {
         final long nextReport = savedReport == 0 ? reportAtOpen + 1 : savedReport;
         if (!RequestNumber.hasNext(lastRequest)) {
-            refuse("The session was reset too often: use another SenderCompID (49)");
+            refuse(FixSession.RESET_TOO_OFTEN);
         } else {
             timeout.cancel(false);
             session = new FixSession(server, context, received, this, logon, lastRequest, nextReport, newestReport);

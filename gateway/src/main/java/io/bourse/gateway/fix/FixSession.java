@@ -59,6 +59,7 @@ final class FixSession extends ApplicationAdapter implements Responder {
     static final String BEGIN_STRING = "FIX.4.4";
     /** ExecID of messages that are not reports. */
     static final String NO_REPORT = "0";
+    static final String RESET_TOO_OFTEN = "The session was reset too often: use another SenderCompID (49)";
 
     private static final Logger LOG = LoggerFactory.getLogger(FixSession.class);
     private static final String SETTINGS = """
@@ -93,8 +94,8 @@ final class FixSession extends ApplicationAdapter implements Responder {
     private final ReportFlow reports;
     private final Queries queries;
     private final Logon logon;
-    private final int numbering;
     private final boolean isAnew;
+    private int numbering;
     /** Null if the client says which number it expects. */
     private SentNumbers sentNumbers;
     private Future<?> ticks;
@@ -444,6 +445,8 @@ final class FixSession extends ApplicationAdapter implements Responder {
         final String type = Answers.type(message);
         if (isLate(message) && MsgType.LOGON.equals(type)) {
             throw new RejectLogon(Answers.LATE.getMessage());
+        } else if (MsgType.LOGON.equals(type) && session.isLoggedOn()) {
+            restartNumbers(message);
         } else if (isLate(message)) {
             refuse(message, NO_REPORT, Answers.LATE, 0);
         } else if (MsgType.HEARTBEAT.equals(type)) {
@@ -460,6 +463,32 @@ final class FixSession extends ApplicationAdapter implements Responder {
             }
             queries.repeatBooks();
         }
+    }
+
+    /** A Logon within a session, which QuickFIX/J passes on only if it has ResetSeqNumFlag. Both sides begin with 1 again. */
+    private void restartNumbers(final Message message) throws RejectLogon {
+        final Logon repeated;
+        try {
+            repeated = logon.repeatedBy(message.toRawString());
+        } catch (final RequestError wrong) {
+            throw new RejectLogon(wrong.getMessage());
+        }
+        if (skippedMessageCount > 0 || highestEarlyNumber >= session.getExpectedTargetNum()) {
+            // QuickFIX/J would keep the early messages, and execute them when the new numbers reach theirs.
+            throw new RejectLogon("Messages are missing: reset the sequence numbers on a new connection");
+        }
+        if (!RequestNumber.hasNext(RequestNumber.of(numbering, 1, RequestNumber.MARK))) {
+            throw new RejectLogon(RESET_TOO_OFTEN);
+        }
+        numbering++;
+        needsMark = true;
+        confirmingNumber = 0;
+        highestEarlyNumber = 0;
+        requests.onNumbersRestarted();
+        session.setHeartBeatInterval(repeated.heartbeatSeconds());
+        // The client may discard the messages that were on their way under the old numbers.
+        reports.repeat();
+        queries.repeatBooks();
     }
 
     /** QuickFIX/J would count from 1 to the number to drop early messages, which can block the event loop for a minute. */

@@ -12,6 +12,8 @@ import quickfix.field.SenderCompID;
 import quickfix.field.TargetCompID;
 import quickfix.field.Username;
 
+import java.util.Objects;
+
 /**
  * The fields of a Logon message.
  *
@@ -60,6 +62,22 @@ record Logon(
             throw wrong("With ResetSeqNumFlag (141) MsgSeqNum (34) must be 1");
         }
         return logon;
+    }
+
+    /**
+     * Parses a Logon that resets the sequence numbers of this session. It need not have the credentials again.
+     *
+     * @throws RequestError if it has other credentials, or if a field is missing or out of range
+     */
+    Logon repeatedBy(final String text) {
+        if (!username.equals(Objects.requireNonNullElse(field(text, Username.FIELD), username))) {
+            throw wrong("Username (553) cannot change within a session");
+        }
+        if (!password.equals(Objects.requireNonNullElse(field(text, Password.FIELD), password))) {
+            throw wrong("Password (554) cannot change within a session");
+        }
+        return new Logon(compId, number(text, MsgSeqNum.FIELD, "MsgSeqNum", 1, 1), 0,
+            number(text, HeartBtInt.FIELD, "HeartBtInt", 1, HEARTBEAT_SECONDS_MAX), username, password, sessionName, sessionId);
     }
 
     /** The SenderCompID of any message, to which an answer is addressed. */

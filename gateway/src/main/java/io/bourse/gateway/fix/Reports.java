@@ -310,7 +310,7 @@ final class Reports {
         if (!isKnown && code != ResultCode.OK) {
             // The engine rejects a skipped number as malformed.
             final RequestError reason = code == ResultCode.MALFORMED ? SKIPPED : RequestErrors.of(code);
-            flow.send(Answers.refusal(number, clientOrderId, reason), report);
+            flow.send(Answers.refusal(number, session.numbering(), clientOrderId, reason), report);
         }
         entered.clear();
         requests.sendWaiting();

@@ -103,6 +103,11 @@ final class Requests {
         sendWaiting();
     }
 
+    /** The client has begun with MsgSeqNum 1 again. Requests that were sent before keep their numbers and are answered. */
+    void onNumbersRestarted() {
+        lastMsgSeqNum = 1;
+    }
+
     /** Consumes a number above those of all requests so far. */
     boolean mark() {
         return publisher.skip(RequestNumber.of(session.numbering(), lastMsgSeqNum, RequestNumber.MARK));

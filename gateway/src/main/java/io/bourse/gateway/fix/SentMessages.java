@@ -41,6 +41,16 @@ final class SentMessages extends MemoryStore {
     }
 
     @Override
+    public void reset() throws IOException {
+        super.reset();
+        // The constructor of MemoryStore calls this before the field is set.
+        if (messages != null) {
+            messages.clear();
+        }
+        lastDropped = 0;
+    }
+
+    @Override
     public void get(final int first, final int last, final Collection<String> found) {
         if (first <= last) {
             found.addAll(messages.subMap(first, true, last, true).values());
