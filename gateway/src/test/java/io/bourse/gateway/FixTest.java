@@ -308,6 +308,76 @@ class FixTest {
         }
     }
 
+    /** The orders were entered and confirmed on an earlier connection. One of them trades and ends while the client is away. */
+    @Test
+    void shouldReportEarlierOrdersWithoutPostgres() throws Exception {
+        exchange.defineAssets("OLD");
+        exchange.defineMarket("OLD", "QUO");
+        final RestClient user = exchange.trader("OLD", "QUO");
+        final RestClient other = exchange.trader("OLD", "QUO");
+        final Map<String, String> buy = Map.of("market", "OLD_QUO", "side", "BUY", "price", "12", "quantity", "1");
+        final String sell = " 55=OLD_QUO 54=2 40=2 59=1 ";
+        try (RawFixClient desk = new RawFixClient(first.fixPort(), user, 1)) {
+            desk.logOn("");
+            desk.send("D", "11=away" + sell + "38=4 44=10 848=strategy_id:5");
+            desk.send("D", "11=resting" + sell + "38=1 44=50");
+            desk.await("150=0 11=resting");
+            ok(other.post("/api/v1/order", buy));
+            desk.send("G", "11=moved 41=away" + sell + "38=4 44=12");
+            for (int i = 0; i < 40; i++) {
+                desk.send("D", "11=filler-" + i + " 55=OLD_QUO 54=1 40=2 59=3 38=1 44=1");
+            }
+            desk.confirmAndLogOut(desk.await("150=C 11=filler-39"));
+        }
+        exchange.stopConsumers();
+        try {
+            ok(other.post("/api/v1/order", buy));
+            ok(other.post("/api/v1/order", buy));
+            ok(user.delete("/api/v1/order?client_order_id=moved"));
+            try (RawFixClient desk = new RawFixClient(second.fixPort(), user, 1)) {
+                desk.logOn("141=Y");
+                desk.send("F", "11=none 41=unknown 55=OLD_QUO 54=2");
+                desk.send("F", "11=cancel 41=resting 55=OLD_QUO 54=2");
+                desk.send("D", "11=new" + sell + "38=1 44=51");
+
+                desk.await("150=F 39=1 11=moved 40=2 59=1 38=4 44=12 14=2 151=2 6=11 848=strategy_id:5");
+                desk.await("150=F 39=1 11=moved 14=3 151=1 6=11.33333333");
+                desk.await("150=4 39=4 11=moved 38=4 14=3 151=0 6=11.33333333");
+                desk.await("150=4 39=4 11=cancel 41=resting 38=1 44=50 14=0 151=0");
+                desk.await("150=0 11=new");
+                // Only PostgreSQL could know this order, so its reject has let the reports pass.
+                desk.await("35=9 11=none 102=1");
+            }
+        } finally {
+            exchange.startConsumers();
+        }
+    }
+
+    @Test
+    void shouldCallAnOrderByAmountFilledOnlyAtItsLastFill() throws Exception {
+        exchange.defineAssets("SUM");
+        exchange.defineMarket("SUM", "QUO");
+        final RestClient seller = exchange.trader("SUM");
+        for (final String price : List.of("10", "20", "30", "40")) {
+            ok(seller.post("/api/v1/order", Map.of("market", "SUM_QUO", "side", "SELL", "price", price, "quantity", "1")));
+        }
+        final RestClient user = exchange.trader("QUO");
+        try (RawFixClient desk = new RawFixClient(first.fixPort(), user, 1)) {
+            desk.logOn("");
+            desk.send("D", "11=two 55=SUM_QUO 54=1 40=1 152=30");
+            desk.await("150=F 39=1 14=1 6=10");
+            desk.await("150=F 39=2 14=2 6=15");
+
+            // No report follows the fill of an order from REST.
+            ok(user.post("/api/v1/order", Map.of("market", "SUM_QUO", "side", "BUY", "type", "MARKET", "quote_quantity", "30")));
+            desk.await("150=F 39=2 14=1 6=30");
+
+            desk.send("D", "11=more 55=SUM_QUO 54=1 40=1 152=100");
+            desk.await("150=F 39=1 14=1 6=40");
+            desk.await("150=C 39=C 14=1 6=40");
+        }
+    }
+
     @Test
     void shouldNotKeepAnEarlyRequestAcrossAReset() throws Exception {
         try (RawFixClient desk = new RawFixClient(first.fixPort(), exchange.trader("QUO"), 1)) {

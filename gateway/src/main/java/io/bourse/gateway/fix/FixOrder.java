@@ -23,6 +23,8 @@ final class FixOrder {
     final Instrument instrument;
     final Side side;
     final long stopPriceTicks;
+    /** Whether it buys for an amount of money, and has no quantity. */
+    final boolean isByAmount;
     /** Newest ClOrdID; empty for none. */
     String clientOrderId;
     long priceTicks;
@@ -42,11 +44,13 @@ final class FixOrder {
     char endStatus;
     /** Its list, if that was entered on this connection; else null. */
     FixList list;
+    /** Whether it is used for earlier reports than its state includes, because nothing better is available. */
+    boolean isApproximate;
     private long executedQuote;
     private final OrderType type;
     private final TimeInForce timeInForce;
-    /** Newest report that the executed quantities include. */
-    private final long newestReport;
+    /** Newest report that this state includes. */
+    private long newestReport;
 
     /** Creates an order that a report has just entered. */
     FixOrder(
@@ -63,6 +67,7 @@ final class FixOrder {
         this.stopPriceTicks = stopPriceTicks;
         this.quantityLots = quantityLots;
         this.newestReport = newestReport;
+        isByAmount = quantityLots == 0;
     }
 
     /** Creates an open order from the engine's answer, which includes all reports up to {@code newestReport}. */
@@ -95,6 +100,15 @@ final class FixOrder {
             default -> OrdStatus.EXPIRED;
         };
         return order;
+    }
+
+    /** Whether this is the state on which one of its reports builds, and not a later one. */
+    boolean precedes(final long report) {
+        return newestReport < report || isApproximate;
+    }
+
+    void onReported(final long report) {
+        newestReport = Math.max(newestReport, report);
     }
 
     /** Adds a trade, unless the order was looked up after it. */
@@ -143,6 +157,11 @@ final class FixOrder {
     /** OrdStatus. */
     char status() {
         return endStatus != 0 ? endStatus : executedLots == 0 ? OrdStatus.NEW : OrdStatus.PARTIALLY_FILLED;
+    }
+
+    /** OrdStatus at the time when the order was open and this quantity remained. */
+    char openStatus(final long remainingLots) {
+        return executedLots(remainingLots) == 0 ? OrdStatus.NEW : OrdStatus.PARTIALLY_FILLED;
     }
 
     /** OrdType. */

@@ -145,11 +145,12 @@ final class FixSession extends ApplicationAdapter implements Responder {
         publisher = new OrderPublisher(server.services().cluster(), accountId, logon.sessionId());
         final Orders orders = new Orders(server.services(), accountId, context.executor());
         queries = new Queries(this, server.services(), accountId, new MarketData(this, server, connection));
-        requests = new Requests(
-            this, publisher, orders, queries, server.services(), lastRequest, isAnew ? logon.msgSeqNum() : expected - 1);
+        final SlowAnswers slowAnswers = new SlowAnswers(this);
+        requests = new Requests(this, publisher, orders, queries, slowAnswers, server.services(), lastRequest,
+            isAnew ? logon.msgSeqNum() : expected - 1);
         reports = new ReportFlow(this, server.clients().reports(accountId, nextReport, this::wake), newestReport,
             logon.msgSeqNum() == 1 ? ReportFlow.Start.RESET : isAnew ? ReportFlow.Start.OLDER_STORE : ReportFlow.Start.RESUMED,
-            (flow, frame) -> new Reports(frame, this, flow, requests, orders, server.services().catalogue(), logon.sessionId()));
+            requests, orders, slowAnswers, server.services().catalogue());
         savedReport = nextReport;
         session = newSession(this, logon.compId(), context.channel().id().asLongText(),
             logon.nextExpected() != 0 || logon.msgSeqNum() == 1);
@@ -209,6 +210,7 @@ final class FixSession extends ApplicationAdapter implements Responder {
             publisher.skip(positionSession(logon.sessionId()), savedReport);
         }
         needsMark = isAnew;
+        reports.start();
         readOn();
     }
 

@@ -1,27 +1,35 @@
 package io.bourse.gateway.fix;
 
+import io.bourse.client.Instrument;
 import io.bourse.client.cluster.ClusterRequests.OpenOrder;
+import io.bourse.client.cluster.ClusterRequests.OrderPage;
 import io.bourse.gateway.core.OpenOrders;
 import io.bourse.gateway.core.ReadYourWrites;
 import io.bourse.gateway.core.Services;
+import io.bourse.gateway.request.RequestErrors;
 import io.bourse.persistence.query.History.OrderRow;
 import io.bourse.wire.PackedAscii;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
-/** Cache of an account's newest orders. Others are looked up in the engine or, if they have ended, in PostgreSQL. */
+/**
+ * The open orders of an account and those that have ended lately, as the reports of a connection have left them. Others are
+ * looked up in the engine or, if they have ended, in PostgreSQL.
+ */
 final class Orders {
     /** Maximum number of cached orders; dropped ones are looked up again. */
     private static final int KNOWN_MAX = 10_000;
-    /** How long reports wait for the order of a refused cancel, and how long they do not after that was in vain. */
+    /** How long the reject of a cancel waits for its order, and how long rejects do not wait after that was in vain. */
     private static final long REJECT_WAIT_MS = 1_000;
     private static final long REJECT_PAUSE_NS = TimeUnit.SECONDS.toNanos(30);
 
@@ -31,6 +39,8 @@ final class Orders {
     private final Map<String, Long> entered = new Newest<>();
     private final Map<String, Long> replacements = new Newest<>();
     private final Set<String> rejected = Collections.newSetFromMap(new Newest<>());
+    /** The lists that were entered on this connection, by ListID. */
+    private final Map<String, FixList> lists = new Newest<>();
     private final Services services;
     private final Executor executor;
     private final long accountId;
@@ -43,9 +53,41 @@ final class Orders {
         this.executor = executor;
     }
 
-    /** A cached order; null if it has to be looked up. */
-    FixOrder known(final long orderId) {
-        return known.get(orderId);
+    /** Reads the open orders from the engine, so that their next reports need no {@link LookBack}. */
+    CompletableFuture<?> loadOpen() {
+        final List<FixOrder> open = new ArrayList<>();
+        return OpenOrders.read(services.cluster(), accountId, 0, 0, page -> {
+            for (final OpenOrder order : page.orders()) {
+                final Instrument instrument = services.catalogue().instrument(order.instrumentId());
+                if (instrument != null) {
+                    open.add(FixOrder.of(order, instrument, page.reportNumber()));
+                }
+            }
+            return open.size() < KNOWN_MAX;
+        }).thenRunAsync(() -> open.forEach(order -> addEarlier(order, Long.MAX_VALUE)), executor);
+    }
+
+    /** The number of the account's newest report in the engine. */
+    CompletableFuture<Long> newestReport() {
+        return services.cluster().openOrders(accountId, 0, Long.MAX_VALUE - 1).thenApply(page -> {
+            RequestErrors.requireOk(page.code());
+            return page.reportNumber();
+        });
+    }
+
+    /** An order as it was before one of its reports; null if that state is not cached. */
+    FixOrder before(final long orderId, final long report) {
+        final FixOrder order = known.get(orderId);
+        return order != null && order.precedes(report) ? order : null;
+    }
+
+    /** Adds an order that was entered earlier, in its state before a report, unless that state is cached. */
+    void addEarlier(final FixOrder order, final long report) {
+        if (before(order.orderId, report) == null) {
+            known.remove(order.orderId);
+            known.put(order.orderId, order);
+            entered.put(order.clientOrderId, order.orderId);
+        }
     }
 
     void add(final FixOrder order) {
@@ -75,24 +117,41 @@ final class Orders {
         }
     }
 
-    /** The order of a refused cancel or replace; null if it is not found at once, because later reports wait. Never fails. */
-    CompletableFuture<FixOrder> findForReject(final long orderId, final String clientOrderId) {
-        final long id = orderId == 0 ? entered.getOrDefault(clientOrderId, 0L) : orderId;
-        final FixOrder order = known.getOrDefault(id, ended.get(id));
-        if (order != null || id == 0 && rejected.contains(clientOrderId) || System.nanoTime() - lookupsResumeNs < 0) {
-            return CompletableFuture.completedFuture(order);
-        }
-        return CompletableFuture.completedFuture(id).thenCompose(each -> find(each, clientOrderId))
-            .orTimeout(REJECT_WAIT_MS, TimeUnit.MILLISECONDS).exceptionally(failure -> {
-                lookupsResumeNs = System.nanoTime() + REJECT_PAUSE_NS;
-                return null;
-            });
+    void onListEntered(final FixList list) {
+        lists.put(list.listId(), list);
     }
 
-    /** Like {@link #find}, but prefers the state after the reports that were sent, which needs no lookup. */
-    CompletableFuture<FixOrder> findReported(final long orderId, final String clientOrderId) {
+    /** Reports are read again, which creates new states of the orders. The lists would keep the old ones. */
+    void forgetLists() {
+        lists.clear();
+    }
+
+    /** The newest list with a ListID that was entered on this connection; null for none. */
+    FixList enteredList(final String listId) {
+        return lists.get(listId);
+    }
+
+    /** An order by order id, or if that is 0 by ClOrdID, in its state after the reports that were sent; null if not cached. */
+    FixOrder reported(final long orderId, final String clientOrderId) {
         final long id = orderId == 0 ? entered.getOrDefault(clientOrderId, 0L) : orderId;
-        return ended.containsKey(id) ? CompletableFuture.completedFuture(ended.get(id)) : find(id, clientOrderId);
+        return known.getOrDefault(id, ended.get(id));
+    }
+
+    /** Whether it is worth waiting for {@link #findForReject}. */
+    boolean mayFind(final long orderId, final String clientOrderId) {
+        final boolean wasRejected = orderId == 0 && rejected.contains(clientOrderId);
+        return !wasRejected && System.nanoTime() - lookupsResumeNs >= 0;
+    }
+
+    /** The order of a refused cancel or replace; null if it is not found soon. Never fails. */
+    CompletableFuture<FixOrder> findForReject(final long orderId, final String clientOrderId) {
+        if (!mayFind(orderId, clientOrderId)) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return find(orderId, clientOrderId).orTimeout(REJECT_WAIT_MS, TimeUnit.MILLISECONDS).exceptionally(failure -> {
+            lookupsResumeNs = System.nanoTime() + REJECT_PAUSE_NS;
+            return null;
+        });
     }
 
     /** Maps the ClOrdID of a replacement to its order. The engine knows only the first and the present one. */
@@ -111,28 +170,38 @@ final class Orders {
 
     /** Finds an order by order id, or if that is 0 by its first or present ClOrdID. Null if there is none. */
     CompletableFuture<FixOrder> find(final long orderId, final String clientOrderId) {
-        final FixOrder order = known.get(orderId);
-        if (order != null) {
-            return CompletableFuture.completedFuture(order);
-        }
-        return services.cluster().openOrder(accountId, orderId, orderId == 0 ? clientOrderId : "").thenCompose(page -> {
+        return query(orderId, clientOrderId).thenComposeAsync(page -> {
             if (!page.orders().isEmpty()) {
-                final OpenOrder open = page.orders().getFirst();
-                return services.catalogue().awaited(open.instrumentId())
-                    .thenApply(instrument -> FixOrder.of(open, instrument, page.reportNumber()));
+                return open(page);
+            }
+            final FixOrder reported = reported(orderId, clientOrderId);
+            if (reported != null && reported.hasEnded()) {
+                return CompletableFuture.completedFuture(reported);
             }
             return services.workers().submit(() -> {
                 ReadYourWrites.await(services.history(), page.eventSequence());
                 return services.history().orders().find(accountId, orderId, clientOrderId);
             }).thenCompose(this::past);
-        }).thenApplyAsync(found -> {
-            if (found != null) {
-                // A concurrent search may have finished earlier, and its order may include later trades.
-                known.putIfAbsent(found.orderId, found);
-                return known.get(found.orderId);
-            }
-            return null;
         }, executor);
+    }
+
+    /** The same without PostgreSQL: null also if the order has ended. */
+    CompletableFuture<FixOrder> findOpen(final long orderId, final String clientOrderId) {
+        final FixOrder order = known.get(orderId);
+        return order != null ? CompletableFuture.completedFuture(order) : query(orderId, clientOrderId)
+            .thenCompose(page -> page.orders().isEmpty() ? CompletableFuture.completedFuture(null) : open(page));
+    }
+
+    private CompletableFuture<OrderPage> query(final long orderId, final String clientOrderId) {
+        return services.cluster().openOrder(accountId, orderId, orderId == 0 ? clientOrderId : "");
+    }
+
+    /** Prefers the cached state, so that an answer agrees with the reports that the client has. */
+    private CompletableFuture<FixOrder> open(final OrderPage page) {
+        final OpenOrder open = page.orders().getFirst();
+        return services.catalogue().awaited(open.instrumentId()).thenApplyAsync(instrument ->
+            Objects.requireNonNullElseGet(reported(open.orderId(), ""), () -> FixOrder.of(open, instrument, page.reportNumber())),
+            executor);
     }
 
     /** The open orders that are quotes of a client session. */

@@ -1,5 +1,6 @@
 package io.bourse.gateway.fix;
 
+import io.bourse.gateway.core.Catalogue;
 import io.bourse.gateway.session.ReportReader;
 import io.bourse.trading.SessionCode;
 import quickfix.Message;
@@ -9,14 +10,15 @@ import quickfix.field.PossResend;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiFunction;
-import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Sends the reports of the account in order, starting with the first one that the client has not confirmed. A client confirms
  * reports by its answers to TestRequests, whose id is the number of the next report. Runs on the event loop of the connection.
  */
 final class ReportFlow {
+    /** Pauses before the next attempt, when an instrument or the recordings are not available, and after a failed lookup. */
+    private static final int PAUSE_MS = 50;
     private static final int RETRY_MS = 1_000;
     /** Confirmed reports whose fills are sent again to a client with an older store. */
     private static final int LOOK_BACK_REPORTS = 1_000;
@@ -35,16 +37,23 @@ final class ReportFlow {
     }
 
     private final List<Held> held = new ArrayList<>();
-    private final byte[] frame = new byte[ReportReader.LENGTH_MAX];
+    private final ReportFrame frame = new ReportFrame();
     private final FixSession session;
     private final ReportReader reader;
     private final Reports reports;
+    private final Orders orders;
+    private final SlowAnswers slowAnswers;
+    private final Catalogue catalogue;
     private final Start start;
     /** Earlier connections have confirmed the reports below this one. */
     private final long firstReport;
-    /** Length of a report that was read and not sent yet; 0 for none. */
-    private int frameLength;
+    /** Whether the frame has a report that was not sent yet. */
+    private boolean hasFrame;
     private boolean isLoading;
+    /** Null unless the reader has gone back to find an order. */
+    private LookBack lookBack;
+    /** See {@link LookBack#oldestOrderId}. */
+    private long oldestOrderId;
     private long unconfirmedReport;
     /** Id of the pending TestRequest; 0 for none. */
     private long testedReport;
@@ -56,15 +65,17 @@ final class ReportFlow {
      * Creates the flow.
      *
      * @param newestReport of the account
-     * @param reports      creates what converts the reports in a buffer
      */
     ReportFlow(
         final FixSession session, final ReportReader reader, final long newestReport, final Start start,
-        final BiFunction<ReportFlow, byte[], Reports> reports) {
+        final Requests requests, final Orders orders, final SlowAnswers slowAnswers, final Catalogue catalogue) {
         this.session = session;
         this.reader = reader;
         this.start = start;
-        this.reports = reports.apply(this, frame);
+        this.orders = orders;
+        this.slowAnswers = slowAnswers;
+        this.catalogue = catalogue;
+        reports = new Reports(frame, session, this, requests, orders, catalogue);
         unconfirmedReport = reader.nextNumber();
         resentReport = newestReport;
         lastSentReport = unconfirmedReport - 1;
@@ -72,6 +83,12 @@ final class ReportFlow {
         if (start == Start.OLDER_STORE) {
             reader.seek(Math.max(1, firstReport - LOOK_BACK_REPORTS));
         }
+    }
+
+    /** Called before the first request is sent. Reports follow when the engine has listed the open orders, or has failed to. */
+    void start() {
+        isLoading = true;
+        session.whenComplete(orders.loadOpen(), (nothing, failure) -> resume());
     }
 
     void close() {
@@ -88,8 +105,13 @@ final class ReportFlow {
         if (testedReport != 0 || !held.isEmpty() || !isWanted && lastSentReport < unconfirmedReport) {
             return 0;
         }
-        testedReport = reader.nextNumber() - (frameLength > 0 ? 1 : 0);
+        testedReport = Math.min(nextReport(), slowAnswers.firstReport());
         return testedReport;
+    }
+
+    /** The first report that has not been converted. */
+    long nextReport() {
+        return lookBack != null ? lookBack.report() : reader.nextNumber() - (hasFrame ? 1 : 0);
     }
 
     /** Returns whether the id confirms reports. */
@@ -104,9 +126,11 @@ final class ReportFlow {
 
     /** Sends the unconfirmed reports again. */
     void repeat() {
-        reports.release();
+        reports.onRepeat();
+        held.clear();
         resentReport = Math.max(resentReport, lastSentReport);
-        frameLength = 0;
+        hasFrame = false;
+        lookBack = null;
         seek(unconfirmedReport);
     }
 
@@ -119,25 +143,78 @@ final class ReportFlow {
 
     /** Sends new reports as long as the client reads them. */
     void send() {
-        while (!isLoading && session.hasRoom()) {
-            if (frameLength == 0) {
-                frameLength = reader.read(frame);
-            }
-            if (frameLength == 0) {
-                break;
-            }
-            final CompletableFuture<?> missing = reader.nextNumber() <= firstReport && !reports.isFill() ? null
-                : reports.onReport(frameLength, reader.textLength());
-            if (missing == null) {
-                frameLength = 0;
+        boolean hasMore = true;
+        while (hasMore && !isLoading && session.hasRoom()) {
+            hasMore = lookBack == null ? sendNext() : lookBack();
+        }
+    }
+
+    /** Returns false if there is no report. */
+    private boolean sendNext() {
+        if (!hasFrame) {
+            hasFrame = frame.read(reader);
+        }
+        if (!hasFrame) {
+            if (reader.failure() == null) {
+                reports.onIdle();
             } else {
-                isLoading = true;
-                session.whenComplete(missing, (found, failure) -> onLoaded(found != null));
+                onReportsMissing();
             }
+            return false;
         }
-        if (reader.failure() != null) {
-            onReportsMissing();
+        final boolean isWanted = frame.number() >= firstReport || frame.isFill();
+        final FixOrder order = frame.isAccepted() ? null : orders.before(frame.orderId(), frame.number());
+        final boolean lacksOrder = order == null && frame.orderId() != 0 && !frame.isAccepted();
+        if (frame.instrumentId() != 0 && catalogue.instrument(frame.instrumentId()) == null) {
+            // The event that defines it follows in the stream, so the answer of Redis is not awaited.
+            catalogue.refreshSoon();
+            pause(PAUSE_MS);
+        } else if (isWanted && lacksOrder) {
+            findOrder();
+        } else {
+            hasFrame = false;
+            reports.onReport(order, isWanted);
         }
+        return true;
+    }
+
+    private void findOrder() {
+        if (frame.orderId() >= oldestOrderId) {
+            hasFrame = false;
+            lookBack = new LookBack(reader, frame, catalogue);
+            return;
+        }
+        // The members have deleted the entry of the order. Only its present state is left, in the engine or in PostgreSQL.
+        final long report = frame.number();
+        isLoading = true;
+        session.whenComplete(orders.find(frame.orderId(), ""), (order, failure) -> {
+            if (order == null) {
+                pause(RETRY_MS);
+            } else {
+                order.isApproximate = true;
+                orders.addEarlier(order, report);
+                resume();
+            }
+        });
+    }
+
+    /** Returns false if it has to wait. */
+    private boolean lookBack() {
+        final LookBack.Progress progress = lookBack.advance();
+        if (progress == LookBack.Progress.DONE) {
+            onLookedBack();
+        } else if (progress == LookBack.Progress.MORE) {
+            session.wake();
+        } else if (progress == LookBack.Progress.BLOCKED) {
+            pause(PAUSE_MS);
+        }
+        return progress == LookBack.Progress.DONE;
+    }
+
+    private void onLookedBack() {
+        lookBack.openOrders().forEach(order -> orders.addEarlier(order, lookBack.report()));
+        oldestOrderId = Math.max(oldestOrderId, lookBack.oldestOrderId());
+        lookBack = null;
     }
 
     private void onReportsMissing() {
@@ -156,24 +233,19 @@ final class ReportFlow {
         }
     }
 
-    private void onLoaded(final boolean isThere) {
-        if (isThere) {
-            isLoading = false;
-            session.pump();
-        } else {
-            session.schedule(() -> onLoaded(true), RETRY_MS);
-        }
+    private void pause(final long delayMs) {
+        isLoading = true;
+        session.schedule(this::resume, delayMs);
     }
 
-    /** Sends the result of a lookup, if it has one. Later reports wait, so that a client cannot pile up lookups. */
-    <T> void sendWhenFound(final CompletableFuture<T> lookup, final Function<T, Message> answer, final long report) {
-        isLoading = true;
-        session.whenComplete(lookup, (found, failure) -> {
-            if (found != null) {
-                send(answer.apply(found), report);
-            }
-            onLoaded(true);
-        });
+    private void resume() {
+        isLoading = false;
+        session.pump();
+    }
+
+    /** Sends the result of a lookup, if it has one. Later reports do not wait for it. */
+    void sendWhenFound(final Supplier<CompletableFuture<Message>> lookup, final long report) {
+        slowAnswers.add(lookup, answer -> send(answer, report), report);
     }
 
     /** Keeps a message, which may still be changed, and those after it until {@link #release}. */

@@ -1,30 +1,18 @@
 package io.bourse.gateway.fix;
 
-import io.bourse.client.Instrument;
 import io.bourse.client.cluster.NewOrderList;
 import io.bourse.gateway.core.Catalogue;
 import io.bourse.gateway.request.RequestError;
 import io.bourse.gateway.request.RequestErrors;
-import io.bourse.gateway.session.ReportReader;
 import io.bourse.schema.CloseReason;
-import io.bourse.schema.OrderType;
-import io.bourse.schema.Packed4Decoder;
 import io.bourse.schema.ResultCode;
 import io.bourse.schema.Side;
-import io.bourse.schema.TimeInForce;
 import io.bourse.trading.FillDecoder;
 import io.bourse.trading.MatchPreventedDecoder;
-import io.bourse.trading.MessageHeaderDecoder;
-import io.bourse.trading.OrderAcceptedDecoder;
 import io.bourse.trading.OrderAmendedDecoder;
 import io.bourse.trading.OrderClosedDecoder;
-import io.bourse.trading.OrderStatus;
-import io.bourse.trading.OrderTriggeredDecoder;
 import io.bourse.trading.QuoteRejectedDecoder;
 import io.bourse.trading.RequestDoneDecoder;
-import io.bourse.wire.OrderLabel;
-import io.bourse.wire.PackedAscii;
-import org.agrona.concurrent.UnsafeBuffer;
 import quickfix.Message;
 import quickfix.field.ClOrdID;
 import quickfix.field.ExecRestatementReason;
@@ -46,36 +34,29 @@ import quickfix.field.TransactTime;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /** Converts the reports of an account from the binary protocol to FIX messages. */
 final class Reports {
-    private static final int BEGIN = ReportReader.MESSAGE_OFFSET;
     static final RequestError NOT_SENT = RequestError.unavailable("NO_LEADER", "The exchange had no leader; nothing was done.");
+    private static final int RETRY_MS = 1_000;
     private static final RequestError SKIPPED =
         RequestError.conflict("NOT_EXECUTED", "The request was invalid, or the exchange had no leader; nothing was done.");
 
-    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
-    private final OrderAcceptedDecoder accepted = new OrderAcceptedDecoder();
-    private final FillDecoder fill = new FillDecoder();
-    private final MatchPreventedDecoder prevented = new MatchPreventedDecoder();
-    private final OrderAmendedDecoder amended = new OrderAmendedDecoder();
-    private final OrderTriggeredDecoder triggered = new OrderTriggeredDecoder();
-    private final OrderClosedDecoder closed = new OrderClosedDecoder();
-    private final RequestDoneDecoder done = new RequestDoneDecoder();
-    private final QuoteRejectedDecoder rejected = new QuoteRejectedDecoder();
-    private final Packed4Decoder text = new Packed4Decoder();
-    private final UnsafeBuffer buffer;
+    private final ReportFrame frame;
     private final FixSession session;
     private final ReportFlow flow;
     private final Requests requests;
     private final Orders orders;
     private final Catalogue catalogue;
-    private final int sessionId;
     /** The newest orders since the last answer, newest first. A request has entered them if its answer names the first. */
     private final Deque<FixOrder> entered = new ArrayDeque<>();
-    /** Null unless the flow is held. */
+    /** Null unless the flow is held for it. */
     private Claim claim;
+    /** Null unless the flow is held for it. */
+    private AmountFill amountFill;
+    /** The command of the amount fill has no report above this one; 0 if that was not asked, -1 while it is being asked. */
+    private long commandEnd;
 
     /**
      * The report of a cancel while a request for it is unanswered. Somebody else may have been quicker, so it waits for the end
@@ -84,210 +65,222 @@ final class Reports {
     private record Claim(Requests.Request request, Message report, String original, long timeNs) {
     }
 
-    /** {@code frame} is the buffer that the reports are read into. */
+    /** A fill of an order by amount. It has filled the order if its command has no further report about that order. */
+    private record AmountFill(FixOrder order, Message report, long timeNs) {
+    }
+
+    /** {@code frame} is what the reports are read into. */
     Reports(
-        final byte[] frame, final FixSession session, final ReportFlow flow, final Requests requests, final Orders orders,
-        final Catalogue catalogue, final int sessionId) {
-        buffer = new UnsafeBuffer(frame);
+        final ReportFrame frame, final FixSession session, final ReportFlow flow, final Requests requests, final Orders orders,
+        final Catalogue catalogue) {
+        this.frame = frame;
         this.session = session;
         this.flow = flow;
         this.requests = requests;
         this.orders = orders;
         this.catalogue = catalogue;
-        this.sessionId = sessionId;
     }
 
     /**
-     * Sends the message for the report in the frame.
+     * Applies the report in the frame, whose instrument the catalogue has.
      *
-     * @param length     of the frame
-     * @param textLength of the client order id behind it
-     * @return null, or a future that the report has to wait for; in that case nothing was done
+     * @param order    that it changes, in its state before; null for none, or if the report is not wanted and it is not known
+     * @param isWanted whether its message is sent
      */
-    CompletableFuture<?> onReport(final int length, final int textLength) {
-        header.wrap(buffer, BEGIN);
-        final String clientOrderId = textLength == 0 ? null : text(length);
-        switch (header.templateId()) {
-            case OrderAcceptedDecoder.TEMPLATE_ID -> {
-                accepted.wrapAndApplyHeader(buffer, BEGIN, header);
-                final Instrument instrument = catalogue.instrument(accepted.instrumentId());
-                if (instrument == null) {
-                    return catalogue.awaited(accepted.instrumentId());
-                }
-                onAccepted(instrument, clientOrderId == null ? text(accepted.clientOrderId()) : clientOrderId);
-                return null;
-            }
-            case RequestDoneDecoder.TEMPLATE_ID -> {
-                done.wrapAndApplyHeader(buffer, BEGIN, header);
-                if (claim != null && done.sessionId() == sessionId && done.request() == claim.request.number() &&
-                    done.code() == ResultCode.OK.value()) {
-                    claim.report.setString(ClOrdID.FIELD, clientOrderId(claim.request));
-                    claim.report.setString(OrigClOrdID.FIELD, claim.original);
-                }
-                release();
-                if (done.sessionId() == sessionId) {
-                    onDone(clientOrderId == null ? text(done.clientOrderId()) : clientOrderId);
-                }
-                return null;
-            }
-            case QuoteRejectedDecoder.TEMPLATE_ID -> {
-                rejected.wrapAndApplyHeader(buffer, BEGIN, header);
-                final Instrument instrument = catalogue.instrument(rejected.instrumentId());
-                if (instrument == null) {
-                    return catalogue.awaited(rejected.instrumentId());
-                }
-                send(Answers.quoteRejected(instrument.symbol(), rejected.sideRaw() == Side.BUY.value(),
-                    requests.quoteId(rejected.quoteSetId()), id(rejected.report()),
-                    RequestErrors.of(ResultCode.get(rejected.code()))), rejected.report(), rejected.timeNs());
-                return null;
-            }
-            default -> {
-                final long orderId = orderId();
-                final FixOrder order = orders.known(orderId);
-                if (order == null) {
-                    return orders.find(orderId, "");
-                }
-                onOrder(order, clientOrderId);
-                return null;
-            }
+    void onReport(final FixOrder order, final boolean isWanted) {
+        final boolean isDone = frame.templateId() == RequestDoneDecoder.TEMPLATE_ID;
+        if (claim != null && (isDone || claim.timeNs != frame.timeNs())) {
+            endClaim(isDone);
+        }
+        if (amountFill != null && amountFill.order == order) {
+            endAmountFill(false);
+        } else if (amountFill != null && (isDone || amountFill.timeNs != frame.timeNs())) {
+            endAmountFill(true);
+        }
+        if (frame.isAccepted()) {
+            onAccepted(isWanted);
+        } else if (order != null) {
+            onOrder(order, isWanted);
+        } else if (isWanted && isDone) {
+            onDone(frame.done);
+        } else if (isWanted) {
+            onQuoteRejected(frame.rejected);
         }
     }
 
-    /** Whether the report in the frame is a fill. */
-    boolean isFill() {
-        return header.wrap(buffer, BEGIN).templateId() == FillDecoder.TEMPLATE_ID;
+    /** All reports that have arrived are converted. Only the engine can tell whether the last command has more of them. */
+    void onIdle() {
+        if (amountFill == null || commandEnd < 0) {
+            return;
+        }
+        if (commandEnd == 0) {
+            final AmountFill asked = amountFill;
+            commandEnd = -1;
+            session.whenComplete(orders.newestReport(), (newest, failure) -> {
+                if (amountFill == asked) {
+                    commandEnd = failure == null ? newest : 0;
+                    session.schedule(session::pump, failure == null ? 0 : RETRY_MS);
+                }
+            });
+        } else if (flow.nextReport() > commandEnd) {
+            endAmountFill(true);
+        }
     }
 
-    /** Sends the messages that wait for the end of a command. */
-    void release() {
+    /** Reports are read again, also those that are held. */
+    void onRepeat() {
         claim = null;
-        flow.release();
+        amountFill = null;
+        entered.clear();
+        orders.forgetLists();
     }
 
-    private long orderId() {
-        return switch (header.templateId()) {
-            case FillDecoder.TEMPLATE_ID -> fill.wrapAndApplyHeader(buffer, BEGIN, header).orderId();
-            case MatchPreventedDecoder.TEMPLATE_ID -> prevented.wrapAndApplyHeader(buffer, BEGIN, header).orderId();
-            case OrderAmendedDecoder.TEMPLATE_ID -> amended.wrapAndApplyHeader(buffer, BEGIN, header).orderId();
-            case OrderTriggeredDecoder.TEMPLATE_ID -> triggered.wrapAndApplyHeader(buffer, BEGIN, header).orderId();
-            case OrderClosedDecoder.TEMPLATE_ID -> closed.wrapAndApplyHeader(buffer, BEGIN, header).orderId();
-            default -> throw new IllegalStateException("unknown report " + header.templateId());
-        };
+    private void endClaim(final boolean isDone) {
+        final RequestDoneDecoder done = frame.done;
+        final boolean isOwn = isDone && done.sessionId() == session.sessionId() && done.request() == claim.request.number();
+        if (isOwn && done.code() == ResultCode.OK.value()) {
+            claim.report.setString(ClOrdID.FIELD, clientOrderId(claim.request));
+            claim.report.setString(OrigClOrdID.FIELD, claim.original);
+        }
+        claim = null;
+        releaseUnlessHeld();
     }
 
-    private void onOrder(final FixOrder order, final String clientOrderId) {
-        switch (header.templateId()) {
-            case FillDecoder.TEMPLATE_ID -> onFill(order);
-            case MatchPreventedDecoder.TEMPLATE_ID -> onPrevented(order);
-            case OrderAmendedDecoder.TEMPLATE_ID ->
-                onAmended(order, clientOrderId == null ? text(amended.clientOrderId()) : clientOrderId);
-            case OrderTriggeredDecoder.TEMPLATE_ID -> onTriggered(order);
-            default -> onClosed(order);
+    private void endAmountFill(final boolean isFilled) {
+        if (isFilled) {
+            amountFill.report.setChar(OrdStatus.FIELD, OrdStatus.FILLED);
+            amountFill.order.endStatus = OrdStatus.FILLED;
+            orders.onEnded(amountFill.order);
+        }
+        amountFill = null;
+        releaseUnlessHeld();
+    }
+
+    private void releaseUnlessHeld() {
+        if (claim == null && amountFill == null) {
+            flow.release();
+        }
+    }
+
+    private void onQuoteRejected(final QuoteRejectedDecoder rejected) {
+        send(Answers.quoteRejected(catalogue.instrument(rejected.instrumentId()).symbol(), rejected.sideRaw() == Side.BUY.value(),
+            requests.quoteId(rejected.quoteSetId()), execId(), RequestErrors.of(ResultCode.get(rejected.code()))));
+    }
+
+    private void onAccepted(final boolean isWanted) {
+        final FixOrder order = frame.newOrder(catalogue.instrument(frame.instrumentId()));
+        orders.add(order);
+        if (!isWanted) {
+            return;
+        }
+        order.quoteId = requests.quoteId(order.quoteSetId);
+        if (entered.size() == NewOrderList.ORDERS_MAX) {
+            entered.removeLast();
+        }
+        entered.addFirst(order);
+        send(Answers.report(order, execId(), ExecType.NEW, OrdStatus.NEW, order.quantityLots));
+    }
+
+    private void onOrder(final FixOrder order, final boolean isWanted) {
+        final String original = order.clientOrderId;
+        final Requests.Request request = requestOf(order);
+        frame.applyTo(order);
+        if (!original.equals(order.clientOrderId)) {
+            orders.onRenamed(order, order.clientOrderId);
+        }
+        if (order.hasEnded()) {
+            orders.onEnded(order);
+        }
+        if (!isWanted) {
+            return;
+        }
+        switch (frame.templateId()) {
+            case FillDecoder.TEMPLATE_ID -> onFill(order, frame.fill);
+            case MatchPreventedDecoder.TEMPLATE_ID -> sendRestated(
+                order, frame.prevented.remaining(), ExecRestatementReason.PARTIAL_DECLINE_OF_ORDERQTY, "SELF_TRADE_PREVENTION");
+            case OrderAmendedDecoder.TEMPLATE_ID -> onAmended(order, original, request);
+            case OrderClosedDecoder.TEMPLATE_ID -> onClosed(order, request);
+            default -> sendRestated(order, order.quantityLots, ExecRestatementReason.OTHER, "TRIGGERED");
         }
         if (order.list != null && order.list.hasEnded()) {
             flow.send(Answers.status(order.list, false), 0);
         }
     }
 
-    private void onAccepted(final Instrument instrument, final String clientOrderId) {
-        final FixOrder order = new FixOrder(accepted.orderId(), instrument, clientOrderId, Side.get(accepted.sideRaw()),
-            OrderType.get(accepted.orderTypeRaw()), TimeInForce.get(accepted.timeInForceRaw()), accepted.price(),
-            accepted.stopPrice(), accepted.quantity(), accepted.report());
-        order.displayLots = accepted.displayQuantity();
-        order.expireTimeNs = accepted.expireTimeNs();
-        order.cancelsOnDisconnect = accepted.cancelOnDisconnect() == 1;
-        order.quoteSetId = accepted.quoteSetId();
-        order.labels = OrderLabel.read(label -> switch (label) {
-            case STRATEGY_ID -> accepted.strategyId();
-            case STRATEGY_TYPE -> accepted.strategyType();
-        });
-        order.quoteId = requests.quoteId(order.quoteSetId);
-        orders.add(order);
-        if (entered.size() == NewOrderList.ORDERS_MAX) {
-            entered.removeLast();
+    /** The unanswered request that may have caused the report; null for none. */
+    private Requests.Request requestOf(final FixOrder order) {
+        if (frame.templateId() == OrderAmendedDecoder.TEMPLATE_ID) {
+            return requests.about(order, 'G');
         }
-        entered.addFirst(order);
-        send(Answers.report(order, id(accepted.report()), ExecType.NEW, OrdStatus.NEW, accepted.quantity()),
-            accepted.report(), accepted.timeNs());
+        if (frame.templateId() != OrderClosedDecoder.TEMPLATE_ID) {
+            return null;
+        }
+        return switch (CloseReason.get(frame.closed.reason())) {
+            case REQUESTED -> requests.about(order, 'F');
+            case AMENDED -> requests.about(order, 'G');
+            default -> null;
+        };
     }
 
-    private void onFill(final FixOrder order) {
-        order.onFill(fill.report(), fill.quantity(), fill.quoteAmount());
-        final boolean isFilled = fill.remaining() == 0;
-        final Message report = Answers.report(order, id(fill.report()), ExecType.TRADE,
-            isFilled ? OrdStatus.FILLED : OrdStatus.PARTIALLY_FILLED, fill.remaining());
+    private void onFill(final FixOrder order, final FillDecoder fill) {
+        final boolean isFilled = fill.remaining() == 0 && !order.isByAmount;
+        final Message report = Answers.report(
+            order, execId(), ExecType.TRADE, isFilled ? OrdStatus.FILLED : OrdStatus.PARTIALLY_FILLED, fill.remaining());
         report.setString(LastPx.FIELD, order.instrument.priceText(fill.price()));
         report.setString(LastQty.FIELD, order.instrument.quantityText(fill.quantity()));
         report.setString(SecondaryExecID.FIELD, Long.toString(fill.tradeId()));
         report.setInt(LastLiquidityInd.FIELD,
             fill.isMaker() == 1 ? LastLiquidityInd.ADDED_LIQUIDITY : LastLiquidityInd.REMOVED_LIQUIDITY);
         Answers.setFee(report, order.instrument.feeAsset(fill.feeAssetId(), order.side == Side.BUY), fill.fee());
-        if (isFilled) {
-            order.endStatus = OrdStatus.FILLED;
-            orders.onEnded(order);
+        if (order.isByAmount) {
+            amountFill = new AmountFill(order, report, frame.timeNs());
+            commandEnd = 0;
+            hold(report);
+        } else {
+            send(report);
         }
-        send(report, fill.report(), fill.timeNs());
     }
 
-    private void onPrevented(final FixOrder order) {
-        order.onPrevented(prevented.report(), prevented.prevented());
-        final Message report = Answers.report(
-            order, id(prevented.report()), ExecType.RESTATED, order.status(), prevented.remaining());
-        report.setInt(ExecRestatementReason.FIELD, ExecRestatementReason.PARTIAL_DECLINE_OF_ORDERQTY);
-        report.setString(Text.FIELD, "SELF_TRADE_PREVENTION");
-        send(report, prevented.report(), prevented.timeNs());
+    private void sendRestated(final FixOrder order, final long remainingLots, final int reason, final String text) {
+        final Message report = Answers.report(order, execId(), ExecType.RESTATED, order.openStatus(remainingLots), remainingLots);
+        report.setInt(ExecRestatementReason.FIELD, reason);
+        report.setString(Text.FIELD, text);
+        send(report);
     }
 
-    private void onAmended(final FixOrder order, final String clientOrderId) {
-        order.priceTicks = amended.price();
-        order.quantityLots = amended.executed() + amended.remaining();
+    private void onAmended(final FixOrder order, final String original, final Requests.Request request) {
+        final long remainingLots = frame.amended.remaining();
         order.quoteId = requests.quoteId(order.quoteSetId);
-        final Requests.Request request = requests.about(order, 'G');
-        final String original = order.clientOrderId;
         // The exchange keeps no ClOrdID for a quote.
-        final boolean isOwn = request != null && (order.quoteSetId != 0 || clientOrderId.equals(clientOrderId(request)));
-        if (isOwn || !clientOrderId.isEmpty()) {
-            orders.onRenamed(order, isOwn ? clientOrderId(request) : clientOrderId);
+        final boolean isOwn = request != null && (order.quoteSetId != 0 || order.clientOrderId.equals(clientOrderId(request)));
+        if (isOwn) {
+            orders.onRenamed(order, clientOrderId(request));
         }
-        final Message report = Answers.report(
-            order, id(amended.report()), ExecType.REPLACED, order.status(), amended.remaining());
+        final Message report = Answers.report(order, execId(), ExecType.REPLACED, order.openStatus(remainingLots), remainingLots);
         if (isOwn || !original.isEmpty() && !original.equals(order.clientOrderId)) {
             report.setString(OrigClOrdID.FIELD, original.isEmpty() ? original(request) : original);
         }
-        send(report, amended.report(), amended.timeNs());
+        send(report);
     }
 
-    private void onTriggered(final FixOrder order) {
-        final Message report = Answers.report(
-            order, id(triggered.report()), ExecType.RESTATED, OrdStatus.NEW, order.quantityLots);
-        report.setInt(ExecRestatementReason.FIELD, ExecRestatementReason.OTHER);
-        report.setString(Text.FIELD, "TRIGGERED");
-        send(report, triggered.report(), triggered.timeNs());
-    }
-
-    private void onClosed(final FixOrder order) {
-        final boolean isCancelled = closed.status() == OrderStatus.CANCELLED;
-        final CloseReason reason = CloseReason.get(closed.reason());
-        final Message report = Answers.report(order, id(closed.report()), isCancelled ? ExecType.CANCELED : ExecType.EXPIRED,
-            isCancelled ? OrdStatus.CANCELED : OrdStatus.EXPIRED, closed.remaining());
-        final Requests.Request request = reason == CloseReason.REQUESTED ? requests.about(order, 'F')
-            : reason == CloseReason.AMENDED ? requests.about(order, 'G') : null;
-        report.setString(Text.FIELD, reason.name());
-        order.endStatus = isCancelled ? OrdStatus.CANCELED : OrdStatus.EXPIRED;
-        orders.onEnded(order);
+    private void onClosed(final FixOrder order, final Requests.Request request) {
+        final char execType = order.status() == OrdStatus.CANCELED ? ExecType.CANCELED : ExecType.EXPIRED;
+        final Message report = Answers.report(order, execId(), execType, order.status(), frame.closed.remaining());
+        report.setString(Text.FIELD, CloseReason.get(frame.closed.reason()).name());
         if (request == null) {
-            send(report, closed.report(), closed.timeNs());
+            send(report);
         } else {
-            release();
-            report.setUtcTimeStamp(TransactTime.FIELD, Answers.time(closed.timeNs()), true);
             claim = new Claim(
-                request, report, order.clientOrderId.isEmpty() ? original(request) : order.clientOrderId, closed.timeNs());
-            flow.hold(report, closed.report());
+                request, report, order.clientOrderId.isEmpty() ? original(request) : order.clientOrderId, frame.timeNs());
+            hold(report);
         }
     }
 
     /** Answers a request. Requests with a lower number that are still unanswered were never executed and are rejected. */
-    private void onDone(final String clientOrderId) {
+    private void onDone(final RequestDoneDecoder done) {
+        if (done.sessionId() != session.sessionId()) {
+            return;
+        }
         final long number = RequestNumber.upgraded(done.request());
         final long report = done.report();
         final ResultCode code = ResultCode.get(done.code());
@@ -299,8 +292,7 @@ final class Reports {
             }
             isKnown = true;
             if (request.refusal() == Requests.REPEATED) {
-                flow.sendWhenFound(orders.findReported(request.orderId(), ""), order -> Answers.status(order, id(report)),
-                    report);
+                sendStatus(request.orderId());
             } else if (request.refusal() != null || code != ResultCode.OK) {
                 onRefused(request, request.refusal() != null ? request.refusal() : RequestErrors.of(code), report);
             } else {
@@ -310,7 +302,7 @@ final class Reports {
         if (!isKnown && code != ResultCode.OK) {
             // The engine rejects a skipped number as malformed.
             final RequestError reason = code == ResultCode.MALFORMED ? SKIPPED : RequestErrors.of(code);
-            flow.send(Answers.refusal(number, session.numbering(), clientOrderId, reason), report);
+            flow.send(Answers.refusal(number, session.numbering(), frame.clientOrderId(done.clientOrderId()), reason), report);
         }
         entered.clear();
         requests.sendWaiting();
@@ -332,15 +324,21 @@ final class Reports {
             orders.onReplaceRefused(clientOrderId(request), request.orderId());
         }
         final long orderId = request.orderId() == 0 ? requests.orderId(message, original) : request.orderId();
-        final CompletableFuture<Message> reject = orders.findForReject(orderId, original).thenApply(
-            order -> order == null ? Answers.refusal(message, id(report), reason) : Answers.refusal(message, reason, order));
-        flow.sendWhenFound(reject, answer -> answer, report);
+        final FixOrder reported = orders.reported(orderId, original);
+        final Function<FixOrder, Message> reject =
+            order -> order == null ? Answers.refusal(message, id(report), reason) : Answers.refusal(message, reason, order);
+        if (reported != null || !orders.mayFind(orderId, original)) {
+            flow.send(reject.apply(reported), report);
+        } else {
+            flow.sendWhenFound(() -> orders.findForReject(orderId, original).thenApply(reject), report);
+        }
     }
 
     /** Sends the answer to a request, unless the reports of its orders are the answer. */
     private void onExecuted(final Requests.Request request, final long report) {
         final char type = RequestNumber.type(request.number());
         final Message message = request.message();
+        final RequestDoneDecoder done = frame.done;
         final boolean isEntered = !entered.isEmpty() && entered.getFirst().orderId == done.orderId();
         if (type == 'q') {
             flow.send(Answers.massCancelled(message, done.count()), report);
@@ -354,12 +352,32 @@ final class Reports {
             final List<FixOrder> listed = entered.stream().limit(message.getGroupCount(NoOrders.FIELD)).toList();
             final FixList list = new FixList(listed.getLast().orderId, listId(message), listed);
             listed.forEach(order -> order.list = list);
+            orders.onListEntered(list);
             flow.send(Answers.status(list, true), report);
         } else if (message.isSetField(ListID.FIELD)) {
             // A list that was cancelled, or that existed already.
-            flow.sendWhenFound(orders.findList(listId(message)), list -> Answers.status(list, type == 'E'), report);
+            sendStatus(listId(message), type == 'E');
         } else if ((type == 'D' || type == 'E') && !isEntered) {
-            flow.sendWhenFound(orders.find(done.orderId(), ""), order -> Answers.status(order, id(report)), report);
+            sendStatus(done.orderId());
+        }
+    }
+
+    private void sendStatus(final long orderId) {
+        final String execId = execId();
+        final FixOrder order = orders.reported(orderId, "");
+        if (order != null) {
+            flow.send(Answers.status(order, execId), frame.number());
+        } else {
+            flow.sendWhenFound(() -> orders.find(orderId, "").thenApply(found -> Answers.status(found, execId)), frame.number());
+        }
+    }
+
+    private void sendStatus(final String listId, final boolean isAck) {
+        final FixList list = orders.enteredList(listId);
+        if (list != null && list.has(frame.done.orderId())) {
+            flow.send(Answers.status(list, isAck), frame.number());
+        } else {
+            flow.sendWhenFound(() -> orders.findList(listId).thenApply(found -> Answers.status(found, isAck)), frame.number());
         }
     }
 
@@ -367,12 +385,18 @@ final class Reports {
         return request.getOptionalString(ListID.FIELD).orElseThrow();
     }
 
-    private void send(final Message message, final long report, final long timeNs) {
-        if (claim != null && claim.timeNs != timeNs) {
-            release();
-        }
-        message.setUtcTimeStamp(TransactTime.FIELD, Answers.time(timeNs), true);
-        flow.send(message, report);
+    private void send(final Message report) {
+        report.setUtcTimeStamp(TransactTime.FIELD, Answers.time(frame.timeNs()), true);
+        flow.send(report, frame.number());
+    }
+
+    private void hold(final Message report) {
+        report.setUtcTimeStamp(TransactTime.FIELD, Answers.time(frame.timeNs()), true);
+        flow.hold(report, frame.number());
+    }
+
+    private String execId() {
+        return id(frame.number());
     }
 
     private static String clientOrderId(final Requests.Request request) {
@@ -385,14 +409,5 @@ final class Reports {
 
     private static String id(final long report) {
         return Long.toString(report);
-    }
-
-    private static String text(final long clientOrderId) {
-        return clientOrderId == 0 ? "" : Long.toString(clientOrderId);
-    }
-
-    private String text(final int offset) {
-        text.wrap(buffer, offset);
-        return PackedAscii.unpack(text);
     }
 }

@@ -27,8 +27,11 @@ import quickfix.field.QuoteID;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 
@@ -63,6 +66,7 @@ final class Requests {
     private final OrderPublisher publisher;
     private final Orders orders;
     private final Queries queries;
+    private final SlowAnswers slowAnswers;
     private final RequestFields fields;
     private boolean isSearching;
     private long answeredNumber;
@@ -78,19 +82,20 @@ final class Requests {
      */
     Requests(
         final FixSession session, final OrderPublisher publisher, final Orders orders, final Queries queries,
-        final Services services, final long answeredNumber, final int lastMsgSeqNum) {
+        final SlowAnswers slowAnswers, final Services services, final long answeredNumber, final int lastMsgSeqNum) {
         this.answeredNumber = answeredNumber;
         this.lastMsgSeqNum = lastMsgSeqNum;
         this.session = session;
         this.publisher = publisher;
         this.orders = orders;
         this.queries = queries;
+        this.slowAnswers = slowAnswers;
         fields = new RequestFields(services.catalogue());
     }
 
     /** Whether another message may be read. */
     boolean hasRoom() {
-        return waiting.isEmpty() && !isSearching && unanswered.size() < UNANSWERED_MAX;
+        return waiting.isEmpty() && !isSearching && unanswered.size() < UNANSWERED_MAX && slowAnswers.hasRoom();
     }
 
     /**
@@ -218,7 +223,8 @@ final class Requests {
         } else if (Queries.TYPES.contains(Answers.type(message))) {
             queries.answer(message);
         } else if (MsgType.LIST_STATUS_REQUEST.equals(Answers.type(message))) {
-            search(message, orders.findList(RequestFields.listId(message)), list -> session.send(Answers.status(list, false)));
+            final String listId = RequestFields.listId(message);
+            answerSlowly(message, () -> orders.findList(listId), list -> Answers.status(list, false));
         } else if (mayRepeat && MsgType.NEW_ORDER_SINGLE.equals(Answers.type(message))) {
             enterOnce(message);
         } else if (mayRepeat && MsgType.NEW_ORDER_LIST.equals(Answers.type(message))) {
@@ -229,8 +235,7 @@ final class Requests {
                 case MsgType.ORDER_CANCEL_REQUEST -> cancel(message);
                 case MsgType.ORDER_CANCEL_REPLACE_REQUEST -> replace(message);
                 case MsgType.NEW_ORDER_LIST -> enterList(message);
-                case MsgType.LIST_CANCEL_REQUEST -> search(message, orders.findList(RequestFields.listId(message)),
-                    list -> onSent(publisher.cancelOrderList(remember(message, 0, null), list.orderListId())));
+                case MsgType.LIST_CANCEL_REQUEST -> cancelList(message);
                 case MsgType.MASS_QUOTE -> quote(message);
                 case MsgType.QUOTE_CANCEL -> cancelQuotes(message);
                 default -> cancelAll(message);
@@ -247,7 +252,10 @@ final class Requests {
     /** Enters an order with PossResend, unless an order with its ClOrdID exists or has existed. */
     private void enterOnce(final Message message) throws FieldNotFound {
         final String clientOrderId = fields.order(message).order().clientOrderId();
-        search(message, orders.findReported(0, clientOrderId).handle((order, failure) -> (Step) () -> {
+        final FixOrder reported = orders.reported(0, clientOrderId);
+        final CompletableFuture<FixOrder> lookup =
+            reported == null ? orders.find(0, clientOrderId) : CompletableFuture.completedFuture(reported);
+        search(message, lookup.handle((order, failure) -> (Step) () -> {
             if (failure != null) {
                 throw Answers.MAYBE_ENTERED;
             } else if (order == null) {
@@ -266,6 +274,14 @@ final class Requests {
         } else {
             enterEach(message, RequestFields.orders(message));
         }
+    }
+
+    private void cancelList(final Message message) throws FieldNotFound {
+        final String listId = RequestFields.listId(message);
+        final FixList entered = orders.enteredList(listId);
+        final boolean isOpen = entered != null && !entered.hasEnded();
+        search(message, isOpen ? CompletableFuture.completedFuture(entered) : orders.findList(listId),
+            list -> onSent(publisher.cancelOrderList(remember(message, 0, null), list.orderListId())));
     }
 
     /** Sends independent orders as one request each. Those that were executed through another connection are left out. */
@@ -330,7 +346,7 @@ final class Requests {
         final String clientOrderId = message.getString(OrigClOrdID.FIELD);
         final long orderId = orderId(message, clientOrderId);
         OrderForm.checkClientOrderId(message.getString(ClOrdID.FIELD));
-        search(message, orderId, clientOrderId, order -> {
+        search(message, findOpen(orderId, clientOrderId), order -> {
             OrderTerms.checkReplace(message, fields.instrument(message), order);
             final long priceTicks = order.instrument.parsePrice(RequestFields.decimal(message, Price.FIELD));
             final long quantityLots = order.instrument.parseQuantity(RequestFields.decimal(message, OrderQty.FIELD));
@@ -354,8 +370,27 @@ final class Requests {
 
     private void show(final Message message) throws FieldNotFound {
         final String clientOrderId = message.getString(ClOrdID.FIELD);
-        search(message, orderId(message, clientOrderId), clientOrderId,
-            order -> session.send(Answers.status(order, FixSession.NO_REPORT)));
+        final long orderId = orderId(message, clientOrderId);
+        search(message, findOpen(orderId, clientOrderId).thenApply(Optional::ofNullable), open -> {
+            final FixOrder order = open.orElse(orders.reported(orderId, clientOrderId));
+            if (open.isPresent() || order != null && order.hasEnded()) {
+                session.send(Answers.status(order, FixSession.NO_REPORT));
+            } else {
+                answerSlowly(
+                    message, () -> orders.find(orderId, clientOrderId), past -> Answers.status(past, FixSession.NO_REPORT));
+            }
+        });
+    }
+
+    /** Answers a query that needs PostgreSQL, without holding up later messages. */
+    private <T> void answerSlowly(
+        final Message query, final Supplier<CompletableFuture<T>> lookup, final Function<T, Message> answer) {
+        slowAnswers.add(() -> lookup.get().handle((found, failure) -> found != null ? answer.apply(found)
+            : Answers.refusal(query, FixSession.NO_REPORT, notFound(failure))), session::send, 0);
+    }
+
+    private static RequestError notFound(final Throwable failure) {
+        return failure != null ? RequestErrors.of(failure) : RequestErrors.of(ResultCode.UNKNOWN_ORDER);
     }
 
     /** An action for an order or a list that was found. */
@@ -364,11 +399,11 @@ final class Requests {
         void onFound(T found) throws FieldNotFound;
     }
 
-    private void search(final Message message, final long orderId, final String clientOrderId, final Search<FixOrder> search) {
+    private CompletableFuture<FixOrder> findOpen(final long orderId, final String clientOrderId) {
         if (orderId == 0) {
             OrderForm.checkClientOrderId(clientOrderId);
         }
-        search(message, orders.find(orderId, clientOrderId), search);
+        return orders.findOpen(orderId, clientOrderId);
     }
 
     private <T> void search(final Message message, final CompletableFuture<T> lookup, final Search<T> search) {
@@ -377,7 +412,7 @@ final class Requests {
             isSearching = false;
             attempt(message, () -> {
                 if (failure != null || found == null) {
-                    throw failure != null ? RequestErrors.of(failure) : RequestErrors.of(ResultCode.UNKNOWN_ORDER);
+                    throw notFound(failure);
                 }
                 search.onFound(found);
             });

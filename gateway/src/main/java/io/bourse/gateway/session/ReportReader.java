@@ -67,6 +67,11 @@ public final class ReportReader implements AutoCloseable {
         return replay.oldestNumber();
     }
 
+    /** The oldest report that can be read without the recordings; one above the newest if there is none. */
+    public long oldestInMemory() {
+        return log.oldestNumber(accountId);
+    }
+
     @Override
     public void close() {
         if (replay != null) {
