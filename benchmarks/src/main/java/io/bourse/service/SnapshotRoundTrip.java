@@ -87,7 +87,7 @@ public final class SnapshotRoundTrip implements AutoCloseable {
             final EventStream stream = new EventStream(null);
             final EventPublisher events = new EventPublisher(stream, new Egress(null));
             final long begun = System.nanoTime();
-            new SnapshotPublisher(publication, idleStrategy).publish(engine, accounts, events, stream);
+            new SnapshotPublisher(new PublicationSink(publication, idleStrategy)).publish(engine, accounts, events, stream);
             length = publication.position();
             while (counters.getCounterValue(counterId) < length) {
                 idleStrategy.idle();

@@ -58,7 +58,6 @@ public final class ClusterOperator implements AutoCloseable {
     /** The leader drops replies that do not fit into the buffer of the session. */
     private static final int UNANSWERED_MAX = 64;
     private static final long REQUEST_ID = 1;
-    private static final long NEWEST_RECORDING = -1;
 
     private final AeronConnection connection;
     private final ClusterEndpoints endpoints;
@@ -87,14 +86,19 @@ public final class ClusterOperator implements AutoCloseable {
     /** Like {@link #members()}, with the connection and key of any process that may read events, on any thread. */
     public static List<MemberAnswer> members(
         final AeronConnection connection, final ClusterEndpoints endpoints, final PrincipalKey key) {
-        final List<MemberEvents> asked = IntStream.range(0, endpoints.memberCount())
-            .mapToObj(member -> new MemberEvents(connection.aeron(), endpoints, key, member, NEWEST_RECORDING)).toList();
+        return members(new AeronTransport(connection, endpoints, key));
+    }
+
+    /** The same through any transport. */
+    public static List<MemberAnswer> members(final MemberEvents.Source members) {
+        final List<MemberEvents> asked =
+            IntStream.range(0, members.memberCount()).mapToObj(id -> members.events(id, MemberEvents.NONE)).toList();
         try {
             final boolean isAnswered = await(() -> {
                 asked.forEach(member -> member.poll(System.nanoTime()));
                 return asked.stream().allMatch(ClusterOperator::isDone);
             });
-            return asked.stream().map(member -> answer(member, isAnswered)).toList();
+            return IntStream.range(0, asked.size()).mapToObj(id -> answer(id, asked.get(id), isAnswered)).toList();
         } finally {
             CloseHelper.quietCloseAll(asked);
         }
@@ -221,7 +225,7 @@ public final class ClusterOperator implements AutoCloseable {
             .ownsAeronClient(false)
             .ingressChannel("aeron:udp?term-length=64k")
             .ingressEndpoints(endpoints.ingressEndpoints())
-            .egressChannel("aeron:udp?endpoint=" + MemberEvents.localEndpoint(endpoints.archiveControlChannel(0)))
+            .egressChannel("aeron:udp?endpoint=" + ArchiveEvents.localEndpoint(endpoints.archiveControlChannel(0)))
             .egressListener(answers)
             .credentialsSupplier(new PrincipalCredentials(key))
             .messageTimeoutNs(MESSAGE_TIMEOUT_NS));
@@ -231,10 +235,10 @@ public final class ClusterOperator implements AutoCloseable {
         return member.state() == MemberEvents.State.READY || member.state() == MemberEvents.State.FAILED;
     }
 
-    private static MemberAnswer answer(final MemberEvents member, final boolean isAnswered) {
+    private static MemberAnswer answer(final int memberId, final MemberEvents member, final boolean isAnswered) {
         final boolean isWell = member.state() == MemberEvents.State.READY;
         final boolean isSilent = !isAnswered || member.failure().contains(TimeoutException.class.getSimpleName());
-        return new MemberAnswer(member.memberId(), isWell ? member.endPosition() : -1,
+        return new MemberAnswer(memberId, isWell ? member.endPosition() : -1,
             isWell ? "" : isSilent ? "no answer" : member.failure());
     }
 

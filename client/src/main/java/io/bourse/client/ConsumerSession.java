@@ -123,7 +123,7 @@ public final class ConsumerSession implements AutoCloseable {
                 .ownsAeronClient(false)
                 .ingressChannel(INGRESS_CHANNEL)
                 .ingressEndpoints(endpoints.ingressEndpoints())
-                .egressChannel("aeron:udp?endpoint=" + MemberEvents.localEndpoint(channel))
+                .egressChannel("aeron:udp?endpoint=" + ArchiveEvents.localEndpoint(channel))
                 .egressListener(listener)
                 .credentialsSupplier(new PrincipalCredentials(key))
                 .messageTimeoutNs(MESSAGE_TIMEOUT_NS));

@@ -1,10 +1,6 @@
 package io.bourse.client;
 
 import io.aeron.Aeron;
-import io.aeron.Image;
-import io.aeron.logbuffer.ControlledFragmentHandler;
-import io.aeron.logbuffer.ControlledFragmentHandler.Action;
-import io.aeron.logbuffer.Header;
 import io.bourse.config.ClusterEndpoints;
 import io.bourse.config.PrincipalKey;
 import io.bourse.wire.EventFrame;
@@ -39,9 +35,7 @@ public final class EventStreamReader implements AutoCloseable {
     private static final int FRAME_ALIGNMENT = 32;
 
     private final EventPacketReader packet = new EventPacketReader();
-    private final Aeron aeron;
-    private final ClusterEndpoints endpoints;
-    private final PrincipalKey key;
+    private final MemberEvents.Source members;
     private final EventHandler handler;
     private final EventCheckpoint taken;
     private final EventCheckpoint next = new EventCheckpoint();
@@ -49,7 +43,7 @@ public final class EventStreamReader implements AutoCloseable {
     private final long removedAfterNs;
     private final boolean[] hasRefused;
     private final boolean[] hasRemoved;
-    private final ControlledFragmentHandler fragmentHandler = this::onFragment;
+    private final MemberEvents.PacketHandler packetHandler = this::onPacket;
 
     /** Position from which the next member is read: start of the newest event taken, or {@link #LIVE_END}. */
     private long replayPosition;
@@ -103,22 +97,20 @@ public final class EventStreamReader implements AutoCloseable {
     EventStreamReader(
         final Aeron aeron, final ClusterEndpoints endpoints, final PrincipalKey key, final EventCheckpoint from,
         final EventHandler handler, final long divergedAfterNs) {
-        this(aeron, endpoints, key, from, handler, divergedAfterNs, divergedAfterNs);
+        this(ArchiveEvents.source(aeron, endpoints, key), from, handler, divergedAfterNs, divergedAfterNs);
     }
 
     private EventStreamReader(
-        final Aeron aeron, final ClusterEndpoints endpoints, final PrincipalKey key, final EventCheckpoint from,
-        final EventHandler handler, final long divergedAfterNs, final long removedAfterNs) {
-        this.aeron = aeron;
-        this.endpoints = endpoints;
-        this.key = key;
+        final MemberEvents.Source members, final EventCheckpoint from, final EventHandler handler, final long divergedAfterNs,
+        final long removedAfterNs) {
+        this.members = members;
         this.taken = from == null ? new EventCheckpoint() : from.copy();
         this.handler = handler;
         this.divergedAfterNs = divergedAfterNs;
         this.removedAfterNs = removedAfterNs;
-        this.hasRefused = new boolean[endpoints.memberCount()];
-        this.hasRemoved = new boolean[endpoints.memberCount()];
-        this.memberId = ThreadLocalRandom.current().nextInt(endpoints.memberCount());
+        this.hasRefused = new boolean[members.memberCount()];
+        this.hasRemoved = new boolean[members.memberCount()];
+        this.memberId = ThreadLocalRandom.current().nextInt(members.memberCount());
         this.replayPosition = from == null ? LIVE_END : taken.isBeginning() ? 0 : taken.startPosition();
         this.isFirstFrameKnown = !taken.isBeginning();
         final long nowNs = System.nanoTime();
@@ -151,7 +143,13 @@ public final class EventStreamReader implements AutoCloseable {
     public static EventStreamReader fromRecent(
         final Aeron aeron, final ClusterEndpoints endpoints, final PrincipalKey key, final long recentLength,
         final EventHandler handler) {
-        final EventStreamReader reader = fromLiveEnd(aeron, endpoints, key, handler);
+        return fromRecent(ArchiveEvents.source(aeron, endpoints, key), recentLength, handler);
+    }
+
+    /** The same through any transport. */
+    public static EventStreamReader fromRecent(
+        final MemberEvents.Source members, final long recentLength, final EventHandler handler) {
+        final EventStreamReader reader = new EventStreamReader(members, null, handler, DIVERGED_AFTER_NS, DIVERGED_AFTER_NS);
         reader.recentLength = recentLength;
         return reader;
     }
@@ -163,7 +161,8 @@ public final class EventStreamReader implements AutoCloseable {
     public static EventStreamReader impatient(
         final Aeron aeron, final ClusterEndpoints endpoints, final PrincipalKey key, final EventCheckpoint from,
         final EventHandler handler) {
-        return new EventStreamReader(aeron, endpoints, key, from, handler, DIVERGED_AFTER_NS, REMOVED_AFTER_NS_MIN);
+        return new EventStreamReader(
+            ArchiveEvents.source(aeron, endpoints, key), from, handler, DIVERGED_AFTER_NS, REMOVED_AFTER_NS_MIN);
     }
 
     /**
@@ -197,7 +196,7 @@ public final class EventStreamReader implements AutoCloseable {
                 return 0;
             }
             isVerified = false;
-            member = new MemberEvents(aeron, endpoints, key, memberId, replayPosition);
+            member = members.events(memberId, replayPosition);
         }
         member.poll(nowNs);
         int count = 0;
@@ -218,7 +217,7 @@ public final class EventStreamReader implements AutoCloseable {
 
     /** Whether new events would be delivered now. */
     public boolean isFollowing() {
-        return member != null && member.state() == MemberEvents.State.FOLLOWING && !member.image().isClosed() &&
+        return member != null && member.state() == MemberEvents.State.FOLLOWING && !member.hasReplayEnded() &&
             (isVerified || !isFirstFrameKnown);
     }
 
@@ -233,7 +232,7 @@ public final class EventStreamReader implements AutoCloseable {
     /** Asks a member where its events end. To be called until it returns another value than -1. */
     long pollEndPosition(final int askedId) {
         if (asked == null) {
-            asked = new MemberEvents(aeron, endpoints, key, askedId, LIVE_END);
+            asked = members.events(askedId, LIVE_END);
         }
         asked.poll(System.nanoTime());
         if (asked.state() != MemberEvents.State.READY && asked.state() != MemberEvents.State.FAILED) {
@@ -267,7 +266,7 @@ public final class EventStreamReader implements AutoCloseable {
             return;
         }
         leaderId = newLeaderId;
-        if (isLeaderWanted != (memberId == leaderId) && endpoints.memberCount() > 1) {
+        if (isLeaderWanted != (memberId == leaderId) && members.memberCount() > 1) {
             member.fail("member " + leaderId + " leads");
             changeMember(System.nanoTime());
             memberId = isLeaderWanted ? leaderId : memberId;
@@ -325,10 +324,9 @@ public final class EventStreamReader implements AutoCloseable {
     }
 
     private int follow(final int limit, final long nowNs) {
-        final Image image = member.image();
         handedOver = 0;
         handOverLimit = limit;
-        image.controlledPoll(fragmentHandler, limit);
+        member.pollPackets(packetHandler, limit);
         if (handedOver > 0) {
             onProgress(nowNs);
         }
@@ -342,10 +340,10 @@ public final class EventStreamReader implements AutoCloseable {
             mismatch = null;
             refuse(nowNs, reason, false);
         } else if (handedOver == 0) {
-            if (image.isClosed()) {
+            if (member.hasReplayEnded()) {
                 member.fail("its events stopped");
             } else {
-                watchSilence(nowNs, image.position());
+                watchSilence(nowNs, member.position());
             }
         }
         return handedOver;
@@ -383,10 +381,10 @@ public final class EventStreamReader implements AutoCloseable {
                 silenceNs = Math.min(2 * silenceNs, silenceNsMax);
                 closeProbe();
             }
-        } else if (endpoints.memberCount() > 1 && nowNs - lastEventNs > silenceNs) {
-            probeMemberId = (probeMemberId + 1) % endpoints.memberCount();
+        } else if (members.memberCount() > 1 && nowNs - lastEventNs > silenceNs) {
+            probeMemberId = (probeMemberId + 1) % members.memberCount();
             if (probeMemberId != memberId) {
-                probe = new MemberEvents(aeron, endpoints, key, probeMemberId, LIVE_END);
+                probe = members.events(probeMemberId, LIVE_END);
             }
         }
     }
@@ -399,30 +397,29 @@ public final class EventStreamReader implements AutoCloseable {
     }
 
     /** Handles a packet, which contains the events of one command or a part of them. */
-    private Action onFragment(final DirectBuffer buffer, final int offset, final int length, final Header header) {
+    private boolean onPacket(final DirectBuffer buffer, final int offset, final int length, final long position) {
         if (handlerFailure != null || mismatch != null) {
-            return Action.ABORT;
+            return false;
         }
-        final long position = header.position();
         final long begin = position - align(length + FRAME_ALIGNMENT);
         try {
             if (!packet.wrap(buffer, offset, length)) {
                 mismatch = "no events at position=" + position + " length=" + length;
-                return Action.ABORT;
+                return false;
             }
             while (packet.next()) {
                 // The next event begins after the packet or, if it is not the last one, in the same packet.
                 next.set(EventFrame.epoch(packet.frame(), 0), packet.eventSequence(), begin,
                     packet.isLast() ? position : begin, packet.chainHash());
                 if (!take()) {
-                    return Action.ABORT;
+                    return false;
                 }
             }
         } catch (final IllegalArgumentException damage) {
             mismatch = damage.getMessage();
-            return Action.ABORT;
+            return false;
         }
-        return Action.CONTINUE;
+        return true;
     }
 
     /**
@@ -513,7 +510,7 @@ public final class EventStreamReader implements AutoCloseable {
         closeProbe();
         isBehind = false;
         knownEndPosition = 0;
-        memberId = (memberId + 1) % endpoints.memberCount();
+        memberId = (memberId + 1) % members.memberCount();
         nextAttemptNs = nowNs + retryDelayNs;
         retryDelayNs = Math.min(2 * retryDelayNs, RETRY_DELAY_NS_MAX);
         lastEventNs = nowNs;

@@ -1,352 +1,83 @@
 package io.bourse.client;
 
-import io.aeron.Aeron;
-import io.aeron.Image;
-import io.aeron.Subscription;
-import io.aeron.archive.client.AeronArchive;
-import io.aeron.archive.client.ArchiveException;
-import io.aeron.archive.client.ArchiveProxy;
-import io.aeron.archive.client.ControlResponsePoller;
-import io.aeron.archive.client.RecordingDescriptorPoller;
-import io.aeron.archive.codecs.ControlResponseCode;
-import io.bourse.config.ClusterEndpoints;
-import io.bourse.config.PrincipalKey;
-import io.bourse.media.BackgroundResolver;
-import io.bourse.wire.EventFrame;
-import org.agrona.CloseHelper;
-
-import java.net.DatagramSocket;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.SocketException;
-import java.util.concurrent.TimeUnit;
+import org.agrona.DirectBuffer;
 
 /**
- * One attempt to read events from one member: connects to its archive, finds its recording of the event stream, queries the
- * end of the recording, then replays and follows it. Each step sends a request and polls for the answer, so that the calling
- * thread never blocks. Any error ends the attempt, and the reader continues with the next member.
+ * One attempt to read the recorded events of one member. No method blocks. Any error ends the attempt, and the
+ * {@link EventStreamReader} continues with the next member.
  */
-final class MemberEvents implements AutoCloseable {
-    /** State of an attempt. */
+public interface MemberEvents extends AutoCloseable {
+    /** A position that is unknown. As the wanted position, it selects the newest recording. */
+    long NONE = -1;
+
+    /** The state of an attempt. */
     enum State {
-        /** Connecting to the archive. */
-        CONNECTING,
-        /** Listing the recordings. */
-        LISTING,
-        /** Waiting for the end position of the recording. */
-        ASKING_POSITION,
-        /** The recording and its end position are known; no replay has been requested. */
+        /** Waiting for the member to describe its recording or to begin the replay. */
+        WAITING,
+        /** The recording and its end position are known, and no replay has been requested. */
         READY,
-        /** Waiting for the answer to a replay request. */
-        ASKING_REPLAY,
-        /** The replay has started; waiting for its image. */
-        AWAITING_IMAGE,
         /** Receiving events. */
         FOLLOWING,
         /** The attempt has ended. */
         FAILED
     }
 
-    private static final long CONNECT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
-    private static final long ANSWER_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
-    private static final long PING_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
-    private static final long NONE = Aeron.NULL_VALUE;
-    private static final int CONTROL_STREAM_ID = 720;
-    private static final int REPLAY_STREAM_ID = 721;
-    private static final int CONTROL_TERM_LENGTH = 64 * 1024;
-    private static final int RECORDINGS_MAX = 100;
-    private static final int FRAGMENT_LIMIT = 10;
+    /** The members whose events can be read. */
+    interface Source {
+        /** The number of members. */
+        int memberCount();
 
-    private final Aeron aeron;
-    private final PrincipalKey key;
-    private final int memberId;
-    private final String endpoint;
-    private final long wantedPosition;
-    private AeronArchive.AsyncConnect connecting;
-    private AeronArchive archive;
-    private ArchiveProxy proxy;
-    private ControlResponsePoller responses;
-    private RecordingDescriptorPoller descriptors;
-    private Subscription subscription;
-    private Image image;
-    private State state = State.CONNECTING;
-    private String failure = "";
-    private boolean isPlaceUnknown;
-    private long correlationId = NONE;
-    private long answerDeadlineNs;
-    private long nextPingNs;
-    private long pingCorrelationId = NONE;
-    private long recordingId = NONE;
-    private long startPosition = NONE;
-    private long stopPosition = NONE;
-    private long oldestStartPosition = NONE;
-    private long endPosition = NONE;
-    private long replayPosition;
-    private long replaySessionId;
-
-    /** @param wantedPosition position that the recording must contain; -1 for the newest recording */
-    MemberEvents(
-        final Aeron aeron, final ClusterEndpoints endpoints, final PrincipalKey key, final int memberId,
-        final long wantedPosition) {
-        this.aeron = aeron;
-        this.key = key;
-        this.memberId = memberId;
-        this.wantedPosition = wantedPosition;
-        final String channel = endpoints.archiveControlChannel(memberId);
-        endpoint = localEndpoint(channel);
-        connecting = AeronArchive.asyncConnect(new AeronArchive.Context()
-            .aeron(aeron)
-            .ownsAeronClient(false)
-            .controlRequestChannel(channel)
-            .controlResponseChannel("aeron:udp?endpoint=" + endpoint)
-            .controlResponseStreamId(CONTROL_STREAM_ID)
-            .controlTermBufferLength(CONTROL_TERM_LENGTH)
-            .controlTermBufferSparse(true)
-            .messageTimeoutNs(CONNECT_TIMEOUT_NS)
-            .credentialsSupplier(new PrincipalCredentials(key))
-            .clientName("bourse-events"));
+        /**
+         * Begins an attempt.
+         *
+         * @param wantedPosition the position that the recording must contain, or {@link MemberEvents#NONE}
+         */
+        MemberEvents events(int memberId, long wantedPosition);
     }
 
-    int memberId() {
-        return memberId;
+    /** Receives the packets of a replay. */
+    @FunctionalInterface
+    interface PacketHandler {
+        /** Returns false to receive the same packet again in the next poll. */
+        boolean onPacket(DirectBuffer buffer, int offset, int length, long endPosition);
     }
 
-    State state() {
-        return state;
-    }
+    /** The present state. */
+    State state();
 
     /** The reason why the attempt failed. */
-    String failure() {
-        return failure;
-    }
+    String failure();
 
     /** Whether the attempt failed because no event of the recording begins at the requested position. */
-    boolean isPlaceUnknown() {
-        return isPlaceUnknown;
-    }
+    boolean isPlaceUnknown();
 
-    /** End position of the recording when last queried; -1 if no recording contains the wanted position. */
-    long endPosition() {
-        return endPosition;
-    }
+    /** The end of the recording when the member was last asked, or {@link #NONE} if none contains the wanted position. */
+    long endPosition();
 
-    /** Start position of the remaining recording; -1 if there is none. */
-    long startPosition() {
-        return startPosition;
-    }
+    /** The start of what remains of the recording, or {@link #NONE} if there is none. */
+    long startPosition();
 
-    /** Start position of the oldest recording of events; -1 if there is none. */
-    long oldestStartPosition() {
-        return oldestStartPosition;
-    }
+    /** The start of the oldest recording of events, or {@link #NONE} if there is none. */
+    long oldestStartPosition();
 
-    /** Image of the replay; null unless following. */
-    Image image() {
-        return image;
-    }
+    /** Performs the next step if it is due. */
+    void poll(long nowNs);
 
-    /** Performs the next step if it is due. Returns 1 if the state has changed, else 0. */
-    int poll(final long nowNs) {
-        final State before = state;
-        try {
-            switch (state) {
-                case CONNECTING -> connect(nowNs);
-                case LISTING -> list(nowNs);
-                case ASKING_POSITION -> awaitPosition(nowNs);
-                case ASKING_REPLAY -> awaitReplay(nowNs);
-                case AWAITING_IMAGE -> awaitImage(nowNs);
-                case READY, FOLLOWING -> ping(nowNs);
-                default -> { }
-            }
-        } catch (final ArchiveException refusal) {
-            final boolean isRejected = refusal.errorCode() == ArchiveException.AUTHENTICATION_REJECTED;
-            isPlaceUnknown = refusal.errorCode() == ArchiveException.INVALID_POSITION;
-            fail(isRejected ? "it does not accept the " + key + ": does it belong to another cluster, or was it " +
-                "replaced?" : refusal.toString());
-        } catch (final RuntimeException trouble) {
-            fail(trouble.toString());
-        }
-        return before == state ? 0 : 1;
-    }
+    /** Requests a replay from a position on, which then follows new events. The state must be {@link State#READY}. */
+    void replayFrom(long position, long nowNs);
 
-    /** Requests a replay of the events from a position on. Allowed only in state {@link State#READY}. */
-    void replayFrom(final long position, final long nowNs) {
-        replayPosition = position;
-        subscription = aeron.addSubscription("aeron:udp?endpoint=" + endpoint, REPLAY_STREAM_ID);
-        correlationId = NONE;
-        await(State.ASKING_REPLAY, nowNs);
-    }
+    /** Passes at most {@code limit} packets to the handler. The state must be {@link State#FOLLOWING}. */
+    void pollPackets(PacketHandler handler, int limit);
 
-    void fail(final String reason) {
-        failure = reason;
-        state = State.FAILED;
-    }
+    /** The position after the last packet that the handler has taken. The state must be {@link State#FOLLOWING}. */
+    long position();
 
-    /** Closes the connection. The replay is not stopped explicitly: it ends when it has no subscriber. */
+    /** Whether the member has stopped sending. The state must be {@link State#FOLLOWING}. */
+    boolean hasReplayEnded();
+
+    /** Ends the attempt with a reason. */
+    void fail(String reason);
+
     @Override
-    public void close() {
-        CloseHelper.quietCloseAll(subscription, connecting, archive);
-        connecting = null;
-        state = State.FAILED;
-    }
-
-    private void connect(final long nowNs) {
-        final AeronArchive connected = connecting.poll();
-        if (connected != null) {
-            archive = connected;
-            connecting = null;
-            proxy = archive.archiveProxy();
-            responses = archive.controlResponsePoller();
-            descriptors = new RecordingDescriptorPoller(
-                responses.subscription(), archive.context().errorHandler(), archive.controlSessionId(), FRAGMENT_LIMIT);
-            correlationId = NONE;
-            await(State.LISTING, nowNs);
-        }
-    }
-
-    private void list(final long nowNs) {
-        if (correlationId == NONE) {
-            final long id = aeron.nextCorrelationId();
-            if (proxy.listRecordingsForUri(
-                0, RECORDINGS_MAX, "alias=" + EventFrame.ALIAS, EventFrame.STREAM_ID, id, archive.controlSessionId())) {
-                correlationId = id;
-                descriptors.reset(id, RECORDINGS_MAX, (controlSessionId, listId, listedId, startTimestamp, stopTimestamp,
-                    start, stop, initialTermId, segmentFileLength, termBufferLength, mtuLength, sessionId, streamId,
-                    strippedChannel, originalChannel, sourceIdentity) -> onRecording(listedId, start, stop));
-            }
-        } else {
-            descriptors.poll();
-            if (descriptors.isDispatchComplete()) {
-                correlationId = NONE;
-                await(State.ASKING_POSITION, nowNs);
-                return;
-            }
-        }
-        checkDeadline(nowNs, "a list of recordings");
-    }
-
-    /** Recordings are listed oldest first. Selects the newest one that contains the wanted position. */
-    private void onRecording(final long id, final long start, final long stop) {
-        if (oldestStartPosition == NONE || start < oldestStartPosition) {
-            oldestStartPosition = start;
-        }
-        if (wantedPosition == NONE || start <= wantedPosition) {
-            recordingId = id;
-            startPosition = start;
-            stopPosition = stop;
-        }
-    }
-
-    private void awaitPosition(final long nowNs) {
-        if (recordingId == NONE) {
-            state = State.READY;
-            return;
-        }
-        if (correlationId == NONE) {
-            final long id = aeron.nextCorrelationId();
-            if (proxy.getRecordingPosition(recordingId, id, archive.controlSessionId())) {
-                correlationId = id;
-            }
-        } else if (isAnswered(correlationId)) {
-            final long running = responses.relevantId();
-            endPosition = running != AeronArchive.NULL_POSITION ? running : Math.max(stopPosition, startPosition);
-            nextPingNs = nowNs + PING_INTERVAL_NS;
-            state = State.READY;
-            return;
-        }
-        checkDeadline(nowNs, "the end of the recording");
-    }
-
-    private void awaitReplay(final long nowNs) {
-        if (correlationId == NONE) {
-            final String channel = subscription.tryResolveChannelEndpointPort();
-            final long id = aeron.nextCorrelationId();
-            if (channel != null && proxy.replay(
-                recordingId, replayPosition, AeronArchive.REPLAY_ALL_AND_FOLLOW, channel + "|linger=0",
-                REPLAY_STREAM_ID, id, archive.controlSessionId())) {
-                correlationId = id;
-            }
-        } else if (isAnswered(correlationId)) {
-            replaySessionId = responses.relevantId();
-            await(State.AWAITING_IMAGE, nowNs);
-            return;
-        }
-        checkDeadline(nowNs, "a replay");
-    }
-
-    private void awaitImage(final long nowNs) {
-        image = subscription.imageBySessionId((int) replaySessionId);
-        if (image != null) {
-            pingCorrelationId = NONE;
-            nextPingNs = nowNs;
-            state = State.FOLLOWING;
-        } else {
-            checkDeadline(nowNs, "the events");
-        }
-    }
-
-    /** Queries the end position twice a second. This keeps the session alive and detects a dead member. */
-    private void ping(final long nowNs) {
-        if (pingCorrelationId != NONE) {
-            if (isAnswered(pingCorrelationId)) {
-                endPosition = Math.max(endPosition, responses.relevantId());
-                pingCorrelationId = NONE;
-            } else {
-                checkDeadline(nowNs, "a sign of life");
-            }
-        } else if (nowNs - nextPingNs >= 0 && recordingId != NONE) {
-            final long id = aeron.nextCorrelationId();
-            if (proxy.getRecordingPosition(recordingId, id, archive.controlSessionId())) {
-                pingCorrelationId = id;
-            }
-            nextPingNs = nowNs + PING_INTERVAL_NS;
-            answerDeadlineNs = nowNs + ANSWER_TIMEOUT_NS;
-        }
-    }
-
-    private boolean isAnswered(final long id) {
-        responses.poll();
-        if (!responses.isPollComplete() || responses.correlationId() != id ||
-            responses.controlSessionId() != archive.controlSessionId()) {
-            return false;
-        }
-        if (responses.code() == ControlResponseCode.OK) {
-            return true;
-        }
-        throw new ArchiveException(responses.errorMessage(), (int) responses.relevantId(), id);
-    }
-
-    private void await(final State awaited, final long nowNs) {
-        state = awaited;
-        answerDeadlineNs = nowNs + ANSWER_TIMEOUT_NS;
-    }
-
-    private void checkDeadline(final long nowNs, final String awaited) {
-        if (answerDeadlineNs - nowNs < 0) {
-            throw new IllegalStateException("timed out waiting for " + awaited);
-        }
-    }
-
-    /** Local endpoint for the responses to a channel, with any free port. */
-    static String localEndpoint(final String channel) {
-        final String localHost = localHost(channel);
-        return localHost.indexOf(':') >= 0 ? "[" + localHost + "]:0" : localHost + ":0";
-    }
-
-    /** The local address to which the member can respond: the source address of packets to the member. */
-    private static String localHost(final String channel) {
-        final String remote = channel.substring(channel.indexOf('=') + 1);
-        final int colon = remote.lastIndexOf(':');
-        final InetAddress member = BackgroundResolver.SHARED.address(remote.substring(0, colon));
-        if (member == null) {
-            return "localhost";
-        }
-        try (DatagramSocket socket = new DatagramSocket()) {
-            socket.connect(new InetSocketAddress(member, Integer.parseInt(remote.substring(colon + 1))));
-            final InetAddress local = socket.getLocalAddress();
-            return local.isAnyLocalAddress() ? "localhost" : local.getHostAddress();
-        } catch (final SocketException | IllegalArgumentException unreachable) {
-            return "localhost";
-        }
-    }
+    void close();
 }

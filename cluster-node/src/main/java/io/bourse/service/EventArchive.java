@@ -10,9 +10,7 @@ import io.aeron.archive.status.RecordingPos;
 import io.aeron.cluster.client.ClusterException;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.logbuffer.FragmentHandler;
-import io.bourse.schema.MessageHeaderDecoder;
 import io.bourse.wire.EventFrame;
-import io.bourse.wire.EventPacketReader;
 import org.agrona.CloseHelper;
 import org.agrona.collections.MutableLong;
 import org.agrona.collections.MutableReference;
@@ -82,12 +80,8 @@ final class EventArchive implements AutoCloseable {
             return RecordedTail.EMPTY;
         }
         final MutableReference<RecordedTail> tail = new MutableReference<>(RecordedTail.EMPTY);
-        final FragmentHandler handler = (buffer, offset, length, header) -> tail.set(new RecordedTail(
-            header.position(),
-            EventPacketReader.lastEventSequence(buffer, offset),
-            EventFrame.epoch(buffer, offset),
-            EventPacketReader.lastChainHash(buffer, offset, length),
-            new MessageHeaderDecoder().wrap(buffer, offset).version()));
+        final FragmentHandler handler =
+            (buffer, offset, length, header) -> tail.set(RecordedTail.of(buffer, offset, length, header.position()));
         final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
         try (Subscription subscription = archive.replay(
             recording.recordingId(), from, stop - from, REPLAY_CHANNEL, REPLAY_STREAM_ID)) {

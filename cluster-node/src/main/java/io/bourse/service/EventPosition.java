@@ -7,7 +7,7 @@ import io.aeron.protocol.DataHeaderFlyweight;
  * the length and the term length, so members agree on positions without communication. A frame that does not fit into the
  * rest of a term begins the next one.
  */
-final class EventPosition {
+public final class EventPosition {
     private static final int FRAME_ALIGNMENT = 32;
 
     private EventPosition() {
@@ -25,7 +25,7 @@ final class EventPosition {
     }
 
     /** Position at which the payload's frame ends. */
-    static long end(final long position, final int length, final int termLength) {
+    public static long end(final long position, final int length, final int termLength) {
         return begin(position, length, termLength) + alignedLength(length);
     }
 }

@@ -1,20 +1,9 @@
 package io.bourse.service;
 
-import io.aeron.Aeron;
-import io.aeron.ChannelUriStringBuilder;
-import io.aeron.CommonContext;
-import io.aeron.ExclusivePublication;
-import io.aeron.Publication;
-import io.aeron.archive.Archive;
-import io.aeron.archive.status.RecordingPos;
-import io.aeron.cluster.service.Cluster;
 import io.bourse.schema.MessageHeaderDecoder;
 import io.bourse.wire.EventFrame;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
-import org.agrona.concurrent.AgentTerminationException;
-import org.agrona.concurrent.IdleStrategy;
-import org.agrona.concurrent.status.CountersReader;
 
 /**
  * The recorded event stream of this member. Positions are computed, not taken from the publication. During a replay of the
@@ -23,28 +12,16 @@ import org.agrona.concurrent.status.CountersReader;
  * duplicates. Not final, because {@link LogReplay} uses it without a member.
  */
 class EventStream implements AutoCloseable {
-    private static final int INITIAL_TERM_ID = 0;
-
     private final ServiceCounters counters;
-    private final EventSync sync;
-    private Cluster cluster;
-    private ExclusivePublication publication;
-    private CountersReader aeronCounters;
+
+    private EventRecording recording;
     private RecordedTail tail;
-    private long recordingId = Aeron.NULL_VALUE;
-    private int recordingCounterId = CountersReader.NULL_COUNTER_ID;
     private long recordedPosition;
     private long position;
     private boolean isTailVerified;
 
-    /** Creates a stream whose recording is never synced. */
     EventStream(final ServiceCounters counters) {
-        this(counters, new EventSync(new Archive.Context().fileSyncLevel(0)));
-    }
-
-    EventStream(final ServiceCounters counters, final EventSync sync) {
         this.counters = counters;
-        this.sync = sync;
     }
 
     /** Position after the newest packet of events of the log processed so far. */
@@ -58,32 +35,16 @@ class EventStream implements AutoCloseable {
     }
 
     /**
-     * Opens the stream and its recording. Waits for the local archive, so it may be called from {@code onStart} only.
+     * Opens the recording.
      *
-     * @param startingCluster cluster of the service
-     * @param statePosition   position after the newest event in the loaded state; 0 for the empty state
+     * @param statePosition position after the newest event in the loaded state; 0 for the empty state
      */
-    void start(final Cluster startingCluster, final long statePosition) {
-        cluster = startingCluster;
+    void start(final EventRecording newRecording, final long statePosition) {
+        recording = newRecording;
         position = statePosition;
-        final Aeron aeron = cluster.aeron();
-        aeronCounters = aeron.countersReader();
-        try (EventArchive archive = new EventArchive(cluster)) {
-            final EventArchive.Recording recording = archive.findRecording();
-            final boolean isContinuing = recording != null && recording.stopPosition() >= statePosition;
-            recordedPosition = isContinuing ? recording.stopPosition() : statePosition;
-            tail = isContinuing ? archive.readTail(recording) : RecordedTail.EMPTY;
-            final ChannelUriStringBuilder channel = new ChannelUriStringBuilder()
-                .media(CommonContext.IPC_MEDIA)
-                .alias(EventFrame.ALIAS)
-                .mtu(isContinuing ? recording.mtuLength() : null)
-                .initialPosition(recordedPosition, INITIAL_TERM_ID, EventFrame.TERM_LENGTH);
-            publication = aeron.addExclusivePublication(channel.build(), EventFrame.STREAM_ID);
-            recordingCounterId = sync.withoutSyncs(() -> archive.record(
-                isContinuing ? recording.recordingId() : Aeron.NULL_VALUE, publication.sessionId()));
-            recordingId = RecordingPos.getRecordingId(aeronCounters, recordingCounterId);
-            sync.recordingId(recordingId);
-        }
+        final EventRecording.End end = recording.open(statePosition);
+        recordedPosition = end.position();
+        tail = end.tail();
     }
 
     /**
@@ -131,7 +92,7 @@ class EventStream implements AutoCloseable {
                 throw new DivergedException("recorded events end at position=" + tail.endPosition() +
                     " which is not an event boundary: this data folder belongs to another history");
             }
-            final long result = offer(packet, length);
+            final long result = recording.append(packet, length);
             if (result != end) {
                 throw new IllegalStateException("packet ended at position=" + result + " instead of " + end);
             }
@@ -142,26 +103,17 @@ class EventStream implements AutoCloseable {
 
     /** Waits until everything published is recorded and synced, so that a snapshot is never ahead of the recording. */
     void awaitRecorded() {
-        final IdleStrategy idleStrategy = cluster.idleStrategy();
-        idleStrategy.reset();
-        while (aeronCounters.getCounterValue(recordingCounterId) < publication.position()) {
-            verifyRecording();
-            idleStrategy.idle();
-        }
-        sync.sync();
+        recording.sync();
     }
 
     /** Terminates the member if its recording has stopped, because events would be lost. */
     void verifyRecording() {
-        if (publication != null && recordingId != Aeron.NULL_VALUE &&
-            !RecordingPos.isActive(aeronCounters, recordingCounterId, recordingId)) {
-            throw new AgentTerminationException("recording of events has stopped: recordingId=" + recordingId);
-        }
+        recording.verify();
     }
 
     @Override
     public void close() {
-        CloseHelper.quietClose(publication);
+        CloseHelper.quietClose(recording);
     }
 
     private void verifyTail(final long eventSequence, final long epoch, final int chainHash) {
@@ -172,23 +124,5 @@ class EventStream implements AutoCloseable {
                 " epoch=" + epoch + " chainHash=" + Integer.toHexString(chainHash));
         }
         isTailVerified = true;
-    }
-
-    private long offer(final DirectBuffer packet, final int length) {
-        long result = publication.offer(packet, 0, length);
-        if (result > 0) {
-            return result;
-        }
-        final IdleStrategy idleStrategy = cluster.idleStrategy();
-        idleStrategy.reset();
-        while (result < 0) {
-            if (result == Publication.BACK_PRESSURED) {
-                idleStrategy.idle();
-            } else if (result != Publication.ADMIN_ACTION) {
-                throw new AgentTerminationException("event stream is gone: " + Publication.errorString(result));
-            }
-            result = publication.offer(packet, 0, length);
-        }
-        return result;
     }
 }

@@ -15,6 +15,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.AgentTerminationException;
 
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -83,30 +84,45 @@ public final class ExchangeService implements ClusteredService, StateAuditListen
     @Override
     public void onStart(final Cluster startingCluster, final Image snapshotImage) {
         try {
-            cluster = startingCluster;
-            counters = new ServiceCounters(cluster.aeron());
-            stream = new EventStream(counters, eventSync);
-            final Egress egress = new Egress(counters.droppedReplies);
-            events = new EventPublisher(stream, egress);
-            engine = new Engine(limits, events, RuleLevel.oldest());
-            events.engine(engine);
-            ingress = new IngressAdapter(
-                engine, events, new ReplyPublisher(engine, events, stream, egress), egress, counters, view);
-            audit = new StateAudit(memberId, memberCount, auditInterval, engine, events, this);
-            if (snapshotImage == null) {
-                stream.start(cluster, 0);
-            } else {
-                final SnapshotLoader loader = new SnapshotLoader(snapshotImage, cluster.idleStrategy());
-                load(loader);
-                events.restore(loader.epoch(), loader.eventSequence(), loader.chainHash());
-                stream.start(cluster, loader.eventPosition());
-                stream.verifyStart(loader.eventSequence(), loader.epoch(), loader.chainHash());
-                snapshotSchedule.onSnapshot(cluster.logPosition(), engine.timestampNs());
-            }
-            audit.onStart();
+            start(startingCluster, new ServiceCounters(startingCluster.aeron()), new ArchiveRecording(startingCluster, eventSync),
+                snapshotImage == null ? null : new SnapshotLoader(snapshotImage, startingCluster.idleStrategy()));
         } catch (final Throwable failure) {
             throw failStop(failure);
         }
+    }
+
+    /**
+     * Starts the service without Aeron, as the simulator does.
+     *
+     * @param snapshot the messages that {@link #takeSnapshot} has written, or none for the empty state
+     */
+    public void start(final Cluster startingCluster, final EventRecording recording, final List<DirectBuffer> snapshot) {
+        start(startingCluster, ServiceCounters.unpublished(), recording,
+            snapshot.isEmpty() ? null : new SnapshotLoader(snapshot.iterator()));
+    }
+
+    private void start(
+        final Cluster startingCluster, final ServiceCounters newCounters, final EventRecording recording,
+        final SnapshotLoader loader) {
+        cluster = startingCluster;
+        counters = newCounters;
+        stream = new EventStream(counters);
+        final Egress egress = new Egress(counters.droppedReplies);
+        events = new EventPublisher(stream, egress);
+        engine = new Engine(limits, events, RuleLevel.oldest());
+        events.engine(engine);
+        ingress = new IngressAdapter(engine, events, new ReplyPublisher(engine, events, stream, egress), egress, counters, view);
+        audit = new StateAudit(memberId, memberCount, auditInterval, engine, events, this);
+        if (loader == null) {
+            stream.start(recording, 0);
+        } else {
+            load(loader);
+            events.restore(loader.epoch(), loader.eventSequence(), loader.chainHash());
+            stream.start(recording, loader.eventPosition());
+            stream.verifyStart(loader.eventSequence(), loader.epoch(), loader.chainHash());
+            snapshotSchedule.onSnapshot(cluster.logPosition(), engine.timestampNs());
+        }
+        audit.onStart();
     }
 
     @Override
@@ -158,15 +174,21 @@ public final class ExchangeService implements ClusteredService, StateAuditListen
     @Override
     public void onTakeSnapshot(final ExclusivePublication snapshotPublication) {
         try {
-            stream.awaitRecorded();
-            final long stateHash = new SnapshotPublisher(snapshotPublication, cluster.idleStrategy())
-                .publish(engine, ingress.accounts(), events, stream);
-            snapshotSchedule.onSnapshot(cluster.logPosition(), cluster.time());
-            counters.snapshots.increment();
-            audit.onSnapshot(cluster.logPosition(), stateHash);
+            takeSnapshot(new PublicationSink(snapshotPublication, cluster.idleStrategy()));
+            // Wakes the archive for the last messages.
+            cluster.idleStrategy().idle(1);
         } catch (final Throwable failure) {
             throw failStop(failure);
         }
+    }
+
+    /** Writes the state after the log so far. The recording of events is synced first, so that it is never behind. */
+    public void takeSnapshot(final SnapshotSink sink) {
+        stream.awaitRecorded();
+        final long stateHash = new SnapshotPublisher(sink).publish(engine, ingress.accounts(), events, stream);
+        snapshotSchedule.onSnapshot(cluster.logPosition(), cluster.time());
+        counters.snapshots.increment();
+        audit.onSnapshot(cluster.logPosition(), stateHash);
     }
 
     @Override

@@ -1,5 +1,10 @@
 package io.bourse.service;
 
+import io.bourse.schema.MessageHeaderDecoder;
+import io.bourse.wire.EventFrame;
+import io.bourse.wire.EventPacketReader;
+import org.agrona.DirectBuffer;
+
 /**
  * The newest event in a recording.
  *
@@ -9,6 +14,14 @@ package io.bourse.service;
  * @param chainHash     chain hash of the event
  * @param schemaVersion version of the schema with which it was written
  */
-record RecordedTail(long endPosition, long eventSequence, long epoch, int chainHash, int schemaVersion) {
-    static final RecordedTail EMPTY = new RecordedTail(-1, 0, 0, 0, 0);
+public record RecordedTail(long endPosition, long eventSequence, long epoch, int chainHash, int schemaVersion) {
+    /** The tail of a recording without events. */
+    public static final RecordedTail EMPTY = new RecordedTail(-1, 0, 0, 0, 0);
+
+    /** The newest event of a packet that ends at a position. */
+    public static RecordedTail of(final DirectBuffer packet, final int offset, final int length, final long endPosition) {
+        return new RecordedTail(endPosition, EventPacketReader.lastEventSequence(packet, offset),
+            EventFrame.epoch(packet, offset), EventPacketReader.lastChainHash(packet, offset, length),
+            new MessageHeaderDecoder().wrap(packet, offset).version());
+    }
 }

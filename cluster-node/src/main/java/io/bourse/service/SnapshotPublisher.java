@@ -1,7 +1,5 @@
 package io.bourse.service;
 
-import io.aeron.ExclusivePublication;
-import io.aeron.Publication;
 import io.bourse.accounts.Accounts;
 import io.bourse.engine.Engine;
 import io.bourse.engine.RecordKind;
@@ -12,8 +10,6 @@ import io.bourse.schema.snapshot.SnapshotBeginEncoder;
 import io.bourse.schema.snapshot.SnapshotEndEncoder;
 import io.bourse.schema.snapshot.SnapshotRecordsEncoder;
 import io.bourse.wire.EventFrame;
-import org.agrona.concurrent.AgentTerminationException;
-import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.zip.CRC32C;
@@ -42,8 +38,6 @@ final class SnapshotPublisher implements StateVisitor {
     /** Maximum length of a message, in bytes. */
     static final int MESSAGE_LENGTH_MAX = DATA_OFFSET + DATA_LENGTH_MAX;
 
-    /** A wake-up is a system call, and the archive writes a large block as fast as a small one. */
-    private static final int MESSAGES_PER_WAKE = 64;
     private static final int NUMBER_LENGTH_MAX = 10;
     private static final int MORE = 0x80;
     private static final int LOW_BITS = 0x7F;
@@ -58,17 +52,14 @@ final class SnapshotPublisher implements StateVisitor {
     private final StateHash stateHash = new StateHash();
     private final long[] fields = new long[FIELDS_MAX];
     private final byte[] record = new byte[1 + NUMBER_LENGTH_MAX * (1 + FIELDS_MAX)];
-    private final ExclusivePublication publication;
-    private final IdleStrategy idleStrategy;
+    private final SnapshotSink sink;
     private RecordKind kind;
     private int fieldCount;
     private int dataLength;
     private long recordCount;
-    private long messageCount;
 
-    SnapshotPublisher(final ExclusivePublication publication, final IdleStrategy idleStrategy) {
-        this.publication = publication;
-        this.idleStrategy = idleStrategy;
+    SnapshotPublisher(final SnapshotSink sink) {
+        this.sink = sink;
     }
 
     /** Writes the whole state and returns its hash. */
@@ -92,8 +83,7 @@ final class SnapshotPublisher implements StateVisitor {
         end.wrapAndApplyHeader(buffer, 0, messageHeader).recordCount(recordCount).stateHash(hash);
         checksum.update(buffer.byteArray(), 0, HEADER_LENGTH + SnapshotEndEncoder.checksumEncodingOffset());
         end.checksum(checksum.getValue());
-        offer(HEADER_LENGTH + end.encodedLength());
-        idleStrategy.idle(1);
+        sink.write(buffer, HEADER_LENGTH + end.encodedLength());
         return hash;
     }
 
@@ -170,24 +160,7 @@ final class SnapshotPublisher implements StateVisitor {
 
     private void publish(final int length) {
         checksum.update(buffer.byteArray(), 0, length);
-        offer(length);
-    }
-
-    private void offer(final int length) {
-        while (true) {
-            final long result = publication.offer(buffer, 0, length);
-            if (result > 0) {
-                // Wakes the archive, which would otherwise sleep until the window is full.
-                if (++messageCount % MESSAGES_PER_WAKE == 0) {
-                    idleStrategy.idle(1);
-                }
-                return;
-            }
-            if (result != Publication.BACK_PRESSURED && result != Publication.ADMIN_ACTION) {
-                throw new AgentTerminationException("snapshot cannot be written: " + Publication.errorString(result));
-            }
-            idleStrategy.idle();
-        }
+        sink.write(buffer, length);
     }
 
     /** Zigzag encoding: small numbers of either sign become small unsigned numbers. */

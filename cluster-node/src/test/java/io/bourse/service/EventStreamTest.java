@@ -98,7 +98,7 @@ class EventStreamTest {
             former.awaitRecorded();
             final long end = former.position();
             beginAnew();
-            next.start(cluster, 0);
+            next.start(recording(), 0);
             append(next, 10);
             assertEquals(end, next.position());
             append(next, 5);
@@ -204,8 +204,12 @@ class EventStreamTest {
 
     private EventStream start(final long statePosition) {
         final EventStream stream = new EventStream(ServiceCounters.unpublished());
-        stream.start(cluster, statePosition);
+        stream.start(recording(), statePosition);
         return stream;
+    }
+
+    private EventRecording recording() {
+        return new ArchiveRecording(cluster, new EventSync(new Archive.Context().fileSyncLevel(0)));
     }
 
     private void beginAnew() {

@@ -353,7 +353,8 @@ class GoldenSnapshotTest {
         final EventStream stream = new EventStream(null);
         final EventPublisher events = new EventPublisher(stream, new Egress(null));
         events.restore(EPOCH, EVENT_SEQUENCE, CHAIN_HASH);
-        new SnapshotPublisher(publication, new YieldingIdleStrategy()).publish(engine, noUsers(engine), events, stream);
+        new SnapshotPublisher(new PublicationSink(publication, new YieldingIdleStrategy()))
+            .publish(engine, noUsers(engine), events, stream);
         final List<byte[]> messages = new ArrayList<>();
         while (subscription.imageAtIndex(0).position() < publication.position()) {
             subscription.poll((buffer, offset, length, header) -> {

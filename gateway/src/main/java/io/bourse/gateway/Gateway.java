@@ -1,6 +1,7 @@
 package io.bourse.gateway;
 
 import io.bourse.client.AeronConnection;
+import io.bourse.client.AeronTransport;
 import io.bourse.client.cluster.ClusterAgent;
 import io.bourse.client.cluster.ClusterAgentConfiguration;
 import io.bourse.config.Principal;
@@ -25,6 +26,7 @@ import io.bourse.gateway.limits.SignUpLimit;
 import io.bourse.gateway.limits.Workers;
 import io.bourse.gateway.mail.MailAgent;
 import io.bourse.gateway.session.ClientSessions;
+import io.bourse.gateway.tcp.EventLoops;
 import io.bourse.gateway.tcp.ListeningPort;
 import io.bourse.gateway.tcp.ReloadingTls;
 import io.bourse.gateway.users.AuditLog;
@@ -46,6 +48,7 @@ import io.bourse.gateway.websocket.SocketServices;
 import io.bourse.gateway.websocket.StreamHub;
 import io.bourse.gateway.websocket.WebSocketServer;
 import io.bourse.marketdata.MarketDataReader;
+import io.bourse.marketdata.MarketDataView;
 import io.bourse.media.Core;
 import io.bourse.media.DedicatedCores;
 import io.bourse.media.EmbeddedDriver.Waiting;
@@ -54,7 +57,6 @@ import io.bourse.persistence.database.SecretFile;
 import io.bourse.persistence.query.EarlierAccounts;
 import io.bourse.persistence.query.History;
 import io.bourse.persistence.query.Overview;
-import io.netty.channel.EventLoopGroup;
 import io.netty.handler.ssl.SslContext;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.ShutdownSignalBarrier;
@@ -76,6 +78,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
@@ -110,14 +113,21 @@ public final class Gateway implements AutoCloseable {
 
     /** Starts a gateway with an action for the permanent loss of its connection, see {@link AeronConnection#onLost}. */
     static Gateway launch(final GatewayOptions options, final Runnable onLost) {
-        return launch(options, onLost, () -> LOG.error(KindOfExchange.REFUSAL));
+        return launch(options, gateway -> gateway.openBackends(options, onLost), () -> LOG.error(KindOfExchange.REFUSAL));
     }
 
-    private static Gateway launch(final GatewayOptions options, final Runnable onLost, final Runnable onRefused) {
+    /** Starts a gateway on stand-ins for the cluster, the sockets and the stores, as the simulator does. */
+    public static Gateway launch(final GatewayOptions options, final Backends backends) {
+        return launch(options, gateway -> backends, () -> LOG.error(KindOfExchange.REFUSAL));
+    }
+
+    private static Gateway launch(
+        final GatewayOptions options, final Function<Gateway, Backends> backends, final Runnable onRefused) {
         final InetSocketAddress address = address(options);
         final Gateway gateway = new Gateway();
         try {
-            gateway.open(options, address, onLost, onRefused);
+            gateway.cores = gateway.open(DedicatedCores.of(options.cores()));
+            gateway.open(options, address, backends.apply(gateway), onRefused);
         } catch (final RuntimeException ex) {
             gateway.close();
             throw ex;
@@ -150,8 +160,9 @@ public final class Gateway implements AutoCloseable {
 
     private static void run(final GatewayOptions options) {
         final AtomicBoolean isRefused = new AtomicBoolean();
+        final Runnable onLost = () -> Runtime.getRuntime().halt(AeronConnection.EXIT_LOST);
         try (ShutdownSignalBarrier barrier = new ShutdownSignalBarrier();
-            Gateway gateway = launch(options, () -> Runtime.getRuntime().halt(AeronConnection.EXIT_LOST), () -> {
+            Gateway gateway = launch(options, opening -> opening.openBackends(options, onLost), () -> {
                 isRefused.set(true);
                 barrier.signal();
             })) {
@@ -185,34 +196,39 @@ public final class Gateway implements AutoCloseable {
         }
     }
 
-    private void open(
-        final GatewayOptions options, final InetSocketAddress address, final Runnable onLost, final Runnable onRefused) {
+    private Backends openBackends(final GatewayOptions options, final Runnable onLost) {
         final PrincipalKey key = PrincipalKey.read(options.principalKeyFile(), Principal.GATEWAY.named(options.gatewayId()));
-        final boolean isDemo = options.identity() == Identity.DEMO;
-        final LongSupplier clockMs = System::currentTimeMillis;
         final Postgres postgres = postgres(options);
         final History history = open(new History(postgres, InstantSource.system()));
         final Freshness freshness = new Freshness();
         final MarketDataReader reader = open(MarketDataReader.connect(options.redisUrl(), freshness::isFresh));
-        cores = open(DedicatedCores.of(options.cores()));
         final AeronConnection aeron =
             open(AeronConnection.connect(options.aeronDir(), options.endpoints(), new Waiting(cores.at(0), 0)));
         aeron.onLost(onLost);
-        final ClusterAgentConfiguration configuration = new ClusterAgentConfiguration(options.gatewayId(), key,
-            options.endpoints(), aeron, ClusterAgentConfiguration.DEFAULT_REQUEST_DEADLINE_NS);
-        final ClusterAgent cluster = open(new ClusterAgent(configuration, cores.at(1)));
+        return new Backends(new AeronTransport(aeron, options.endpoints(), key),
+            () -> EventLoops.create(EVENT_LOOPS, "gateway-http"), freshness, reader, history.orders(), history,
+            open(new Overview(postgres)), new EarlierAccounts(postgres));
+    }
 
+    private void open(
+        final GatewayOptions options, final InetSocketAddress address, final Backends backends, final Runnable onRefused) {
+        final boolean isDemo = options.identity() == Identity.DEMO;
+        final LongSupplier clockMs = System::currentTimeMillis;
+        final History history = backends.history();
+        final Freshness freshness = backends.freshness();
+        final MarketDataView reader = backends.marketData();
+        final ClusterAgent cluster = open(new ClusterAgent(
+            options.gatewayId(), backends.cluster(), ClusterAgentConfiguration.DEFAULT_REQUEST_DEADLINE_NS, cores.at(1)));
         final Registry registry = Registry.of(cluster.requests());
         final Users users = new Users(registry, options.masterKeyFile(), options.addressDelay());
-        final EarlierAccounts earlier = new EarlierAccounts(postgres);
         final Workers workers = open(new Workers());
         final Catalogue catalogue = new Catalogue(reader, workers);
-        open(new GatewayMetrics(cluster.requests(), registry, freshness, reader, history));
+        open(new GatewayMetrics(cluster.requests(), registry, freshness, reader, backends.orders()));
 
         final Authenticator authenticator = new Authenticator(users, cluster.requests(), workers, options.identity(), clockMs);
         final Origins origins = new Origins(options.corsOrigins(), isDemo);
-        final Services services = new Services(cluster.requests(), reader, history, open(new Overview(postgres)), registry, users,
-            catalogue, workers, authenticator, new Audit(new AuditLog(registry)), new LoginDelays(clockMs),
+        final Services services = new Services(cluster.requests(), reader, backends.orders(), history, backends.overview(),
+            registry, users, catalogue, workers, authenticator, new Audit(new AuditLog(registry)), new LoginDelays(clockMs),
             new SignUpLimit(options.signUpsPerHour(), clockMs), freshness, isDemo, options.isAutoSettle(),
             options.addressDelay(), options.compatibility().isMonth1m(),
             options.compatibility().isClientOrderIdUsedOnce() ? open(history.clientIdLocks()) : null,
@@ -222,13 +238,14 @@ public final class Gateway implements AutoCloseable {
         List.of(new UserChanges(authenticator), catalogue, privateStreams, accountEvents, freshness)
             .forEach(cluster::addEventListener);
         cluster.wantMarketSnapshot(catalogue::wantsMarketSnapshot);
-        open(new UserImport(registry, earlier, history::appliedEventSequence)).start(cluster.requests()::isConnected);
+        open(new UserImport(registry, backends.earlier(), backends.orders()::appliedEventSequence))
+            .start(cluster.requests()::isConnected);
         final CompatibleApi compatibleApi = new CompatibleApi(services);
-        final KindOfExchange kind = open(new KindOfExchange(services, earlier, onRefused));
+        final KindOfExchange kind = open(new KindOfExchange(services, backends.earlier(), onRefused));
         final Router router = new Router(kind.guarded(Api.routes(services)), files(options), authenticator,
             origins, compatibleApi::answer, workers, options.rateLimits());
 
-        final EventLoopGroup loops = openLoops(ListeningPort.newEventLoops(EVENT_LOOPS, "gateway-http"));
+        final EventLoops loops = openLoops(backends.loops().get());
         final StreamHub hub = new StreamHub(loops);
         final PolledStreams polled = open(new PolledStreams(hub, history));
         final CompatibleStreams streams = new CompatibleStreams(services, hub, polled, accountEvents);
@@ -241,7 +258,7 @@ public final class Gateway implements AutoCloseable {
                 options.proxies(), tls("--http-tls", options.httpTls(), "TLSv1.3", "TLSv1.2")));
         port = server.port();
         if (options.binaryPort() >= 0 || options.fixPort() >= 0) {
-            clients = open(new ClientSessions(cluster, configuration, loops, options.reportMemory()));
+            clients = open(new ClientSessions(cluster, backends.cluster(), loops, options.reportMemory()));
             openClientPorts(options, address, services, loops);
         }
         if (options.operatorAddress() != null) {
@@ -258,7 +275,7 @@ public final class Gateway implements AutoCloseable {
 
     private void openOperatorPort(
         final GatewayOptions options, final ClusterAgent cluster, final Services services, final KindOfExchange kind,
-        final EventLoopGroup loops) {
+        final EventLoops loops) {
         final OverviewResource overview = new OverviewResource(
             services, new ClusterSurvey(cluster, options)::read, limit -> clients == null ? List.of() : clients.describe(limit));
         final Origins origins = new Origins(Set.of(), false);
@@ -288,12 +305,12 @@ public final class Gateway implements AutoCloseable {
     }
 
     private void openClientPorts(
-        final GatewayOptions options, final InetSocketAddress address, final Services services, final EventLoopGroup loops) {
+        final GatewayOptions options, final InetSocketAddress address, final Services services, final EventLoops loops) {
         final SslContext tls = tls("--binary-tls", options.binaryTls(), "TLSv1.3");
         if (options.binaryPort() >= 0) {
             final List<Core> own = IntStream.range(2, cores.count()).mapToObj(cores::at).toList();
-            final EventLoopGroup binaryLoops =
-                own.isEmpty() ? loops : openLoops(ListeningPort.newSpinningEventLoops(own, "gateway-binary"));
+            final EventLoops binaryLoops =
+                own.isEmpty() ? loops : openLoops(EventLoops.spinning(own, "gateway-binary"));
             binaryPort =
                 open(new BinaryServer(clients, binaryLoops, services.cluster(), services.authenticator(), services.catalogue(),
                 options.binaryRequestsPerSecond(), new InetSocketAddress(address.getAddress(), options.binaryPort()),
@@ -324,7 +341,7 @@ public final class Gateway implements AutoCloseable {
         }
     }
 
-    private EventLoopGroup openLoops(final EventLoopGroup loops) {
+    private EventLoops openLoops(final EventLoops loops) {
         opened.push(() -> loops.shutdownGracefully(0, STOP_MS, TimeUnit.MILLISECONDS).awaitUninterruptibly());
         return loops;
     }

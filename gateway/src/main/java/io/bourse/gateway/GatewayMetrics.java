@@ -3,8 +3,8 @@ package io.bourse.gateway;
 import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.gateway.core.Freshness;
 import io.bourse.gateway.users.Registry;
-import io.bourse.marketdata.MarketDataReader;
-import io.bourse.persistence.query.History;
+import io.bourse.marketdata.MarketDataView;
+import io.bourse.persistence.query.StoredOrders;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Metrics;
 
@@ -34,8 +34,8 @@ final class GatewayMetrics implements AutoCloseable {
     private volatile long membersEventSequence;
 
     GatewayMetrics(
-        final ClusterRequests cluster, final Registry registry, final Freshness events, final MarketDataReader marketData,
-        final History history) {
+        final ClusterRequests cluster, final Registry registry, final Freshness events, final MarketDataView marketData,
+        final StoredOrders orders) {
         this.cluster = cluster;
         this.registry = registry;
         this.events = events;
@@ -47,7 +47,7 @@ final class GatewayMetrics implements AutoCloseable {
             .description("Unanswered requests as a share of their limit, 0 to 1").register(Metrics.globalRegistry);
         eventSequence("members", this, it -> it.membersEventSequence);
         stores = List.of(new Store("redis", "market-data", marketData::appliedEventSequence),
-            new Store("postgres", "persistence", history::appliedEventSequence));
+            new Store("postgres", "persistence", orders::appliedEventSequence));
         sampler.scheduleWithFixedDelay(this::sample, 0, SAMPLE_INTERVAL_MS, TimeUnit.MILLISECONDS);
     }
 

@@ -47,8 +47,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class AbuseTest {
     private static final String ORDER = "{\"market\":\"AAA_QQQ\",\"side\":\"BUY\",\"price\":\"1\",\"quantity\":\"1\"}";
     private static final List<Route> ROUTES = Api.routes(
-        new Services(null, null, null, null, null, null, null, null, null, null, null, null, null, false, false, null, false,
-            null, false, null, null));
+        new Services(null, null, null, null, null, null, null, null, null, null, null, null, null, null, false, false, null,
+            false, null, false, null, null));
     /** Kinds of field, a JSON value, and the code of the answer. */
     private static final String VALUES = """
         TEXT SECRET DATA ID | "" | EMPTY_FIELD

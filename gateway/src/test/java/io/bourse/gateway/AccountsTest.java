@@ -394,7 +394,7 @@ class AccountsTest {
         int count = 0;
         RestClient otherSession = null;
         RestClient otherKey = null;
-        for (final Route route : Api.routes(new Services(
+        for (final Route route : Api.routes(new Services(null,
             null, null, null, null, null, null, null, null, null, null, null, null, null, false, false, null, false, null, false,
             null, null))) {
             if (route.access() == Access.PUBLIC) {

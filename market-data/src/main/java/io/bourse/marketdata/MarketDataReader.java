@@ -27,7 +27,7 @@ import java.util.stream.Gatherers;
  * an event loop. Every method throws {@link MarketDataException}, with a message for the client, if Redis does not
  * answer, is being filled, has no data for the symbol, or holds invalid data.
  */
-public final class MarketDataReader implements AutoCloseable {
+public final class MarketDataReader implements MarketDataView, AutoCloseable {
     /** Stream name that signals a possible gap in the updates: the listener must start again from snapshots. */
     public static final String RECONNECT = "reconnect";
     /** Maximum number of levels per side that {@link #depth} returns. */
@@ -50,21 +50,6 @@ public final class MarketDataReader implements AutoCloseable {
         this.isFresh = isFresh;
     }
 
-    /** Receives each public update as market-data publishes it. Called on a Redisson thread and must not block. */
-    @FunctionalInterface
-    public interface Listener {
-        /**
-         * Called for each update. Updates of one stream arrive in order. Between two {@link #RECONNECT} signals the
-         * updates of {@code depth} have no gaps.
-         *
-         * @param stream such as {@code depth.SOL_USDC}, {@code trade.SOL_USDC}, {@code ticker.SOL_USDC}, or
-         *               {@link #RECONNECT}
-         * @param data   the JSON object for the {@code data} member of a frame, ready to send; for {@link #RECONNECT},
-         *               the reason
-         */
-        void onUpdate(String stream, String data);
-    }
-
     /**
      * Creates a reader with its own connections. They are opened on first use, so Redis may start later.
      *
@@ -84,30 +69,20 @@ public final class MarketDataReader implements AutoCloseable {
         return new MarketDataReader(RedisClient.connect(redisUrl, "bourse-reader", new RedisWatch()), isFresh);
     }
 
-    /** All assets, ordered by id. */
+    @Override
     public List<Asset> assets() {
         return guarded(() -> redisson.<String, String>getMap(RedisKeys.ASSETS, StringCodec.INSTANCE).readAllValues()
             .stream().map(PublicJson::parseAsset).sorted(Comparator.comparingInt(Asset::assetId)).toList());
     }
 
-    /** All instruments, ordered by id. */
+    @Override
     public List<Instrument> instruments() {
         return guarded(() -> redisson.<String, String>getMap(RedisKeys.INSTRUMENTS, StringCodec.INSTANCE).readAllValues()
             .stream().map(PublicJson::parseInstrument)
             .sorted(Comparator.comparingInt(Instrument::instrumentId)).toList());
     }
 
-    /**
-     * Returns the best {@code limit} levels of each side, best first, as JSON
-     * {@code {"bids":[[price,quantity]..],"asks":[..],"lastUpdateId":n}}. Both sides are read atomically.
-     *
-     * @param limit 1 to {@link #DEPTH_LIMIT_MAX}; other values are clamped to this range
-     */
-    public String depth(final String symbol, final int limit) {
-        return depth(symbol, limit, Long.MAX_VALUE, 0);
-    }
-
-    /** The same for the bids below a price and the asks above one, in ticks. */
+    @Override
     public String depth(final String symbol, final int limit, final long bidsBelow, final long asksAbove) {
         final int count = Math.clamp(limit, 1, DEPTH_LIMIT_MAX);
         final List<?> answers = read(symbol, batch -> {
@@ -125,7 +100,7 @@ public final class MarketDataReader implements AutoCloseable {
             .append(updateId == null ? 0 : StoredNumbers.parse(updateId.toString(), 1)[0]).append('}').toString();
     }
 
-    /** Of each instrument: price and quantity of its best bid, then of its best ask, in ticks and lots; 0 for an empty side. */
+    @Override
     public List<long[]> bestPrices(final List<Instrument> instruments) {
         final List<?> answers = instruments.isEmpty() ? List.of() : guarded(() -> {
             final RBatch batch = redisson.createBatch(ATOMIC);
@@ -169,13 +144,7 @@ public final class MarketDataReader implements AutoCloseable {
         return new StoredBooks(eventSequence, books);
     }
 
-    /**
-     * Returns a JSON array of trades with ids below {@code beforeTradeId}, newest first. The newest
-     * {@link #TRADES_LIMIT_MAX} trades of each instrument are kept here; older ones are in PostgreSQL.
-     *
-     * @param limit         1 to {@link #TRADES_LIMIT_MAX}; other values are clamped to this range
-     * @param beforeTradeId {@link Long#MAX_VALUE}, 0 or a negative value for no bound
-     */
+    @Override
     public String trades(final String symbol, final int limit, final long beforeTradeId) {
         final double before = beforeTradeId <= 0 ? Double.POSITIVE_INFINITY : beforeTradeId;
         final int count = Math.clamp(limit, 1, TRADES_LIMIT_MAX);
@@ -190,7 +159,7 @@ public final class MarketDataReader implements AutoCloseable {
         return json.append(']').toString();
     }
 
-    /** JSON object with the rolling 24-hour statistics of one instrument. */
+    @Override
     public String ticker(final String symbol) {
         final List<?> answers = read(symbol, batch ->
             batch.getMap(RedisKeys.TICKERS, StringCodec.INSTANCE).getAsync(symbol));
@@ -199,7 +168,7 @@ public final class MarketDataReader implements AutoCloseable {
         return ticker == null ? emptyTicker(instrument) : PublicJson.object(ticker.toString()).toString();
     }
 
-    /** JSON array with the rolling 24-hour statistics of every instrument, ordered by instrument id. */
+    @Override
     public String tickers() {
         requireFresh(appliedEventSequence());
         return guarded(() -> {
@@ -215,7 +184,7 @@ public final class MarketDataReader implements AutoCloseable {
         });
     }
 
-    /** Sequence of the newest event stored in Redis; 0 if Redis is empty or being filled. */
+    @Override
     public long appliedEventSequence() {
         return guarded(() -> eventSequence(redisson.<String>getBucket(RedisKeys.CHECKPOINT, StringCodec.INSTANCE).get()));
     }
@@ -250,12 +219,7 @@ public final class MarketDataReader implements AutoCloseable {
             RScript.ReturnType.STRING, List.of(RedisKeys.CHECKPOINT)));
     }
 
-    /**
-     * Subscribes a listener to all updates of all streams. Returns immediately. The listener receives {@link #RECONNECT}
-     * when Redis is available, and again after every gap.
-     *
-     * @throws IllegalStateException if this reader already has a listener
-     */
+    @Override
     public synchronized void subscribe(final Listener listener) {
         if (subscription != null) {
             throw new IllegalStateException("this reader has a listener already, connect another reader");
@@ -264,7 +228,7 @@ public final class MarketDataReader implements AutoCloseable {
         subscription.start();
     }
 
-    /** Whether the subscription is active. A client that subscribes earlier receives {@link #RECONNECT} when updates start. */
+    @Override
     public boolean isSubscribed() {
         final UpdateSubscription current = subscription;
         return current != null && current.isSubscribed();

@@ -24,12 +24,12 @@ final class UpdateSubscription implements PatternStatusListener {
     private static final String TRADE = "trade.";
 
     private final RPatternTopic topic;
-    private final MarketDataReader.Listener listener;
+    private final MarketDataView.Listener listener;
     private final Map<String, Long> newest = new HashMap<>();
     private volatile boolean isSubscribed;
     private volatile boolean isClosed;
 
-    UpdateSubscription(final RedissonClient redisson, final MarketDataReader.Listener listener) {
+    UpdateSubscription(final RedissonClient redisson, final MarketDataView.Listener listener) {
         topic = redisson.getPatternTopic(RedisKeys.CHANNEL_PATTERN, StringCodec.INSTANCE);
         this.listener = listener;
     }

@@ -20,7 +20,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
  * Builds a book as the protocol specifies: buffer updates, load a snapshot, then apply the updates that follow it. Compares the
  * result with the expected book after every update.
  */
-final class BookReplica implements MarketDataReader.Listener {
+final class BookReplica implements MarketDataView.Listener {
     private final String symbol;
     private final Map<Long, String> truth;
     private final Map<String, List<String>> byStream = new ConcurrentHashMap<>();

@@ -1,7 +1,5 @@
 package io.bourse.media;
 
-import org.agrona.concurrent.IdleStrategy;
-
 import java.lang.invoke.VarHandle;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -13,7 +11,7 @@ import java.util.function.LongSupplier;
  * input. It never yields: on a busy Linux host a thread that yields waits for a whole time slice of another thread, while a
  * thread that is woken usually runs at once.
  */
-public final class Waiter implements IdleStrategy {
+public final class Waiter implements WakeableIdleStrategy {
     /** Shortest sleep, in ns. Also the resolution of a selector. */
     static final long SLEEP_NS_MIN = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long BATCH_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(20);
@@ -51,7 +49,7 @@ public final class Waiter implements IdleStrategy {
         return this;
     }
 
-    /** Ends the sleep of the agent, or prevents its next one. May be called from any thread. */
+    @Override
     public void wake() {
         // The agent must see its input if it has just reset the flag. A write would take the cache line from a busy one.
         VarHandle.fullFence();

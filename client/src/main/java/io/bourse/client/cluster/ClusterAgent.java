@@ -1,9 +1,10 @@
 package io.bourse.client.cluster;
 
-import io.bourse.client.AeronConnection;
+import io.bourse.client.AeronTransport;
 import io.bourse.client.ClusterOperator;
+import io.bourse.client.ClusterTransport;
 import io.bourse.media.Core;
-import io.bourse.media.Waiter;
+import io.bourse.media.WakeableIdleStrategy;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.NanoClock;
@@ -26,7 +27,7 @@ public final class ClusterAgent implements AutoCloseable {
     private final SessionAgent agent;
     private final ClusterRequests requests;
     private final AgentRunner runner;
-    private final ClusterAgentConfiguration configuration;
+    private final ClusterTransport transport;
     private boolean started;
 
     /** Creates the agent without connecting. */
@@ -36,16 +37,21 @@ public final class ClusterAgent implements AutoCloseable {
 
     /** Creates an agent that spins on a core, if that is dedicated. */
     public ClusterAgent(final ClusterAgentConfiguration configuration, final Core core) {
-        this.configuration = configuration;
+        this(configuration.gatewayId(), new AeronTransport(configuration.aeron(), configuration.endpoints(), configuration.key()),
+            configuration.requestDeadlineNs(), core);
+    }
+
+    /** Creates an agent on any transport. {@link ClusterAgentConfiguration} describes the parameters. */
+    public ClusterAgent(final int gatewayId, final ClusterTransport transport, final long requestDeadlineNs, final Core core) {
+        this.transport = transport;
         final NanoClock clock = SystemNanoClock.INSTANCE;
         final long gatewayEpoch = System.currentTimeMillis();
-        final RequestQueue queue = new RequestQueue(gatewayEpoch, configuration.requestDeadlineNs(), clock);
-        final AeronConnection connection = configuration.aeron();
-        final Waiter waiter = connection.waiter(core);
+        final RequestQueue queue = new RequestQueue(gatewayEpoch, requestDeadlineNs, clock);
+        final WakeableIdleStrategy waiter = transport.idleStrategy(core);
         queue.wakeWith(waiter::wake);
-        follower = new EventFollower(connection.aeron(), configuration.endpoints(), configuration.key());
-        agent = new SessionAgent(configuration, gatewayEpoch, clock, queue, follower);
-        requests = new ClusterRequests(queue, configuration.gatewayId(), agent::isActive);
+        follower = new EventFollower(transport);
+        agent = new SessionAgent(gatewayId, transport, gatewayEpoch, clock, queue, follower);
+        requests = new ClusterRequests(queue, gatewayId, agent::isActive);
         runner = new AgentRunner(waiter, ClusterAgent::onError, null, agent);
     }
 
@@ -61,7 +67,7 @@ public final class ClusterAgent implements AutoCloseable {
 
     /** Asks every member for the end of its events. Blocks the caller for some seconds if one does not answer. */
     public List<ClusterOperator.MemberAnswer> members() {
-        return ClusterOperator.members(configuration.aeron(), configuration.endpoints(), configuration.key());
+        return ClusterOperator.members(transport);
     }
 
     /**
@@ -98,19 +104,13 @@ public final class ClusterAgent implements AutoCloseable {
     /** Starts the agent's thread and returns. The agent connects in the background and reconnects when necessary. */
     public void start() {
         started = true;
-        AgentRunner.startOnThread(runner, ClusterAgent::newThread);
+        AgentRunner.startOnThread(runner, Thread.ofPlatform().daemon().factory());
     }
 
     /** Ends the session and the thread. Unanswered requests complete exceptionally. */
     @Override
     public void close() {
         CloseHelper.quietClose(runner);
-    }
-
-    private static Thread newThread(final Runnable task) {
-        final Thread thread = new Thread(task, "cluster-agent");
-        thread.setDaemon(true);
-        return thread;
     }
 
     private static void onError(final Throwable failure) {

@@ -1,23 +1,13 @@
 package io.bourse.client.cluster;
 
-import io.aeron.Aeron;
-import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.client.EgressListener;
-import io.aeron.security.CredentialsSupplier;
 import io.bourse.client.ClusterOperator.Leader;
-import io.bourse.config.ClusterEndpoints;
-import io.bourse.media.BackgroundResolver;
+import io.bourse.client.ClusterTransport;
+import io.bourse.client.LogSession;
 import io.bourse.wire.MessageBatch;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.DatagramSocket;
-import java.net.Inet6Address;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -34,28 +24,17 @@ final class ClusterConnection implements AutoCloseable {
     private static final long PATIENT_ATTEMPT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(4);
     /** One in this many unanswered attempts uses the longer timeout. */
     private static final int ATTEMPTS_PER_PATIENT_ONE = 5;
-    /** The agent's own watchdog reacts faster; this timeout only limits the lifetime of the sessions that it abandons. */
-    private static final long NEW_LEADER_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(20);
-    private static final String INGRESS_CHANNEL = "aeron:udp?term-length=256k";
     private static final int EGRESS_POLLS_MAX = 10;
 
-    private final Aeron aeron;
-    private final ClusterEndpoints endpoints;
-    private final CredentialsSupplier credentials;
+    private final ClusterTransport transport;
     private final EgressListener listener;
     private final MessageBatch batch = new MessageBatch();
-    private AeronCluster session;
-    private AeronCluster.AsyncConnect attempt;
+    private LogSession session;
+    private LogSession attempt;
     private int unansweredCount;
 
-    ClusterConnection(
-        final Aeron aeron,
-        final ClusterEndpoints endpoints,
-        final CredentialsSupplier credentials,
-        final EgressListener listener) {
-        this.aeron = aeron;
-        this.endpoints = endpoints;
-        this.credentials = credentials;
+    ClusterConnection(final ClusterTransport transport, final EgressListener listener) {
+        this.transport = transport;
         this.listener = listener;
     }
 
@@ -69,23 +48,14 @@ final class ClusterConnection implements AutoCloseable {
     }
 
     Leader leader() {
-        return new Leader(session.leaderMemberId(), session.leadershipTermId());
+        return session.leader();
     }
 
-    /** Starts to open a new session. Throws the exceptions of AeronCluster and of the host name lookup. */
+    /** Starts to open a new session. Throws the exceptions of the transport. */
     void startAttempt() {
         cancelAttempt();
         final boolean isPatient = unansweredCount % ATTEMPTS_PER_PATIENT_ONE == ATTEMPTS_PER_PATIENT_ONE - 1;
-        attempt = AeronCluster.asyncConnect(new AeronCluster.Context()
-            .aeron(aeron)
-            .ownsAeronClient(false)
-            .ingressChannel(INGRESS_CHANNEL)
-            .ingressEndpoints(endpoints.ingressEndpoints())
-            .egressChannel("aeron:udp?endpoint=" + localAddress() + ":0|term-length=1m")
-            .egressListener(listener)
-            .credentialsSupplier(credentials)
-            .messageTimeoutNs(isPatient ? PATIENT_ATTEMPT_TIMEOUT_NS : ATTEMPT_TIMEOUT_NS)
-            .newLeaderTimeoutNs(NEW_LEADER_TIMEOUT_NS));
+        attempt = transport.connect(listener, isPatient ? PATIENT_ATTEMPT_TIMEOUT_NS : ATTEMPT_TIMEOUT_NS);
     }
 
     /**
@@ -93,19 +63,18 @@ final class ClusterConnection implements AutoCloseable {
      * failed.
      */
     boolean pollAttempt() {
-        final AeronCluster connected = attempt.poll();
-        if (connected == null) {
+        if (!attempt.pollConnect()) {
             return false;
         }
-        attempt = null;
         unansweredCount = 0;
         closeSession();
-        session = connected;
+        session = attempt;
+        attempt = null;
         return true;
     }
 
     void cancelAttempt() {
-        if (attempt != null && attempt.state() == AeronCluster.AsyncConnect.State.POLL_RESPONSE) {
+        if (attempt != null && attempt.isAwaitingLeader()) {
             unansweredCount++;
         }
         CloseHelper.quietClose(attempt);
@@ -134,12 +103,12 @@ final class ClusterConnection implements AutoCloseable {
             return false;
         }
         return batch.add(message, offset, length) ||
-            flush() && (batch.add(message, offset, length) || session.offer(message, offset, length) > 0);
+            flush() && (batch.add(message, offset, length) || session.offer(message, offset, length));
     }
 
     /** Sends the waiting messages as one entry of the log. Returns false if they have to wait longer. */
     boolean flush() {
-        if (!batch.isEmpty() && isOpen() && session.offer(batch.buffer(), batch.offset(), batch.length()) > 0) {
+        if (!batch.isEmpty() && isOpen() && session.offer(batch.buffer(), batch.offset(), batch.length())) {
             batch.clear();
         }
         return batch.isEmpty();
@@ -152,7 +121,7 @@ final class ClusterConnection implements AutoCloseable {
 
     void keepAlive() {
         if (isOpen()) {
-            session.sendKeepAlive();
+            session.keepAlive();
         }
     }
 
@@ -165,24 +134,5 @@ final class ClusterConnection implements AutoCloseable {
     public void close() {
         cancelAttempt();
         closeSession();
-    }
-
-    /** The local address to which the members can respond: the source address of packets to them. Sends nothing. */
-    private String localAddress() {
-        IOException failure = null;
-        for (final String host : endpoints.hosts()) {
-            try (DatagramSocket socket = new DatagramSocket()) {
-                final InetAddress member = BackgroundResolver.SHARED.address(host);
-                if (member == null) {
-                    throw new UnknownHostException(host);
-                }
-                socket.connect(new InetSocketAddress(member, endpoints.portBase()));
-                final InetAddress address = socket.getLocalAddress();
-                return address instanceof Inet6Address ? "[" + address.getHostAddress() + "]" : address.getHostAddress();
-            } catch (final IOException noWay) {
-                failure = noWay;
-            }
-        }
-        throw new UncheckedIOException("cannot reach any of the cluster hosts " + endpoints.hosts(), failure);
     }
 }

@@ -1,10 +1,8 @@
 package io.bourse.client.cluster;
 
-import io.aeron.Aeron;
 import io.bourse.client.EventCheckpoint;
 import io.bourse.client.EventStreamReader;
-import io.bourse.config.ClusterEndpoints;
-import io.bourse.config.PrincipalKey;
+import io.bourse.client.MemberEvents;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.slf4j.Logger;
@@ -23,18 +21,15 @@ final class EventFollower implements AutoCloseable {
     private final List<ClusterEventListener> listeners = new ArrayList<>();
     private ClientSessionListener sessionListener;
     private long recentLength;
-    private final Aeron aeron;
-    private final ClusterEndpoints endpoints;
-    private final PrincipalKey key;
+    private final MemberEvents.Source members;
+
     private EventStreamReader reader;
     private boolean hasFollowed;
     private boolean failed;
     private long retryNs;
 
-    EventFollower(final Aeron aeron, final ClusterEndpoints endpoints, final PrincipalKey key) {
-        this.key = key;
-        this.aeron = aeron;
-        this.endpoints = endpoints;
+    EventFollower(final MemberEvents.Source members) {
+        this.members = members;
     }
 
     void addListener(final ClusterEventListener listener) {
@@ -69,7 +64,7 @@ final class EventFollower implements AutoCloseable {
         }
         try {
             if (reader == null) {
-                reader = EventStreamReader.fromRecent(aeron, endpoints, key, recentLength, this::onEvent);
+                reader = EventStreamReader.fromRecent(members, recentLength, this::onEvent);
             }
             final int workCount = reader.poll(POLL_LIMIT);
             if (!hasFollowed && reader.isFollowing() && reader.hasReadPast()) {

@@ -4,7 +4,7 @@ import io.aeron.cluster.client.EgressListener;
 import io.aeron.cluster.codecs.EventCode;
 import io.aeron.logbuffer.Header;
 import io.bourse.client.ClusterOperator.Leader;
-import io.bourse.client.PrincipalCredentials;
+import io.bourse.client.ClusterTransport;
 import io.bourse.schema.GatewayLogonReplyDecoder;
 import io.bourse.schema.MessageHeaderDecoder;
 import io.bourse.schema.ResultCode;
@@ -72,17 +72,17 @@ final class SessionAgent implements Agent, ReplyAdapter.Listener {
     private boolean attemptFailureLogged;
 
     SessionAgent(
-        final ClusterAgentConfiguration configuration,
+        final int gatewayId,
+        final ClusterTransport transport,
         final long gatewayEpoch,
         final NanoClock clock,
         final RequestQueue queue,
         final EventFollower follower) {
-        this.gatewayId = configuration.gatewayId();
+        this.gatewayId = gatewayId;
         this.gatewayEpoch = gatewayEpoch;
         this.clock = clock;
         this.follower = follower;
-        this.connection = new ClusterConnection(configuration.aeron().aeron(), configuration.endpoints(),
-            new PrincipalCredentials(configuration.key()), new SessionListener());
+        this.connection = new ClusterConnection(transport, new SessionListener());
         this.tracker = new RequestTracker(queue, connection);
         this.egressResults = new ResultAdapter(gatewayId, tracker);
         this.streamResults = new ResultAdapter(gatewayId, tracker);

@@ -6,7 +6,7 @@ import io.bourse.client.cluster.ClusterEventListener;
 import io.bourse.gateway.limits.Workers;
 import io.bourse.gateway.request.RequestError;
 import io.bourse.marketdata.MarketDataException;
-import io.bourse.marketdata.MarketDataReader;
+import io.bourse.marketdata.MarketDataView;
 import io.bourse.schema.AssetDefinedDecoder;
 import io.bourse.schema.AssetRemovedDecoder;
 import io.bourse.schema.AuctionIndicatedDecoder;
@@ -52,7 +52,7 @@ public final class Catalogue implements ClusterEventListener {
     /** Maximum wait for a market snapshot, or for the event of a new instrument. */
     private static final long EVENT_WAIT_MS = 2_000;
 
-    private final MarketDataReader reader;
+    private final MarketDataView reader;
     private final Workers workers;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final AssetDefinedDecoder assetDefined = new AssetDefinedDecoder();
@@ -78,7 +78,7 @@ public final class Catalogue implements ClusterEventListener {
     private volatile Contents contents = new Contents(Map.of(), Map.of(), 0);
 
     /** Creates an empty catalogue; {@link #refresh} fills it. */
-    public Catalogue(final MarketDataReader reader, final Workers workers) {
+    public Catalogue(final MarketDataView reader, final Workers workers) {
         this.reader = reader;
         this.workers = workers;
     }

@@ -3,7 +3,7 @@ package io.bourse.gateway.core;
 import io.bourse.client.cluster.ClusterRequests.OrderPage;
 import io.bourse.gateway.request.RequestError;
 import io.bourse.gateway.request.RequestErrors;
-import io.bourse.persistence.query.History;
+import io.bourse.persistence.query.StoredOrders;
 
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -24,19 +24,19 @@ public final class ReadYourWrites {
         // This query only serves to get the event sequence of the engine.
         final OrderPage page = services.cluster().openOrders(accountId, 0, Long.MAX_VALUE - 1).join();
         RequestErrors.requireOk(page.code());
-        await(services.history(), page.eventSequence());
+        await(services.orders(), page.eventSequence());
     }
 
     /** Blocks until PostgreSQL contains everything that the members have done so far. */
     public static void awaitAll(final Services services) {
-        await(services.history(), services.registry().eventSequence());
+        await(services.orders(), services.registry().eventSequence());
     }
 
     /** Blocks until PostgreSQL contains an event. */
-    public static void await(final History history, final long eventSequence) {
+    public static void await(final StoredOrders orders, final long eventSequence) {
         final long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(WAIT_MS);
         long pollNs = POLL_NS_MIN;
-        while (history.appliedEventSequence() < eventSequence) {
+        while (orders.appliedEventSequence() < eventSequence) {
             if (System.nanoTime() - deadlineNs >= 0) {
                 throw stale();
             }

@@ -8,10 +8,11 @@ import io.bourse.gateway.limits.SignUpLimit;
 import io.bourse.gateway.limits.Workers;
 import io.bourse.gateway.users.Registry;
 import io.bourse.gateway.users.Users;
-import io.bourse.marketdata.MarketDataReader;
+import io.bourse.marketdata.MarketDataView;
 import io.bourse.persistence.query.ClientIdLocks;
 import io.bourse.persistence.query.History;
 import io.bourse.persistence.query.Overview;
+import io.bourse.persistence.query.StoredOrders;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,6 +22,7 @@ import java.time.Duration;
  *
  * @param cluster       commands and queries of the engine
  * @param reader        public data in Redis
+ * @param orders        in PostgreSQL, for the order protocols
  * @param history       in PostgreSQL
  * @param overview      in PostgreSQL
  * @param registry      of users and custody in the cluster
@@ -42,8 +44,8 @@ import java.time.Duration;
  * @param brand         of the exchange
  */
 public record Services(
-    ClusterRequests cluster, MarketDataReader reader, History history, Overview overview, Registry registry, Users users,
-    Catalogue catalogue, Workers workers, Authenticator authenticator, Audit audit, LoginDelays loginDelays,
+    ClusterRequests cluster, MarketDataView reader, StoredOrders orders, History history, Overview overview, Registry registry,
+    Users users, Catalogue catalogue, Workers workers, Authenticator authenticator, Audit audit, LoginDelays loginDelays,
     SignUpLimit signUpLimit, Freshness freshness, boolean isDemo, boolean isAutoSettle, Duration addressDelay, boolean isMonth1m,
     ClientIdLocks clientIdLocks, boolean hasMail, Path reservesFile, Brand brand) {
 }

@@ -2,9 +2,9 @@ package io.bourse.gateway.fix;
 
 import io.bourse.gateway.core.Services;
 import io.bourse.gateway.session.ClientSessions;
+import io.bourse.gateway.tcp.EventLoops;
 import io.bourse.gateway.tcp.ListeningPort;
-import io.netty.channel.EventLoopGroup;
-import io.netty.channel.socket.SocketChannel;
+import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslContext;
 
 import java.net.InetSocketAddress;
@@ -27,7 +27,7 @@ public final class FixServer implements AutoCloseable {
      * @throws ListeningPort.PortInUseException if the port is in use
      */
     public FixServer(
-        final ClientSessions clients, final EventLoopGroup loops, final Services services, final int requestsPerSecond,
+        final ClientSessions clients, final EventLoops loops, final Services services, final int requestsPerSecond,
             final InetSocketAddress address,
         final int connectionsPerAddressMax, final SslContext tls) {
         this.clients = clients;
@@ -42,7 +42,7 @@ public final class FixServer implements AutoCloseable {
         port = clients.listen(loops, address, "--fix-port", connectionsPerAddressMax, tls, this::addHandlers);
     }
 
-    private void addHandlers(final SocketChannel child) {
+    private void addHandlers(final Channel child) {
         child.pipeline().addLast(new FixFrameDecoder()).addLast(new FixConnection(this));
     }
 

@@ -179,8 +179,8 @@ final class Orders {
                 return CompletableFuture.completedFuture(reported);
             }
             return services.workers().submit(() -> {
-                ReadYourWrites.await(services.history(), page.eventSequence());
-                return services.history().orders().find(accountId, orderId, clientOrderId);
+                ReadYourWrites.await(services.orders(), page.eventSequence());
+                return services.orders().find(accountId, orderId, clientOrderId);
             }).thenCompose(this::past);
         }, executor);
     }
@@ -214,8 +214,8 @@ final class Orders {
     CompletableFuture<FixList> findList(final String listId) {
         // The answer to any query says which events PostgreSQL must have.
         return services.cluster().balances(accountId).thenCompose(now -> services.workers().submit(() -> {
-            ReadYourWrites.await(services.history(), now.eventSequence());
-            return services.history().orders().list(accountId, 0, listId).orElse(null);
+            ReadYourWrites.await(services.orders(), now.eventSequence());
+            return services.orders().list(accountId, 0, listId).orElse(null);
         })).thenCompose(list -> list == null ? CompletableFuture.completedFuture(null)
             : services.catalogue().awaited(list.instrumentId()).thenApply(instrument -> new FixList(
                 list.orderListId(), listId, list.orders().stream().map(row -> FixOrder.of(row, instrument)).toList())));

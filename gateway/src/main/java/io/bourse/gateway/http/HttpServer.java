@@ -1,11 +1,11 @@
 package io.bourse.gateway.http;
 
 import io.bourse.gateway.tcp.ConnectionLimiter;
+import io.bourse.gateway.tcp.EventLoops;
 import io.bourse.gateway.tcp.ListeningPort;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelInitializer;
-import io.netty.channel.EventLoopGroup;
 import io.netty.handler.codec.haproxy.HAProxyMessageDecoder;
 import io.netty.handler.codec.http.HttpResponseEncoder;
 import io.netty.handler.flow.FlowControlHandler;
@@ -37,7 +37,7 @@ public final class HttpServer implements AutoCloseable {
      * @throws ListeningPort.PortInUseException if the port is in use
      */
     public static HttpServer start(
-        final EventLoopGroup group, final InetSocketAddress address, final Router router, final Origins origins,
+        final EventLoops group, final InetSocketAddress address, final Router router, final Origins origins,
         final WebSocketUpgrade upgrade, final int connectionsPerAddressMax, final Proxies proxies, final SslContext tls) {
         return start(group, address, new Connections(router, origins, upgrade, RequestDeadlines.Timing.DEFAULT,
             new ConnectionLimiter(connectionsPerAddressMax, proxies::isTrusted), proxies, tls));
@@ -45,14 +45,14 @@ public final class HttpServer implements AutoCloseable {
 
     /** Like {@link #start}, for the operator's port. It has no WebSockets, and traders cannot use up its connections. */
     public static HttpServer startForOperators(
-        final EventLoopGroup group, final InetSocketAddress address, final Router router, final Origins origins,
+        final EventLoops group, final InetSocketAddress address, final Router router, final Origins origins,
         final int connectionsPerAddressMax, final Proxies proxies, final SslContext tls) {
         return new HttpServer(new ListeningPort(group, address, "--operator-port", new Connections(router, origins, null,
             RequestDeadlines.Timing.DEFAULT, new ConnectionLimiter(connectionsPerAddressMax, proxies::isTrusted), proxies, tls)));
     }
 
     static HttpServer start(
-        final EventLoopGroup group, final InetSocketAddress address, final ChannelHandler connections) {
+        final EventLoops group, final InetSocketAddress address, final ChannelHandler connections) {
         return new HttpServer(new ListeningPort(group, address, "--http-port", connections));
     }
 

@@ -1,8 +1,8 @@
 package io.bourse.gateway.session;
 
+import io.bourse.client.ClusterTransport;
 import io.bourse.client.EventHandler;
 import io.bourse.client.EventStreamReader;
-import io.bourse.client.cluster.ClusterAgentConfiguration;
 import io.bourse.wire.EventFrame;
 import org.agrona.collections.MutableLong;
 import org.agrona.concurrent.IdleStrategy;
@@ -38,13 +38,13 @@ final class Recordings implements AutoCloseable {
         Executors.newFixedThreadPool(RUNNING_MAX, Thread.ofPlatform().daemon().name("report-replay-", 0).factory());
     private final Map<Long, ReportReplay> replays = new HashMap<>();
     private final AtomicLong newestEvent = new AtomicLong();
-    private final ClusterAgentConfiguration cluster;
+    private final ClusterTransport cluster;
     private volatile long retainedSinceNs;
     private volatile boolean isClosed;
     private long checkedEvent;
     private long checkedNs = System.nanoTime() - RETENTION_CHECK_NS;
 
-    Recordings(final ClusterAgentConfiguration cluster) {
+    Recordings(final ClusterTransport cluster) {
         this.cluster = cluster;
     }
 
@@ -117,7 +117,7 @@ final class Recordings implements AutoCloseable {
         final IdleStrategy idle = new SleepingMillisIdleStrategy(1);
         final MutableLong count = new MutableLong();
         try (EventStreamReader reader = EventStreamReader.fromRecent(
-            cluster.aeron().aeron(), cluster.endpoints(), cluster.key(), distance, (buffer, offset, length, checkpoint) -> {
+            cluster, distance, (buffer, offset, length, checkpoint) -> {
                 if (count.getAndIncrement() == 0 && distance == ALL) {
                     retainedSinceNs = EventFrame.timestampNs(buffer, offset);
                 }
@@ -131,7 +131,7 @@ final class Recordings implements AutoCloseable {
                 final int events = reader.poll(POLL_LIMIT);
                 heardNs = events > 0 ? System.nanoTime() : heardNs;
                 // The media driver sleeps unless it is told of requests and of free room.
-                cluster.aeron().signal();
+                cluster.signal();
                 idle.idle(events);
             }
             return true;

@@ -1,6 +1,5 @@
 package io.bourse.gateway.tcp;
 
-import io.bourse.media.Core;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Metrics;
 import io.netty.bootstrap.ServerBootstrap;
@@ -10,21 +9,9 @@ import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
-import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.SelectStrategyFactory;
 import io.netty.channel.WriteBufferWaterMark;
-import io.netty.channel.epoll.Epoll;
-import io.netty.channel.epoll.EpollIoHandler;
-import io.netty.channel.epoll.EpollServerSocketChannel;
-import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
-import io.netty.util.concurrent.DefaultThreadFactory;
 
 import java.net.InetSocketAddress;
-import java.nio.channels.spi.SelectorProvider;
-import java.util.Iterator;
-import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A TCP port that clients connect to. */
@@ -38,17 +25,16 @@ public final class ListeningPort implements AutoCloseable {
     /**
      * Starts to listen.
      *
-     * @param group       from {@link #newEventLoops}
      * @param address     port 0 for any
      * @param option      that sets the port, for the error message
      * @param connections sets up each new connection
      * @throws PortInUseException if the port is in use
      */
     public ListeningPort(
-        final EventLoopGroup group, final InetSocketAddress address, final String option, final ChannelHandler connections) {
+        final EventLoops group, final InetSocketAddress address, final String option, final ChannelHandler connections) {
         final ChannelFuture bound = new ServerBootstrap()
             .group(group)
-            .channel(Epoll.isAvailable() ? EpollServerSocketChannel.class : NioServerSocketChannel.class)
+            .channelFactory(group.ports())
             .option(ChannelOption.SO_BACKLOG, ACCEPT_BACKLOG)
             .option(ChannelOption.SO_REUSEADDR, true)
             .childOption(ChannelOption.TCP_NODELAY, true)
@@ -63,26 +49,6 @@ public final class ListeningPort implements AutoCloseable {
                 bound.cause());
         }
         channel = bound.channel();
-    }
-
-    /** Creates event loops for ports. They use epoll where possible, because NIO allocates for each read and write. */
-    public static EventLoopGroup newEventLoops(final int count, final String name) {
-        return new MultiThreadIoEventLoopGroup(count, new DefaultThreadFactory(name, true),
-            Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
-    }
-
-    /** Creates an event loop for each core, which polls its sockets without ever sleeping. */
-    public static EventLoopGroup newSpinningEventLoops(final List<Core> cores, final String name) {
-        final Iterator<Core> next = cores.iterator();
-        final SelectStrategyFactory spinning = () -> {
-            final Core core = next.next();
-            return (selectNow, hasTasks) -> {
-                core.spin();
-                return selectNow.get();
-            };
-        };
-        return new MultiThreadIoEventLoopGroup(cores.size(), new DefaultThreadFactory(name, true), Epoll.isAvailable() ?
-            EpollIoHandler.newFactory(0, spinning) : NioIoHandler.newFactory(SelectorProvider.provider(), spinning));
     }
 
     private static ChannelHandler countConnections(final String option) {

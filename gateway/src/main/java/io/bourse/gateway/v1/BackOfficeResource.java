@@ -78,7 +78,7 @@ final class BackOfficeResource {
     private List<Owned<ShownOrder>> order(final HttpCall call) {
         final long orderId = OrdersResource.id(call, "order_id", 0);
         ReadYourWrites.awaitAll(services);
-        return owned(overview.accountOfOrder(orderId).flatMap(account -> services.history().orders().find(account, orderId, null))
+        return owned(overview.accountOfOrder(orderId).flatMap(account -> services.orders().find(account, orderId, null))
             .stream().toList(), History.OrderRow::accountId, row -> ShownOrder.of(
                 new Principal(UserLookup.byId(services, overview.people(List.of(row.accountId())).get(row.accountId()).userId()),
                     Set.of(), false, null), services.catalogue().requiredInstrument(row.instrumentId()), row));

@@ -82,7 +82,7 @@ final class MarketResource {
             return HttpAnswer.jsonText(services.reader().trades(instrument.symbol(), limit, before));
         }
         // PostgreSQL may be some ms behind Redis. Waiting avoids a gap after a page that came from Redis.
-        ReadYourWrites.await(services.history(), services.reader().appliedEventSequence());
+        ReadYourWrites.await(services.orders(), services.reader().appliedEventSequence());
         return HttpAnswer.ok(services.history().trades(instrument.instrumentId(), before, limit).stream()
             .map(trade -> Trade.of(instrument, trade)).toList());
     }

@@ -173,8 +173,8 @@ final class OrderResource {
         if (!page.orders().isEmpty()) {
             return open.apply(page.orders().getFirst());
         }
-        ReadYourWrites.await(services.history(), page.eventSequence());
-        return past.apply(services.history().orders()
+        ReadYourWrites.await(services.orders(), page.eventSequence());
+        return past.apply(services.orders()
             .find(accountId, id.orderId(), id.clientOrderId()).orElseThrow(OrderId::unknown));
     }
 

@@ -52,7 +52,7 @@ final class StatusResource {
         // The exchange is healthy only if clients can also read its markets and receive updates.
         final Projection marketData = services.reader().isSubscribed()
             ? projection(services.reader()::appliedEventSequence) : Projection.UNREACHABLE;
-        final Projection history = projection(services.history()::appliedEventSequence);
+        final Projection history = projection(services.orders()::appliedEventSequence);
         final boolean isWell = isConnected && isOpen && marketData.isFresh() && history.isFresh() && areMarketsRead();
         final String reason = isConnected && !isOpen && history.isFresh()
             ? "The users are not in the log yet; the log of the gateway says what that waits for."

@@ -73,8 +73,8 @@ public final class AccountEvents implements ClusterEventListener {
         final AccountReports reports, final long eventSequence) {
         final List<Long> ids = reports.listIds();
         return ids.isEmpty() ? CompletableFuture.completedFuture(List.of()) : services.workers().submit(() -> {
-            ReadYourWrites.await(services.history(), eventSequence);
-            return services.history().orders().lists(reports.accountId, ids);
+            ReadYourWrites.await(services.orders(), eventSequence);
+            return services.orders().lists(reports.accountId, ids);
         });
     }
 

@@ -194,7 +194,7 @@ final class MarketEndpoints {
             return trades(call);
         }
         final Instrument instrument = instrument(call);
-        ReadYourWrites.await(services.history(), services.reader().appliedEventSequence());
+        ReadYourWrites.await(services.orders(), services.reader().appliedEventSequence());
         final var trades = services.history().tradesFrom(instrument.instrumentId(), fromId, limit);
         return HttpAnswer.ok(trades.stream().map(row -> Json.object(
             "id", row.tradeId(), "price", Spelling.price(instrument, row.priceTicks()),
@@ -215,7 +215,7 @@ final class MarketEndpoints {
             return HttpAnswer.ok(newest(instrument, limit).stream().map(trade -> aggregate(trade.path("id"),
                 trade.path("price"), trade.path("qty"), trade.path("time"), trade.path("isBuyerMaker"))).toList());
         }
-        ReadYourWrites.await(services.history(), services.reader().appliedEventSequence());
+        ReadYourWrites.await(services.orders(), services.reader().appliedEventSequence());
         final long firstId = isFromId ? fromId :
             services.history().firstTradeId(instrument.instrumentId(), TimeUnit.MILLISECONDS.toNanos(fromMs));
         return HttpAnswer.ok(services.history().tradesFrom(instrument.instrumentId(), firstId, limit).stream()

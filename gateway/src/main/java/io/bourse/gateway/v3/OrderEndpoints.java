@@ -115,9 +115,9 @@ final class OrderEndpoints {
         if (!page.orders().isEmpty()) {
             return HttpAnswer.ok(OrderTexts.order(instrument, checked(page, instrument, name)));
         }
-        ReadYourWrites.await(services.history(), page.eventSequence());
-        final History.OrderRow row = services.history().orders().find(call.accountId(), name.orderId, name.clientOrderId)
-            .or(() -> services.history().orders().find(call.accountId(), Spelling.orderId(name.clientOrderId), "")
+        ReadYourWrites.await(services.orders(), page.eventSequence());
+        final History.OrderRow row = services.orders().find(call.accountId(), name.orderId, name.clientOrderId)
+            .or(() -> services.orders().find(call.accountId(), Spelling.orderId(name.clientOrderId), "")
                 .filter(found -> found.clientOrderId().isEmpty()))
             .orElseThrow(OrderEndpoints::unknown);
         checkMarket(instrument, row.instrumentId());
@@ -276,9 +276,9 @@ final class OrderEndpoints {
                 order.terms().priceTicks() == change.priceTicks() && order.terms().quantityLots() == change.quantityLots()) {
                 texts.add(OrderTexts.cancelled(instrument, order, order.executedLots(), order.executedQuote()));
             } else {
-                ReadYourWrites.await(services.history(), outcome.eventSequence());
+                ReadYourWrites.await(services.orders(), outcome.eventSequence());
                 texts.add(OrderTexts.cancelled(
-                    instrument, services.history().orders().find(call.accountId(), change.orderId(), "").orElseThrow()));
+                    instrument, services.orders().find(call.accountId(), change.orderId(), "").orElseThrow()));
             }
         }
         return texts;

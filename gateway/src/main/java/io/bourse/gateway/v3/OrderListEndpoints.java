@@ -193,7 +193,7 @@ final class OrderListEndpoints {
         final long listId = call.form().number("orderListId", 0);
         final String clientListId = listId == 0 ? call.form().required(clientName) : "";
         ReadYourWrites.awaitAccount(services, call.accountId());
-        return services.history().orders().list(call.accountId(), listId, clientListId).orElseThrow(OrderEndpoints::unknown);
+        return services.orders().list(call.accountId(), listId, clientListId).orElseThrow(OrderEndpoints::unknown);
     }
 
     private HttpAnswer show(final Call call) {

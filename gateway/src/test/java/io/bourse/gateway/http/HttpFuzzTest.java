@@ -52,7 +52,7 @@ public final class HttpFuzzTest {
     private static final Workers WORKERS = new Workers();
     private static final Catalogue CATALOGUE = new Catalogue(null, WORKERS);
     private static final Authenticator AUTHENTICATOR = new Authenticator(null, null, WORKERS, Identity.SIGNED, () -> 0);
-    private static final Services SERVICES = new Services(
+    private static final Services SERVICES = new Services(null,
         null, null, null, null, null, null, CATALOGUE, WORKERS, AUTHENTICATOR, null, null, null, null, false, false, null, false,
             null, false, null, null);
     private static final CompatibleApi API = new CompatibleApi(SERVICES);

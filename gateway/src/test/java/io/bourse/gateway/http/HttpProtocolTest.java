@@ -5,11 +5,11 @@ import io.bourse.gateway.limits.Workers;
 import io.bourse.gateway.request.Field;
 import io.bourse.gateway.request.Json;
 import io.bourse.gateway.tcp.ConnectionLimiter;
+import io.bourse.gateway.tcp.EventLoops;
 import io.bourse.gateway.tcp.ListeningPort;
 import io.bourse.gateway.testing.LeakWatch;
 import io.bourse.gateway.testing.RawClient;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.EventLoopGroup;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -41,12 +41,12 @@ class HttpProtocolTest {
     private static final Queue<CompletableFuture<HttpAnswer>> SLOW = new ConcurrentLinkedQueue<>();
     private static final Semaphore LARGE_ANSWERS = new Semaphore(0);
 
-    private static EventLoopGroup loops;
+    private static EventLoops loops;
     private static HttpServer server;
 
     @BeforeAll
     static void start() {
-        loops = ListeningPort.newEventLoops(1, "test-http");
+        loops = EventLoops.create(1, "test-http");
         server = start(RequestDeadlines.Timing.DEFAULT, 100);
     }
 

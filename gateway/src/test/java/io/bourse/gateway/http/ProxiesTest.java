@@ -5,11 +5,10 @@ import io.bourse.gateway.limits.Workers;
 import io.bourse.gateway.request.Json;
 import io.bourse.gateway.request.Networks;
 import io.bourse.gateway.request.RequestError;
-import io.bourse.gateway.tcp.ListeningPort;
+import io.bourse.gateway.tcp.EventLoops;
 import io.bourse.gateway.tcp.ReloadingTls;
 import io.bourse.gateway.testing.RawClient;
 import io.bourse.gateway.testing.TestExchange;
-import io.netty.channel.EventLoopGroup;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.ssl.SslContext;
@@ -48,7 +47,7 @@ class ProxiesTest {
     private static final Proxies PROXIES =
         new Proxies(List.of("10.0.0.0/24", "127.0.0.1", "2001:db8::/32"), "X-Forwarded-For");
 
-    private final EventLoopGroup loops = ListeningPort.newEventLoops(1, "test-http");
+    private final EventLoops loops = EventLoops.create(1, "test-http");
 
     @AfterEach
     void stop() {

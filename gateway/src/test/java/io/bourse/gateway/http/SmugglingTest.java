@@ -1,10 +1,9 @@
 package io.bourse.gateway.http;
 
-import io.bourse.gateway.tcp.ListeningPort;
+import io.bourse.gateway.tcp.EventLoops;
 import io.bourse.gateway.testing.RawClient;
 import io.bourse.gateway.testing.TestExchange;
 import io.bourse.testing.FreePorts;
-import io.netty.channel.EventLoopGroup;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -75,7 +74,7 @@ class SmugglingTest {
             executed.add(request);
             return CompletableFuture.completedFuture(HttpAnswer.jsonText(request.target()));
         }, null, RateLimits.none());
-        final EventLoopGroup loops = ListeningPort.newEventLoops(1, "test-http");
+        final EventLoops loops = EventLoops.create(1, "test-http");
         try (HttpServer server = HttpServer.start(loops, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), router,
             origins, new HttpProtocolTest.NoUpgrade(), 1_000, Proxies.NONE, null)) {
             final int port = FreePorts.tcp();

@@ -49,8 +49,8 @@ class AuthorisationTest {
                 "reader", anybody.signedBy(key.text("api_key"), key.text("api_secret")), "operator", exchange.operator());
 
             final Map<String, Endpoint> endpoints = new CompatibleApi(
-                new Services(null, null, null, null, null, null, null, null, null, null, null, null, null, false, false, null,
-                    false, null, false, null, null))
+                new Services(null, null, null, null, null, null, null, null, null, null, null, null, null, null, false, false,
+                    null, false, null, false, null, null))
                 .endpoints();
             for (final String caller : callers.keySet()) {
                 final RestClient client = callers.get(caller);

@@ -10,7 +10,7 @@ import io.bourse.gateway.http.Proxies;
 import io.bourse.gateway.http.RateLimits;
 import io.bourse.gateway.http.Router;
 import io.bourse.gateway.limits.Workers;
-import io.bourse.gateway.tcp.ListeningPort;
+import io.bourse.gateway.tcp.EventLoops;
 import io.bourse.gateway.testing.LeakWatch;
 import io.bourse.gateway.testing.RawClient;
 import io.bourse.gateway.testing.WebSocketClient;
@@ -21,7 +21,6 @@ import io.bourse.schema.InstrumentDefinedEncoder;
 import io.bourse.schema.InstrumentState;
 import io.bourse.schema.MessageHeaderEncoder;
 import io.bourse.wire.PackedAscii;
-import io.netty.channel.EventLoopGroup;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -57,13 +56,13 @@ public class WebSocketTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String DEPTH = "{\"method\":\"SUBSCRIBE\",\"params\":[\"depth.A_Q\"],\"id\":1}";
 
-    private EventLoopGroup loops;
+    private EventLoops loops;
     private StreamHub hub;
     private HttpServer server;
 
     @BeforeEach
     void start() {
-        loops = ListeningPort.newEventLoops(1, "test-http");
+        loops = EventLoops.create(1, "test-http");
         hub = new StreamHub(loops);
         final Catalogue catalogue = new Catalogue(null, new Workers());
         define(catalogue);
@@ -81,7 +80,7 @@ public class WebSocketTest {
     }
 
     private List<Streams> streams(final Catalogue catalogue) {
-        final Services services = new Services(
+        final Services services = new Services(null,
             null, null, null, null, null, null, catalogue, null, null, null, null, null, null, false, false, null, false, null,
             false, null, null);
         final PolledStreams polled = new PolledStreams(hub, null);

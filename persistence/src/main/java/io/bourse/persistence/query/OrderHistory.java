@@ -1,5 +1,6 @@
 package io.bourse.persistence.query;
 
+import io.bourse.persistence.database.CheckpointTable;
 import io.bourse.persistence.database.LabelColumns;
 import io.bourse.persistence.jooq.Routines;
 import io.bourse.persistence.jooq.enums.CloseReason;
@@ -30,7 +31,7 @@ import static io.bourse.persistence.jooq.Tables.TRADES;
 import static io.bourse.persistence.query.History.bounded;
 
 /** Reads orders and order lists. Calls block and fail like those of {@link History}. */
-public final class OrderHistory {
+public final class OrderHistory implements StoredOrders {
     private static final int ORDERS_OF_LIST_MAX = 3;
 
     private final DSLContext dsl;
@@ -44,7 +45,12 @@ public final class OrderHistory {
         this.dsl = dsl;
     }
 
-    /** Finds an order of an account by id or, if {@code orderId} is 0, the newest whose first or last client id it is. */
+    @Override
+    public long appliedEventSequence() {
+        return CheckpointTable.eventSequence(dsl);
+    }
+
+    @Override
     public Optional<OrderRow> find(final long accountId, final long orderId, final String clientOrderId) {
         if (orderId == 0 && (clientOrderId == null || clientOrderId.isEmpty() || clientOrderId.indexOf(0) >= 0)) {
             return Optional.empty();
@@ -132,14 +138,14 @@ public final class OrderHistory {
         return isOldest ? rows : rows.reversed();
     }
 
-    /** Finds an order list of an account by id or, if {@code orderListId} is 0, the newest list with the client list id. */
+    @Override
     public Optional<OrderListRow> list(final long accountId, final long orderListId, final String clientListId) {
         return lists(ORDER_LISTS.ACCOUNT_ID.eq(accountId).and(orderListId != 0 ?
             ORDER_LISTS.ORDER_LIST_ID.eq(orderListId) : ORDER_LISTS.CLIENT_LIST_ID.eq(clientListId)), false, 1)
             .stream().findFirst();
     }
 
-    /** Returns the order lists of an account with the given ids, newest first. */
+    @Override
     public List<OrderListRow> lists(final long accountId, final Collection<Long> orderListIds) {
         return lists(ORDER_LISTS.ACCOUNT_ID.eq(accountId)
             .and(ORDER_LISTS.ORDER_LIST_ID.eq(DSL.any(orderListIds.toArray(Long[]::new)))), false, orderListIds.size());

@@ -1,0 +1,30 @@
+package io.bourse.gateway;
+
+import io.bourse.client.ClusterTransport;
+import io.bourse.gateway.core.Freshness;
+import io.bourse.gateway.tcp.EventLoops;
+import io.bourse.marketdata.MarketDataView;
+import io.bourse.persistence.query.EarlierAccounts;
+import io.bourse.persistence.query.History;
+import io.bourse.persistence.query.Overview;
+import io.bourse.persistence.query.StoredOrders;
+
+import java.util.function.Supplier;
+
+/**
+ * Everything outside its process that a gateway uses. The simulator supplies stand-ins. It has none for the last three, which
+ * serve the history and the back office.
+ *
+ * @param cluster    the members
+ * @param loops      creates the event loops, with the sockets of clients
+ * @param freshness  receives the events of the cluster, and tells the market data whether it is current
+ * @param marketData the public data in Redis
+ * @param orders     the orders in PostgreSQL
+ * @param history    the history in PostgreSQL
+ * @param overview   the operator's queries in PostgreSQL
+ * @param earlier    the users that an earlier release kept in PostgreSQL
+ */
+public record Backends(
+    ClusterTransport cluster, Supplier<EventLoops> loops, Freshness freshness, MarketDataView marketData, StoredOrders orders,
+    History history, Overview overview, EarlierAccounts earlier) {
+}
