@@ -28,6 +28,7 @@ import quickfix.SessionID;
 import quickfix.SessionSettings;
 import quickfix.UnsupportedMessageType;
 import quickfix.field.BeginSeqNo;
+import quickfix.field.EndSeqNo;
 import quickfix.field.MsgSeqNum;
 import quickfix.field.MsgType;
 import quickfix.field.NewSeqNo;
@@ -98,6 +99,8 @@ final class FixSession extends ApplicationAdapter implements Responder {
     private int numbering;
     /** Null if the client says which number it expects. */
     private SentNumbers sentNumbers;
+    /** MsgSeqNum of the answer to the Logon. */
+    private int firstSentNumber;
     private Future<?> ticks;
     private int tickCount;
     private int earlyMessageCount;
@@ -199,9 +202,9 @@ final class FixSession extends ApplicationAdapter implements Responder {
             sentNumbers = new SentNumbers(storedNumbers, numbering, !logon.isNumber(),
                 number -> publisher.skip(logon.numbersSessionId(), number));
         }
+        firstSentNumber = sentNumbers == null || logon.msgSeqNum() == 1 ? Math.max(1, logon.nextExpected()) : sentNumbers.first();
         try {
-            session.setNextSenderMsgSeqNum(sentNumbers == null || logon.msgSeqNum() == 1 ? Math.max(1, logon.nextExpected())
-                : sentNumbers.first());
+            session.setNextSenderMsgSeqNum(firstSentNumber);
         } catch (final IOException impossible) {
             throw new IllegalStateException(impossible);
         }
@@ -460,10 +463,22 @@ final class FixSession extends ApplicationAdapter implements Responder {
         } else if (MsgType.RESEND_REQUEST.equals(type)) {
             // QuickFIX/J sends what is kept, and gap fills. Other reports and the books follow under new numbers.
             weight = RESEND_WEIGHT;
+            widenToThisConnection(message);
             if (sent.hasDropped(message.getInt(BeginSeqNo.FIELD))) {
                 reports.repeat();
             }
             queries.repeatBooks();
+        }
+    }
+
+    /**
+     * Lets one gap fill cover all numbers before this connection. A client that asks in chunks would otherwise need thousands of
+     * requests, because the first number of a connection may be far above the last one that the client has received.
+     */
+    private void widenToThisConnection(final Message resendRequest) throws FieldNotFound {
+        final int last = resendRequest.getInt(EndSeqNo.FIELD);
+        if (last != 0 && last < firstSentNumber) {
+            resendRequest.setInt(EndSeqNo.FIELD, firstSentNumber - 1);
         }
     }
 
@@ -484,6 +499,7 @@ final class FixSession extends ApplicationAdapter implements Responder {
         }
         numbering++;
         needsMark = true;
+        firstSentNumber = 1;
         confirmingNumber = 0;
         highestEarlyNumber = 0;
         requests.onNumbersRestarted();

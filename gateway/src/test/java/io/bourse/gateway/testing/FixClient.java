@@ -78,6 +78,7 @@ public final class FixClient extends ApplicationAdapter implements AutoCloseable
             HeartBtInt=10
             ReconnectInterval=1
             NonStopSession=Y
+            ResendRequestChunkSize=2500
             EnableNextExpectedMsgSeqNum=%s
             [session]
             SenderCompID=%s
@@ -100,7 +101,7 @@ public final class FixClient extends ApplicationAdapter implements AutoCloseable
         }
     }
 
-    /** A client that recovers by ResendRequests, as QuickFIX/J does by default. */
+    /** A client that recovers by ResendRequests, as QuickFIX/J does by default. It asks for 2,500 numbers at a time. */
     public static FixClient withDefaults(
         final int port, final RestClient user, final String compId, final Path store, final Map<Long, String> reports)
         throws Exception {
