@@ -378,6 +378,22 @@ class FixTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"FIX.4.1", "FIXT.1.1"})
+    void shouldLogOutAClientThatChangesItsVersion(final String version) throws Exception {
+        final RestClient user = exchange.trader("QUO");
+        try (RawFixClient desk = new RawFixClient(first.fixPort(), user, 1)) {
+            desk.logOn("");
+            desk.send("0", "5000=unknown");
+            desk.await("35=3 45=2 371=5000");
+
+            desk.send(version, RawFixClient.time(0), "D", limit("other", 1, "1", "2"));
+
+            assertTrue(text(desk.await("35=5"), 58).startsWith("Incorrect BeginString"));
+        }
+        assertEquals(0, ok(user.get("/api/v1/orders")).json().size());
+    }
+
     @Test
     void shouldNotKeepAnEarlyRequestAcrossAReset() throws Exception {
         try (RawFixClient desk = new RawFixClient(first.fixPort(), exchange.trader("QUO"), 1)) {

@@ -17,7 +17,11 @@ final class FixFrameDecoder extends ByteToMessageDecoder {
     static final int BODY_LENGTH_MAX = 16 * 1024;
 
     private static final byte SEPARATOR = 1;
-    private static final byte[] BEGIN = "8=FIX.4.4\u00019=".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] FIRST_BEGIN = "8=FIX.4.4\u0001".getBytes(StandardCharsets.US_ASCII);
+    /** Later messages may have any version, so that the session can answer a wrong one with a Logout. */
+    private static final byte[] BEGIN = "8=FIX".getBytes(StandardCharsets.US_ASCII);
+    private static final int BEGIN_LENGTH_MAX = 16;
+    private static final byte[] LENGTH = "9=".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] CHECKSUM = "10=".getBytes(StandardCharsets.US_ASCII);
     private static final int CHECKSUM_LENGTH = CHECKSUM.length + 4;
     private static final int DIGITS_MAX = 8;
@@ -38,10 +42,17 @@ final class FixFrameDecoder extends ByteToMessageDecoder {
     /** Takes a message if it is complete. */
     private boolean isGarbled(final ByteBuf in, final List<Object> out) {
         final int begin = in.readerIndex();
-        if (differs(in, begin, BEGIN)) {
+        if (differs(in, begin, hasMessage ? BEGIN : FIRST_BEGIN)) {
             return true;
         }
-        final int digits = begin + BEGIN.length;
+        final int separator = in.indexOf(begin, Math.min(in.writerIndex(), begin + BEGIN_LENGTH_MAX), SEPARATOR);
+        if (separator < 0) {
+            return in.readableBytes() >= BEGIN_LENGTH_MAX;
+        }
+        if (differs(in, separator + 1, LENGTH) || in.indexOf(begin + BEGIN.length, separator, (byte) '=') >= 0) {
+            return true;
+        }
+        final int digits = separator + 1 + LENGTH.length;
         int bodyLength = 0;
         int index = digits;
         while (index < in.writerIndex() && in.getByte(index) != SEPARATOR) {

@@ -63,6 +63,7 @@ final class FixSession extends ApplicationAdapter implements Responder {
     static final String RESET_TOO_OFTEN = "The session was reset too often: use another SenderCompID (49)";
 
     private static final Logger LOG = LoggerFactory.getLogger(FixSession.class);
+    private static final String MESSAGE_BEGIN = "8=" + BEGIN_STRING + '\u0001';
     private static final String SETTINGS = """
         [default]
         ConnectionType=acceptor
@@ -336,6 +337,10 @@ final class FixSession extends ApplicationAdapter implements Responder {
     }
 
     private void receive(final String text) {
+        if (!text.startsWith(MESSAGE_BEGIN)) {
+            end("Incorrect BeginString (8): it must be " + BEGIN_STRING);
+            return;
+        }
         try {
             final Message message = MessageSessionUtils.parse(session, text);
             if (isEnding && !MsgType.LOGOUT.equals(Answers.type(message))) {
@@ -448,6 +453,9 @@ final class FixSession extends ApplicationAdapter implements Responder {
     @Override
     public void fromAdmin(final Message message, final SessionID sessionId) throws FieldNotFound, RejectLogon {
         final String type = Answers.type(message);
+        if (!MsgType.LOGON.equals(type) && !MsgType.LOGOUT.equals(type)) {
+            RequestFields.rejectUnknownFields(message);
+        }
         if (isLate(message) && MsgType.LOGON.equals(type)) {
             throw new RejectLogon(Answers.LATE.getMessage());
         } else if (MsgType.LOGON.equals(type) && session.isLoggedOn()) {
