@@ -269,5 +269,6 @@ class FixDeskTest {
         final DataDictionary dictionary = new DataDictionary(new ByteArrayInputStream(xml.getBytes(StandardCharsets.UTF_8)));
 
         assertTrue(dictionary.isMsgField("D", 20_004) && dictionary.isMsgField("i", 20_001) && dictionary.isMsgField("D", 11));
+        assertTrue(dictionary.isMsgField("G", 20_004) && dictionary.getGroup("E", 73).getDataDictionary().isField(20_004));
     }
 }

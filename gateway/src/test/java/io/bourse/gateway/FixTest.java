@@ -490,6 +490,27 @@ class FixTest {
         }
     }
 
+    @Test
+    void shouldTakeTheSameTermsInListsAndReplaces() throws Exception {
+        exchange.defineAssets("TERM");
+        exchange.defineMarket("TERM", "QUO");
+        try (FixClient desk = client(first, exchange.trader("TERM", "QUO"), "terms", FixClient.noReports())) {
+            final String bid = " 55=TERM_QUO 54=1 38=1 40=2 59=1 18=6 9 ";
+            desk.send("D", "11=a" + bid + "44=10 20004=EXPIRE_TAKER");
+            desk.send("G", "11=b 41=a" + bid + "44=11 20004=EXPIRE_TAKER");
+            desk.await("150=5 11=b 44=11");
+            desk.send("G", "11=c 41=b" + bid + "44=12 20004=EXPIRE_MAKER");
+            assertTrue(text(desk.await("35=9 11=c 39=0"), 58).startsWith("INVALID_REPLACE"));
+
+            final String ask = " 55=TERM_QUO 54=2 38=1 40=2 59=1 ";
+            desk.send("E", "66=each 68=2 394=3 11=d 67=1" + ask + "44=11 20004=EXPIRE_TAKER 11=e 67=2" + ask + "44=50");
+            desk.await("150=C 11=d 58=SELF_TRADE_PREVENTION");
+            desk.await("150=0 11=e");
+            desk.send("E", "66=all 68=2 69=OTO 394=3 20004=EXPIRE_TAKER 11=f 67=1" + ask + "44=11 11=g 67=2" + ask + "44=60");
+            desk.await("150=C 11=f 58=SELF_TRADE_PREVENTION");
+        }
+    }
+
     /** The engine does not send NextExpectedMsgSeqNum. */
     @ParameterizedTest
     @CsvSource({"DESK", "7"})

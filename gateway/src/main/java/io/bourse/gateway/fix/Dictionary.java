@@ -12,6 +12,8 @@ public final class Dictionary {
     /** Where a gateway with a FIX port serves it. */
     public static final String PATH = "/fix/FIX44.xml";
 
+    private static final String PREVENTION_MODE = "SelfTradePreventionMode";
+
     private Dictionary() {
     }
 
@@ -19,18 +21,25 @@ public final class Dictionary {
     public static byte[] xml() {
         try (InputStream standard = Message.class.getResourceAsStream("/FIX44.xml")) {
             String xml = new String(standard.readAllBytes(), StandardCharsets.UTF_8);
-            xml = add(xml, "MassQuote", RequestFields.WINDOW_MS, "ProtectionWindowMs", "INT");
-            xml = add(xml, "MassQuote", RequestFields.MAX_LOTS, "ProtectionMaxLots", "QTY");
-            xml = add(xml, "MassQuote", RequestFields.MAX_FILLS, "ProtectionMaxFills", "INT");
-            xml = add(xml, "NewOrderSingle", OrderTerms.PREVENTION_MODE, "SelfTradePreventionMode", "STRING");
+            xml = add(xml, RequestFields.WINDOW_MS, "ProtectionWindowMs", "INT", "MassQuote");
+            xml = add(xml, RequestFields.MAX_LOTS, "ProtectionMaxLots", "QTY", "MassQuote");
+            xml = add(xml, RequestFields.MAX_FILLS, "ProtectionMaxFills", "INT", "MassQuote");
+            xml = add(xml, OrderTerms.PREVENTION_MODE, PREVENTION_MODE, "STRING", "NewOrderSingle", "OrderCancelReplaceRequest");
+            xml = xml.replaceFirst("(?s)<message name=\"NewOrderList\".*?<field name=\"ListSeqNo\".*?>", use(PREVENTION_MODE));
             return xml.getBytes(StandardCharsets.UTF_8);
         } catch (final IOException impossible) {
             throw new UncheckedIOException(impossible);
         }
     }
 
-    private static String add(final String xml, final String message, final int tag, final String name, final String type) {
-        return xml.replaceFirst("<message name=\"" + message + "\".*>", "$0\n<field name=\"" + name + "\" required=\"N\"/>")
+    /** Defines a field, and allows it in messages. */
+    private static String add(final String xml, final int tag, final String name, final String type, final String... messages) {
+        return xml.replaceAll("<message name=\"(" + String.join("|", messages) + ")\".*>", use(name))
             .replace("</fields>", "<field number=\"" + tag + "\" name=\"" + name + "\" type=\"" + type + "\"/>\n</fields>");
+    }
+
+    /** The replacement that puts an optional field behind what was found. */
+    private static String use(final String name) {
+        return "$0\n<field name=\"" + name + "\" required=\"N\"/>";
     }
 }

@@ -5,6 +5,7 @@ import io.bourse.client.OrderTypes;
 import io.bourse.client.cluster.ClusterRequests.OpenOrder;
 import io.bourse.persistence.query.History.OrderRow;
 import io.bourse.schema.OrderType;
+import io.bourse.schema.SelfTradePrevention;
 import io.bourse.schema.Side;
 import io.bourse.schema.TimeInForce;
 import io.bourse.wire.OrderLabel;
@@ -34,6 +35,8 @@ final class FixOrder {
     /** Terms that a replace cannot change; 0 for none. */
     long displayLots;
     long expireTimeNs;
+    int trailingDeltaBasisPoints;
+    SelfTradePrevention prevention;
     boolean cancelsOnDisconnect;
     Map<OrderLabel, Long> labels;
     /** 0 unless it is a side of a quote. */
@@ -80,6 +83,8 @@ final class FixOrder {
         order.displayLots = open.terms().displayLots();
         order.expireTimeNs = open.terms().expireTimeNs();
         order.cancelsOnDisconnect = open.terms().cancelOnDisconnect();
+        order.trailingDeltaBasisPoints = open.terms().trailingDeltaBasisPoints();
+        order.prevention = open.terms().selfTradePrevention();
         order.quoteSetId = open.quoteSetId();
         order.labels = open.terms().labels();
         return order;
@@ -93,6 +98,7 @@ final class FixOrder {
         order.executedLots = row.executedLots();
         order.executedQuote = row.executedQuote();
         order.labels = row.terms().labels();
+        order.prevention = SelfTradePrevention.valueOf(row.terms().selfTradePrevention());
         order.endStatus = switch (row.status()) {
             case "NEW", "PARTIALLY_FILLED" -> 0;
             case "FILLED" -> OrdStatus.FILLED;

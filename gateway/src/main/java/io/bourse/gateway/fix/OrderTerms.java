@@ -36,7 +36,7 @@ import java.util.concurrent.TimeUnit;
  * Reads the terms of an order. Each field is honoured, known to be only a description, or refused with a {@link RequestError}.
  */
 final class OrderTerms {
-    /** Of a NewOrderSingle; FIX 4.4 has none for self-trade prevention. */
+    /** Of an order; FIX 4.4 has none for self-trade prevention. */
     static final int PREVENTION_MODE = 20_004;
 
     /** The values of ExecInst that are honoured. */
@@ -83,8 +83,9 @@ final class OrderTerms {
         if (order.hasEnded()) {
             return;
         }
-        requireSame(replace.getChar(OrdType.FIELD) == OrdType.LIMIT || replace.getChar(OrdType.FIELD) == order.fixType(),
-            "OrdType (40)");
+        final char type = replace.getChar(OrdType.FIELD);
+        final boolean isTrailing = order.trailingDeltaBasisPoints != 0;
+        requireSame(type == OrdType.LIMIT || type == order.fixType() || isTrailing && type == OrdType.PEGGED, "OrdType (40)");
         requireSame(!replace.isSetField(TimeInForce.FIELD) || replace.getChar(TimeInForce.FIELD) == order.fixTimeInForce(),
             "TimeInForce (59)");
         requireSame(expireTimeMs(replace) == 0 || TimeUnit.MILLISECONDS.toNanos(expireTimeMs(replace)) == order.expireTimeNs,
@@ -96,12 +97,28 @@ final class OrderTerms {
             order.instrument.parsePrice(RequestFields.decimal(replace, StopPx.FIELD)) == order.stopPriceTicks, "StopPx (99)");
         requireSame(!replace.isSetField(TargetStrategyParameters.FIELD) || FixLabels.read(replace).equals(order.labels),
             "TargetStrategyParameters (848)");
-        final String kept = " " + (order.isPostOnly() ? "6" : "") + (order.cancelsOnDisconnect ? "Q" : "");
-        requireSame(replace.getOptionalString(ExecInst.FIELD).orElse("").chars().allMatch(each -> kept.indexOf(each) >= 0),
+        requireSame(replace.getOptionalString(PREVENTION_MODE).stream().allMatch(order.prevention.name()::equalsIgnoreCase),
+            "the self-trade prevention (20004)");
+        requireSame(replace.getOptionalString(ExecInst.FIELD).orElse("").chars().allMatch(each -> has(order, each)),
             "ExecInst (18)");
-        for (final int tag : List.of(MinQty.FIELD, CashOrderQty.FIELD, PegOffsetValue.FIELD)) {
+        requireSame(!replace.isSetField(PegOffsetValue.FIELD) ||
+            isTrailing && replace.getString(PegOffsetValue.FIELD).equals(Integer.toString(order.trailingDeltaBasisPoints)),
+            "PegOffsetValue (211)");
+        for (final int tag : List.of(MinQty.FIELD, CashOrderQty.FIELD)) {
             requireSame(!replace.isSetField(tag), "the field " + tag);
         }
+    }
+
+    /** Whether a replace may repeat an instruction. A sliding order has become a post-only order at its entry. */
+    private static boolean has(final FixOrder order, final int instruction) {
+        return switch (instruction) {
+            case ExecInst.PARTICIPATE_DONT_INITIATE -> order.isPostOnly();
+            case STAY_ON_BID_SIDE -> order.isPostOnly() && order.side == Side.BUY;
+            case STAY_ON_OFFER_SIDE -> order.isPostOnly() && order.side == Side.SELL;
+            case ExecInst.CANCEL_ON_SYSTEM_FAILURE -> order.cancelsOnDisconnect;
+            case ExecInst.TRAILING_STOP_PEG -> order.trailingDeltaBasisPoints != 0;
+            default -> instruction == ' ';
+        };
     }
 
     private static void requireSame(final boolean isSame, final String name) {

@@ -4,6 +4,7 @@ import io.bourse.client.Instrument;
 import io.bourse.gateway.session.ReportReader;
 import io.bourse.schema.OrderType;
 import io.bourse.schema.Packed4Decoder;
+import io.bourse.schema.SelfTradePrevention;
 import io.bourse.schema.Side;
 import io.bourse.schema.TimeInForce;
 import io.bourse.trading.FillDecoder;
@@ -129,6 +130,8 @@ final class ReportFrame {
         order.displayLots = accepted.displayQuantity();
         order.expireTimeNs = accepted.expireTimeNs();
         order.cancelsOnDisconnect = accepted.cancelOnDisconnect() == 1;
+        order.trailingDeltaBasisPoints = accepted.trailingDeltaBasisPoints();
+        order.prevention = SelfTradePrevention.get(accepted.selfTradePreventionRaw());
         order.quoteSetId = accepted.quoteSetId();
         order.labels = OrderLabel.read(label -> switch (label) {
             case STRATEGY_ID -> accepted.strategyId();

@@ -70,7 +70,8 @@ final class RequestFields {
     static void rejectUnknownFields(final Message message) {
         rejectUnknownFields(message, switch (Answers.type(message)) {
             case MsgType.MASS_QUOTE -> PROTECTION;
-            case MsgType.NEW_ORDER_SINGLE -> Set.of(OrderTerms.PREVENTION_MODE);
+            case MsgType.NEW_ORDER_SINGLE, MsgType.NEW_ORDER_LIST, MsgType.ORDER_CANCEL_REPLACE_REQUEST ->
+                Set.of(OrderTerms.PREVENTION_MODE);
             default -> Set.of();
         });
     }
@@ -81,7 +82,9 @@ final class RequestFields {
                 throw new FieldException(SessionRejectReason.INVALID_TAG_NUMBER, field.getTag());
             }
         });
-        fields.groupKeys().forEach(tag -> fields.getGroups(tag).forEach(group -> rejectUnknownFields(group, Set.of())));
+        for (final int tag : fields.groupKeys()) {
+            fields.getGroups(tag).forEach(group -> rejectUnknownFields(group, tag == NoOrders.FIELD ? known : Set.of()));
+        }
     }
 
     /** Refuses the fields of a query that would be ignored. */
@@ -130,11 +133,16 @@ final class RequestFields {
         }
     }
 
-    /** The orders of a NewOrderList. */
+    /** The orders of a NewOrderList. A mode of self-trade prevention before them applies to those that have none. */
     static List<Group> orders(final Message list) throws FieldNotFound {
         final List<Group> orders = list.getGroups(NoOrders.FIELD);
         if (orders.isEmpty() || orders.size() > TradingClient.BATCH_MAX || orders.size() != list.getInt(TotNoOrders.FIELD)) {
             throw invalidList("NoOrders (73) must be 1 to " + TradingClient.BATCH_MAX + " and equal to TotNoOrders (68).");
+        }
+        for (final Group order : orders) {
+            if (list.isSetField(OrderTerms.PREVENTION_MODE) && !order.isSetField(OrderTerms.PREVENTION_MODE)) {
+                order.setString(OrderTerms.PREVENTION_MODE, list.getString(OrderTerms.PREVENTION_MODE));
+            }
         }
         return orders;
     }
