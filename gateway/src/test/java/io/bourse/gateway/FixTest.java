@@ -56,6 +56,7 @@ class FixTest {
         exchange = TestExchange.start();
         exchange.defineAssets("FIX", "QUO");
         exchange.defineMarket("FIX", "QUO");
+        exchange.defineMarket("QUO", "FIX");
         first = exchange.gateway(2, "--fix-port", "0");
         second = exchange.gateway(3, "--fix-port", "0");
         shared = exchange.trader("FIX", "QUO");
@@ -208,6 +209,8 @@ class FixTest {
         D | 11=known 55=FIX_QUO 54=1 38=1 40=2 44=6 59=1    | 35=8 150=8 11=known 103=6
         D | 11=known 55=FIX_QUO 54=1 38=1 40=2 44=5 59=1    | 35=8 150=I 39=0 11=known
         F | 11=x 41=nobody 55=FIX_QUO 54=1 38=1             | 35=9 11=x 41=nobody 39=8 102=1 434=1
+        F | 11=x 41=known 55=FIX_QUO 54=2 38=1              | 35=9 11=x 41=known 39=0 102=99 434=1
+        F | 11=x 41=known 55=QUO_FIX 54=1 38=1              | 35=9 11=x 41=known 39=0 102=99 434=1
         G | 11=x 41=nobody 55=FIX_QUO 54=1 38=1 40=2 44=5   | 35=9 11=x 41=nobody 102=1 434=2
         G | 11=x 41=known 55=FIX_QUO 54=1 38=90000 40=2 44=5000 | 35=9 41=known 39=0 102=99
         G | 11=x 41=known 55=FIX_QUO 54=1 38=1 40=2 44=6 18=6   | 35=9 41=known 39=0 102=99

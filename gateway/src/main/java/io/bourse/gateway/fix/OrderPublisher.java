@@ -62,10 +62,9 @@ final class OrderPublisher {
         return send(AmendAndRenameOrderEncoder.BLOCK_LENGTH);
     }
 
-    /** Cancels an order by order id, or by client order id if that is 0. */
-    boolean cancelOrder(final long number, final long orderId, final String clientOrderId) {
+    boolean cancelOrder(final long number, final long orderId) {
         header(cancelOrder.wrapAndApplyHeader(buffer, BEGIN, messageHeader).header(), number);
-        Text.clientOrderId(orderId == 0 ? clientOrderId : "").encode(cancelOrder.clientOrderId());
+        Text.clientOrderId("").encode(cancelOrder.clientOrderId());
         cancelOrder.orderId(orderId);
         return send(CancelOrderEncoder.BLOCK_LENGTH);
     }

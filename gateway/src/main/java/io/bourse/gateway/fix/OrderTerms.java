@@ -75,6 +75,16 @@ final class OrderTerms {
         }
     }
 
+    /** A cancel must name the market and the side of its order. */
+    static void checkCancel(final Message cancel, final Instrument instrument, final FixOrder order) throws FieldNotFound {
+        if (instrument.instrumentId() != order.instrument.instrumentId()) {
+            throw RequestError.badRequest("INVALID_CANCEL", "The order has another Symbol (55).");
+        }
+        if (RequestFields.side(cancel) != order.side) {
+            throw RequestError.badRequest("INVALID_CANCEL", "The order has another Side (54).");
+        }
+    }
+
     /** A replace changes only Price and OrderQty. Other terms that it has must be those of the order. */
     static void checkReplace(final Message replace, final Instrument instrument, final FixOrder order) throws FieldNotFound {
         refuseOtherFields(replace);

@@ -99,6 +99,7 @@ final class Orders {
     /** The ClOrdID belongs to a new order from now on. */
     void onEnter(final String clientOrderId) {
         replacements.remove(clientOrderId);
+        entered.remove(clientOrderId);
     }
 
     void onRenamed(final FixOrder order, final String clientOrderId) {

@@ -50,14 +50,10 @@ final class Requests {
      * An unanswered request.
      *
      * @param number  see {@link RequestNumber}
-     * @param orderId order that it concerns; 0 if the engine finds it by OrigClOrdID
+     * @param orderId order that it concerns; 0 for none
      * @param refusal error that was found here; null if the engine decides
      */
     record Request(long number, Message message, long orderId, RequestError refusal) {
-        boolean isAbout(final FixOrder order) {
-            return orderId != 0 ? orderId == order.orderId
-                : order.clientOrderId.equals(message.getOptionalString(OrigClOrdID.FIELD).orElse(null));
-        }
     }
 
     private final Deque<Runnable> waiting = new ArrayDeque<>();
@@ -144,7 +140,7 @@ final class Requests {
     /** The oldest unanswered request of a type for an order; null if there is none. */
     Request about(final FixOrder order, final char type) {
         for (final Request request : unanswered) {
-            if (RequestNumber.type(request.number) == type && request.isAbout(order)) {
+            if (RequestNumber.type(request.number) == type && request.orderId == order.orderId) {
                 return request;
             }
         }
@@ -335,10 +331,16 @@ final class Requests {
     private void cancel(final Message message) throws FieldNotFound {
         final String clientOrderId = message.getString(OrigClOrdID.FIELD);
         final long orderId = orderId(message, clientOrderId);
-        if (orderId == 0) {
-            OrderForm.checkClientOrderId(clientOrderId);
+        final FixOrder reported = orders.reported(orderId, clientOrderId);
+        final Search<FixOrder> cancel = order -> {
+            OrderTerms.checkCancel(message, fields.instrument(message), order);
+            onSent(publisher.cancelOrder(remember(message, order.orderId, null), order.orderId));
+        };
+        if (reported != null && !reported.hasEnded()) {
+            cancel.onFound(reported);
+        } else {
+            search(message, findOpen(orderId, clientOrderId), cancel);
         }
-        onSent(publisher.cancelOrder(remember(message, orderId, null), orderId, clientOrderId));
     }
 
     /** Replaces an order, which keeps its id. It also keeps its place in the queue if only its quantity is reduced. */
