@@ -257,6 +257,7 @@ class FixTest {
         49=A,B                     | SenderCompID (49) must have 1 to 64 letters, digits or one of _.:/-
         56=OTHER                   | TargetCompID (56) must be BOURSE
         108=0                      | HeartBtInt (108) must be a number from 1 to 300
+        20005=300001               | DisconnectGraceMs (20005) must be a number from 0 to 300000
         34=5 789=1 141=Y           | With ResetSeqNumFlag (141) MsgSeqNum (34) must be 1
         """)
     void shouldSayWhyALogonIsRefused(final String changes, final String reason) throws Exception {
@@ -491,6 +492,25 @@ class FixTest {
             desk.cut();
             desk.await("150=4 11=tied 58=DISCONNECT");
         }
+    }
+
+    @Test
+    void shouldCancelOnDisconnectOnlyAfterTheGracePeriod() throws Exception {
+        final RestClient user = exchange.trader("QUO");
+        try (RawFixClient desk = new RawFixClient(first.fixPort(), user, 1)) {
+            desk.logOn("20005=300000");
+            desk.send("D", limit("tied", 1, "1", "2") + " 18=Q");
+            desk.confirmAndLogOut(desk.await("150=0 11=tied"));
+        }
+        final long leftNs;
+        try (RawFixClient desk = new RawFixClient(second.fixPort(), user, 1)) {
+            desk.logOn("141=Y 20005=300");
+            desk.send("H", "11=tied 55=FIX_QUO 54=1");
+            desk.await("150=I 39=0 11=tied");
+            leftNs = System.nanoTime();
+        }
+        TestExchange.await(() -> ok(user.get("/api/v1/orders")).json().isEmpty());
+        assertTrue(System.nanoTime() - leftNs >= TimeUnit.MILLISECONDS.toNanos(300));
     }
 
     @Test

@@ -21,6 +21,7 @@ public final class Dictionary {
     public static byte[] xml() {
         try (InputStream standard = Message.class.getResourceAsStream("/FIX44.xml")) {
             String xml = new String(standard.readAllBytes(), StandardCharsets.UTF_8);
+            xml = add(xml, Logon.GRACE_MS, "DisconnectGraceMs", "INT", "Logon");
             xml = add(xml, RequestFields.WINDOW_MS, "ProtectionWindowMs", "INT", "MassQuote");
             xml = add(xml, RequestFields.MAX_LOTS, "ProtectionMaxLots", "QTY", "MassQuote");
             xml = add(xml, RequestFields.MAX_FILLS, "ProtectionMaxFills", "INT", "MassQuote");

@@ -128,7 +128,7 @@ final class FixConnection extends SimpleChannelInboundHandler<String> implements
         }
         stored.forEach(each -> server.clients().leave(each, 0));
         if (accountId != 0) {
-            server.clients().leave(this, 0);
+            server.clients().leave(this, session == null ? logon.graceMs() : session.graceMs());
         }
     }
 

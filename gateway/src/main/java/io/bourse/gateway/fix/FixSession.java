@@ -95,8 +95,9 @@ final class FixSession extends ApplicationAdapter implements Responder {
     private final Requests requests;
     private final ReportFlow reports;
     private final Queries queries;
-    private final Logon logon;
     private final boolean isAnew;
+    /** The newest one. */
+    private Logon logon;
     private int numbering;
     /** Null if the client says which number it expects. */
     private SentNumbers sentNumbers;
@@ -406,6 +407,11 @@ final class FixSession extends ApplicationAdapter implements Responder {
         return logon.sessionId();
     }
 
+    /** See {@link Logon#graceMs}. */
+    int graceMs() {
+        return logon.graceMs();
+    }
+
     /** How often the client has restarted its sequence numbers. */
     int numbering() {
         return numbering;
@@ -492,9 +498,8 @@ final class FixSession extends ApplicationAdapter implements Responder {
 
     /** A Logon within a session, which QuickFIX/J passes on only if it has ResetSeqNumFlag. Both sides begin with 1 again. */
     private void restartNumbers(final Message message) throws RejectLogon {
-        final Logon repeated;
         try {
-            repeated = logon.repeatedBy(message.toRawString());
+            logon = logon.repeatedBy(message.toRawString());
         } catch (final RequestError wrong) {
             throw new RejectLogon(wrong.getMessage());
         }
@@ -511,7 +516,7 @@ final class FixSession extends ApplicationAdapter implements Responder {
         confirmingNumber = 0;
         highestEarlyNumber = 0;
         requests.onNumbersRestarted();
-        session.setHeartBeatInterval(repeated.heartbeatSeconds());
+        session.setHeartBeatInterval(logon.heartbeatSeconds());
         // The client may discard the messages that were on their way under the old numbers.
         reports.repeat();
         queries.repeatBooks();

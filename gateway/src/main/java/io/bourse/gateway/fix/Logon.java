@@ -21,19 +21,23 @@ import java.util.Objects;
  * @param msgSeqNum        of the message
  * @param nextExpected     NextExpectedMsgSeqNum (789); 0 for none
  * @param heartbeatSeconds HeartBtInt (108)
+ * @param graceMs          time for which orders with cancel on disconnect outlast the connection
  * @param username         API key
  * @param password         its secret
  * @param sessionName      the SenderCompID, unless the key can only read
  * @param sessionId        the client session that numbers the requests: the name if it is such a number, else a hash of it
  */
 record Logon(
-    String compId, int msgSeqNum, int nextExpected, int heartbeatSeconds, String username, String password, String sessionName,
-    int sessionId) {
+    String compId, int msgSeqNum, int nextExpected, int heartbeatSeconds, int graceMs, String username, String password,
+    String sessionName, int sessionId) {
+    /** A user-defined field, because FIX 4.4 has none for cancel on disconnect. */
+    static final int GRACE_MS = 20_005;
     /** Higher session numbers are reserved for the gateways, see {@link FixSession#positionSession}. */
     static final int SESSION_ID_MAX = (1 << 30) - 1;
 
     private static final String COMP_ID = "[A-Za-z0-9_.:/-]{1,64}";
     private static final int HEARTBEAT_SECONDS_MAX = 300;
+    private static final int GRACE_MS_MAX = 300_000;
 
     /**
      * Parses a Logon.
@@ -49,7 +53,7 @@ record Logon(
             number(text, MsgSeqNum.FIELD, "MsgSeqNum", 1, Integer.MAX_VALUE),
             field(text, NextExpectedMsgSeqNum.FIELD) == null ? 0
                 : number(text, NextExpectedMsgSeqNum.FIELD, "NextExpectedMsgSeqNum", 1, Integer.MAX_VALUE),
-            number(text, HeartBtInt.FIELD, "HeartBtInt", 1, HEARTBEAT_SECONDS_MAX),
+            number(text, HeartBtInt.FIELD, "HeartBtInt", 1, HEARTBEAT_SECONDS_MAX), graceMs(text, 0),
             field(text, Username.FIELD), field(text, Password.FIELD), compId,
             isNumber(compId) ? Integer.parseInt(compId) : ClientSessions.sessionId(compId));
         if (!FixSession.COMP_ID.equals(field(text, TargetCompID.FIELD))) {
@@ -77,7 +81,12 @@ record Logon(
             throw wrong("Password (554) cannot change within a session");
         }
         return new Logon(compId, number(text, MsgSeqNum.FIELD, "MsgSeqNum", 1, 1), 0,
-            number(text, HeartBtInt.FIELD, "HeartBtInt", 1, HEARTBEAT_SECONDS_MAX), username, password, sessionName, sessionId);
+            number(text, HeartBtInt.FIELD, "HeartBtInt", 1, HEARTBEAT_SECONDS_MAX), graceMs(text, graceMs), username, password,
+            sessionName, sessionId);
+    }
+
+    private static int graceMs(final String text, final int otherwise) {
+        return field(text, GRACE_MS) == null ? otherwise : number(text, GRACE_MS, "DisconnectGraceMs", 0, GRACE_MS_MAX);
     }
 
     /** The SenderCompID of any message, to which an answer is addressed. */
@@ -90,7 +99,7 @@ record Logon(
     Logon readOnly() {
         final String name = ClientSessions.sessionOfReader(username, "FIX");
         return new Logon(
-            compId, msgSeqNum, nextExpected, heartbeatSeconds, username, password, name, ClientSessions.sessionId(name));
+            compId, msgSeqNum, nextExpected, heartbeatSeconds, graceMs, username, password, name, ClientSessions.sessionId(name));
     }
 
     boolean isReadOnly() {
