@@ -514,6 +514,30 @@ class FixTest {
     }
 
     @Test
+    void shouldEchoTheReferencesOfAnOrder() throws Exception {
+        exchange.defineAssets("REF");
+        exchange.defineMarket("REF", "QUO");
+        try (FixClient desk = client(first, exchange.trader("REF", "QUO"), "references", FixClient.noReports())) {
+            final String ask = " 55=REF_QUO 54=2 38=2 40=2 59=1 ";
+            desk.send("D", "11=a" + ask + "44=10 1=north 526=second");
+            desk.await("150=0 11=a 1=north 526=second");
+            desk.send("E", "66=each 68=1 394=3 11=b 67=1 1=south 55=REF_QUO 54=1 38=1 40=1");
+            desk.await("150=F 11=a 1=north");
+            desk.await("150=F 11=b 1=south");
+            desk.send("G", "11=c 41=a" + ask + "44=11 1=west");
+            desk.await("150=5 11=c 1=west 526=second");
+            desk.send("H", "11=c 55=REF_QUO 54=2 790=status");
+            desk.await("150=I 1=west 790=status");
+            desk.send("F", "11=d 41=c 55=REF_QUO 54=2");
+            desk.await("150=4 11=d 1=west");
+            desk.send("F", "11=e 41=c 55=REF_QUO 54=2 1=east");
+            desk.await("35=9 11=e 1=east");
+            desk.send("D", "11=f" + ask + "44=0.001 1=north");
+            desk.await("150=8 11=f 1=north");
+        }
+    }
+
+    @Test
     void shouldTakeTheSameTermsInListsAndReplaces() throws Exception {
         exchange.defineAssets("TERM");
         exchange.defineMarket("TERM", "QUO");

@@ -32,6 +32,7 @@ import quickfix.field.NoOrders;
 import quickfix.field.NoRpts;
 import quickfix.field.OrdRejReason;
 import quickfix.field.OrdStatus;
+import quickfix.field.OrdStatusReqID;
 import quickfix.field.OrdType;
 import quickfix.field.OrderID;
 import quickfix.field.OrderQty;
@@ -112,6 +113,7 @@ final class Answers {
         if (!order.clientOrderId.isEmpty()) {
             report.setString(ClOrdID.FIELD, order.clientOrderId);
         }
+        order.references.addTo(report);
         if (order.quoteId != null) {
             report.setString(SecondaryClOrdID.FIELD, order.quoteId);
         }
@@ -169,7 +171,7 @@ final class Answers {
         };
         copy(request, answer, ClOrdID.FIELD);
         answer.setString(Text.FIELD, text(reason));
-        return answer;
+        return References.echo(request, answer);
     }
 
     /** The reject of a cancel or replace of an order, in its present state. */
@@ -177,6 +179,7 @@ final class Answers {
         final Message answer = refusal(request, "", reason);
         answer.setString(OrderID.FIELD, Long.toString(order.orderId));
         answer.setChar(OrdStatus.FIELD, order.status());
+        order.references.with(request).addTo(answer);
         if (order.hasEnded()) {
             answer.setInt(CxlRejReason.FIELD, CxlRejReason.TOO_LATE_TO_CANCEL);
         }
@@ -227,7 +230,7 @@ final class Answers {
         copy(request, answer, MassCancelRequestType.FIELD);
         answer.setString(MassCancelResponse.FIELD, request.getOptionalString(MassCancelRequestType.FIELD).orElseThrow());
         answer.setInt(TotalAffectedOrders.FIELD, count);
-        return answer;
+        return References.echo(request, answer);
     }
 
     /** A ListStatus. {@code isAck}: it answers the NewOrderList. */
@@ -251,7 +254,7 @@ final class Answers {
         final Message answer = of(MsgType.MASS_QUOTE_ACK);
         copy(request, answer, QuoteID.FIELD);
         answer.setInt(QuoteStatus.FIELD, status);
-        return answer;
+        return References.echo(request, answer);
     }
 
     static Message quotesCancelled(final Message request) {
@@ -334,6 +337,7 @@ final class Answers {
         copy(request, answer, Symbol.FIELD);
         copy(request, answer, Side.FIELD);
         copy(request, answer, OrderQty.FIELD);
+        copy(request, answer, OrdStatusReqID.FIELD);
         answer.setInt(LeavesQty.FIELD, 0);
         answer.setInt(CumQty.FIELD, 0);
         answer.setInt(AvgPx.FIELD, 0);

@@ -43,6 +43,8 @@ final class FixOrder {
     int quoteSetId;
     /** QuoteID of the MassQuote of this connection that has last changed it; null for none. */
     String quoteId;
+    /** From the requests of this connection. */
+    References references = References.NONE;
     /** OrdStatus of an order that has ended; 0 while it is open. */
     char endStatus;
     /** Its list, if that was entered on this connection; else null. */

@@ -65,6 +65,7 @@ final class OrderTerms {
     }
 
     private static void refuseOtherFields(final FieldMap order) {
+        References.check(order);
         order.iterator().forEachRemaining(field -> {
             if (!ORDER_FIELDS.contains(field.getTag())) {
                 throw RequestError.badRequest("UNEXPECTED_FIELD", "The field " + field.getTag() + " is not supported.");

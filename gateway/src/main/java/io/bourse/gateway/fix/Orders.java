@@ -84,16 +84,24 @@ final class Orders {
     /** Adds an order that was entered earlier, in its state before a report, unless that state is cached. */
     void addEarlier(final FixOrder order, final long report) {
         if (before(order.orderId, report) == null) {
-            known.remove(order.orderId);
-            known.put(order.orderId, order);
-            entered.put(order.clientOrderId, order.orderId);
+            put(order);
         }
+    }
+
+    /** An order whose reports are read again keeps what only this connection knows of it. */
+    private void put(final FixOrder order) {
+        final FixOrder later = reported(order.orderId, "");
+        if (later != null) {
+            order.references = later.references;
+        }
+        known.remove(order.orderId);
+        known.put(order.orderId, order);
+        entered.put(order.clientOrderId, order.orderId);
     }
 
     void add(final FixOrder order) {
         onEnter(order.clientOrderId);
-        known.put(order.orderId, order);
-        entered.put(order.clientOrderId, order.orderId);
+        put(order);
     }
 
     /** The ClOrdID belongs to a new order from now on. */

@@ -13,6 +13,7 @@ import io.bourse.trading.OrderAmendedDecoder;
 import io.bourse.trading.OrderClosedDecoder;
 import io.bourse.trading.QuoteRejectedDecoder;
 import io.bourse.trading.RequestDoneDecoder;
+import quickfix.FieldMap;
 import quickfix.Message;
 import quickfix.field.ClOrdID;
 import quickfix.field.ExecRestatementReason;
@@ -141,6 +142,7 @@ final class Reports {
         if (isOwn && done.code() == ResultCode.OK.value()) {
             claim.report.setString(ClOrdID.FIELD, clientOrderId(claim.request));
             claim.report.setString(OrigClOrdID.FIELD, claim.original);
+            References.echo(claim.request.message(), claim.report);
         }
         claim = null;
         releaseUnlessHeld();
@@ -173,12 +175,20 @@ final class Reports {
         if (!isWanted) {
             return;
         }
-        order.quoteId = requests.quoteId(order.quoteSetId);
+        noteEntry(order);
         if (entered.size() == NewOrderList.ORDERS_MAX) {
             entered.removeLast();
         }
         entered.addFirst(order);
         send(Answers.report(order, execId(), ExecType.NEW, OrdStatus.NEW, order.quantityLots));
+    }
+
+    private void noteEntry(final FixOrder order) {
+        final FieldMap entry = requests.entryOf(order);
+        order.quoteId = requests.quoteId(order.quoteSetId);
+        if (entry != null) {
+            order.references = order.references.with(entry);
+        }
     }
 
     private void onOrder(final FixOrder order, final boolean isWanted) {
@@ -250,11 +260,14 @@ final class Reports {
 
     private void onAmended(final FixOrder order, final String original, final Requests.Request request) {
         final long remainingLots = frame.amended.remaining();
-        order.quoteId = requests.quoteId(order.quoteSetId);
+        if (order.quoteSetId != 0) {
+            noteEntry(order);
+        }
         // The exchange keeps no ClOrdID for a quote.
         final boolean isOwn = request != null && (order.quoteSetId != 0 || order.clientOrderId.equals(clientOrderId(request)));
         if (isOwn) {
             orders.onRenamed(order, clientOrderId(request));
+            order.references = order.references.with(request.message());
         }
         final Message report = Answers.report(order, execId(), ExecType.REPLACED, order.openStatus(remainingLots), remainingLots);
         if (isOwn || !original.isEmpty() && !original.equals(order.clientOrderId)) {

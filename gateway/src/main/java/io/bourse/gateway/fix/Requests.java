@@ -10,6 +10,7 @@ import io.bourse.gateway.request.RequestError;
 import io.bourse.gateway.request.RequestErrors;
 import io.bourse.schema.ResultCode;
 import io.bourse.schema.Side;
+import quickfix.FieldMap;
 import quickfix.FieldNotFound;
 import quickfix.Group;
 import quickfix.Message;
@@ -17,6 +18,8 @@ import quickfix.field.ClOrdID;
 import quickfix.field.ListExecInst;
 import quickfix.field.MassCancelRequestType;
 import quickfix.field.MsgType;
+import quickfix.field.NoOrders;
+import quickfix.field.OrdStatusReqID;
 import quickfix.field.OrderID;
 import quickfix.field.OrderQty;
 import quickfix.field.OrigClOrdID;
@@ -34,6 +37,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 
 /**
  * Sends the requests of a connection to the cluster, in order, and keeps them until they are answered. A request that is
@@ -153,6 +157,20 @@ final class Requests {
         return quoteSetId == 0 || oldest == null || oldest.refusal != null ||
             !MsgType.MASS_QUOTE.equals(Answers.type(oldest.message)) || RequestFields.quoteSetId(oldest.message) != quoteSetId
             ? null : oldest.message.getOptionalString(QuoteID.FIELD).orElse(null);
+    }
+
+    /** The fields with which the request that is being answered enters or quotes an order; null if it does neither. */
+    FieldMap entryOf(final FixOrder order) {
+        final Request oldest = unanswered.peek();
+        if (quoteId(order.quoteSetId) != null) {
+            return oldest.message;
+        }
+        if (oldest == null || oldest.refusal != null || "DE".indexOf(RequestNumber.type(oldest.number)) < 0) {
+            return null;
+        }
+        return Stream.<FieldMap>concat(Stream.of(oldest.message), oldest.message.getGroups(NoOrders.FIELD).stream())
+            .filter(entry -> entry.getOptionalString(ClOrdID.FIELD).equals(Optional.of(order.clientOrderId)))
+            .findFirst().orElse(null);
     }
 
     /**
@@ -295,6 +313,7 @@ final class Requests {
     }
 
     private void quote(final Message message) throws FieldNotFound {
+        References.check(message);
         final int quoteSetId = RequestFields.quoteSetId(message);
         final RequestFields.Protection protection = RequestFields.protection(message);
         if (protection != null) {
@@ -376,12 +395,17 @@ final class Requests {
         search(message, findOpen(orderId, clientOrderId).thenApply(Optional::ofNullable), open -> {
             final FixOrder order = open.orElse(orders.reported(orderId, clientOrderId));
             if (open.isPresent() || order != null && order.hasEnded()) {
-                session.send(Answers.status(order, FixSession.NO_REPORT));
+                session.send(status(message, order));
             } else {
-                answerSlowly(
-                    message, () -> orders.find(orderId, clientOrderId), past -> Answers.status(past, FixSession.NO_REPORT));
+                answerSlowly(message, () -> orders.find(orderId, clientOrderId), past -> status(message, past));
             }
         });
+    }
+
+    private static Message status(final Message request, final FixOrder order) {
+        final Message status = Answers.status(order, FixSession.NO_REPORT);
+        Answers.copy(request, status, OrdStatusReqID.FIELD);
+        return order.references == References.NONE ? References.echo(request, status) : status;
     }
 
     /** Answers a query that needs PostgreSQL, without holding up later messages. */
