@@ -286,6 +286,7 @@
       <validValue name="QUANTITY_OFF_STEP">72</validValue>
       <validValue name="WRONG_EXCHANGE_KIND">73</validValue>
       <validValue name="UNFUNDED_REBATE">74</validValue>
+      <validValue name="DEADLINE_EXCEEDED">75</validValue>
     </enum>
   </types>
 
@@ -566,6 +567,16 @@
     <field name="priceTicks" id="4" type="int64"/>
     <field name="quantityLots" id="5" type="int64"/>
     <field name="newClientOrderId" id="6" type="packed4"/>
+  </sbe:message>
+
+  <!-- Messages from id 70 on exist only by the rules of 0.10. Commands among them are dropped while an older member leads. -->
+
+  <sbe:message name="WithDeadline" id="70" description="Followed by a command or a WithNonce with the same header, which is executed only until the deadline">
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="deadlineNs" id="2" type="int64" description="The last engine time at which the command may be executed"/>
+  </sbe:message>
+  <sbe:message name="EngineTime" id="71" description="Follows a GatewayLogonReply, and the OrdersReply to a QueryOrder, in the same egress message">
+    <field name="timestampNs" id="1" type="int64" description="No command with an earlier deadline is executed after this reply"/>
   </sbe:message>
 
   <!-- ======== queries: through the log, so that they see everything acknowledged before; change nothing ======== -->

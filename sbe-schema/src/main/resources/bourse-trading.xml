@@ -10,7 +10,7 @@
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    package="io.bourse.trading"
-                   id="510" version="3" semanticVersion="1.3" byteOrder="littleEndian"
+                   id="510" version="4" semanticVersion="1.4" byteOrder="littleEndian"
                    description="Bourse order entry">
   <types>
     <composite name="messageHeader" description="Follows the frame length">
@@ -170,12 +170,14 @@
     <field name="pricing" id="19" type="Pricing" sinceVersion="1" description="With a peg, price is 0 or a cap. OrderAccepted has the resulting price"/>
     <field name="strategyId" id="20" type="int64" sinceVersion="3" description="A label of the client, which Bourse stores and reports; 0 for none"/>
     <field name="strategyType" id="21" type="int64" sinceVersion="3" description="A label of the client; 0 for none"/>
+    <field name="deadlineNs" id="22" type="int64" sinceVersion="4" description="After this time of the replicated log the request is rejected with DEADLINE_EXCEEDED; 0 for no deadline"/>
   </sbe:message>
   <sbe:message name="CancelOrder" id="11" description="Cancels an order, by order id or by client order id">
     <field name="request" id="1" type="int64"/>
     <field name="sendTimeNs" id="2" type="int64"/>
     <field name="orderId" id="3" type="int64" description="0 to go by clientOrderId"/>
     <field name="clientOrderId" id="4" type="int64"/>
+    <field name="deadlineNs" id="5" type="int64" sinceVersion="4" description="After this time of the replicated log the request is rejected with DEADLINE_EXCEEDED; 0 for no deadline"/>
   </sbe:message>
   <sbe:message name="AmendOrder" id="12" description="Changes the limit price and the total quantity of a resting order. The order keeps its time priority if the price is the same and the quantity is not higher">
     <field name="request" id="1" type="int64"/>
@@ -184,6 +186,7 @@
     <field name="clientOrderId" id="4" type="int64"/>
     <field name="price" id="5" type="int64"/>
     <field name="quantity" id="6" type="int64" description="Total quantity, including the executed part"/>
+    <field name="deadlineNs" id="7" type="int64" sinceVersion="4" description="After this time of the replicated log the request is rejected with DEADLINE_EXCEEDED; 0 for no deadline"/>
   </sbe:message>
   <sbe:message name="ReplaceOrder" id="13" description="Cancels an order and enters a new one on the same instrument and side: both or neither">
     <field name="request" id="1" type="int64"/>
@@ -204,6 +207,7 @@
     <field name="mode" id="16" type="uint8" sinceVersion="1" description="Bit set. 1: cancel even if the new order is rejected; 2: subtract the executed quantity of the original; 4: only if the original has not traded"/>
     <field name="strategyId" id="17" type="int64" sinceVersion="3"/>
     <field name="strategyType" id="18" type="int64" sinceVersion="3"/>
+    <field name="deadlineNs" id="19" type="int64" sinceVersion="4" description="After this time of the replicated log the request is rejected with DEADLINE_EXCEEDED; 0 for no deadline"/>
   </sbe:message>
   <sbe:message name="MassCancel" id="14" description="Cancels all open orders of the account, or those that match the fields below">
     <field name="request" id="1" type="int64"/>
@@ -211,11 +215,13 @@
     <field name="instrumentId" id="3" type="int32" description="0 forevery instrument"/>
     <field name="side" id="4" type="Side" description="255 for both"/>
     <field name="onlySession" id="5" type="uint8" description="1: only orders of this session"/>
+    <field name="deadlineNs" id="6" type="int64" sinceVersion="4" description="After this time of the replicated log the request is rejected with DEADLINE_EXCEEDED; 0 for no deadline"/>
   </sbe:message>
   <sbe:message name="MassQuote" id="15" description="Replaces up to 15 two-sided quotes of a market maker. Each side is a post-only order with cancelOnDisconnect. A new side is reported with OrderAccepted. A changed side is usually reported with OrderAmended and keeps its orderId. If it has traded, it may be replaced instead: OrderClosed, then OrderAccepted. An unchanged side keeps its time priority. For each rejected side there is a QuoteRejected before the RequestDone. The request counts as one request per quote towards the limit of LogonAck">
     <field name="request" id="1" type="int64"/>
     <field name="sendTimeNs" id="2" type="int64"/>
     <field name="quoteSetId" id="3" type="int32" description="Set up by ResetProtection"/>
+    <field name="deadlineNs" id="6" type="int64" sinceVersion="4" description="After this time of the replicated log the request is rejected with DEADLINE_EXCEEDED; 0 for no deadline"/>
     <group name="quotes" id="4" dimensionType="groupSizeEncoding" description="It has 1 to 15 entries">
       <field name="bidPrice" id="1" type="int64"/>
       <field name="bidQuantity" id="2" type="int64" description="Open quantity; 0: the side is withdrawn"/>
@@ -231,6 +237,7 @@
     <field name="maxQuantity" id="4" type="int64" description="Traded quantity per window that triggers the protection; 0: no limit"/>
     <field name="maxFills" id="5" type="int32" description="Number of fills per window that triggers the protection; 0: no limit"/>
     <field name="quoteSetId" id="6" type="int32" description="Chosen by the client, at least 1. An account has at most 16 quote sets"/>
+    <field name="deadlineNs" id="7" type="int64" sinceVersion="4" description="After this time of the replicated log the request is rejected with DEADLINE_EXCEEDED; 0 for no deadline"/>
   </sbe:message>
 
   <sbe:message name="NewOrderList" id="17" sinceVersion="2" description="Enters orders that depend on each other: all or none. The working order comes first; in a pair, the limit order comes before the stop. The fields of an order are those of NewOrder. The orders are accepted from the last to the first, and each OrderAccepted has the orderListId. RequestDone describes the first order; after a rejection its clientOrderId names the order at fault. A number of orders that does not fit the type is rejected with INVALID_ORDER_LIST 64. Each order counts towards the limit of LogonAck. A list has ended when all its orders have">
@@ -241,6 +248,7 @@
     <field name="instrumentId" id="5" type="int32"/>
     <field name="listType" id="6" type="OrderListType"/>
     <field name="cancelOnDisconnect" id="7" type="uint8" description="For all orders of the list"/>
+    <field name="deadlineNs" id="14" type="int64" sinceVersion="4" description="After this time of the replicated log the request is rejected with DEADLINE_EXCEEDED; 0 for no deadline"/>
     <group name="orders" id="8" dimensionType="groupSizeEncoding" description="It has 2 or 3 entries">
       <field name="clientOrderId" id="1" type="int64"/>
       <field name="price" id="2" type="int64"/>
@@ -262,11 +270,13 @@
     <field name="request" id="1" type="int64"/>
     <field name="sendTimeNs" id="2" type="int64"/>
     <field name="orderListId" id="3" type="int64" description="From OrderAccepted or OpenOrder"/>
+    <field name="deadlineNs" id="4" type="int64" sinceVersion="4" description="After this time of the replicated log the request is rejected with DEADLINE_EXCEEDED; 0 for no deadline"/>
   </sbe:message>
 
   <sbe:message name="NewOrderBatch" id="40" sinceVersion="2" description="Enters up to 100 independent orders. Each entry is a NewOrder request of its own: it has its own number, counts towards the limit, and gets its own RequestDone or RequestRefused. The entries are executed in order; requests of others may come between them. After a loss of the connection, lastRequest may lie within a batch. Send the unanswered entries above it again with their numbers, singly or as a batch">
     <field name="request" id="1" type="int64" description="Number of the first entry; the others have the following numbers"/>
     <field name="sendTimeNs" id="2" type="int64"/>
+    <field name="deadlineNs" id="20" type="int64" sinceVersion="4" description="Applies to every entry. After this time of the replicated log the request is rejected with DEADLINE_EXCEEDED; 0 for no deadline"/>
     <group name="orders" id="3" dimensionType="groupSizeEncoding" description="It has 1 to 100 entries">
       <field name="clientOrderId" id="1" type="int64"/>
       <field name="price" id="2" type="int64"/>
@@ -293,6 +303,7 @@
   <sbe:message name="CancelOrderBatch" id="41" sinceVersion="2" description="Cancels up to 100 orders. Each entry is a CancelOrder request of its own, as described for NewOrderBatch">
     <field name="request" id="1" type="int64" description="Number of the first entry; the others have the following numbers"/>
     <field name="sendTimeNs" id="2" type="int64"/>
+    <field name="deadlineNs" id="4" type="int64" sinceVersion="4" description="Applies to every entry. After this time of the replicated log the request is rejected with DEADLINE_EXCEEDED; 0 for no deadline"/>
     <group name="cancels" id="3" dimensionType="groupSizeEncoding" description="It has 1 to 100 entries">
       <field name="orderId" id="1" type="int64" description="0 to use clientOrderId"/>
       <field name="clientOrderId" id="2" type="int64"/>

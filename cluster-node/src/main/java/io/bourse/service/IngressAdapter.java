@@ -24,6 +24,7 @@ import io.bourse.schema.QueryOrderDecoder;
 import io.bourse.schema.QueryPriceCheckDecoder;
 import io.bourse.schema.QueryStateHashDecoder;
 import io.bourse.schema.ResultCode;
+import io.bourse.schema.WithDeadlineDecoder;
 import io.bourse.schema.WithNonceDecoder;
 import io.bourse.wire.MessageBatch;
 import io.bourse.wire.RepeatingGroup;
@@ -41,10 +42,12 @@ import java.util.function.BooleanSupplier;
 final class IngressAdapter {
     private static final int HEADER_LENGTH = MessageHeaderDecoder.ENCODED_LENGTH;
     private static final int COMMAND_HEADER_LENGTH = CommandHeaderDecoder.ENCODED_LENGTH;
+    private static final long NO_DEADLINE = Long.MAX_VALUE;
 
     private final UnsafeBuffer message = new UnsafeBuffer(0, 0);
     private final UnsafeBuffer envelope = new UnsafeBuffer(0, 0);
     private final WithNonceDecoder withNonce = new WithNonceDecoder();
+    private final WithDeadlineDecoder withDeadline = new WithDeadlineDecoder();
     private final MessageHeaderDecoder messageHeader = new MessageHeaderDecoder();
     private final ClientOrderId clientOrderId = new ClientOrderId();
     private final CommandHeaderDecoder commandHeader = new CommandHeaderDecoder();
@@ -68,6 +71,9 @@ final class IngressAdapter {
     private final ServiceCounters counters;
     private int blockLength;
     private int version;
+    /** What the envelopes of the current command have said. */
+    private long deadlineNs;
+    private boolean hasNonce;
 
     IngressAdapter(
         final Engine engine, final EventPublisher events, final ReplyPublisher replies, final Egress egress,
@@ -238,12 +244,8 @@ final class IngressAdapter {
             return;
         }
         events.begin(header.logPosition);
-        final boolean hasNonce = templateId == WithNonceDecoder.TEMPLATE_ID;
-        if (isWhole && (!hasNonce || unwrap())) {
-            if (engine.admit(header) && (!hasNonce ||
-                engine.admitOnce(header, withNonce.nonceAccountId(), withNonce.nonce(), withNonce.timestampMs()))) {
-                execute();
-            }
+        if (isWhole && unwrap()) {
+            admitAndExecute();
         } else {
             counters.malformedMessages.increment();
             engine.rejectMalformed(header);
@@ -264,22 +266,59 @@ final class IngressAdapter {
                 MassQuoteDecoder.QuotesDecoder.sbeBlockLength(), MassQuoteRequest.QUOTES_MAX));
     }
 
-    /** Moves on from a WithNonce message to its command. Returns false if no whole command follows. */
+    /** Reads the envelopes of a command: first WithDeadline, then WithNonce. Returns false if no whole command is in them. */
     private boolean unwrap() {
+        deadlineNs = NO_DEADLINE;
+        if (header.commandTemplateId == WithDeadlineDecoder.TEMPLATE_ID) {
+            deadlineNs = withDeadline.wrap(message, HEADER_LENGTH, blockLength, version).deadlineNs();
+            if (!openEnvelope()) {
+                return false;
+            }
+        }
+        hasNonce = header.commandTemplateId == WithNonceDecoder.TEMPLATE_ID;
+        if (hasNonce) {
+            withNonce.wrap(envelope, HEADER_LENGTH, blockLength, version);
+            return openEnvelope();
+        }
+        return true;
+    }
+
+    /** Moves on to the message that follows the current one, which stays readable in {@link #envelope}. */
+    private boolean openEnvelope() {
         final int offset = HEADER_LENGTH + blockLength;
         envelope.wrap(message);
-        withNonce.wrap(envelope, HEADER_LENGTH, blockLength, version);
         if (envelope.capacity() - offset < HEADER_LENGTH) {
             return false;
         }
         message.wrap(envelope, offset, envelope.capacity() - offset);
         final int templateId = readMessageHeader();
-        if (templateId == SchemaVersions.UNKNOWN || SchemaVersions.isQuery(templateId) ||
-            templateId == GatewayLogonDecoder.TEMPLATE_ID || templateId == WithNonceDecoder.TEMPLATE_ID) {
+        if (!mayBeEnclosed(templateId)) {
             return false;
         }
         header.commandTemplateId = templateId;
         return isWhole(templateId);
+    }
+
+    private boolean mayBeEnclosed(final int templateId) {
+        return switch (templateId) {
+            case SchemaVersions.UNKNOWN, GatewayLogonDecoder.TEMPLATE_ID, WithDeadlineDecoder.TEMPLATE_ID -> false;
+            case WithNonceDecoder.TEMPLATE_ID -> header.commandTemplateId == WithDeadlineDecoder.TEMPLATE_ID;
+            default -> !SchemaVersions.isQuery(templateId);
+        };
+    }
+
+    /** A late command uses up its request number, but not its nonce: the client may retry a request that did nothing. */
+    private void admitAndExecute() {
+        if (!engine.admit(header)) {
+            return;
+        }
+        if (engine.isLate(header, deadlineNs)) {
+            orderCommands.rejectLate(header, message, blockLength, version);
+            return;
+        }
+        if (!hasNonce || engine.admitOnce(header, withNonce.nonceAccountId(), withNonce.nonce(), withNonce.timestampMs())) {
+            execute();
+        }
     }
 
     /** Returns the template id; {@link SchemaVersions#UNKNOWN} if the message is not one of a gateway. */
@@ -307,6 +346,7 @@ final class IngressAdapter {
             case QueryBalancesDecoder.TEMPLATE_ID -> replies.balances(session, header);
             case QueryOrderDecoder.TEMPLATE_ID -> {
                 queryOrder.wrap(message, HEADER_LENGTH, blockLength, version);
+                engine.advanceTime(header.timestampNs);
                 replies.order(
                     session, header, queryOrder.orderId(), ClientOrderIds.decode(queryOrder.clientOrderId(), clientOrderId));
             }

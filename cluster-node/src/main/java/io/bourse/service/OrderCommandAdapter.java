@@ -22,6 +22,7 @@ import io.bourse.schema.MessageHeaderDecoder;
 import io.bourse.schema.NewOrderDecoder;
 import io.bourse.schema.NewOrderListDecoder;
 import io.bourse.schema.OpenSessionDecoder;
+import io.bourse.schema.Packed4Decoder;
 import io.bourse.schema.ReplaceOrderDecoder;
 import io.bourse.schema.ResetProtectionDecoder;
 import io.bourse.schema.SetDeadManTimerDecoder;
@@ -116,6 +117,34 @@ final class OrderCommandAdapter {
             }
         }
         return true;
+    }
+
+    /** Rejects any command that came after its deadline. The result names the order, as other rejections of the command do. */
+    void rejectLate(final CommandHeader header, final DirectBuffer message, final int blockLength, final int version) {
+        switch (header.commandTemplateId) {
+            case NewOrderDecoder.TEMPLATE_ID ->
+                rejectLate(header, newOrder.wrap(message, HEADER_LENGTH, blockLength, version).clientOrderId(), true);
+            case ReplaceOrderDecoder.TEMPLATE_ID ->
+                rejectLate(header, replaceOrder.wrap(message, HEADER_LENGTH, blockLength, version).clientOrderId(), true);
+            case NewOrderListDecoder.TEMPLATE_ID -> {
+                final ListedOrderDecoder first = newOrderList.wrap(message, HEADER_LENGTH, blockLength, version).first();
+                clientOrderId.set(first.clientOrderId0(), first.clientOrderId1(), first.clientOrderId2(), first.clientOrderId3());
+                engine.rejectLate(header, clientOrderId, true);
+            }
+            case CancelOrderDecoder.TEMPLATE_ID ->
+                rejectLate(header, cancelOrder.wrap(message, HEADER_LENGTH, blockLength, version).clientOrderId(), false);
+            case CancelUnfilledOrderDecoder.TEMPLATE_ID ->
+                rejectLate(header, cancelUnfilled.wrap(message, HEADER_LENGTH, blockLength, version).clientOrderId(), false);
+            case AmendOrderDecoder.TEMPLATE_ID ->
+                rejectLate(header, amendOrder.wrap(message, HEADER_LENGTH, blockLength, version).clientOrderId(), false);
+            case AmendAndRenameOrderDecoder.TEMPLATE_ID ->
+                rejectLate(header, renameOrder.wrap(message, HEADER_LENGTH, blockLength, version).clientOrderId(), false);
+            default -> engine.rejectLate(header, clientOrderId.set(0, 0, 0, 0), false);
+        }
+    }
+
+    private void rejectLate(final CommandHeader header, final Packed4Decoder id, final boolean isNewOrder) {
+        engine.rejectLate(header, decode(id, clientOrderId), isNewOrder);
     }
 
     private void onNewOrder(final CommandHeader header, final NewOrderDecoder message, final int version) {

@@ -13,6 +13,7 @@ import io.bourse.engine.Limit;
 import io.bourse.engine.Order;
 import io.bourse.schema.AssetTotalsReplyEncoder;
 import io.bourse.schema.BalancesReplyEncoder;
+import io.bourse.schema.EngineTimeEncoder;
 import io.bourse.schema.ExchangeKind;
 import io.bourse.schema.ExchangeKindReplyEncoder;
 import io.bourse.schema.GatewayLogonReplyEncoder;
@@ -50,6 +51,7 @@ final class ReplyPublisher {
     private final LimitReplyEncoder limitReply = new LimitReplyEncoder();
     private final PriceCheckReplyEncoder priceReply = new PriceCheckReplyEncoder();
     private final ExchangeKindReplyEncoder kindReply = new ExchangeKindReplyEncoder();
+    private final EngineTimeEncoder engineTime = new EngineTimeEncoder();
     private final AssetTotals totals = new AssetTotals();
     private final Engine engine;
     private final EventPublisher events;
@@ -73,7 +75,7 @@ final class ReplyPublisher {
             .eventSequence(events.eventSequence())
             .eventPosition(stream.position())
             .resultCode(code);
-        egress.send(session, buffer, HEADER_LENGTH + gatewayLogonReply.encodedLength());
+        sendWithTime(session, HEADER_LENGTH + gatewayLogonReply.encodedLength());
     }
 
     void sequence(
@@ -121,7 +123,7 @@ final class ReplyPublisher {
         if (order != null) {
             encode(orders.next(), order);
         }
-        egress.send(session, buffer, HEADER_LENGTH + ordersReply.encodedLength());
+        sendWithTime(session, HEADER_LENGTH + ordersReply.encodedLength());
     }
 
     void openOrders(
@@ -200,6 +202,16 @@ final class ReplyPublisher {
             .resultCode(instrument == null ? ResultCode.UNKNOWN_INSTRUMENT :
                 instrument.refusesLimit(priceTicks) ? ResultCode.PRICE_OUTSIDE_BAND : ResultCode.OK);
         egress.send(session, buffer, HEADER_LENGTH + priceReply.encodedLength());
+    }
+
+    /** Sends the reply in the buffer. If deadlines are enforced, the engine's time follows it; older gateways ignore that. */
+    private void sendWithTime(final ClientSession session, final int replyLength) {
+        if (!SchemaVersions.exists(EngineTimeEncoder.TEMPLATE_ID, engine.ruleLevel())) {
+            egress.send(session, buffer, replyLength);
+            return;
+        }
+        engineTime.wrapAndApplyHeader(buffer, replyLength, messageHeader).timestampNs(engine.timestampNs());
+        egress.send(session, buffer, replyLength + HEADER_LENGTH + engineTime.encodedLength());
     }
 
     private boolean hasBalance(final long accountId, final int assetId) {

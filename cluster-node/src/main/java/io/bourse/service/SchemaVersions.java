@@ -48,6 +48,7 @@ import io.bourse.schema.SetLimitDecoder;
 import io.bourse.schema.SetReferencePriceDecoder;
 import io.bourse.schema.TransferDecoder;
 import io.bourse.schema.UseNonceDecoder;
+import io.bourse.schema.WithDeadlineDecoder;
 import io.bourse.schema.WithNonceDecoder;
 
 /**
@@ -84,6 +85,7 @@ final class SchemaVersions {
             case SetDeadManTimerDecoder.TEMPLATE_ID -> SetDeadManTimerDecoder.BLOCK_LENGTH;
             case UseNonceDecoder.TEMPLATE_ID -> UseNonceDecoder.BLOCK_LENGTH;
             case WithNonceDecoder.TEMPLATE_ID -> WithNonceDecoder.BLOCK_LENGTH;
+            case WithDeadlineDecoder.TEMPLATE_ID -> WithDeadlineDecoder.BLOCK_LENGTH;
             default -> rareBlockLength(templateId);
         };
     }
@@ -93,9 +95,13 @@ final class SchemaVersions {
         return templateId >= QueryBalancesDecoder.TEMPLATE_ID && templateId <= QueryPriceCheckDecoder.TEMPLATE_ID;
     }
 
-    /** Whether a message of a gateway exists at a level of rules. Members of 0.8 drop the others, so all members must. */
+    /** Whether a message of a gateway exists at a level of rules. Older members drop the others, so all members must. */
     static boolean exists(final int templateId, final RuleLevel level) {
-        return templateId <= QueryStateHashDecoder.TEMPLATE_ID || level != RuleLevel.V0_8;
+        return switch (level) {
+            case V0_8 -> templateId <= QueryStateHashDecoder.TEMPLATE_ID;
+            case V0_9 -> templateId <= AmendAndRenameOrderDecoder.TEMPLATE_ID;
+            case V0_10 -> true;
+        };
     }
 
     private static int rareBlockLength(final int templateId) {

@@ -8,7 +8,9 @@ import io.bourse.schema.CreateAccountEncoder;
 import io.bourse.schema.MessageHeaderDecoder;
 import io.bourse.schema.MessageHeaderEncoder;
 import io.bourse.schema.QueryBalancesEncoder;
+import io.bourse.schema.QueryOrderEncoder;
 import io.bourse.schema.ResultCode;
+import io.bourse.schema.WithDeadlineEncoder;
 import io.bourse.schema.WithNonceEncoder;
 import io.bourse.wire.EventFrame;
 import io.bourse.wire.MessageBatch;
@@ -23,7 +25,7 @@ import java.util.stream.LongStream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Log entries that hold more than one thing: batches, and commands with a nonce. */
+/** Log entries that hold more than one thing: batches, and commands with a nonce or a deadline. */
 class BatchTest {
     private static final int HEADER = MessageHeaderEncoder.ENCODED_LENGTH;
     private static final int ENVELOPE = HEADER + WithNonceEncoder.BLOCK_LENGTH;
@@ -112,6 +114,64 @@ class BatchTest {
 
         bench.deliver(withNonce(7, createAccount(bench, 1)));
         assertEquals(ResultCode.OK, bench.result().resultCode());
+    }
+
+    @Test
+    void shouldRejectALateCommandAndLeaveItsNonceForARetry() {
+        bench.deliver(withDeadline(bench, bench.timestampNs, withNonce(7, createAccount(bench, 1))));
+        assertEquals(ResultCode.DEADLINE_EXCEEDED, bench.result().resultCode());
+        assertEquals(CreateAccountEncoder.TEMPLATE_ID, bench.result().commandTemplateId());
+        assertEquals(0, bench.engine.accountCount());
+
+        bench.deliver(withDeadline(bench, bench.timestampNs + 1, withNonce(7, createAccount(bench, 1))));
+        assertEquals(ResultCode.OK, bench.result().resultCode());
+        bench.deliver(withDeadline(bench, bench.timestampNs + 1, withNonce(7, createAccount(bench, 2))));
+        assertEquals(ResultCode.ALREADY_EXECUTED, bench.result().resultCode());
+        assertEquals(1, bench.engine.accountCount());
+    }
+
+    @Test
+    void shouldKeepADeadlineInThePastOnceAnOrderWasLookedUp() {
+        bench.timestampNs = 9_000;
+        bench.message.setMemory(0, bench.message.capacity(), (byte) 0);
+        new QueryOrderEncoder().wrapAndApplyHeader(bench.message, 0, bench.messageHeader).orderId(1).header().gatewayId(1);
+        bench.deliver(HEADER + QueryOrderEncoder.BLOCK_LENGTH);
+
+        bench.timestampNs = 2_000;
+        bench.deliver(withDeadline(bench, 9_000, createAccount(bench, 1)));
+        assertEquals(ResultCode.DEADLINE_EXCEEDED, bench.result().resultCode());
+    }
+
+    @Test
+    void shouldRejectEnvelopesThatAreCutOrInAnotherOrder() {
+        final int envelope = HEADER + WithDeadlineEncoder.BLOCK_LENGTH;
+        for (int length = envelope; length < envelope + HEADER + CreateAccountEncoder.BLOCK_LENGTH; length++) {
+            withDeadline(bench, Long.MAX_VALUE, createAccount(bench, 1));
+            bench.deliver(length);
+            assertEquals(ResultCode.MALFORMED, bench.result().resultCode());
+        }
+        bench.deliver(withNonce(7, withDeadline(bench, Long.MAX_VALUE, createAccount(bench, 1))));
+        assertEquals(ResultCode.MALFORMED, bench.result().resultCode());
+        bench.deliver(withDeadline(bench, Long.MAX_VALUE, withDeadline(bench, Long.MAX_VALUE, createAccount(bench, 1))));
+        assertEquals(ResultCode.MALFORMED, bench.result().resultCode());
+    }
+
+    @Test
+    void shouldDropACommandWithADeadlineAsMembersOfRelease09Do() {
+        final ServiceBench older = new ServiceBench(EngineLimits.defaults(), RuleLevel.V0_9);
+        final long hash = older.engine.stateHash();
+        older.deliver(withDeadline(older, Long.MAX_VALUE, createAccount(older, 1)));
+
+        assertEquals(hash, older.engine.stateHash());
+    }
+
+    private static int withDeadline(final ServiceBench service, final long deadlineNs, final int length) {
+        final int envelope = HEADER + WithDeadlineEncoder.BLOCK_LENGTH;
+        final byte[] command = new byte[length];
+        service.message.getBytes(0, command);
+        service.message.putBytes(envelope, command);
+        new WithDeadlineEncoder().wrapAndApplyHeader(service.message, 0, service.messageHeader).deadlineNs(deadlineNs);
+        return envelope + length;
     }
 
     /** Wraps the message in the buffer of the bench. */

@@ -69,7 +69,7 @@ public final class CommandSchema {
                 final List<Element> fields = children(message, "field");
                 // These carry the bytes of the module accounts or of another command, and have tests of their own.
                 final boolean isCarrier =
-                    message.getAttribute("name").matches("AccountsCommand|QueryAccounts|RowChanged|WithNonce");
+                    message.getAttribute("name").matches("AccountsCommand|QueryAccounts|RowChanged|WithNonce|WithDeadline");
                 if (!isCarrier && !fields.isEmpty() && List.of(firstTypes).contains(fields.getFirst().getAttribute("type"))) {
                     messages.add(message(message, fields, types));
                 }

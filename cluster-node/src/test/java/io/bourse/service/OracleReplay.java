@@ -45,6 +45,7 @@ import io.bourse.schema.MessageHeaderDecoder;
 import io.bourse.schema.NewOrderDecoder;
 import io.bourse.schema.NewOrderListDecoder;
 import io.bourse.schema.OpenSessionDecoder;
+import io.bourse.schema.QueryOrderDecoder;
 import io.bourse.schema.RemoveInstrumentDecoder;
 import io.bourse.schema.ReplaceOrderDecoder;
 import io.bourse.schema.RequestWithdrawalDecoder;
@@ -60,6 +61,7 @@ import io.bourse.schema.StorageReportDecoder;
 import io.bourse.schema.TransferAppliedDecoder;
 import io.bourse.schema.TransferDecoder;
 import io.bourse.schema.UseNonceDecoder;
+import io.bourse.schema.WithDeadlineDecoder;
 import io.bourse.schema.WithNonceDecoder;
 import io.bourse.schema.WithdrawalFinishedDecoder;
 import io.bourse.schema.WithdrawalRequestedDecoder;
@@ -255,6 +257,8 @@ public final class OracleReplay {
                 new long[] {Principal.numberOf(principal), report.memberCount(), report.isLow()}));
         } else if (templateId == AccountsCommandDecoder.TEMPLATE_ID && Principal.kindOf(principal) == Principal.ADMIN) {
             execute(0, new Command(CommandKind.TIMER, timestampNs, 0, new long[0]));
+        } else if (templateId == QueryOrderDecoder.TEMPLATE_ID && Principal.kindOf(principal) == Principal.GATEWAY) {
+            lockstep.lookUp(timestampNs);
         } else if (Principal.kindOf(principal) == Principal.GATEWAY && !SchemaVersions.isQuery(templateId) &&
             SchemaVersions.exists(templateId, ruleLevel)) {
             onCommand(Principal.numberOf(principal), templateId, timestampNs);
@@ -277,13 +281,33 @@ public final class OracleReplay {
         } else if (lockstep.lastInSequence(gatewayId) >= 0 &&
             header.inSequence() == lockstep.lastInSequence(gatewayId) + 1) {
             effect = effects.isEmpty() ? null : effects.remove().orElse(null);
-            if (templateId == WithNonceDecoder.TEMPLATE_ID) {
-                onNonce(gatewayId, timestampNs);
-                return;
-            }
+            onSequenced(gatewayId, templateId, timestampNs);
+        }
+    }
+
+    private void onSequenced(final int gatewayId, final int templateId, final long timestampNs) {
+        final CommandHeaderDecoder header = new CommandHeaderDecoder().wrap(message, BODY);
+        if (templateId == WithNonceDecoder.TEMPLATE_ID) {
+            onNonce(gatewayId, timestampNs);
+        } else if (templateId == WithDeadlineDecoder.TEMPLATE_ID) {
+            onDeadline(gatewayId, timestampNs);
+        } else {
             final Command command = command(templateId, timestampNs, header.accountId());
             execute(gatewayId, new Command(command.kind(), timestampNs, command.accountId(), command.fields(),
                 header.clientSessionId(), header.correlationId()));
+        }
+    }
+
+    private void onDeadline(final int gatewayId, final long timestampNs) {
+        final long deadlineNs = new WithDeadlineDecoder().wrapAndApplyHeader(message, 0, messageHeader).deadlineNs();
+        final int offset = BODY + WithDeadlineDecoder.BLOCK_LENGTH;
+        message.wrap(new UnsafeBuffer(message), offset, message.capacity() - offset);
+        if (lockstep.isLate(timestampNs, deadlineNs)) {
+            final CommandHeaderDecoder header = new CommandHeaderDecoder().wrap(message, BODY);
+            execute(gatewayId, new Command(CommandKind.WITH_DEADLINE, timestampNs, header.accountId(),
+                new long[] {deadlineNs, 0, 0, 0, 0, 0}, header.clientSessionId(), header.correlationId()));
+        } else {
+            onSequenced(gatewayId, messageHeader.wrap(message, 0).templateId(), timestampNs);
         }
     }
 

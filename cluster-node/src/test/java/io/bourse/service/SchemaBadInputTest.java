@@ -198,8 +198,10 @@ class SchemaBadInputTest {
         final Set<ResultCode> missing = EnumSet.allOf(ResultCode.class);
         missing.removeAll(met);
         // These codes cannot occur: there is free capacity and storage, no transfer is evicted, and undefined codes are not sent.
+        // A deadline is no field of a command, but of its envelope, which BatchTest covers.
         assertEquals(EnumSet.of(ResultCode.LIMIT_REACHED, ResultCode.STORAGE_LOW, ResultCode.ALREADY_EXECUTED,
-            ResultCode.NULL_VAL, ResultCode.SBE_UNKNOWN), missing, "no field of any command was refused with these");
+            ResultCode.DEADLINE_EXCEEDED, ResultCode.NULL_VAL, ResultCode.SBE_UNKNOWN), missing,
+            "no field of any command was refused with these");
     }
 
     /** Combines extreme values in consecutive commands to produce overflows, reused ids and ids of other accounts. */

@@ -245,6 +245,41 @@ public final class Engine {
         return reason == null;
     }
 
+    /**
+     * Whether a command comes after its deadline, by the engine's time. The caller must then call {@link #rejectLate} instead of
+     * executing it. Call this after {@link #admit}, so that a late request of a client session uses up its number.
+     */
+    public boolean isLate(final CommandHeader header, final long deadlineNs) {
+        return Math.max(cycle.timestampNs, header.timestampNs) > deadlineNs;
+    }
+
+    /**
+     * Ends a command that {@link #isLate} with the result DEADLINE_EXCEEDED.
+     *
+     * @param clientOrderId the id that the command has named; it is echoed in the result
+     * @param isNewOrder    whether the command would have entered an order; the result then has the status REJECTED
+     */
+    public void rejectLate(final CommandHeader header, final ClientOrderId clientOrderId, final boolean isNewOrder) {
+        cycle.begin(header);
+        if (clientOrderId.isValid()) {
+            result.clientOrderId.set(clientOrderId);
+        }
+        if (isNewOrder) {
+            result.orderStatus = OrderStatus.REJECTED.code();
+        }
+        cycle.end(header, RejectReason.DEADLINE_EXCEEDED);
+    }
+
+    /**
+     * Advances the engine's time without a command or an event. Call this before an order is looked up for a client: commands
+     * whose deadline lies before the lookup then stay late, even if the clock of the next leader is behind.
+     */
+    public void advanceTime(final long timestampNs) {
+        if (rules.since(RuleLevel.V0_10)) {
+            cycle.advanceTime(timestampNs);
+        }
+    }
+
     /** For tests: the open orders. */
     OpenOrders orders() {
         return orders;

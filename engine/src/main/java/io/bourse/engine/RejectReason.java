@@ -118,9 +118,11 @@ public enum RejectReason {
     /** The exchange was declared to be of the other kind, or it is real and the deposit is play money. */
     WRONG_EXCHANGE_KIND(73),
     /** The highest maker rebate of the instrument would exceed its lowest taker fee. */
-    UNFUNDED_REBATE(74);
+    UNFUNDED_REBATE(74),
+    /** The request reached the exchange after its deadline. It was not executed and never will be. */
+    DEADLINE_EXCEEDED(75);
 
-    private static final RejectReason[] BY_CODE = new RejectReason[75];
+    private static final RejectReason[] BY_CODE = new RejectReason[76];
 
     static {
         for (final RejectReason value : values()) {

@@ -54,6 +54,7 @@ final class ScenarioDriver {
                 Integer.parseInt(words[1]), integer("of", 3), words[2].equals("low")));
             case "deadline" -> listener.lines.add("deadline " +
                 (engine.nextDeadlineNs() == Long.MAX_VALUE ? "never" : engine.nextDeadlineNs()));
+            case "look-up" -> engine.advanceTime(header.timestampNs);
             case "time" -> listener.lines.add("time " + engine.timestampNs());
             default -> sequenced();
         }
@@ -77,6 +78,12 @@ final class ScenarioDriver {
         header.clientSessionId = Integer.parseInt(via[0]);
         header.correlationId = Long.parseLong(via[1]);
         if (header.clientSessionId != 0 && !engine.admit(header(words[1]))) {
+            return;
+        }
+        if (engine.isLate(header, number("deadline", Long.MAX_VALUE))) {
+            final String id = option("id");
+            engine.rejectLate(header(words[1]), new ClientOrderId().set(pack(id, 0), pack(id, 1), pack(id, 2), pack(id, 3)),
+                flag("buy") || flag("sell") || flag("order"));
             return;
         }
         switch (words[0]) {

@@ -99,7 +99,7 @@ class TradingProtocolDocumentTest {
         }
     }
 
-    /** Gateway and client copy an entry of a batch into a single request without decoding it. */
+    /** Gateway and client copy an entry of a batch into a single request without decoding it. A batch has one deadline. */
     @Test
     void shouldGiveBatchesTheFieldsOfTheirSingleRequests() {
         assertEquals(fields("NewOrder"), fields("NewOrderBatch"));
@@ -109,6 +109,7 @@ class TradingProtocolDocumentTest {
     private List<String> fields(final String name) {
         return elements(schema, "sbe:message").stream().filter(message -> name.equals(message.getAttribute("name")))
             .flatMap(message -> elements(message, "field").stream())
+            .filter(field -> !"deadlineNs".equals(field.getAttribute("name")))
             .map(field -> field.getAttribute("name") + " " + field.getAttribute("type")).toList();
     }
 

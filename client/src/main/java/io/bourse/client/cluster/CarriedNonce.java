@@ -66,9 +66,10 @@ public final class CarriedNonce {
         return isSet;
     }
 
-    CompletableFuture<Outcome> send(final RequestQueue queue, final int length, final RequestQueue.Encoder command) {
+    CompletableFuture<Outcome> send(
+        final RequestQueue queue, final RequestKind kind, final int length, final RequestQueue.Encoder command) {
         if (first == null) {
-            first = queue.submit(Outcome.class, false, COMMAND + length, (buffer, correlationId) -> {
+            first = queue.submit(Outcome.class, kind, COMMAND + length, (buffer, correlationId) -> {
                 command.encode(new UnsafeBuffer(buffer, COMMAND, length), correlationId);
                 new WithNonceEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
                     .nonceAccountId(accountId).nonce(value).timestampMs(timestampMs);
@@ -80,7 +81,11 @@ public final class CarriedNonce {
         if (outcome == null) {
             return CompletableFuture.failedFuture(new ClusterUnavailableException(Reason.NO_LEADER));
         }
-        return isRefusal(outcome) ? first : queue.submit(Outcome.class, false, length, command);
+        if (outcome.code() == ResultCode.DEADLINE_EXCEEDED) {
+            // A late command has not used the nonce, so nothing protects the later ones from a replay.
+            return first;
+        }
+        return isRefusal(outcome) ? first : queue.submit(Outcome.class, kind, length, command);
     }
 
     private static boolean isRefusal(final Outcome outcome) {

@@ -47,7 +47,7 @@ import java.util.function.BooleanSupplier;
  * Sends requests to the cluster; may be used from any thread. Each future completes once within the deadline: with the
  * outcome, or exceptionally with a {@link ClusterUnavailableException}. It completes on the cluster agent's thread, so
  * dependent stages must not block or take long. A text that does not fit its field causes an {@link IllegalArgumentException}
- * at once.
+ * at once. The members do not execute a command after that deadline, unless it is a cancel; see {@link RequestDeadline}.
  */
 public final class ClusterRequests {
     /** Mode of {@link #replaceOrder}: both or neither. */
@@ -118,7 +118,7 @@ public final class ClusterRequests {
 
     /** Cancels the open orders of a list. */
     public CompletableFuture<Outcome> cancelOrderList(final long accountId, final long orderListId) {
-        return command(CancelOrderListEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
+        return command(RequestKind.CANCEL, CancelOrderListEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
             final CancelOrderListEncoder message =
                 new CancelOrderListEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
             header(message.header(), correlationId, accountId);
@@ -129,7 +129,7 @@ public final class ClusterRequests {
     /** Cancels an order by order id, or by client order id if {@code orderId} is 0. */
     public CompletableFuture<Outcome> cancelOrder(final long accountId, final long orderId, final String clientOrderId) {
         final Text id = Text.clientOrderId(clientOrderId);
-        return command(CancelOrderEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
+        return command(RequestKind.CANCEL, CancelOrderEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
             final CancelOrderEncoder message =
                 new CancelOrderEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
             header(message.header(), correlationId, accountId);
@@ -140,7 +140,7 @@ public final class ClusterRequests {
 
     /** Cancels an order unless it has traded. A leader of release 0.8 does not know this, see {@link #depositPlayMoney}. */
     public CompletableFuture<Outcome> cancelUnfilledOrder(final long accountId, final long orderId) {
-        return command(CancelUnfilledOrderEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
+        return command(RequestKind.CANCEL, CancelUnfilledOrderEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
             final CancelUnfilledOrderEncoder message =
                 new CancelUnfilledOrderEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
             header(message.header(), correlationId, accountId);
@@ -212,7 +212,7 @@ public final class ClusterRequests {
      */
     public CompletableFuture<Outcome> cancelAll(
         final long accountId, final int instrumentId, final Side side, final long sessionId) {
-        return command(CancelAllEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
+        return command(RequestKind.CANCEL, CancelAllEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
             final CancelAllEncoder message =
                 new CancelAllEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
             header(message.header(), correlationId, accountId);
@@ -222,7 +222,7 @@ public final class ClusterRequests {
 
     /** Cancels the cancel-on-disconnect orders of a session. */
     public CompletableFuture<Outcome> endSession(final long accountId, final long sessionId) {
-        return command(EndSessionEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
+        return command(RequestKind.CANCEL, EndSessionEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
             final EndSessionEncoder message =
                 new EndSessionEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
             header(message.header(), correlationId, accountId);
@@ -444,7 +444,16 @@ public final class ClusterRequests {
      * @return false if the queue or the account's share of it is full; nothing was sent
      */
     public boolean sendNumbered(final MutableDirectBuffer message, final int length) {
-        return queue.offerNumbered(RequestQueue.NUMBERED, message, length);
+        return sendNumbered(message, length, RequestDeadline.NONE);
+    }
+
+    /**
+     * Sends a request of a client session with a deadline: an engine time in ns since the epoch, or {@link RequestDeadline#NONE}.
+     * A late request uses up its number and has the result DEADLINE_EXCEEDED. While a member of release 0.9 leads, a request with
+     * a deadline is {@link ClientSessionListener#onNotSent not sent}.
+     */
+    public boolean sendNumbered(final MutableDirectBuffer message, final int length, final long deadlineNs) {
+        return queue.offerNumbered(RequestQueue.NUMBERED, message, length, deadlineNs);
     }
 
     /**
@@ -452,7 +461,12 @@ public final class ClusterRequests {
      * number gets a result, even if the client has disconnected and later requests are executed.
      */
     public boolean sendOrSkip(final MutableDirectBuffer message, final int length) {
-        return queue.offerNumbered(RequestQueue.NUMBERED_OR_SKIPPED, message, length);
+        return sendOrSkip(message, length, RequestDeadline.NONE);
+    }
+
+    /** The same with a deadline, see {@link #sendNumbered(MutableDirectBuffer, int, long)}. */
+    public boolean sendOrSkip(final MutableDirectBuffer message, final int length, final long deadlineNs) {
+        return queue.offerNumbered(RequestQueue.NUMBERED_OR_SKIPPED, message, length, deadlineNs);
     }
 
     /** Consumes a request number of a client session without any other effect. Returns false if the queue is full. */
@@ -487,14 +501,20 @@ public final class ClusterRequests {
     }
 
     CompletableFuture<Outcome> command(final int blockLength, final RequestQueue.Encoder encoder) {
+        return command(RequestKind.COMMAND, blockLength, encoder);
+    }
+
+    CompletableFuture<Outcome> command(final RequestKind kind, final int blockLength, final RequestQueue.Encoder encoder) {
         final CarriedNonce nonce = CarriedNonce.current();
-        return nonce != null && nonce.isSet() ?
-            nonce.send(queue, HEADER + blockLength, encoder) : queue.submit(Outcome.class, false, HEADER + blockLength, encoder);
+        if (nonce != null && nonce.isSet()) {
+            return nonce.send(queue, kind, HEADER + blockLength, encoder);
+        }
+        return queue.submit(Outcome.class, kind, HEADER + blockLength, encoder);
     }
 
     private <T> CompletableFuture<T> query(
         final Class<T> answerType, final int blockLength, final RequestQueue.Encoder encoder) {
-        return queue.submit(answerType, true, HEADER + blockLength, encoder);
+        return queue.submit(answerType, RequestKind.QUERY, HEADER + blockLength, encoder);
     }
 
     /** Encodes the header. The agent sets the sequence number later. */
@@ -517,9 +537,17 @@ public final class ClusterRequests {
 
     /**
      * Open orders of an account, up to date with the given event and report; {@code more} is true if another page follows.
+     * For {@link ClusterRequests#openOrder}, {@code timestampNs} is the engine's time: no command with an earlier deadline is
+     * executed after the lookup. It is 0 for other queries, and while a member of release 0.9 leads.
      */
     public record OrderPage(
-        ResultCode code, long eventSequence, long reportNumber, boolean more, List<OpenOrder> orders) {
+        ResultCode code, long eventSequence, long reportNumber, boolean more, List<OpenOrder> orders, long timestampNs) {
+        /** Creates a page without a time. */
+        public OrderPage(
+            final ResultCode code, final long eventSequence, final long reportNumber, final boolean more,
+            final List<OpenOrder> orders) {
+            this(code, eventSequence, reportNumber, more, orders, 0);
+        }
     }
 
     /** An order of a list. Its session is that of the list. */

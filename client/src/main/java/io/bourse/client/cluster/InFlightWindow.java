@@ -2,6 +2,8 @@ package io.bourse.client.cluster;
 
 import io.bourse.schema.CommandHeaderEncoder;
 import io.bourse.schema.MessageHeaderEncoder;
+import io.bourse.schema.WithDeadlineEncoder;
+import io.bourse.wire.EventFrame;
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -17,12 +19,16 @@ final class InFlightWindow {
     /** Maximum number of messages in flight. */
     static final int CAPACITY = 8_192;
     /** Longest message that fits into a slot, in bytes. A longer one, which is rare, gets memory of its own. */
-    static final int MESSAGE_LENGTH_MAX = 640;
+    static final int MESSAGE_LENGTH_MAX = 704;
 
     private static final long ANSWERED = 0;
     private static final int SEQUENCE_OFFSET =
         MessageHeaderEncoder.ENCODED_LENGTH + CommandHeaderEncoder.inSequenceEncodingOffset();
+    private static final int HEADER_LENGTH = MessageHeaderEncoder.ENCODED_LENGTH;
+    private static final int ENVELOPE_LENGTH = HEADER_LENGTH + WithDeadlineEncoder.BLOCK_LENGTH;
 
+    private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
+    private final WithDeadlineEncoder envelope = new WithDeadlineEncoder();
     private final UnsafeBuffer messages;
     private final UnsafeBuffer[] longMessages;
     private final int[] lengths;
@@ -70,13 +76,28 @@ final class InFlightWindow {
 
     /**
      * Copies a message into the slot of number {@link #nextSequence()}. It is not part of the window until {@link #commit}.
+     * Unless the deadline is {@link RequestDeadline#NONE}, the message is enclosed in a WithDeadline.
      */
-    void stage(final DirectBuffer message, final int offset, final int length) {
-        longMessages[slot(nextSequence)] = length > MESSAGE_LENGTH_MAX ? new UnsafeBuffer(new byte[length]) : null;
+    void stage(final DirectBuffer message, final int offset, final int length, final long engineDeadlineNs) {
+        final int envelopeLength = engineDeadlineNs == RequestDeadline.NONE ? 0 : ENVELOPE_LENGTH;
+        final int totalLength = envelopeLength + length;
+        longMessages[slot(nextSequence)] = totalLength > MESSAGE_LENGTH_MAX ? new UnsafeBuffer(new byte[totalLength]) : null;
+        lengths[slot(nextSequence)] = totalLength;
+        final UnsafeBuffer buffer = buffer(nextSequence);
         final int index = messageOffset(nextSequence);
-        buffer(nextSequence).putBytes(index, message, offset, length);
-        buffer(nextSequence).putLong(index + SEQUENCE_OFFSET, nextSequence, ByteOrder.LITTLE_ENDIAN);
-        lengths[slot(nextSequence)] = length;
+        buffer.putBytes(index + envelopeLength, message, offset, length);
+        buffer.putLong(index + envelopeLength + SEQUENCE_OFFSET, nextSequence, ByteOrder.LITTLE_ENDIAN);
+        if (envelopeLength > 0) {
+            envelope.wrapAndApplyHeader(buffer, index, messageHeader).deadlineNs(engineDeadlineNs);
+            buffer.putBytes(
+                index + HEADER_LENGTH, buffer, index + ENVELOPE_LENGTH + HEADER_LENGTH, CommandHeaderEncoder.ENCODED_LENGTH);
+        }
+    }
+
+    /** Length of the WithDeadline at the start of a message; 0 if it has none. */
+    int envelopeLength(final long sequence) {
+        final int templateId = EventFrame.templateId(buffer(sequence), messageOffset(sequence));
+        return templateId == WithDeadlineEncoder.TEMPLATE_ID ? ENVELOPE_LENGTH : 0;
     }
 
     /** Sets the deadline of the request of the staged message. */

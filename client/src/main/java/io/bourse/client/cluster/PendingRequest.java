@@ -18,16 +18,27 @@ final class PendingRequest<T> {
     private final Class<T> answerType;
     private final CompletableFuture<T> future = new CompletableFuture<>();
     private final DirectBuffer query;
+    private final RequestKind kind;
+    /** The request of a client to which this one belongs; null for none. */
+    private final RequestDeadline scope = RequestDeadline.current();
+    /** The deadlines of that request at the time of submission. */
+    private final long requiredNs = scope == null ? RequestDeadline.NONE : scope.requiredNs();
+    private final long limitNs = scope == null ? RequestDeadline.NONE : scope.limitNs();
     private long inSequence = NOT_SENT;
     private boolean asked;
     private long askedNs;
+    /** The engine time until which the members may execute the command, once it is sent. */
+    private long engineDeadlineNs = RequestDeadline.NONE;
 
-    /** Creates a request. {@code query} is the encoded message of a query, which may be repeated; null for a command. */
-    PendingRequest(final long correlationId, final long deadlineNs, final Class<T> answerType, final DirectBuffer query) {
+    /** Creates a request on the thread that submits it. The message is kept only for a query, which may be repeated. */
+    PendingRequest(
+        final long correlationId, final long deadlineNs, final Class<T> answerType, final RequestKind kind,
+        final DirectBuffer message) {
         this.correlationId = correlationId;
         this.deadlineNs = deadlineNs;
         this.answerType = answerType;
-        this.query = query;
+        this.kind = kind;
+        this.query = kind == RequestKind.QUERY ? message : null;
     }
 
     long correlationId() {
@@ -60,8 +71,32 @@ final class PendingRequest<T> {
         return inSequence;
     }
 
-    void onSent(final long sequence) {
+    /** Whether the command must not be sent to a leader that ignores deadlines. */
+    boolean requiresDeadline() {
+        return requiredNs != RequestDeadline.NONE;
+    }
+
+    /** The engine time until which the members may execute the command. */
+    long engineDeadlineNs(final EngineClock clock) {
+        if (kind == RequestKind.CANCEL) {
+            return requiredNs;
+        }
+        final long ownNs = clock.at(deadlineNs);
+        final long timeoutNs = scope == null ? ownNs : Math.min(ownNs, clock.at(scope.givenUpNs()));
+        return Math.min(timeoutNs, Math.min(requiredNs, limitNs));
+    }
+
+    /** Whether the command was sent with a deadline of the client, and not with the timeout of this process. */
+    boolean hasDeadlineOfClient() {
+        return engineDeadlineNs == requiredNs || engineDeadlineNs == limitNs;
+    }
+
+    void onSent(final long sequence, final long sentDeadlineNs) {
         inSequence = sequence;
+        engineDeadlineNs = sentDeadlineNs;
+        if (scope != null) {
+            scope.onSent(sentDeadlineNs);
+        }
     }
 
     void onAsked(final long nowNs) {
@@ -86,6 +121,6 @@ final class PendingRequest<T> {
     }
 
     void fail(final Reason reason) {
-        future.completeExceptionally(new ClusterUnavailableException(reason));
+        future.completeExceptionally(new ClusterUnavailableException(reason, engineDeadlineNs));
     }
 }

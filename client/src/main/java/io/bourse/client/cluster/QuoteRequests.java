@@ -23,7 +23,9 @@ public final class QuoteRequests {
     /** Replaces 1 to {@link #QUOTES_MAX} quotes of a quote set. The outcome lists the rejected sides. */
     public CompletableFuture<Outcome> massQuote(final long accountId, final int quoteSetId, final List<Quote> quotes) {
         final int groupLength = QuotesEncoder.sbeHeaderSize() + quotes.size() * QuotesEncoder.sbeBlockLength();
-        return requests.command(MassQuoteEncoder.BLOCK_LENGTH + groupLength, (buffer, correlationId) -> {
+        final boolean onlyWithdraws = quotes.stream().allMatch(quote -> quote.bidLots() == 0 && quote.askLots() == 0);
+        final RequestKind kind = onlyWithdraws ? RequestKind.CANCEL : RequestKind.COMMAND;
+        return requests.command(kind, MassQuoteEncoder.BLOCK_LENGTH + groupLength, (buffer, correlationId) -> {
             final MassQuoteEncoder message =
                 new MassQuoteEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
             requests.header(message.header(), correlationId, accountId);

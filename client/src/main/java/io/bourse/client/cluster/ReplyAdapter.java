@@ -10,6 +10,7 @@ import io.bourse.client.cluster.ClusterRequests.StateHash;
 import io.bourse.schema.AccountsReplyDecoder;
 import io.bourse.schema.AssetTotalsReplyDecoder;
 import io.bourse.schema.BalancesReplyDecoder;
+import io.bourse.schema.EngineTimeDecoder;
 import io.bourse.schema.ExchangeKindReplyDecoder;
 import io.bourse.schema.GatewayLogonReplyDecoder;
 import io.bourse.schema.LimitReplyDecoder;
@@ -27,9 +28,13 @@ import java.util.List;
 
 /** Decodes the replies of the cluster to this gateway's session. */
 final class ReplyAdapter {
+    /** Stands for the engine's time in the replies of release 0.9, which have none. */
+    static final long NO_TIME = 0;
+
     /** Receives the decoded replies. */
     interface Listener {
-        void onLogonReply(GatewayLogonReplyDecoder reply);
+        /** The engine's time is {@link #NO_TIME} if the leader does not enforce deadlines. */
+        void onLogonReply(GatewayLogonReplyDecoder reply, long engineTimeNs);
 
         void onSequenceReply(SequenceReplyDecoder reply);
 
@@ -52,21 +57,25 @@ final class ReplyAdapter {
     private final LimitReplyDecoder limitReply = new LimitReplyDecoder();
     private final PriceCheckReplyDecoder priceReply = new PriceCheckReplyDecoder();
     private final AccountsReplyDecoder accountsReply = new AccountsReplyDecoder();
+    private final EngineTimeDecoder engineTime = new EngineTimeDecoder();
     private final Listener listener;
 
     ReplyAdapter(final Listener listener) {
         this.listener = listener;
     }
 
-    void onReply(final int templateId, final DirectBuffer buffer, final int offset) {
+    void onReply(final int templateId, final DirectBuffer buffer, final int offset, final int length) {
         switch (templateId) {
-            case GatewayLogonReplyDecoder.TEMPLATE_ID ->
-                listener.onLogonReply(logonReply.wrapAndApplyHeader(buffer, offset, header));
+            case GatewayLogonReplyDecoder.TEMPLATE_ID -> {
+                logonReply.wrapAndApplyHeader(buffer, offset, header);
+                listener.onLogonReply(logonReply, engineTimeNs(buffer, logonReply.limit(), offset + length));
+            }
             case SequenceReplyDecoder.TEMPLATE_ID ->
                 listener.onSequenceReply(sequenceReply.wrapAndApplyHeader(buffer, offset, header));
             case BalancesReplyDecoder.TEMPLATE_ID ->
                 onBalances(balancesReply.wrapAndApplyHeader(buffer, offset, header));
-            case OrdersReplyDecoder.TEMPLATE_ID -> onOrders(ordersReply.wrapAndApplyHeader(buffer, offset, header));
+            case OrdersReplyDecoder.TEMPLATE_ID ->
+                onOrders(ordersReply.wrapAndApplyHeader(buffer, offset, header), offset + length);
             case AssetTotalsReplyDecoder.TEMPLATE_ID ->
                 onAssetTotals(assetTotalsReply.wrapAndApplyHeader(buffer, offset, header));
             case StateHashReplyDecoder.TEMPLATE_ID ->
@@ -100,7 +109,12 @@ final class ReplyAdapter {
         listener.onAnswer(correlationId, new Balances(code, eventSequence, reportNumber, List.copyOf(balances)));
     }
 
-    private void onOrders(final OrdersReplyDecoder reply) {
+    /** Reads the EngineTime message that may follow a reply. */
+    private long engineTimeNs(final DirectBuffer buffer, final int offset, final int end) {
+        return offset < end ? engineTime.wrapAndApplyHeader(buffer, offset, header).timestampNs() : NO_TIME;
+    }
+
+    private void onOrders(final OrdersReplyDecoder reply, final int end) {
         final long correlationId = reply.correlationId();
         final long eventSequence = reply.eventSequence();
         final var code = reply.resultCode();
@@ -112,7 +126,8 @@ final class ReplyAdapter {
             group.next();
             orders.add(order(group));
         }
-        listener.onAnswer(correlationId, new OrderPage(code, eventSequence, reportNumber, more, List.copyOf(orders)));
+        listener.onAnswer(correlationId, new OrderPage(
+            code, eventSequence, reportNumber, more, List.copyOf(orders), engineTimeNs(reply.buffer(), reply.limit(), end)));
     }
 
     private static OpenOrder order(final OrdersReplyDecoder.OrdersDecoder group) {

@@ -32,11 +32,14 @@ final class RequestQueue {
 
     /** Type of a message with a pending request. */
     static final int AWAITED = 1;
-    /** Type of a request of a client session. The message is preceded by the time until which it may be sent (int64, ns). */
+    /**
+     * Type of a request of a client session. The message is preceded by the monotonic time until which it may be sent, and
+     * followed by the engine time until which it may be executed (both int64, ns).
+     */
     static final int NUMBERED = 2;
     /** Like {@link #NUMBERED}, but after that time a {@link Skip} is sent in its place. */
     static final int NUMBERED_OR_SKIPPED = 3;
-    /** Length of the deadline before a {@link #NUMBERED} message, in bytes. */
+    /** Length of each time around a {@link #NUMBERED} message, in bytes. */
     static final int DEADLINE_LENGTH = 8;
 
     /**
@@ -77,12 +80,12 @@ final class RequestQueue {
     }
 
     <T> CompletableFuture<T> submit(
-        final Class<T> answerType, final boolean isQuery, final int length, final Encoder encoder) {
+        final Class<T> answerType, final RequestKind kind, final int length, final Encoder encoder) {
         final long correlationId = correlationIds.incrementAndGet();
         final UnsafeBuffer message = new UnsafeBuffer(new byte[length]);
         encoder.encode(message, correlationId);
         final PendingRequest<T> request =
-            new PendingRequest<>(correlationId, clock.nanoTime() + deadlineNs, answerType, isQuery ? message : null);
+            new PendingRequest<>(correlationId, clock.nanoTime() + deadlineNs, answerType, kind, message);
         if (pendingCount.incrementAndGet() > PENDING_MAX) {
             pendingCount.decrementAndGet();
             request.fail(Reason.BUSY);
@@ -110,11 +113,18 @@ final class RequestQueue {
      * Adds a request of a client session. The message begins with free space for the deadline. Returns false if the queue is
      * full or closed, or if the account has used up its share.
      */
-    boolean offerNumbered(final int type, final MutableDirectBuffer message, final int length) {
+    boolean offerNumbered(final int type, final MutableDirectBuffer message, final int length, final long engineDeadlineNs) {
         message.putLong(0, clock.nanoTime() + deadlineNs, ByteOrder.LITTLE_ENDIAN);
-        if (closed || !takeShare(message, length) || !ring.write(type, message, 0, length)) {
+        if (closed || !takeShare(message, length)) {
             return false;
         }
+        final int index = ring.tryClaim(type, length + DEADLINE_LENGTH);
+        if (index < 0) {
+            return false;
+        }
+        ring.buffer().putBytes(index, message, 0, length);
+        ring.buffer().putLong(index + length, engineDeadlineNs, ByteOrder.LITTLE_ENDIAN);
+        ring.commit(index);
         wake.run();
         return true;
     }

@@ -1,9 +1,11 @@
 package io.bourse.client.cluster;
 
 import io.bourse.client.CommandTelemetry;
+import io.bourse.client.cluster.ClusterUnavailableException.Reason;
 import io.bourse.schema.CommandHeaderDecoder;
 import io.bourse.schema.CommandResultDecoder;
 import io.bourse.schema.MessageHeaderDecoder;
+import io.bourse.schema.ResultCode;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.ControlledMessageHandler;
 
@@ -23,6 +25,7 @@ final class RequestTracker implements ResultAdapter.Listener {
         MessageHeaderDecoder.ENCODED_LENGTH + CommandHeaderDecoder.correlationIdEncodingOffset();
 
     private final InFlightWindow window = new InFlightWindow();
+    private final EngineClock engineClock = new EngineClock();
     private final ControlledMessageHandler requestHandler = this::onRequest;
     private final ControlledMessageHandler expiredHandler = this::onExpiredRequest;
     private final CommandHeaderDecoder header = new CommandHeaderDecoder();
@@ -31,6 +34,7 @@ final class RequestTracker implements ResultAdapter.Listener {
     private long nowNs;
     private long resendSequence;
     private long abandonedSequenceMax;
+    private boolean leaderEnforcesDeadlines;
     private ClientSessionListener clientSessions;
 
     RequestTracker(final RequestQueue queue, final ClusterConnection connection) {
@@ -40,6 +44,24 @@ final class RequestTracker implements ResultAdapter.Listener {
 
     void clientSessionListener(final ClientSessionListener listener) {
         clientSessions = listener;
+    }
+
+    /** Sets the monotonic time, at the start of each duty cycle. */
+    void onTime(final long newNowNs) {
+        nowNs = newNowNs;
+    }
+
+    /** The cluster has sent a reply at a time of the log. */
+    void onLogTime(final long timestampNs) {
+        engineClock.onReached(timestampNs, nowNs);
+    }
+
+    /** The leader has accepted the logon that was sent at {@code askedNs}. */
+    void onLoggedOn(final long engineTimeNs, final long askedNs) {
+        leaderEnforcesDeadlines = engineTimeNs != ReplyAdapter.NO_TIME;
+        if (leaderEnforcesDeadlines) {
+            engineClock.onResponse(engineTimeNs, askedNs, nowNs);
+        }
     }
 
     /** Highest number sent. */
@@ -53,8 +75,7 @@ final class RequestTracker implements ResultAdapter.Listener {
     }
 
     /** Sends new requests in order until the cluster applies back pressure. Returns their number. */
-    int sendNew(final long newNowNs) {
-        nowNs = newNowNs;
+    int sendNew() {
         return queue.drain(requestHandler, DRAIN_LIMIT);
     }
 
@@ -81,8 +102,7 @@ final class RequestTracker implements ResultAdapter.Listener {
     }
 
     /** Ends expired requests. Repeats late queries if the session is {@code active}. */
-    void check(final long newNowNs, final boolean active) {
-        nowNs = newNowNs;
+    void check(final boolean active) {
         if (!queue.isEmpty()) {
             queue.forEach(request -> check(request, active));
         }
@@ -134,14 +154,25 @@ final class RequestTracker implements ResultAdapter.Listener {
     @Override
     public void onResult(final CommandResultDecoder result, final boolean isNumbered) {
         if (isAwaited(result.inSequence(), isNumbered ? -result.correlationId() : result.correlationId())) {
-            CommandTelemetry.answered(result, queue.queuedNs(window.deadlineNs(result.inSequence())));
+            final long queuedNs = queue.queuedNs(window.deadlineNs(result.inSequence()));
+            engineClock.onResponse(result.header().timestampNs(), queuedNs, nowNs);
+            CommandTelemetry.answered(result, queuedNs);
         }
     }
 
     @Override
     public void onOutcome(final long inSequence, final long correlationId, final Outcome outcome) {
-        if (window.answer(inSequence, correlationId)) {
-            onAnswer(correlationId, outcome);
+        if (!window.answer(inSequence, correlationId)) {
+            return;
+        }
+        final PendingRequest<?> request = queue.take(correlationId);
+        if (request == null) {
+            return;
+        }
+        if (outcome.code() == ResultCode.DEADLINE_EXCEEDED && !request.hasDeadlineOfClient()) {
+            request.fail(Reason.NO_LEADER);
+        } else {
+            request.complete(outcome);
         }
     }
 
@@ -160,7 +191,7 @@ final class RequestTracker implements ResultAdapter.Listener {
     private ControlledMessageHandler.Action onRequest(
         final int messageType, final MutableDirectBuffer buffer, final int index, final int length) {
         if (messageType != RequestQueue.AWAITED) {
-            return onNumbered(buffer, index + RequestQueue.DEADLINE_LENGTH, length - RequestQueue.DEADLINE_LENGTH);
+            return onNumbered(messageType, buffer, index, length);
         }
         final long correlationId = buffer.getLong(index + CORRELATION_OFFSET, ByteOrder.LITTLE_ENDIAN);
         final PendingRequest<?> request = queue.find(correlationId);
@@ -174,15 +205,21 @@ final class RequestTracker implements ResultAdapter.Listener {
             request.onAsked(nowNs);
             return ControlledMessageHandler.Action.CONTINUE;
         }
+        if (request.requiresDeadline() && !leaderEnforcesDeadlines) {
+            queue.take(correlationId);
+            request.fail(Reason.NO_LEADER);
+            return ControlledMessageHandler.Action.CONTINUE;
+        }
         if (window.isFull()) {
             return ControlledMessageHandler.Action.ABORT;
         }
-        window.stage(buffer, index, length);
+        final long engineDeadlineNs = request.engineDeadlineNs(engineClock);
+        window.stage(buffer, index, length, engineDeadlineNs);
         if (!send(window.nextSequence())) {
             return ControlledMessageHandler.Action.ABORT;
         }
         window.stageDeadline(request.deadlineNs());
-        request.onSent(window.commit(correlationId));
+        request.onSent(window.commit(correlationId), engineDeadlineNs);
         return ControlledMessageHandler.Action.CONTINUE;
     }
 
@@ -190,47 +227,81 @@ final class RequestTracker implements ResultAdapter.Listener {
      * Sends a request of a client session. Its number is chosen by the client, so it is stored as a negative value: it must
      * not equal the correlation id of a pending request.
      */
-    private ControlledMessageHandler.Action onNumbered(final MutableDirectBuffer buffer, final int index, final int length) {
+    private ControlledMessageHandler.Action onNumbered(
+        final int messageType, final MutableDirectBuffer buffer, final int index, final int length) {
         if (window.isFull()) {
             return ControlledMessageHandler.Action.ABORT;
         }
-        window.stage(buffer, index, length);
+        final int begin = index + RequestQueue.DEADLINE_LENGTH;
+        final int end = index + length - RequestQueue.DEADLINE_LENGTH;
+        final long engineDeadlineNs = buffer.getLong(end, ByteOrder.LITTLE_ENDIAN);
+        final boolean isRefused = engineDeadlineNs != RequestDeadline.NONE && !leaderEnforcesDeadlines;
+        if (isRefused && messageType == RequestQueue.NUMBERED) {
+            tellNotSent(buffer, index);
+            return ControlledMessageHandler.Action.CONTINUE;
+        }
+        if (isRefused) {
+            stageSkip(buffer, index);
+        } else {
+            window.stage(buffer, begin, end - begin, engineDeadlineNs);
+        }
         if (!send(window.nextSequence())) {
             return ControlledMessageHandler.Action.ABORT;
         }
-        window.stageDeadline(buffer.getLong(index - RequestQueue.DEADLINE_LENGTH, ByteOrder.LITTLE_ENDIAN));
-        window.commit(-buffer.getLong(index + CORRELATION_OFFSET, ByteOrder.LITTLE_ENDIAN));
+        commitNumbered(buffer, index);
+        if (isRefused) {
+            tellNotSent(buffer, index);
+        }
         return ControlledMessageHandler.Action.CONTINUE;
     }
 
+    private void stageSkip(final MutableDirectBuffer buffer, final int index) {
+        wrapHeader(buffer, index);
+        window.stage(Skip.encode(header.gatewayId(), header.accountId(), header.clientSessionId(), header.correlationId()),
+            RequestQueue.DEADLINE_LENGTH, Skip.LENGTH, RequestDeadline.NONE);
+    }
+
+    private void commitNumbered(final MutableDirectBuffer buffer, final int index) {
+        window.stageDeadline(buffer.getLong(index, ByteOrder.LITTLE_ENDIAN));
+        window.commit(-buffer.getLong(index + RequestQueue.DEADLINE_LENGTH + CORRELATION_OFFSET, ByteOrder.LITTLE_ENDIAN));
+    }
+
+    private void tellNotSent(final MutableDirectBuffer buffer, final int index) {
+        wrapHeader(buffer, index);
+        clientSessions.onNotSent(header.accountId(), header.clientSessionId(), header.correlationId());
+    }
+
+    private void wrapHeader(final MutableDirectBuffer buffer, final int index) {
+        header.wrap(buffer, index + RequestQueue.DEADLINE_LENGTH + MessageHeaderDecoder.ENCODED_LENGTH);
+    }
+
+    /** A leader of release 0.9 gets a command without its deadline. The window keeps that for a resend to the next leader. */
     private boolean send(final long sequence) {
-        return connection.send(window.buffer(sequence), window.messageOffset(sequence), window.messageLength(sequence));
+        final int omitted = leaderEnforcesDeadlines ? 0 : window.envelopeLength(sequence);
+        return connection.send(
+            window.buffer(sequence), window.messageOffset(sequence) + omitted, window.messageLength(sequence) - omitted);
     }
 
     /** Removes expired requests from the queue while none can be sent. */
     private ControlledMessageHandler.Action onExpiredRequest(
         final int messageType, final MutableDirectBuffer buffer, final int index, final int length) {
-        if (messageType != RequestQueue.AWAITED) {
-            if (buffer.getLong(index, ByteOrder.LITTLE_ENDIAN) - nowNs > 0) {
+        if (messageType == RequestQueue.AWAITED) {
+            return queue.find(buffer.getLong(index + CORRELATION_OFFSET, ByteOrder.LITTLE_ENDIAN)) == null ?
+                ControlledMessageHandler.Action.CONTINUE : ControlledMessageHandler.Action.ABORT;
+        }
+        if (buffer.getLong(index, ByteOrder.LITTLE_ENDIAN) - nowNs > 0) {
+            return ControlledMessageHandler.Action.ABORT;
+        }
+        if (messageType == RequestQueue.NUMBERED_OR_SKIPPED) {
+            if (window.isFull()) {
                 return ControlledMessageHandler.Action.ABORT;
             }
-            header.wrap(buffer, index + RequestQueue.DEADLINE_LENGTH + MessageHeaderDecoder.ENCODED_LENGTH);
-            if (messageType == RequestQueue.NUMBERED_OR_SKIPPED) {
-                if (window.isFull()) {
-                    return ControlledMessageHandler.Action.ABORT;
-                }
-                // The recovery of the session sends it, before any later request.
-                window.stage(
-                    Skip.encode(header.gatewayId(), header.accountId(), header.clientSessionId(), header.correlationId()),
-                    RequestQueue.DEADLINE_LENGTH, Skip.LENGTH);
-                window.stageDeadline(buffer.getLong(index, ByteOrder.LITTLE_ENDIAN));
-                window.commit(-header.correlationId());
-            }
-            clientSessions.onNotSent(header.accountId(), header.clientSessionId(), header.correlationId());
-            return ControlledMessageHandler.Action.CONTINUE;
+            // The recovery of the session sends it, before any later request.
+            stageSkip(buffer, index);
+            commitNumbered(buffer, index);
         }
-        return queue.find(buffer.getLong(index + CORRELATION_OFFSET, ByteOrder.LITTLE_ENDIAN)) == null ?
-            ControlledMessageHandler.Action.CONTINUE : ControlledMessageHandler.Action.ABORT;
+        tellNotSent(buffer, index);
+        return ControlledMessageHandler.Action.CONTINUE;
     }
 
     private void check(final PendingRequest<?> request, final boolean active) {

@@ -59,6 +59,7 @@ final class SessionAgent implements Agent, ReplyAdapter.Listener {
     private boolean isStreamLost;
     private long logonCorrelationId;
     private long logonNs;
+    private long logonSentNs;
     private long nowNs;
     private long heardNs;
     private boolean isPingUnanswered;
@@ -118,6 +119,7 @@ final class SessionAgent implements Agent, ReplyAdapter.Listener {
     @Override
     public int doWork() {
         nowNs = clock.nanoTime();
+        tracker.onTime(nowNs);
         int workCount = follower.poll(nowNs);
         if (!follower.hasFollowed() && loggedOnBefore && !isStreamLost) {
             onStreamLost();
@@ -141,7 +143,7 @@ final class SessionAgent implements Agent, ReplyAdapter.Listener {
         }
         if (nowNs - expiryCheckNs >= EXPIRY_CHECK_INTERVAL_NS) {
             expiryCheckNs = nowNs;
-            tracker.check(nowNs, state == SessionState.ACTIVE);
+            tracker.check(state == SessionState.ACTIVE);
         }
         return workCount;
     }
@@ -198,6 +200,7 @@ final class SessionAgent implements Agent, ReplyAdapter.Listener {
         if (state == SessionState.LOGON && follower.hasFollowed() && nowNs - logonNs >= 0) {
             final boolean isSent = publisher.sendLogon(gatewayEpoch);
             logonCorrelationId = publisher.correlationId();
+            logonSentNs = nowNs;
             logonNs = nowNs + (isSent ? LOGON_PATIENCE_NS : LOGON_RETRY_NS);
             workCount++;
         }
@@ -222,7 +225,7 @@ final class SessionAgent implements Agent, ReplyAdapter.Listener {
             snapshotNs = nowNs + SNAPSHOT_INTERVAL_NS;
         }
         final int workCount = pollSession();
-        return state == SessionState.ACTIVE ? workCount + tracker.sendNew(nowNs) : workCount;
+        return state == SessionState.ACTIVE ? workCount + tracker.sendNew() : workCount;
     }
 
     // ---- what the states share
@@ -312,7 +315,7 @@ final class SessionAgent implements Agent, ReplyAdapter.Listener {
     }
 
     @Override
-    public void onLogonReply(final GatewayLogonReplyDecoder reply) {
+    public void onLogonReply(final GatewayLogonReplyDecoder reply, final long engineTimeNs) {
         if (state != SessionState.LOGON || reply.correlationId() != logonCorrelationId) {
             return;
         }
@@ -330,6 +333,7 @@ final class SessionAgent implements Agent, ReplyAdapter.Listener {
                 tracker.abandonThrough(lastInSequence);
             }
             loggedOnBefore = true;
+            tracker.onLoggedOn(engineTimeNs, logonSentNs);
             tracker.beginResend(lastInSequence);
             state = SessionState.RECOVERING;
         }
@@ -377,7 +381,8 @@ final class SessionAgent implements Agent, ReplyAdapter.Listener {
             }
             final int templateId = EventFrame.templateId(buffer, offset);
             if (ReplyAdapter.isReply(templateId)) {
-                replies.onReply(templateId, buffer, offset);
+                tracker.onLogTime(timestamp);
+                replies.onReply(templateId, buffer, offset, length);
             } else {
                 egressResults.onFrames(buffer, offset, length, clientSessions);
             }

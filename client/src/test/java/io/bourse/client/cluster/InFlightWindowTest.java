@@ -18,7 +18,7 @@ final class InFlightWindowTest {
     private final UnsafeBuffer message = new UnsafeBuffer(new byte[LENGTH]);
 
     private long send(final long correlationId) {
-        window.stage(message, 0, LENGTH);
+        window.stage(message, 0, LENGTH, RequestDeadline.NONE);
         return window.commit(correlationId);
     }
 
@@ -35,7 +35,7 @@ final class InFlightWindowTest {
 
     @Test
     void shouldGiveTheNumberOfAMessageThatCouldNotBeSentToTheNext() {
-        window.stage(message, 0, LENGTH);
+        window.stage(message, 0, LENGTH, RequestDeadline.NONE);
         assertEquals(1, window.nextSequence());
         assertFalse(window.isUnanswered(1));
 
@@ -107,9 +107,10 @@ final class InFlightWindowTest {
     void shouldKeepMessagesThatDoNotFitIntoASlot() {
         final UnsafeBuffer tooLong = new UnsafeBuffer(new byte[InFlightWindow.MESSAGE_LENGTH_MAX + 1]);
         tooLong.putByte(InFlightWindow.MESSAGE_LENGTH_MAX, (byte) 7);
-        window.stage(tooLong, 0, tooLong.capacity());
+        window.stage(tooLong, 0, tooLong.capacity(), RequestDeadline.NONE);
         window.commit(1);
-        window.stage(new UnsafeBuffer(new byte[InFlightWindow.MESSAGE_LENGTH_MAX]), 0, InFlightWindow.MESSAGE_LENGTH_MAX);
+        window.stage(new UnsafeBuffer(new byte[InFlightWindow.MESSAGE_LENGTH_MAX]), 0, InFlightWindow.MESSAGE_LENGTH_MAX,
+            RequestDeadline.NONE);
 
         assertEquals(7, window.buffer(1).getByte(window.messageOffset(1) + window.messageLength(1) - 1));
     }

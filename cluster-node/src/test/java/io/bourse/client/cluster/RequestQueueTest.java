@@ -29,7 +29,8 @@ final class RequestQueueTest {
     }
 
     private CompletableFuture<String> submit() {
-        return queue.submit(String.class, false, LENGTH, (buffer, correlationId) -> buffer.putLong(0, correlationId));
+        return queue.submit(
+            String.class, RequestKind.COMMAND, LENGTH, (buffer, correlationId) -> buffer.putLong(0, correlationId));
     }
 
     @Test
@@ -95,7 +96,7 @@ final class RequestQueueTest {
             newest[0] = buffer.getLong(index);
             return Action.CONTINUE;
         }, 2);
-        queue.find(newest[0]).onSent(7);
+        queue.find(newest[0]).onSent(7, RequestDeadline.NONE);
         queue.close();
 
         assertEquals(Reason.NO_LEADER, reason(notSent));

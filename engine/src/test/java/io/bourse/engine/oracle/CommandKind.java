@@ -56,7 +56,9 @@ public enum CommandKind {
     REMOVE_INSTRUMENT("#instrument"),
     SET_LIMIT("#limit", "#value"),
     STORAGE("#member", "#members", "?low"),
-    RULES("#level");
+    RULES("#level"),
+    /** Any command with a deadline. If it is not late, it counts as malformed. */
+    WITH_DEADLINE("deadline", "id0", "id1", "id2", "id3", "?order");
 
     static final CommandKind[] VALUES = values();
 

@@ -76,6 +76,13 @@ final class EngineDriver {
     private void sequenced(final Command command, final long[] it) {
         switch (command.kind()) {
             case MALFORMED -> engine.rejectMalformed(header);
+            case WITH_DEADLINE -> {
+                if (engine.isLate(header, it[0])) {
+                    engine.rejectLate(header, new ClientOrderId().set(it[1], it[2], it[3], it[4]), it[5] != 0);
+                } else {
+                    engine.rejectMalformed(header);
+                }
+            }
             case NEW_ORDER -> engine.newOrder(header, fill(request, it));
             case NEW_ORDER_LIST -> engine.newOrderList(header, list(command));
             case CANCEL_ORDER_LIST -> engine.cancelOrderList(header, it[0]);

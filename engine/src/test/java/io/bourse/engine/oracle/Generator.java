@@ -141,7 +141,7 @@ final class Generator {
     private Command ofSession(final Command command, final NaiveState state) {
         final boolean isRequest = switch (command.kind()) {
             case NEW_ORDER, NEW_ORDER_LIST, CANCEL_ORDER_LIST, CANCEL, CANCEL_UNFILLED, CANCEL_ALL, AMEND, REPLACE, MASS_QUOTE,
-                RESET_PROTECTION, AMEND_AND_RENAME -> true;
+                RESET_PROTECTION, AMEND_AND_RENAME, WITH_DEADLINE -> true;
             default -> false;
         };
         if (!isRequest || !swarm.oneIn(swarm.sessionOdds)) {
@@ -206,6 +206,10 @@ final class Generator {
                 return swarm.oneIn(5) ? 0 : account;
             }
             case RULES -> set(it, swarm.pick(8, 8, 8, 9, 10));
+            case WITH_DEADLINE -> {
+                set(it, nowNs + swarm.pick(-5, -1, 0, 1), 0, 0, 0, 0, swarm.pick(0, 1));
+                orders.name(it, 1);
+            }
             case FEE_ASSET -> set(it, swarm.pick(0, 1, 1));
             case GATEWAY_CLOSED -> set(it, 1 + swarm.random.nextInt(3));
             case END_SESSION -> set(it, 1 + swarm.random.nextInt(3));

@@ -29,6 +29,19 @@ public final class Lockstep {
         return isNew;
     }
 
+    /** Whether the oracle finds a command of this time late. */
+    public boolean isLate(final long timestampNs, final long deadlineNs) {
+        return deadlineNs < timestampNs || deadlineNs < oracle.state.nowNs;
+    }
+
+    /** An order is looked up at a time. */
+    public void lookUp(final long timestampNs) {
+        if (oracle.state.rules >= 10 && timestampNs > oracle.state.nowNs) {
+            oracle.state.nowNs = timestampNs;
+        }
+        driver.engine.advanceTime(timestampNs);
+    }
+
     /** See {@link io.bourse.engine.Engine#lastInSequence}. */
     public long lastInSequence(final int gatewayId) {
         return driver.engine.lastInSequence(gatewayId);

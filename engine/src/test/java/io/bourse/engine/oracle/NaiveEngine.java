@@ -2,6 +2,7 @@ package io.bourse.engine.oracle;
 
 import io.bourse.engine.CloseReason;
 import io.bourse.engine.EngineLimits;
+import io.bourse.engine.OrderStatus;
 import io.bourse.engine.RejectReason;
 
 /**
@@ -247,9 +248,16 @@ final class NaiveEngine {
                 : command.accountId() != 0 ? RejectReason.NOT_AUTHORISED : operate(command, result);
             case USE_NONCE -> nonces.use(command);
             case FEE_ASSET -> accounts.feeAsset(command, result);
+            case WITH_DEADLINE -> command.field(0) < state.nowNs ? late(command, result) : RejectReason.MALFORMED;
             case TIMER -> null;
             default -> RejectReason.MALFORMED;
         };
+    }
+
+    private static RejectReason late(final Command command, final NaiveResult result) {
+        result.echo(command.fields(), 1);
+        result.status = command.field(5) == 0 ? 0 : OrderStatus.REJECTED.code();
+        return RejectReason.DEADLINE_EXCEEDED;
     }
 
     private RejectReason operate(final Command command, final NaiveResult result) {

@@ -52,6 +52,8 @@ final class ScenarioText {
         return switch (command.kind()) {
             case LOGON -> "logon " + it[0] + " epoch=" + it[1];
             case MALFORMED -> "malformed " + account;
+            case WITH_DEADLINE -> !NaiveText.isText(it, 1) ? null : "malformed " + account + " deadline=" + it[0] +
+                option(NaiveText.unpack(it, 1), "id") + (it[5] != 0 ? " order" : "");
             case TIMER -> "timer";
             case RULES -> it[0] == 9 || it[0] == 10 ? "rules " + it[0] : null;
             case STORAGE -> "storage " + it[0] + " " + (it[2] != 0 ? "low" : "ok") + " of=" + it[1];

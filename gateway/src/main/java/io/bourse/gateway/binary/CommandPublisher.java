@@ -1,6 +1,7 @@
 package io.bourse.gateway.binary;
 
 import io.bourse.client.cluster.ClusterRequests;
+import io.bourse.client.cluster.RequestDeadline;
 import io.bourse.gateway.session.OrderNumber;
 import io.bourse.schema.AmendOrderEncoder;
 import io.bourse.schema.CancelAllEncoder;
@@ -87,21 +88,21 @@ final class CommandPublisher {
             .pegOffsetLevels(isVersion0 ? 0 : request.pegOffsetLevels())
             .pricing(isVersion0 ? Pricing.FIXED : Pricing.get(request.pricingRaw()));
         label(0, 1, request.actingVersion(), request.strategyId(), request.strategyType());
-        return send();
+        return send(request.deadlineNs());
     }
 
     boolean cancelOrder(final BinarySession session, final CancelOrderDecoder request) {
         header(cancelOrder.wrapAndApplyHeader(buffer, BEGIN, messageHeader).header(), session, request.request());
         OrderNumber.encode(request.clientOrderId(), cancelOrder.clientOrderId());
         cancelOrder.orderId(request.orderId());
-        return send();
+        return send(request.deadlineNs());
     }
 
     boolean amendOrder(final BinarySession session, final AmendOrderDecoder request) {
         header(amendOrder.wrapAndApplyHeader(buffer, BEGIN, messageHeader).header(), session, request.request());
         OrderNumber.encode(request.clientOrderId(), amendOrder.clientOrderId());
         amendOrder.orderId(request.orderId()).priceTicks(request.price()).quantityLots(request.quantity());
-        return send();
+        return send(request.deadlineNs());
     }
 
     boolean replaceOrder(final BinarySession session, final ReplaceOrderDecoder request) {
@@ -128,7 +129,7 @@ final class CommandPublisher {
             .pricing(isVersion0 ? Pricing.FIXED : Pricing.get(request.pricingRaw()))
             .mode(isVersion0 ? 0 : request.mode());
         label(0, 1, request.actingVersion(), request.strategyId(), request.strategyType());
-        return send();
+        return send(request.deadlineNs());
     }
 
     boolean newOrderList(final BinarySession session, final NewOrderListDecoder request) {
@@ -150,7 +151,7 @@ final class CommandPublisher {
             listedOrder(from.next(), i == 0 ? newList.first() : i == 1 ? newList.second() : newList.third());
             label(i, from.count(), request.actingVersion(), from.strategyId(), from.strategyType());
         }
-        return send();
+        return send(request.deadlineNs());
     }
 
     private void listedOrder(final NewOrderListDecoder.OrdersDecoder from, final ListedOrderEncoder to) {
@@ -171,7 +172,7 @@ final class CommandPublisher {
     boolean cancelOrderList(final BinarySession session, final CancelOrderListDecoder request) {
         header(cancelList.wrapAndApplyHeader(buffer, BEGIN, messageHeader).header(), session, request.request());
         cancelList.orderListId(request.orderListId());
-        return send();
+        return send(request.deadlineNs());
     }
 
     boolean massCancel(final BinarySession session, final MassCancelDecoder request) {
@@ -182,7 +183,7 @@ final class CommandPublisher {
         // Written as a raw byte: the enumeration would turn an invalid side into 255, which means both sides.
         buffer.putByte(BEGIN + MessageHeaderEncoder.ENCODED_LENGTH + CancelAllEncoder.sideEncodingOffset(),
             (byte) request.sideRaw());
-        return send();
+        return send(request.deadlineNs());
     }
 
     boolean massQuote(final BinarySession session, final MassQuoteDecoder request) {
@@ -199,7 +200,7 @@ final class CommandPublisher {
                 .askQuantityLots(from.askQuantity())
                 .instrumentId(from.instrumentId());
         }
-        return send(massQuote.encodedLength());
+        return send(massQuote.encodedLength(), request.deadlineNs());
     }
 
     boolean resetProtection(final BinarySession session, final ResetProtectionDecoder request) {
@@ -209,7 +210,7 @@ final class CommandPublisher {
             .maxLots(request.maxQuantity())
             .maxFills(request.maxFills())
             .quoteSetId(request.quoteSetId());
-        return send();
+        return send(request.deadlineNs());
     }
 
     /** Sets the labels of one of the orders of the command. The first that has any lengthens the block. */
@@ -228,12 +229,15 @@ final class CommandPublisher {
     }
 
     /** Sends a command that is only a block. */
-    private boolean send() {
-        return send(EventFrame.blockLength(buffer, BEGIN));
+    private boolean send(final long deadlineNs) {
+        return send(EventFrame.blockLength(buffer, BEGIN), deadlineNs);
     }
 
-    private boolean send(final int length) {
+    /** The deadline is the null value in requests of the versions before 4. */
+    private boolean send(final int length, final long deadlineNs) {
         labelsOffset = 0;
-        return requests.sendNumbered(buffer, BEGIN + MessageHeaderEncoder.ENCODED_LENGTH + length);
+        final boolean hasDeadline = deadlineNs != 0 && deadlineNs != NewOrderDecoder.deadlineNsNullValue();
+        return requests.sendNumbered(
+            buffer, BEGIN + MessageHeaderEncoder.ENCODED_LENGTH + length, hasDeadline ? deadlineNs : RequestDeadline.NONE);
     }
 }

@@ -133,21 +133,6 @@ final class FrameDecoder {
             case LogonDecoder.TEMPLATE_ID -> version < 1 ? LogonDecoder.signatureEndEncodingOffset() : LogonDecoder.BLOCK_LENGTH;
             case HeartbeatDecoder.TEMPLATE_ID -> HeartbeatDecoder.BLOCK_LENGTH;
             case LogoutDecoder.TEMPLATE_ID -> LogoutDecoder.BLOCK_LENGTH;
-            case NewOrderDecoder.TEMPLATE_ID ->
-                version < 1 ? NewOrderDecoder.minimumQuantityEncodingOffset()
-                    : version < 3 ? NewOrderDecoder.strategyIdEncodingOffset() : NewOrderDecoder.BLOCK_LENGTH;
-            case CancelOrderDecoder.TEMPLATE_ID -> CancelOrderDecoder.BLOCK_LENGTH;
-            case AmendOrderDecoder.TEMPLATE_ID -> AmendOrderDecoder.BLOCK_LENGTH;
-            case ReplaceOrderDecoder.TEMPLATE_ID ->
-                version < 1 ? ReplaceOrderDecoder.minimumQuantityEncodingOffset()
-                    : version < 3 ? ReplaceOrderDecoder.strategyIdEncodingOffset() : ReplaceOrderDecoder.BLOCK_LENGTH;
-            case MassCancelDecoder.TEMPLATE_ID -> MassCancelDecoder.BLOCK_LENGTH;
-            case MassQuoteDecoder.TEMPLATE_ID -> MassQuoteDecoder.BLOCK_LENGTH;
-            case ResetProtectionDecoder.TEMPLATE_ID -> ResetProtectionDecoder.BLOCK_LENGTH;
-            case NewOrderListDecoder.TEMPLATE_ID -> version < 2 ? Integer.MAX_VALUE : NewOrderListDecoder.BLOCK_LENGTH;
-            case CancelOrderListDecoder.TEMPLATE_ID -> version < 2 ? Integer.MAX_VALUE : CancelOrderListDecoder.BLOCK_LENGTH;
-            case NewOrderBatchDecoder.TEMPLATE_ID -> version < 2 ? Integer.MAX_VALUE : NewOrderBatchDecoder.BLOCK_LENGTH;
-            case CancelOrderBatchDecoder.TEMPLATE_ID -> version < 2 ? Integer.MAX_VALUE : CancelOrderBatchDecoder.BLOCK_LENGTH;
             case OpenOrdersRequestDecoder.TEMPLATE_ID -> OpenOrdersRequestDecoder.BLOCK_LENGTH;
             case BalancesRequestDecoder.TEMPLATE_ID -> BalancesRequestDecoder.BLOCK_LENGTH;
             case InstrumentsRequestDecoder.TEMPLATE_ID -> InstrumentsRequestDecoder.BLOCK_LENGTH;
@@ -155,7 +140,34 @@ final class FrameDecoder {
             case SubscribeDecoder.TEMPLATE_ID ->
                 version < 1 ? SubscribeDecoder.nextUpdateIdEncodingOffset() : SubscribeDecoder.BLOCK_LENGTH;
             case UnsubscribeDecoder.TEMPLATE_ID -> UnsubscribeDecoder.BLOCK_LENGTH;
-            default -> Integer.MAX_VALUE;
+            default -> version < NewOrderDecoder.deadlineNsSinceVersion() ?
+                lengthBeforeDeadline(templateId, version) : lengthBeforeDeadline(templateId, version) + Long.BYTES;
+        };
+    }
+
+    /** Minimum length of the block of a request without the deadline, which version 4 has appended to all of them. */
+    private static int lengthBeforeDeadline(final int templateId, final int version) {
+        return switch (templateId) {
+            case NewOrderDecoder.TEMPLATE_ID ->
+                version < 1 ? NewOrderDecoder.minimumQuantityEncodingOffset()
+                    : version < 3 ? NewOrderDecoder.strategyIdEncodingOffset() : NewOrderDecoder.deadlineNsEncodingOffset();
+            case ReplaceOrderDecoder.TEMPLATE_ID ->
+                version < 1 ? ReplaceOrderDecoder.minimumQuantityEncodingOffset() : version < 3 ?
+                    ReplaceOrderDecoder.strategyIdEncodingOffset() : ReplaceOrderDecoder.deadlineNsEncodingOffset();
+            case CancelOrderDecoder.TEMPLATE_ID -> CancelOrderDecoder.deadlineNsEncodingOffset();
+            case AmendOrderDecoder.TEMPLATE_ID -> AmendOrderDecoder.deadlineNsEncodingOffset();
+            case MassCancelDecoder.TEMPLATE_ID -> MassCancelDecoder.deadlineNsEncodingOffset();
+            case MassQuoteDecoder.TEMPLATE_ID -> MassQuoteDecoder.deadlineNsEncodingOffset();
+            case ResetProtectionDecoder.TEMPLATE_ID -> ResetProtectionDecoder.deadlineNsEncodingOffset();
+            case NewOrderListDecoder.TEMPLATE_ID ->
+                version < 2 ? LENGTH_MAX : NewOrderListDecoder.deadlineNsEncodingOffset();
+            case CancelOrderListDecoder.TEMPLATE_ID ->
+                version < 2 ? LENGTH_MAX : CancelOrderListDecoder.deadlineNsEncodingOffset();
+            case NewOrderBatchDecoder.TEMPLATE_ID ->
+                version < 2 ? LENGTH_MAX : NewOrderBatchDecoder.deadlineNsEncodingOffset();
+            case CancelOrderBatchDecoder.TEMPLATE_ID ->
+                version < 2 ? LENGTH_MAX : CancelOrderBatchDecoder.deadlineNsEncodingOffset();
+            default -> LENGTH_MAX;
         };
     }
 }

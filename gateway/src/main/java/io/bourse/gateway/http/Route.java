@@ -27,6 +27,8 @@ public record Route(
     public static final Field SUB_ACCOUNT = Field.text("sub_account");
     /** Makes retries of a request for new orders safe, even after the orders have ended. */
     public static final Field FIRST_SENT = Field.integer("first_sent");
+    /** The time after which a request is rejected instead of executed. All routes that change orders or funds have it. */
+    public static final Field DEADLINE = Field.integer("deadline");
 
     /** Whether a JSON body is read. */
     public enum Body { NONE, OPTIONAL, REQUIRED }
@@ -125,11 +127,11 @@ public record Route(
     private static Route of(
         final String method, final String path, final Access access, final Body body, final Handler handler,
         final Field... fields) {
-        return new Route(method, path, access, body, byName(access, fields),
+        return new Route(method, path, access, body, byName(method, access, fields),
             handler instanceof final Answering answering ? answering : null, null, handler);
     }
 
-    private static Map<String, Field> byName(final Access access, final Field... fields) {
+    private static Map<String, Field> byName(final String method, final Access access, final Field... fields) {
         final Map<String, Field> byName = new LinkedHashMap<>();
         for (final Field field : fields) {
             byName.put(field.name(), field);
@@ -139,6 +141,9 @@ public record Route(
         }
         if (access == Access.READ || access == Access.TRADE) {
             byName.put(SUB_ACCOUNT.name(), SUB_ACCOUNT);
+        }
+        if (!"GET".equals(method) && (access == Access.TRADE || access == Access.WITHDRAW)) {
+            byName.put(DEADLINE.name(), DEADLINE);
         }
         return byName;
     }

@@ -1,5 +1,6 @@
 package io.bourse.gateway.http;
 
+import io.bourse.client.cluster.RequestDeadline;
 import io.bourse.gateway.identity.Access;
 import io.bourse.gateway.identity.Authenticator;
 import io.bourse.gateway.identity.Principal;
@@ -31,6 +32,8 @@ public final class Router {
     static final String USER_ID = "user_id";
     private static final Logger LOG = LoggerFactory.getLogger(Router.class);
     private static final String JSON = "application/json";
+    /** Later times, such as those in microseconds by mistake, do not fit into a number of nanoseconds. */
+    private static final long DEADLINE_MS_MAX = TimeUnit.NANOSECONDS.toMillis(Long.MAX_VALUE) - 1;
 
     private final Map<String, List<Route>> routesByPath;
     private final List<Route> templates;
@@ -83,15 +86,17 @@ public final class Router {
                 return CompletableFuture.completedFuture(withoutRoute(request, candidates, page != null));
             }
             final long usedWeight = limits.weights().use(route.work(), request.network(), route.weight());
-            final Supplier<HttpAnswer> handling = () -> answer(request, route, pathValues);
+            final RequestDeadline deadline = new RequestDeadline(TimeUnit.MILLISECONDS.toNanos(HttpLimits.ANSWER_DEADLINE_MS));
+            final Supplier<HttpAnswer> handling = () -> deadline.during(() -> answer(request, route, pathValues));
             return workers.submit(route.work(), request.network(),
                     () -> route.changesOrders() ? authenticator.inOneTrip(handling) : handling.get())
                 .orTimeout(HttpLimits.ANSWER_DEADLINE_MS, TimeUnit.MILLISECONDS)
-                .handle((answer, ex) -> answered(request, route, startNs, ex == null ? answer : failed(ex, route))
-                    .with(RateLimits.WEIGHT_HEADER, Long.toString(usedWeight)));
+                .handle((answer, ex) -> ex == null ? answer : failed(RequestErrors.of(ex, deadline), ex, route))
+                .thenApply(answer ->
+                    answered(request, route, startNs, answer).with(RateLimits.WEIGHT_HEADER, Long.toString(usedWeight)));
         } catch (final RuntimeException ex) {
             final Route route = candidates.get(request.routeMethod());
-            return CompletableFuture.completedFuture(answered(request, route, startNs, failed(ex, route)));
+            return CompletableFuture.completedFuture(answered(request, route, startNs, failed(RequestErrors.of(ex), ex, route)));
         }
     }
 
@@ -106,12 +111,14 @@ public final class Router {
             throw RequestError.forbidden("FOREIGN_ORIGIN", "Pages of this origin may not change anything here.");
         }
         final Parameters parameters = parameters(request, route, pathValues);
+        final long deadlineNs = deadlineNs(parameters);
         if (route.access() == Access.PUBLIC) {
             return route.handler().handle(new HttpCall(request, parameters, null));
         }
         final Principal principal =
             HttpCredentials.authenticate(authenticator, request, parameters.text(USER_ID), origins.isForeign(request));
         principal.check(route.access());
+        RequestDeadline.current().require(deadlineNs);
         final HttpCall call =
             new HttpCall(request, parameters, authenticator.subAccount(principal, parameters.text(Route.SUB_ACCOUNT.name())));
         if (route.work() != Work.ORDER) {
@@ -124,6 +131,17 @@ public final class Router {
             }
             return route.handler().handle(call);
         });
+    }
+
+    private static long deadlineNs(final Parameters parameters) {
+        if (parameters.text(Route.DEADLINE.name()) == null) {
+            return RequestDeadline.NONE;
+        }
+        final long deadlineMs = parameters.number(Route.DEADLINE.name(), 0);
+        if (deadlineMs < 1 || deadlineMs > DEADLINE_MS_MAX) {
+            throw RequestError.badRequest("OUT_OF_RANGE", "The field deadline must be a time in milliseconds since 1970.");
+        }
+        return TimeUnit.MILLISECONDS.toNanos(deadlineMs);
     }
 
     private static Parameters parameters(final RawRequest request, final Route route, final Map<String, String> pathValues) {
@@ -197,8 +215,7 @@ public final class Router {
             Map.of("Allow", allow));
     }
 
-    private static HttpAnswer failed(final Throwable ex, final Route route) {
-        final RequestError error = RequestErrors.of(ex);
+    private static HttpAnswer failed(final RequestError error, final Throwable ex, final Route route) {
         RequestMetrics.refused(error.code());
         if (error.status() == 500) {
             LOG.error("{} {} failed", route == null ? "" : route.method(), route == null ? "" : route.path(), ex);

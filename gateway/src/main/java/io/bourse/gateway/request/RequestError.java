@@ -1,5 +1,6 @@
 package io.bourse.gateway.request;
 
+import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
@@ -85,6 +86,13 @@ public final class RequestError extends RuntimeException {
     /** 503 with Retry-After. */
     public static RequestError unavailable(final String code, final String reason) {
         return new RequestError(503, code, reason, RETRY_AFTER_SECONDS, Map.of());
+    }
+
+    /** The same error with another field in its answer. */
+    public RequestError with(final String name, final Object value) {
+        final Map<String, Object> all = new LinkedHashMap<>(details);
+        all.put(name, value);
+        return new RequestError(status, code, getMessage(), retryAfterSeconds, all);
     }
 
     /** HTTP status. */

@@ -1,7 +1,9 @@
 package io.bourse.gateway.request;
 
+import io.bourse.client.cluster.ClusterRequests.OrderPage;
 import io.bourse.client.cluster.ClusterUnavailableException;
 import io.bourse.client.cluster.Outcome;
+import io.bourse.client.cluster.RequestDeadline;
 import io.bourse.gateway.users.RefusedException;
 import io.bourse.marketdata.MarketDataException;
 import io.bourse.schema.ResultCode;
@@ -10,10 +12,16 @@ import java.sql.SQLException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Converts exceptions and result codes of the engine to the errors that clients receive. */
 public final class RequestErrors {
+    /** Detail of OUTCOME_UNKNOWN: the exchange's time in ms after which the request is no longer executed. */
+    public static final String DEADLINE = "deadline";
+    /** Detail of UNKNOWN_ORDER: the exchange's time in ms at which the order was looked up. */
+    public static final String AS_OF = "as_of";
+
     private RequestErrors() {
     }
 
@@ -83,10 +91,33 @@ public final class RequestErrors {
     private static RequestError of(final ClusterUnavailableException unavailable) {
         return switch (unavailable.reason()) {
             case BUSY -> RequestError.unavailable("BUSY", "The gateway is busy; nothing was sent.");
-            case NO_LEADER -> RequestError.unavailable("NO_LEADER", "The cluster has no leader now; nothing was sent.");
-            case OUTCOME_UNKNOWN -> RequestError.unavailable("OUTCOME_UNKNOWN",
-                "The outcome did not arrive in time; the request may have been carried out.");
+            case NO_LEADER -> RequestError.unavailable("NO_LEADER",
+                "The cluster has no leader that can take this request now; nothing was done.");
+            case OUTCOME_UNKNOWN -> outcomeUnknown(unavailable.deadlineNs());
         };
+    }
+
+    /** Converts the failure of a request. If it has timed out, the error names the deadline of the commands that it has sent. */
+    public static RequestError of(final Throwable thrown, final RequestDeadline deadline) {
+        return thrown instanceof TimeoutException ? outcomeUnknown(deadline.sentNs()) : of(thrown);
+    }
+
+    private static RequestError outcomeUnknown(final long deadlineNs) {
+        final String reason = "The outcome did not arrive in time; the request may have been carried out.";
+        if (deadlineNs == RequestDeadline.NONE) {
+            return RequestError.unavailable("OUTCOME_UNKNOWN", reason);
+        }
+        final long deadlineMs = TimeUnit.NANOSECONDS.toMillis(deadlineNs);
+        return RequestError.unavailable("OUTCOME_UNKNOWN", reason + " It is not executed after the deadline " + deadlineMs + ".")
+            .with(DEADLINE, deadlineMs);
+    }
+
+    /** The error of a lookup that has found no order. It is final for requests whose deadline lies before its time. */
+    public static RequestError asOf(final RequestError unknownOrder, final OrderPage lookup) {
+        if (lookup.timestampNs() == 0) {
+            return unknownOrder;
+        }
+        return unknownOrder.with(AS_OF, TimeUnit.NANOSECONDS.toMillis(lookup.timestampNs()));
     }
 
     private static int status(final ResultCode code) {
@@ -95,7 +126,7 @@ public final class RequestErrors {
             case UNKNOWN_ORDER, UNKNOWN_WITHDRAWAL -> 404;
             case INSTRUMENT_NOT_TRADING, DUPLICATE_CLIENT_ORDER_ID, IDEMPOTENCY_MISMATCH, ALREADY_EXECUTED, DUPLICATE_SYMBOL,
                 INVALID_STATE, ORDER_NOT_AMENDABLE, NOT_ALLOWED_IN_AUCTION, ORDER_ALREADY_TRADED, QUOTE_SET_DISABLED,
-                WRONG_EXCHANGE_KIND -> 409;
+                WRONG_EXCHANGE_KIND, DEADLINE_EXCEEDED -> 409;
             case INSUFFICIENT_BALANCE, TOO_MANY_OPEN_ORDERS, LIMIT_REACHED, NO_REFERENCE_PRICE, WOULD_TRIGGER_IMMEDIATELY,
                 POST_ONLY_WOULD_CROSS, PRICE_OUTSIDE_BAND, OPEN_NOTIONAL_ABOVE_LIMIT -> 422;
             default -> 400;
@@ -163,6 +194,8 @@ public final class RequestErrors {
             case QUOTE_CROSSED -> "The bid_price is not below the ask_price.";
             case INVALID_SETTING -> "A setting is out of its range.";
             case STORAGE_LOW -> "The exchange is short of storage and takes no new orders now; cancels go on.";
+            case DEADLINE_EXCEEDED -> "The request reached the exchange after its deadline and was not executed. " +
+                "Check your clock, and send it again with a later deadline.";
             case INVALID_TIMEOUT -> "The timeout is invalid.";
             default -> "The engine refused: " + code.name() + ".";
         };

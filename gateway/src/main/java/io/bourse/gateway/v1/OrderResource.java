@@ -175,7 +175,7 @@ final class OrderResource {
         }
         ReadYourWrites.await(services.orders(), page.eventSequence());
         return past.apply(services.orders()
-            .find(accountId, id.orderId(), id.clientOrderId()).orElseThrow(OrderId::unknown));
+            .find(accountId, id.orderId(), id.clientOrderId()).orElseThrow(() -> RequestErrors.asOf(OrderId.unknown(), page)));
     }
 
     private static Field[] with(final Field[] fields, final Field... more) {

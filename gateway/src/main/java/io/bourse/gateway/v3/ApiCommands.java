@@ -158,6 +158,14 @@ public final class ApiCommands extends SessionCommands {
         if (hasLimits && !limits.isEmpty()) {
             reply.put("rateLimits", limits);
         }
+        putTime(reply, "deadline", answer.headers().get(ErrorCodes.DEADLINE_HEADER));
+        putTime(reply, "asOf", answer.headers().get(ErrorCodes.AS_OF_HEADER));
         session().reply(reply);
+    }
+
+    private static void putTime(final Map<String, Object> reply, final String name, final String header) {
+        if (header != null) {
+            reply.put(name, Long.parseLong(header));
+        }
     }
 }

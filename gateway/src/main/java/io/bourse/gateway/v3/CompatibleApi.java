@@ -1,5 +1,6 @@
 package io.bourse.gateway.v3;
 
+import io.bourse.client.cluster.RequestDeadline;
 import io.bourse.gateway.core.Services;
 import io.bourse.gateway.http.HttpAnswer;
 import io.bourse.gateway.http.HttpLimits;
@@ -26,6 +27,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
@@ -187,6 +189,9 @@ public final class CompatibleApi {
                 endpoint.scope) :
             SignedForms.checked(
                 services.authenticator().key(SignedForms.checked(apiKey), request.remoteAddress()), endpoint.scope);
+        if (endpoint.isSigned) {
+            SignedForms.limitToWindow(form);
+        }
         return endpoint.handler.handle(new Call(form, apiKey, principal, request.remoteAddress()));
     }
 
@@ -201,6 +206,9 @@ public final class CompatibleApi {
             return endpoint.handler.handle(new Call(form, apiKey, owner, request.address()));
         }
         final Login login = logIn(request, endpoint.scope, isSafe);
+        if (!isSafe) {
+            SignedForms.limitToWindow(form);
+        }
         return endpoint.handler.handle(new Call(form, login.apiKey(), login.principal(), request.address()));
     }
 
@@ -226,13 +234,16 @@ public final class CompatibleApi {
                 throw RequestError.notFound("NOT_FOUND",
                     name.isEmpty() ? "There is no such method." : "There is no " + name + ".");
             }
-            return services.workers().submit(work(name, endpoint), network, () -> endpoint.scope == Scope.TRADE ?
-                    services.authenticator().inOneTrip(() -> handling.apply(endpoint)) : handling.apply(endpoint))
+            final RequestDeadline deadline = new RequestDeadline(TimeUnit.MILLISECONDS.toNanos(HttpLimits.ANSWER_DEADLINE_MS));
+            final Supplier<HttpAnswer> inTime = () -> deadline.during(() -> handling.apply(endpoint));
+            return services.workers().submit(work(name, endpoint), network,
+                    () -> endpoint.scope == Scope.TRADE ? services.authenticator().inOneTrip(inTime) : inTime.get())
                 .orTimeout(HttpLimits.ANSWER_DEADLINE_MS, TimeUnit.MILLISECONDS)
-                .handle((answer, failure) -> failure == null ? answer : failed(name, failure, isQuery))
+                .handle((answer, failure) ->
+                    failure == null ? answer : failed(name, RequestErrors.of(failure, deadline), failure, isQuery))
                 .thenApply(answer -> answer.with(RateLimits.WEIGHT_HEADER, Long.toString(usedWeight)));
         } catch (final RuntimeException failure) {
-            return CompletableFuture.completedFuture(failed(name, failure, isQuery));
+            return CompletableFuture.completedFuture(failed(name, RequestErrors.of(failure), failure, isQuery));
         }
     }
 
@@ -243,8 +254,8 @@ public final class CompatibleApi {
         return endpoint.scope != Scope.TRADE ? Work.ACCOUNT : name.startsWith("DELETE ") ? Work.CANCEL : Work.ORDER;
     }
 
-    private static HttpAnswer failed(final String name, final Throwable failure, final boolean isQuery) {
-        final RequestError error = RequestErrors.of(failure);
+    private static HttpAnswer failed(
+        final String name, final RequestError error, final Throwable failure, final boolean isQuery) {
         if (error.status() == 500) {
             LOG.error("{} failed", name, failure);
         }

@@ -3,14 +3,29 @@ package io.bourse.gateway.v3;
 import io.bourse.gateway.http.HttpAnswer;
 import io.bourse.gateway.request.Json;
 import io.bourse.gateway.request.RequestError;
+import io.bourse.gateway.request.RequestErrors;
 
 /** Error codes and texts that published client libraries recognize. */
 final class ErrorCodes {
+    /** With error -1007: the exchange's time in ms after which the request is no longer executed. */
+    static final String DEADLINE_HEADER = "X-Deadline";
+    /** With error -2013: the exchange's time in ms at which the order was looked up. */
+    static final String AS_OF_HEADER = "X-As-Of";
+
     private ErrorCodes() {
     }
 
     /** Converts an error. Some codes differ between queries and other requests. */
     static HttpAnswer answer(final RequestError error, final boolean isQuery) {
+        final HttpAnswer answer = withDetail(body(error, isQuery), DEADLINE_HEADER, error.details().get(RequestErrors.DEADLINE));
+        return withDetail(answer, AS_OF_HEADER, error.details().get(RequestErrors.AS_OF));
+    }
+
+    private static HttpAnswer withDetail(final HttpAnswer answer, final String header, final Object value) {
+        return value == null ? answer : answer.with(header, value.toString());
+    }
+
+    private static HttpAnswer body(final RequestError error, final boolean isQuery) {
         final String reason = error.getMessage();
         return switch (error.code()) {
             case "UNKNOWN_SYMBOL" -> of(400, -1121, "Invalid symbol.");
@@ -29,6 +44,7 @@ final class ErrorCodes {
             case "INVALID_ORDER_TYPE" -> of(400, -1116, "Invalid orderType.");
             case "INVALID_SIDE" -> of(400, -1117, "Invalid side.");
             case "BAD_TIMESTAMP" -> of(400, -1021, reason);
+            case "DEADLINE_EXCEEDED" -> of(400, -1021, "Timestamp for this request is outside of the recvWindow.");
             case "BAD_TIME_UNIT" -> of(400, -1130, reason);
             case "BAD_WINDOW" -> of(400, -1131, reason);
             case "BAD_SIGNATURE" -> of(400, -1022, "Signature for this request is not valid.");

@@ -119,7 +119,7 @@ final class OrderEndpoints {
         final History.OrderRow row = services.orders().find(call.accountId(), name.orderId, name.clientOrderId)
             .or(() -> services.orders().find(call.accountId(), Spelling.orderId(name.clientOrderId), "")
                 .filter(found -> found.clientOrderId().isEmpty()))
-            .orElseThrow(OrderEndpoints::unknown);
+            .orElseThrow(() -> RequestErrors.asOf(unknown(), page));
         checkMarket(instrument, row.instrumentId());
         name.check(row.clientOrderId());
         return HttpAnswer.ok(OrderTexts.order(instrument, row));

@@ -1,5 +1,6 @@
 package io.bourse.gateway.v3;
 
+import io.bourse.client.cluster.RequestDeadline;
 import io.bourse.gateway.http.RawRequest;
 import io.bourse.gateway.identity.Authenticator;
 import io.bourse.gateway.identity.Principal;
@@ -9,6 +10,7 @@ import io.bourse.gateway.users.Users.Scope;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
@@ -64,13 +66,28 @@ final class SignedForms {
             .getBytes(StandardCharsets.ISO_8859_1);
     }
 
-    private void checkTimestamp(final Form form) {
-        form.required("timestamp");
-        final long aheadMs = form.timeMs("timestamp", 0) - clockMs.getAsLong();
+    /**
+     * Makes the members reject the commands of this request after {@code timestamp + recvWindow}, unless they are cancels. A
+     * message on a connection that has logged on may have no timestamp; it then has only the gateway's timeout.
+     */
+    static void limitToWindow(final Form form) {
+        if (form.text("timestamp") != null) {
+            RequestDeadline.current().limit(TimeUnit.MILLISECONDS.toNanos(form.timeMs("timestamp", 0) + windowMs(form)));
+        }
+    }
+
+    private static long windowMs(final Form form) {
         final long windowMs = form.durationMs("recvWindow", WINDOW_MS);
         if (windowMs > WINDOW_MS_MAX) {
             throw RequestError.badRequest("BAD_WINDOW", "'recvWindow' must be less than " + WINDOW_MS_MAX + ".");
         }
+        return windowMs;
+    }
+
+    private void checkTimestamp(final Form form) {
+        form.required("timestamp");
+        final long aheadMs = form.timeMs("timestamp", 0) - clockMs.getAsLong();
+        final long windowMs = windowMs(form);
         if (aheadMs >= AHEAD_MS_MAX) {
             throw RequestError.badTimestamp(
                 "Timestamp for this request was " + AHEAD_MS_MAX + "ms ahead of the server's time.", clockMs.getAsLong());

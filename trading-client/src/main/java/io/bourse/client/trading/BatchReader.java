@@ -28,6 +28,8 @@ public final class BatchReader {
     private final GroupSizeEncodingDecoder group = new GroupSizeEncodingDecoder();
     private long firstRequest;
     private int blockLength;
+    /** Where the fields of an entry end in the block of a single request. The deadline follows them. */
+    private int entryEnd;
 
     /** Begins to read a well-formed frame. Returns the number of its requests; 0 if it is not a batch. */
     public int wrap(final DirectBuffer batch) {
@@ -37,23 +39,27 @@ public final class BatchReader {
             return 0;
         }
         blockLength = hasOrders ? NewOrderEncoder.BLOCK_LENGTH : CancelOrderEncoder.BLOCK_LENGTH;
+        entryEnd = hasOrders ? NewOrderEncoder.deadlineNsEncodingOffset() : CancelOrderEncoder.deadlineNsEncodingOffset();
         firstRequest = batch.getLong(BLOCK, ByteOrder.LITTLE_ENDIAN);
         frame.putShort(0, (short) (frameLength() - HEADER), ByteOrder.LITTLE_ENDIAN);
         header.wrap(frame, HEADER).blockLength(blockLength)
             .templateId(hasOrders ? NewOrderEncoder.TEMPLATE_ID : CancelOrderEncoder.TEMPLATE_ID)
             .schemaId(MessageHeaderEncoder.SCHEMA_ID).version(MessageHeaderEncoder.SCHEMA_VERSION);
         frame.putBytes(BLOCK, batch, BLOCK, PREFIX_LENGTH);
+        final boolean hasDeadline = batchHeader.version() >= NewOrderBatchEncoder.deadlineNsSinceVersion();
+        final long deadlineNs = hasDeadline ? batch.getLong(BLOCK + PREFIX_LENGTH, ByteOrder.LITTLE_ENDIAN) : 0;
+        frame.putLong(BLOCK + entryEnd, deadlineNs, ByteOrder.LITTLE_ENDIAN);
         return group.wrap(batch, BLOCK + batchHeader.blockLength()).numInGroup();
     }
 
     /** The frame of the request with an index from 0. It is valid until the next call. */
     public DirectBuffer frame(final int index) {
         frame.putLong(BLOCK, firstRequest + index, ByteOrder.LITTLE_ENDIAN);
-        final int length = Math.min(group.blockLength(), blockLength - PREFIX_LENGTH);
+        final int length = Math.min(group.blockLength(), entryEnd - PREFIX_LENGTH);
         frame.putBytes(BLOCK + PREFIX_LENGTH, group.buffer(),
             group.offset() + group.encodedLength() + index * group.blockLength(), length);
         // The entries of an older version lack the last fields.
-        frame.setMemory(BLOCK + PREFIX_LENGTH + length, blockLength - PREFIX_LENGTH - length, (byte) 0);
+        frame.setMemory(BLOCK + PREFIX_LENGTH + length, entryEnd - PREFIX_LENGTH - length, (byte) 0);
         return frame;
     }
 

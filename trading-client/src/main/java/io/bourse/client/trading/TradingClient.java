@@ -7,7 +7,9 @@ import io.bourse.trading.CancelOrderEncoder;
 import io.bourse.trading.CancelOrderListEncoder;
 import io.bourse.trading.GroupSizeEncodingDecoder;
 import io.bourse.trading.MassCancelEncoder;
+import io.bourse.trading.MassQuoteDecoder;
 import io.bourse.trading.MassQuoteEncoder;
+import io.bourse.trading.MessageHeaderDecoder;
 import io.bourse.trading.MessageHeaderEncoder;
 import io.bourse.trading.NewOrderBatchEncoder;
 import io.bourse.trading.NewOrderEncoder;
@@ -23,6 +25,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import java.nio.ByteOrder;
 import java.nio.channels.Selector;
+import java.util.concurrent.TimeUnit;
 
 /**
  * A client of the binary protocol, docs/clients/binary-protocol.md. It stays connected to one of several gateways. Each request
@@ -44,8 +47,10 @@ import java.nio.channels.Selector;
  * {@link #poll} reads and writes the socket. It never blocks, except to resolve the host name of a gateway. The client does
  * not allocate memory while it is connected, except in the TLS implementation of the JDK.
  *
- * <p>If the connection is lost, unanswered requests are sent again through the next gateway, unless they were executed. Give
- * an order an expiry time if it must not enter the market late.
+ * <p>If the connection is lost, unanswered requests are sent again through the next gateway, unless they were executed.
+ * Without a deadline they are then executed however late that is. To prevent this, set {@code deadlineNs} in a request, or a
+ * default with {@link TradingClientConfiguration#withRequestTimeoutMs}. The exchange rejects a request that is late by its own
+ * clock: {@link TradingListener#onRequestDone} then reports the code {@value #DEADLINE_EXCEEDED}.
  */
 public final class TradingClient implements AutoCloseable {
     /**
@@ -55,6 +60,10 @@ public final class TradingClient implements AutoCloseable {
     public static final long BACK_PRESSURED = -1;
     /** Returned by {@link #send} before the client is logged on, see {@link TradingListener#onLoggedOn}. */
     public static final long NOT_LOGGED_ON = -2;
+    /** Returned by {@link #send} for a request with a deadline if the gateway is older than release 0.10 and would ignore it. */
+    public static final long DEADLINE_NOT_SUPPORTED = -3;
+    /** The code in the RequestDone of a request that has reached the exchange after its deadline. */
+    public static final int DEADLINE_EXCEEDED = 75;
     /** Maximum number of unanswered requests. */
     public static final int UNANSWERED_MAX = 1_024;
     /** Maximum number of quotes in a mass quote. */
@@ -99,17 +108,23 @@ public final class TradingClient implements AutoCloseable {
     private final NewOrderBatchEncoder newOrderBatch = new NewOrderBatchEncoder();
     private final CancelOrderBatchEncoder cancelOrderBatch = new CancelOrderBatchEncoder();
     private final GroupSizeEncodingDecoder group = new GroupSizeEncodingDecoder();
+    private final MessageHeaderDecoder requestHeader = new MessageHeaderDecoder();
+    private final MassQuoteDecoder preparedQuotes = new MassQuoteDecoder();
     private final FrameChannel channel = new FrameChannel(SEND_CAPACITY);
     private final TradingSession session;
     private final GatewayConnection connection;
+    private final long requestTimeoutNs;
     private int requestLength;
     /** Of the group of the prepared request; 0 if it has none. */
     private int entryCountMax;
+    /** Where the prepared request has its deadline in the frame. */
+    private int deadlineOffset;
 
     /** Creates a client. {@link #poll} connects it. */
     public TradingClient(final TradingClientConfiguration configuration) {
         session = new TradingSession(configuration, channel, unanswered, subscriptions);
         connection = new GatewayConnection(configuration, channel, session);
+        requestTimeoutNs = TimeUnit.MILLISECONDS.toNanos(configuration.requestTimeoutMs());
     }
 
     // ---- requests
@@ -119,14 +134,14 @@ public final class TradingClient implements AutoCloseable {
      * then call {@link #send}.
      */
     public NewOrderEncoder newOrder() {
-        prepare(NewOrderEncoder.BLOCK_LENGTH);
+        prepare(NewOrderEncoder.BLOCK_LENGTH, NewOrderEncoder.deadlineNsEncodingOffset());
         return newOrder.wrapAndApplyHeader(requestFrame, HEADER, headerEncoder)
             .side(Side.NULL_VAL).orderType(OrderType.LIMIT).timeInForce(TimeInForce.GTC);
     }
 
     /** Prepares the cancellation of an order. Set its order id or client order id, then call {@link #send}. */
     public CancelOrderEncoder cancelOrder() {
-        prepare(CancelOrderEncoder.BLOCK_LENGTH);
+        prepare(CancelOrderEncoder.BLOCK_LENGTH, CancelOrderEncoder.deadlineNsEncodingOffset());
         return cancelOrder.wrapAndApplyHeader(requestFrame, HEADER, headerEncoder);
     }
 
@@ -135,7 +150,7 @@ public final class TradingClient implements AutoCloseable {
      * {@link #send}.
      */
     public AmendOrderEncoder amendOrder() {
-        prepare(AmendOrderEncoder.BLOCK_LENGTH);
+        prepare(AmendOrderEncoder.BLOCK_LENGTH, AmendOrderEncoder.deadlineNsEncodingOffset());
         return amendOrder.wrapAndApplyHeader(requestFrame, HEADER, headerEncoder);
     }
 
@@ -144,7 +159,7 @@ public final class TradingClient implements AutoCloseable {
      * id of the old order and the price and quantity of the new one, then call {@link #send}.
      */
     public ReplaceOrderEncoder replaceOrder() {
-        prepare(ReplaceOrderEncoder.BLOCK_LENGTH);
+        prepare(ReplaceOrderEncoder.BLOCK_LENGTH, ReplaceOrderEncoder.deadlineNsEncodingOffset());
         return replaceOrder.wrapAndApplyHeader(requestFrame, HEADER, headerEncoder)
             .orderType(OrderType.LIMIT).timeInForce(TimeInForce.GTC);
     }
@@ -154,7 +169,7 @@ public final class TradingClient implements AutoCloseable {
      * {@link #send}.
      */
     public MassCancelEncoder massCancel() {
-        prepare(MassCancelEncoder.BLOCK_LENGTH);
+        prepare(MassCancelEncoder.BLOCK_LENGTH, MassCancelEncoder.deadlineNsEncodingOffset());
         return massCancel.wrapAndApplyHeader(requestFrame, HEADER, headerEncoder).side(Side.NULL_VAL);
     }
 
@@ -170,7 +185,8 @@ public final class TradingClient implements AutoCloseable {
      * <p>The quote set must have been set up with {@link #resetProtection}. A quantity of 0 withdraws a side.
      */
     public MassQuoteEncoder massQuote() {
-        prepare(MassQuoteEncoder.BLOCK_LENGTH, QUOTES_MAX, MassQuoteEncoder.QuotesEncoder.sbeBlockLength());
+        prepare(MassQuoteEncoder.BLOCK_LENGTH, MassQuoteEncoder.deadlineNsEncodingOffset(),
+            QUOTES_MAX, MassQuoteEncoder.QuotesEncoder.sbeBlockLength());
         return massQuote.wrapAndApplyHeader(requestFrame, HEADER, headerEncoder);
     }
 
@@ -180,7 +196,7 @@ public final class TradingClient implements AutoCloseable {
      * limits, then call {@link #send}.
      */
     public ResetProtectionEncoder resetProtection() {
-        prepare(ResetProtectionEncoder.BLOCK_LENGTH);
+        prepare(ResetProtectionEncoder.BLOCK_LENGTH, ResetProtectionEncoder.deadlineNsEncodingOffset());
         return resetProtection.wrapAndApplyHeader(requestFrame, HEADER, headerEncoder);
     }
 
@@ -195,13 +211,14 @@ public final class TradingClient implements AutoCloseable {
      * }</pre>
      */
     public NewOrderListEncoder newOrderList() {
-        prepare(NewOrderListEncoder.BLOCK_LENGTH, LISTED_ORDERS_MAX, NewOrderListEncoder.OrdersEncoder.sbeBlockLength());
+        prepare(NewOrderListEncoder.BLOCK_LENGTH, NewOrderListEncoder.deadlineNsEncodingOffset(),
+            LISTED_ORDERS_MAX, NewOrderListEncoder.OrdersEncoder.sbeBlockLength());
         return newOrderList.wrapAndApplyHeader(requestFrame, HEADER, headerEncoder);
     }
 
     /** Prepares the cancellation of a list. Set the {@code orderListId} of its orders, then call {@link #send}. */
     public CancelOrderListEncoder cancelOrderList() {
-        prepare(CancelOrderListEncoder.BLOCK_LENGTH);
+        prepare(CancelOrderListEncoder.BLOCK_LENGTH, CancelOrderListEncoder.deadlineNsEncodingOffset());
         return cancelOrderList.wrapAndApplyHeader(requestFrame, HEADER, headerEncoder);
     }
 
@@ -211,13 +228,15 @@ public final class TradingClient implements AutoCloseable {
      * the first, and the others have the following numbers.
      */
     public NewOrderBatchEncoder newOrderBatch() {
-        prepare(NewOrderBatchEncoder.BLOCK_LENGTH, BATCH_MAX, NewOrderBatchEncoder.OrdersEncoder.sbeBlockLength());
+        prepare(NewOrderBatchEncoder.BLOCK_LENGTH, NewOrderBatchEncoder.deadlineNsEncodingOffset(),
+            BATCH_MAX, NewOrderBatchEncoder.OrdersEncoder.sbeBlockLength());
         return newOrderBatch.wrapAndApplyHeader(requestFrame, HEADER, headerEncoder);
     }
 
     /** Prepares 1 to {@value #BATCH_MAX} cancels in one message. They are numbered as in {@link #newOrderBatch}. */
     public CancelOrderBatchEncoder cancelOrderBatch() {
-        prepare(CancelOrderBatchEncoder.BLOCK_LENGTH, BATCH_MAX, CancelOrderBatchEncoder.CancelsEncoder.sbeBlockLength());
+        prepare(CancelOrderBatchEncoder.BLOCK_LENGTH, CancelOrderBatchEncoder.deadlineNsEncodingOffset(),
+            BATCH_MAX, CancelOrderBatchEncoder.CancelsEncoder.sbeBlockLength());
         return cancelOrderBatch.wrapAndApplyHeader(requestFrame, HEADER, headerEncoder);
     }
 
@@ -225,8 +244,8 @@ public final class TradingClient implements AutoCloseable {
      * Sends the prepared request. The next {@link #poll} writes it to the socket. Its outcome is reported by
      * {@link TradingListener#onRequestDone} or {@link TradingListener#onRequestNotExecuted}.
      *
-     * @return the request number, above 0; else {@link #BACK_PRESSURED} or {@link #NOT_LOGGED_ON}, and the request remains
-     *         prepared
+     * @return the request number, above 0; else {@link #BACK_PRESSURED}, {@link #NOT_LOGGED_ON} or
+     *         {@link #DEADLINE_NOT_SUPPORTED}, and the request remains prepared. A default deadline counts from the first call
      * @throws IllegalStateException if no request is prepared, or its group has no entries or too many
      */
     public long send() {
@@ -239,13 +258,21 @@ public final class TradingClient implements AutoCloseable {
             }
             setLength(group.offset() - BLOCK + group.encodedLength() + group.numInGroup() * group.blockLength());
         }
+        final long nowNs = clock.nanoTime();
+        if (requestTimeoutNs > 0 && deadlineNs() == 0 && !onlyCancels()) {
+            requestFrame.putLong(deadlineOffset, nowNs + requestTimeoutNs, ByteOrder.LITTLE_ENDIAN);
+        }
         if (!isLoggedOn()) {
             return NOT_LOGGED_ON;
         }
+        final boolean hasDeadline = deadlineNs() != 0;
+        if (hasDeadline && !session.gatewayKnowsDeadlines()) {
+            return DEADLINE_NOT_SUPPORTED;
+        }
         final long request = session.nextRequest();
         requestFrame.putLong(REQUEST_NUMBER, request, ByteOrder.LITTLE_ENDIAN);
-        requestFrame.putLong(SEND_TIME, clock.nanoTime(), ByteOrder.LITTLE_ENDIAN);
-        if (!session.send(requestFrame, requestLength)) {
+        requestFrame.putLong(SEND_TIME, nowNs, ByteOrder.LITTLE_ENDIAN);
+        if (!session.send(requestFrame, requestLength, hasDeadline)) {
             return BACK_PRESSURED;
         }
         requestLength = 0;
@@ -334,11 +361,38 @@ public final class TradingClient implements AutoCloseable {
         return connection.poll(listener);
     }
 
-    private void prepare(final int blockLength) {
-        prepare(blockLength, 0, 0);
+    /** Whether the prepared request only takes orders out of the market. The default deadline does not apply to it. */
+    private boolean onlyCancels() {
+        return switch (requestHeader.wrap(requestFrame, HEADER).templateId()) {
+            case CancelOrderEncoder.TEMPLATE_ID, CancelOrderBatchEncoder.TEMPLATE_ID, CancelOrderListEncoder.TEMPLATE_ID,
+                MassCancelEncoder.TEMPLATE_ID -> true;
+            case MassQuoteEncoder.TEMPLATE_ID -> onlyWithdrawsQuotes();
+            default -> false;
+        };
     }
 
-    private void prepare(final int blockLength, final int countMax, final int entryLength) {
+    private boolean onlyWithdrawsQuotes() {
+        final MassQuoteDecoder.QuotesDecoder quotes =
+            preparedQuotes.wrapAndApplyHeader(requestFrame, HEADER, requestHeader).quotes();
+        while (quotes.hasNext()) {
+            quotes.next();
+            if (quotes.bidQuantity() != 0 || quotes.askQuantity() != 0) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private long deadlineNs() {
+        return requestFrame.getLong(deadlineOffset, ByteOrder.LITTLE_ENDIAN);
+    }
+
+    private void prepare(final int blockLength, final int deadlineInBlock) {
+        prepare(blockLength, deadlineInBlock, 0, 0);
+    }
+
+    private void prepare(final int blockLength, final int deadlineInBlock, final int countMax, final int entryLength) {
+        deadlineOffset = BLOCK + deadlineInBlock;
         entryCountMax = countMax;
         group.wrap(requestFrame, BLOCK + blockLength);
         requestFrame.setMemory(0, group.offset() + group.encodedLength() + countMax * entryLength, (byte) 0);

@@ -19,10 +19,12 @@ import javax.net.ssl.SSLContext;
  *                          orders
  * @param sslContext        decides which certificates are trusted; null for the default of the JVM. A certificate must name the
  *                          host of its address
+ * @param requestTimeoutMs  0 or more: a request without a deadline of its own is rejected if it reaches the exchange later than
+ *                          this after {@link TradingClient#send}. It does not apply to cancels. 0 means no default deadline
  */
 public record TradingClientConfiguration(
     List<String> gateways, String apiKey, String apiSecret, int sessionId, long nextReport, int heartbeatMs,
-    int disconnectGraceMs, SSLContext sslContext) {
+    int disconnectGraceMs, SSLContext sslContext, int requestTimeoutMs) {
     /** Default heartbeat interval, in ms. */
     public static final int DEFAULT_HEARTBEAT_MS = 2_000;
     /** Default grace period, in ms: enough to log on at another gateway. */
@@ -52,12 +54,26 @@ public record TradingClientConfiguration(
         require(heartbeatMs >= 500 && heartbeatMs <= 30_000, "heartbeatMs must be 500 to 30,000, not " + heartbeatMs);
         require(disconnectGraceMs >= 0 && disconnectGraceMs <= 300_000,
             "disconnectGraceMs must be 0 to 300,000, not " + disconnectGraceMs);
+        require(requestTimeoutMs >= 0, "requestTimeoutMs must be at least 0, not " + requestTimeoutMs);
+    }
+
+    /** Gives requests no default deadline. */
+    public TradingClientConfiguration(
+        final List<String> gateways, final String apiKey, final String apiSecret, final int sessionId, final long nextReport,
+        final int heartbeatMs, final int disconnectGraceMs, final SSLContext sslContext) {
+        this(gateways, apiKey, apiSecret, sessionId, nextReport, heartbeatMs, disconnectGraceMs, sslContext, 0);
     }
 
     /** Uses {@link #DEFAULT_HEARTBEAT_MS} and {@link #DEFAULT_DISCONNECT_GRACE_MS}. */
     public TradingClientConfiguration(
         final List<String> gateways, final String apiKey, final String apiSecret, final int sessionId, final long nextReport) {
         this(gateways, apiKey, apiSecret, sessionId, nextReport, DEFAULT_HEARTBEAT_MS, DEFAULT_DISCONNECT_GRACE_MS, null);
+    }
+
+    /** Returns a copy with another {@link #requestTimeoutMs}. */
+    public TradingClientConfiguration withRequestTimeoutMs(final int timeoutMs) {
+        return new TradingClientConfiguration(
+            gateways, apiKey, apiSecret, sessionId, nextReport, heartbeatMs, disconnectGraceMs, sslContext, timeoutMs);
     }
 
     /** Does not contain the secret. */

@@ -2,6 +2,7 @@ package io.bourse.client.trading;
 
 import io.bourse.trading.LogonAckDecoder;
 import io.bourse.trading.MessageHeaderDecoder;
+import io.bourse.trading.NewOrderEncoder;
 import io.bourse.trading.QueryDoneDecoder;
 import io.bourse.trading.RequestDoneDecoder;
 import io.bourse.trading.RequestRefusedDecoder;
@@ -25,6 +26,9 @@ final class TradingSession {
     private long nextReport;
     /** Highest request that was sent again on this connection. An earlier copy may still arrive through another gateway. */
     private long repeatedRequest;
+    /** Highest request that has a deadline. */
+    private long lastRequestWithDeadline;
+    private boolean gatewayKnowsDeadlines;
     private int queriesWanted;
     private Query queryInFlight;
 
@@ -46,8 +50,12 @@ final class TradingSession {
         return nextRequest;
     }
 
+    boolean gatewayKnowsDeadlines() {
+        return gatewayKnowsDeadlines;
+    }
+
     /** Sends the request or batch with the number {@link #nextRequest}. Returns false if there is no room for it. */
-    boolean send(final DirectBuffer frame, final int length) {
+    boolean send(final DirectBuffer frame, final int length, final boolean hasDeadline) {
         final int batchCount = batch.wrap(frame);
         final boolean hasRoom =
             batchCount == 0 ? unanswered.hasRoom(1, length) : unanswered.hasRoom(batchCount, batch.frameLength());
@@ -60,6 +68,9 @@ final class TradingSession {
         // Kept singly, so that a resend leaves out the entries that were executed or refused.
         for (int i = 0; i < batchCount; i++) {
             unanswered.add(nextRequest++, batch.frame(i), batch.frameLength());
+        }
+        if (hasDeadline) {
+            lastRequestWithDeadline = nextRequest - 1;
         }
         return true;
     }
@@ -80,7 +91,12 @@ final class TradingSession {
         }
     }
 
-    void onLoggedOn(final LogonAckDecoder answer) {
+    void onLoggedOn(final LogonAckDecoder answer) throws IOException {
+        gatewayKnowsDeadlines = answer.actingVersion() >= NewOrderEncoder.deadlineNsSinceVersion();
+        final long firstResent = Math.max(unanswered.oldest(), answer.lastRequest() + 1);
+        if (!gatewayKnowsDeadlines && lastRequestWithDeadline >= firstResent) {
+            throw new IOException("it is older than release 0.10 and would ignore the deadlines of unanswered requests");
+        }
         // Requests of an earlier run of this program may still be in transit. Their numbers are skipped.
         nextRequest = nextRequest == 0 ? answer.lastRequest() + 1 + TradingClient.UNANSWERED_MAX :
             Math.max(nextRequest, answer.lastRequest() + 1);

@@ -42,6 +42,7 @@ final class ScriptedGateway implements AutoCloseable {
     private final ServerSocketChannel server;
     private SocketChannel connection;
     private int message;
+    private int version = MessageHeaderEncoder.SCHEMA_VERSION;
 
     ScriptedGateway() {
         try {
@@ -117,9 +118,21 @@ final class ScriptedGateway implements AutoCloseable {
         }
     }
 
+    /** Makes later logons look like those of an earlier release. */
+    void version(final int olderVersion) {
+        version = olderVersion;
+    }
+
+    /** The deadline of the request polled last, which is the last field of its block. */
+    long deadlineNs() {
+        final int end = received.offset() + MessageHeaderDecoder.ENCODED_LENGTH + received.blockLength();
+        return inputView.getLong(end - Long.BYTES, ByteOrder.LITTLE_ENDIAN);
+    }
+
     void sendLogonAck(final long lastRequest, final long nextReport) {
         new LogonAckEncoder().wrapAndApplyHeader(frame, 2, header).lastRequest(lastRequest).nextReport(nextReport)
             .newestReport(nextReport).accountId(1).requestsPerSecond(1_000);
+        header.version(version);
         send(LogonAckEncoder.BLOCK_LENGTH);
     }
 

@@ -108,6 +108,31 @@ class TradingClientTest {
         assertTrue(order() > lost);
     }
 
+    @Test
+    void shouldNotGiveADeadlineToAGatewayThatWouldIgnoreIt() {
+        logOn(first, 1, 0);
+        client.newOrder().deadlineNs(77);
+        final long request = client.send();
+        awaitOrder(first, request);
+        first.disconnect();
+
+        second.version(3);
+        await(() -> second.poll() == LogonDecoder.TEMPLATE_ID);
+        second.sendLogonAck(0, 1);
+        logOn(first, 1, 0);
+        awaitOrder(first, request);
+        assertEquals(77, first.deadlineNs());
+        first.sendRequestDone(1, SESSION, request);
+        awaitTold("done " + request);
+        first.disconnect();
+
+        second.disconnect();
+        logOn(second, 2, request);
+        client.newOrder().deadlineNs(77);
+        assertEquals(TradingClient.DEADLINE_NOT_SUPPORTED, client.send());
+        awaitOrder(second, order());
+    }
+
     /** Variable-length frames must be resent unchanged. */
     @Test
     void shouldSendMassQuotesAgainWithAllTheirQuotes() {
