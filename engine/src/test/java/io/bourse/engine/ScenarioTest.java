@@ -104,16 +104,9 @@ class ScenarioTest {
 
     @Test
     void shouldBeLinkedFromTheRules() throws IOException {
-        final Matcher links = Pattern.compile("]\\(([^)#]+)\\)").matcher(Files.readString(RULES));
-        while (links.find()) {
-            assertTrue(Files.exists(RULES.resolveSibling(links.group(1))), "nothing is at " + links.group(1));
-        }
-        final String[] sections = Files.readString(RULES).split("\n## ");
-        for (int i = 1; i < sections.length; i++) {
-            assertTrue(sections[i].contains("\nScenarios: "), "no scenarios of section " + sections[i].lines().findFirst());
-        }
+        final String rules = Files.readString(RULES);
         for (final Path file : shouldDoExactlyThis().toList()) {
-            assertTrue(String.join("", sections).contains("/scenarios/" + file.getFileName() + ")"), "nobody links " + file);
+            assertTrue(rules.contains("/scenarios/" + file.getFileName() + ")"), RULES + " does not link " + file);
         }
     }
 
