@@ -243,7 +243,7 @@ class MarketDataAgentTest {
         joinAndAwaitBook();
     }
 
-    /** Uses only the Redis permissions listed in docs/operate/history.md. */
+    /** Uses only the Redis permissions listed in docs/operate/stores.md. */
     @Test
     void shouldDoWithAUserWhoMayTouchNothingElse() {
         awaitApplied();

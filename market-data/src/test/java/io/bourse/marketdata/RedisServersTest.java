@@ -54,7 +54,7 @@ class RedisServersTest {
     @ValueSource(strings = {"redis-server-7.2", NEWEST, "valkey-server-9.1"})
     void shouldWorkWithTheDocumentedPermissions(final String server) throws IOException {
         final int port = start(server, "");
-        final String permissions = Files.readString(Path.of("../docs/operate/history.md"))
+        final String permissions = Files.readString(Path.of("../docs/operate/stores.md"))
             .replaceAll("(?s).*(ACL SETUSER[^`]*)`.*", "$1").replace('\n', ' ').replace("PASSWORD", "p@ss+");
         assertEquals("+OK", TestRedis.command(port, permissions));
 

@@ -17,10 +17,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-/** Executes the commands of docs/operate/runbooks.md on simulated hosts. */
+/** Executes the commands of a page of the manual on simulated hosts. */
 final class Guide {
-    static final String UPGRADE = "### Rolling upgrade";
-    static final String AFTER_UPGRADE = "### Grow";
+    static final String INSTALLATION = "docs/operate/install.md";
+    static final String RUNBOOKS = "docs/operate/runbooks.md";
+    static final String UPGRADE = "## Rolling upgrade";
+    static final String AFTER_UPGRADE = "## Add a gateway";
     static final Path RESOURCES = TARGET.resolve("test-classes");
 
     /** A block of commands with the hosts to run them on, or an action of the test between blocks. */
@@ -28,21 +30,33 @@ final class Guide {
     private static final Pattern ADDRESS = Pattern.compile("10\\.0\\.0\\.\\d+");
     private static final List<String> HOSTS = List.of("10.0.0.11", "10.0.0.12", "10.0.0.13");
 
-    final String text;
+    private final String text;
 
-    /** The guide of a source tree. */
-    Guide(final Path tree) throws IOException {
-        final Path runbooks = tree.resolve("docs/operate/runbooks.md");
-        text = Files.readString(Files.exists(runbooks) ? runbooks : tree.resolve("docs/OPERATIONS.md"));
+    /** A page of a source tree. */
+    Guide(final Path tree, final String page) throws IOException {
+        text = Files.readString(tree.resolve(page));
     }
 
     static void assumeRunbooksAreWanted() {
         assumeTrue(System.getenv("BOURSE_TEST_RUNBOOKS") != null, "SKIPPED runbooks: .ci/release runs them");
     }
 
+    /** The script for all steps of the page. */
+    String steps() {
+        return script(text);
+    }
+
     /** The script for the steps between two headings. */
     String steps(final String from, final String to) {
-        final String part = text.substring(text.indexOf("\n" + from + "\n"), text.indexOf("\n" + to + "\n"));
+        return script(text.substring(text.indexOf("\n" + from + "\n"), text.indexOf("\n" + to + "\n")));
+    }
+
+    /** The script for the steps from a heading to the end of the page. */
+    String stepsFrom(final String from) {
+        return script(text.substring(text.indexOf("\n" + from + "\n")));
+    }
+
+    private static String script(final String part) {
         final StringBuilder script = new StringBuilder("\n");
         int count = 0;
         for (final MatchResult step : STEP.matcher(part).results().toList()) {

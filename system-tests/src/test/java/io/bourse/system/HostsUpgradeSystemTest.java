@@ -25,8 +25,9 @@ final class HostsUpgradeSystemTest {
         final Path earlier = Packages.file(Packages.of(tree), ".deb");
 
         final String said = Guide.follow(Hosts.TARGET.resolve("hosts-upgrade"), earlier, "",
-            Files.readString(Guide.RESOURCES.resolve("upgrade.sh")) + new Guide(tree).steps("## Three hosts", "### Tools")
-                + new Guide(Hosts.ROOT).steps(Guide.UPGRADE, Guide.AFTER_UPGRADE));
+            Files.readString(Guide.RESOURCES.resolve("upgrade.sh"))
+                + new Guide(tree, "docs/OPERATIONS.md").steps("## Three hosts", "### Tools")
+                + new Guide(Hosts.ROOT, Guide.RUNBOOKS).steps(Guide.UPGRADE, Guide.AFTER_UPGRADE));
 
         assertTrue(said.contains("none lost, none doubled"), said);
     }

@@ -26,12 +26,12 @@ import static io.bourse.system.Hosts.TARGET;
 import static io.bourse.system.Hosts.requireHosts;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Runs the guide and the runbooks of docs/operate/runbooks.md in order. {@link HostsUpgradeSystemTest} runs the upgrade. */
+/** Runs docs/operate/install.md and docs/operate/runbooks.md in order. {@link HostsUpgradeSystemTest} runs the upgrade. */
 @Timeout(value = Hosts.MINUTES_MAX + 1, unit = TimeUnit.MINUTES)
 @Tag("slow")
 @Order(ExchangeProcess.MANY_PROCESSES)
 final class ThreeHostsSystemTest {
-    private static final String SECOND_SITE = "### Second site";
+    private static final String SECOND_SITE = "## Second site";
     private static final Pattern ALERT = Pattern.compile("alert: (\\w+)");
     /** The first fields of an OTLP span in hexadecimal: trace id, span id, optional parent id, and the start of the name. */
     private static final Pattern SPAN = Pattern.compile("0a10(.{32})1208(.{16})(?:2208(.{16}))?2a..(.{14})");
@@ -45,7 +45,7 @@ final class ThreeHostsSystemTest {
     @Test
     void shouldTradeOverATunnelAfterTheStepsOfTheGuide() throws IOException, InterruptedException {
         final String said = Guide.follow(TARGET.resolve("three-hosts"), Packages.file(".deb"), QuickStarts.OPTIONS,
-            new Guide(ROOT).steps("## Three hosts", "## Runbooks"));
+            installation());
         assertTrue(said.contains("\"order_status\" : \"NEW\""), said);
     }
 
@@ -53,10 +53,10 @@ final class ThreeHostsSystemTest {
     @ResourceLock(Hosts.MACHINE)
     void shouldDoWhatTheRunbooksSay() throws IOException, InterruptedException {
         Guide.assumeRunbooksAreWanted();
-        final Guide guide = new Guide(ROOT);
+        final Guide guide = new Guide(ROOT, Guide.RUNBOOKS);
         final Path folder = TARGET.resolve("runbooks");
         final String said = Guide.follow(folder, Packages.file(".deb"), "",
-            guide.steps("## Three hosts", Guide.UPGRADE) + guide.steps(Guide.AFTER_UPGRADE, SECOND_SITE));
+            installation() + guide.steps("## Replace a host", Guide.UPGRADE) + guide.steps(Guide.AFTER_UPGRADE, SECOND_SITE));
         ALERT.matcher(Files.readString(ROOT.resolve("deploy/src/package/monitoring/bourse-alerts.yml"))).results()
             .map(match -> match.group(1)).forEach(alert -> {
                 final int firedAt = said.indexOf("== fired " + alert + ",");
@@ -69,10 +69,14 @@ final class ThreeHostsSystemTest {
     @ResourceLock(Hosts.MACHINE)
     void shouldTakeOverAtASecondSite() throws IOException, InterruptedException {
         Guide.assumeRunbooksAreWanted();
-        final Guide guide = new Guide(ROOT);
+        final Guide guide = new Guide(ROOT, Guide.RUNBOOKS);
         final String said = Guide.follow(TARGET.resolve("second-site"), Packages.file(".deb"), "",
-            guide.steps("## Three hosts", "## Runbooks") + guide.steps(SECOND_SITE, "## The operator's page"));
+            installation() + guide.stepsFrom(SECOND_SITE));
         assertTrue(said.contains("figure: second site at "), said);
+    }
+
+    private static String installation() throws IOException {
+        return new Guide(ROOT, Guide.INSTALLATION).steps();
     }
 
     /** Checks that the spans of gateway and persistence form traces. Processes that are stopped lose their last spans. */

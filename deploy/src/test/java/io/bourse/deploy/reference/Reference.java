@@ -35,6 +35,7 @@ public final class Reference {
             "internal-messages.md", SchemaPages.internal(root),
             "errors.md", ErrorPage.text(root),
             "limits.md", LimitPage.text(root),
+            "packages.md", PackagePage.text(root),
             "metrics.md", MonitoringPages.metrics(root),
             "alerts.md", MonitoringPages.alerts(root)));
     }

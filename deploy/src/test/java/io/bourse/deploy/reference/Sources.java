@@ -47,14 +47,19 @@ final class Sources {
     static Map<String, String> javadoc(final Path root, final Class<? extends Enum<?>> type) throws IOException {
         final Map<String, String> texts = new HashMap<>();
         CONSTANT.matcher(Files.readString(root.resolve("engine/src/main/java/" + type.getName().replace('.', '/') + ".java")))
-            .results().forEach(constant -> texts.put(constant.group(2),
-                constant.group(1).replaceAll("\\s*\n\\s*\\*?\\s*", " ").replaceAll("\\{@\\w+ #?([^}]*)}", "`$1`").strip()));
+            .results().forEach(constant -> texts.put(constant.group(2), markdown(constant.group(1))));
         for (final Enum<?> constant : type.getEnumConstants()) {
             if (!texts.containsKey(constant.name())) {
                 throw new IllegalStateException(type.getSimpleName() + "." + constant + " needs Javadoc for the reference");
             }
         }
         return texts;
+    }
+
+    /** Converts the inside of a Javadoc comment to one line, and leaves out the packages of class names. */
+    static String markdown(final String javadoc) {
+        return javadoc.replaceAll("\\s*\n\\s*\\*?\\s*", " ").replaceAll("\\{@\\w+ #?(?:[a-z0-9.]+\\.(?=[A-Z]))?([^}]*)}", "`$1`")
+            .replace("<p>", "").strip();
     }
 
     /** The calls in those files below the folders that contain a text, in the order of the file names. */
