@@ -69,7 +69,7 @@ try {
   const bytes = readFileSync(file);
   /** @type {Proof} PowerShell saves UTF-16. */
   const proof = JSON.parse(new TextDecoder(bytes[0] === 0xff ? 'utf-16le' : 'utf-8').decode(bytes));
-  check(Array.isArray(proof.trees) && Array.isArray(proof.leaves), `${file} is no answer of GET /api/v1/user/reserves`);
+  check(Array.isArray(proof.trees) && Array.isArray(proof.leaves), `${file} is not a response of GET /api/v1/user/reserves`);
   console.log(verify(proof, userId.toLowerCase(), root.toLowerCase()).join('\n'));
   console.log(`VERIFIED. Compare the first numbers with your balances at ${new Date(proof.timestamp).toISOString()}.`);
 } catch (failure) {

@@ -7,7 +7,7 @@ groups:
         for: 30s
         labels: {severity: page}
         annotations:
-          summary: '{{ $labels.instance }} does not answer'
+          summary: '{{ $labels.instance }} does not respond'
           description: 'Read the log of the role on that host. If the host is lost, replace it. Runbook: Replace a host.'
       - alert: BourseNoLeader
         expr: sum(bourse_member_leader) == 0 or absent(bourse_member_leader)
@@ -21,7 +21,7 @@ groups:
         for: 0s
         labels: {severity: page}
         annotations:
-          summary: '{{ $labels.instance }} has refused its data'
+          summary: '{{ $labels.instance }} has found its data damaged'
           description: 'Repair it before another member fails. Runbook: Damaged member.'
       - alert: BourseManyElections
         expr: max(bourse_member_term) - max(max_over_time(bourse_member_term[10m] offset 10m)) > 3
@@ -71,7 +71,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: 'Less than 20 % of the disk is free on {{ $labels.instance }}'
-          description: 'Below 5 % on a majority of the members, new orders are refused. Runbook: Full disk.'
+          description: 'Below 5 % on a majority of the members, new orders are rejected. Runbook: Full disk.'
       - alert: BourseRequestsFail
         expr: sum by (instance) (rate(bourse_http_requests_seconds_count{status=~"5.."}[1m])) > 1
         for: 1m
@@ -100,7 +100,7 @@ groups:
         for: 0s
         labels: {severity: ticket}
         annotations:
-          summary: '{{ $labels.instance }} has refused a key or a request'
+          summary: '{{ $labels.instance }} has rejected a key or a request'
           description: 'A process has a wrong key, or an intruder has reached the network of the members.'
       - alert: BourseStoresDiffer
         expr: bourse_reconcile_differences > 0

@@ -1,4 +1,4 @@
-# Alerts for an installation with a wallet, with mail or with a second site. docs/reference/alerts.md says what to do.
+# Alerts for an installation with a wallet, with email or with a second site. docs/reference/alerts.md says what to do.
 groups:
   - name: bourse-wallet
     rules:
@@ -7,7 +7,7 @@ groups:
         for: 5m
         labels: {severity: page}
         annotations:
-          summary: 'Deposits or withdrawals on {{ $labels.network }} wait'
+          summary: 'Deposits or withdrawals on {{ $labels.network }} have stopped'
           description: 'The log of the wallet has the reason.'
       - alert: BourseWalletDifference
         # Longer than two statements: one may be counted while an operator approves a deposit.
@@ -15,7 +15,7 @@ groups:
         for: 11m
         labels: {severity: page}
         annotations:
-          summary: 'The {{ $labels.asset }} on {{ $labels.network }} differ from the books by {{ $value }}'
+          summary: 'The {{ $labels.asset }} on {{ $labels.network }} differ from the ledger by {{ $value }}'
           description: 'GET /api/v1/admin/wallet-statements has the figures.'
   - name: bourse-mail
     rules:
@@ -24,8 +24,8 @@ groups:
         for: 1m
         labels: {severity: page}
         annotations:
-          summary: 'The mail server has not taken a mail that is more than ten minutes old'
-          description: 'The logs of the gateways have the reason. Mails wait for 30 days.'
+          summary: 'The mail server has not accepted an email that is more than ten minutes old'
+          description: 'The logs of the gateways have the reason. Emails wait for 30 days.'
   - name: bourse-second-site
     rules:
       - alert: BourseStandbyBehind

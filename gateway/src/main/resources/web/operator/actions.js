@@ -11,11 +11,11 @@ const FEE_USUAL_MAX = 1;
 const TIERS = [0, 1, 2, 3, 4, 5, 6, 7];
 const STATES = {
   TRADING: say`Orders are accepted and matched. An auction ends with its trades.`,
-  HALT: say`New orders are refused and nothing is matched. Open orders stay.`,
+  HALT: say`New orders are rejected and nothing is matched. Open orders stay.`,
   CANCEL_ONLY: say`Orders can only be cancelled.`,
   AUCTION: say`Orders gather without trading, until you set TRADING or CLOSED.`,
-  PRE_OPEN: say`New orders are refused until the market opens.`,
-  CLOSED: say`An auction ends with its trades. New orders are refused, and orders for the day expire.`,
+  PRE_OPEN: say`New orders are rejected until the market opens.`,
+  CLOSED: say`An auction ends with its trades. New orders are rejected, and orders for the day expire.`,
   DELISTED: say`All orders are cancelled. The market can never be opened again.`,
 };
 
@@ -113,5 +113,5 @@ export const ofOwnLogIn = (factor) => [
     fields: [text('present_code', say`Code`)], effect: say`Your password alone will be enough to log in.` }
     : { label: say`Add authenticator app`, scope: 'READ', path: 'user/second-factor', body: { secret: factor.secret },
       hint: html`${say`Enter this key in the app:`} <code>${factor.secret}</code>`, fields: [text('code', say`Code`)],
-      effect: say`Every log-in will need a code.` },
+      effect: say`Every login will need a code.` },
 ];

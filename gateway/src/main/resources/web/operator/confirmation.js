@@ -21,9 +21,9 @@ export function offerActions(scopes, draw, read) {
 
 export function problemOf(error) {
   if (error.code === 'FRESH_LOGIN_NEEDED') {
-    return say`Your log-in is older than 10 minutes. Log in again to change this.`;
+    return say`Your login is older than 10 minutes. Log in again to change this.`;
   }
-  return error.status === 0 ? say`The gateway does not answer.` : error.message;
+  return error.status === 0 ? say`The gateway does not respond.` : error.message;
 }
 
 /** Whether an answer or a correction still needs an approval. */

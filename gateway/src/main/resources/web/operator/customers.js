@@ -125,6 +125,6 @@ export const customer = {
     panel(say`API keys`, found.keys, { Key: code('api_key'), Name: (row) => row.name, Scopes: (row) => row.scopes.join(', '),
       Networks: (row) => row.addresses.join(', ') || say`all`, Created: (row) => moment(row.created),
       Expires: (row) => row.expires && moment(row.expires) }),
-    panel(say`Log-ins`, found.log_ins, SESSION),
+    panel(say`Logins`, found.log_ins, SESSION),
   ],
 };

@@ -52,4 +52,4 @@ export const newMarket = (assets) => ({
 
 /** @type {(kind: 'assets' | 'markets', symbol: string) => object} */
 export const removal = (kind, symbol) => ({ label: say`Remove`, title: say`Remove ${symbol}`, method: 'DELETE', path: `admin/${kind}/${symbol}`,
-  effect: say`This undoes the listing. The exchange refuses it if it was ever used.` });
+  effect: say`This undoes the listing. The exchange rejects it if it was ever used.` });

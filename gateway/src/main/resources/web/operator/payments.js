@@ -27,7 +27,7 @@ function waiting(state, row) {
 
 /** @type {(row: Row) => unknown} */
 function walletState({ is_open: isOpen, timestamp, difference }) {
-  const problem = !isOpen ? say`stopped: see the log of the wallet` : Number(difference) ? say`differs from the books`
+  const problem = !isOpen ? say`stopped: see the log of the wallet` : Number(difference) ? say`differs from the ledger`
     : Date.now() - timestamp > SILENT_MS ? say`silent since ${moment(timestamp)}` : '';
   return status(!problem, problem || say`open`);
 }
@@ -47,10 +47,10 @@ export const payments = {
     panel(say`Wallets`, networks.map((row) => ({ ...row, ...statements.find((each) => each.network === row.network && each.asset === row.asset) })),
       { Network: (row) => row.network, Asset: (row) => row.asset, State: walletState, 'Block height': amount('height'), 'On the chain': amount('on_chain'),
         'Net deposits': amount('net_deposits'), "Operator's coins": amount('operator_float'), Difference: amount('difference') }),
-    panel(say`Deposits that wait`, lists.open_deposits, { ...ON_CHAIN, Confirmations: amount('confirmations'),
+    panel(say`Pending deposits`, lists.open_deposits, { ...ON_CHAIN, Confirmations: amount('confirmations'),
       Status: (row) => waiting(row.deposit_status, row), Actions: (row) => (row.deposit_status === 'HELD' ? buttons(approval(row)) : null) },
     cut(lists.open_deposits, 'oldest'), (row) => `${row.asset} ${row.reference}`),
-    panel(say`Withdrawals that wait`, lists.open_payouts, { ...ON_CHAIN, Status: (row) => waiting(row.withdrawal_status, row),
+    panel(say`Pending withdrawals`, lists.open_payouts, { ...ON_CHAIN, Status: (row) => waiting(row.withdrawal_status, row),
       Actions: (row) => (row.withdrawal_status === 'HELD' ? link(say`Approvals`, 'withdrawals', {})
         : buttons({ ...ofWithdrawal({ ...row, ...row.user }, false)[1], effect: say`A payment that is signed is replaced first, and may still be made.` })) },
     cut(lists.open_payouts, 'oldest'), (row) => row.withdrawal_id),

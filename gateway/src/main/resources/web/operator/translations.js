@@ -11,10 +11,10 @@ export const TEXTS = {
     '页面长时间未使用，请重新登录。'],
   'Your session has ended. Log in again.': ['Ihre Sitzung ist beendet. Melden Sie sich neu an.', '会话已结束，请重新登录。'],
   'This is the state of {0}.': ['Dies ist der Stand von {0}.', '当前显示的是 {0} 的状态。'],
-  'Your log-in is older than 10 minutes. Log in again to change this.': [
+  'Your login is older than 10 minutes. Log in again to change this.': [
     'Ihre Anmeldung ist älter als 10 Minuten. Melden Sie sich für diese Änderung neu an.',
     '登录已超过 10 分钟，请重新登录后再修改。'],
-  'The gateway does not answer.': ['Das Gateway antwortet nicht.', '网关没有响应。'],
+  'The gateway does not respond.': ['Das Gateway antwortet nicht.', '网关没有响应。'],
   '{0} can have at most {1} decimals.': ['{0} darf höchstens {1} Nachkommastellen haben.', '{0}最多可有 {1} 位小数。'],
   'The outcome is not known. Look at the audit log before you repeat this.': [
     'Das Ergebnis ist unbekannt. Sehen Sie im Audit-Log nach, bevor Sie dies wiederholen.',
@@ -36,10 +36,10 @@ export const TEXTS = {
   Consumers: ['Konsumenten', '消费者'], Consumer: ['Konsument', '消费者'], Writes: ['Schreibt in', '写入'],
   'At event': ['Bei Ereignis', '当前事件'], 'Events behind': ['Rückstand in Ereignissen', '落后事件数'],
   Gateways: ['Gateways', '网关'], Address: ['Adresse', '地址'], 'this one': ['dieses', '本网关'],
-  'no answer': ['keine Antwort', '无响应'], Sessions: ['Sitzungen', '会话'],
+  'no response': ['keine Antwort', '无响应'], Sessions: ['Sitzungen', '会话'],
   'FIX and binary sessions at gateway {0}': ['FIX- und Binärsitzungen an Gateway {0}', '网关 {0} 上的 FIX 和二进制会话'],
   Account: ['Konto', '账户'], Session: ['Sitzung', '会话'], Protocol: ['Protokoll', '协议'],
-  'Log-ins at all gateways': ['Anmeldungen an allen Gateways', '所有网关上的登录'], Client: ['Client', '客户端'],
+  'Logins at all gateways': ['Anmeldungen an allen Gateways', '所有网关上的登录'], Client: ['Client', '客户端'],
   Opened: ['Begonnen', '开始时间'], 'Last used': ['Zuletzt benutzt', '最近使用'], 'Audit log': ['Audit-Log', '审计日志'],
   'Audit log ({0})': ['Audit-Log ({0})', '审计日志（{0}）'], Time: ['Zeit', '时间'], Who: ['Wer', '操作人'], From: ['Von', '自'],
   Action: ['Aktion', '操作'], Request: ['Anfrage', '请求'], Before: ['Vorher', '修改前'], Outcome: ['Ergebnis', '结果'],
@@ -47,7 +47,7 @@ export const TEXTS = {
   'Log-in': ['Anmeldung', '登录方式'], 'password only': ['nur Passwort', '仅密码'],
   'password and code': ['Passwort und Code', '密码和验证码'],
   'Change them on a host with this command:': ['Zum Ändern auf einem Host:', '请在主机上用此命令修改：'],
-  'Your log-ins': ['Ihre Anmeldungen', '您的登录'], 'Change password': ['Passwort ändern', '修改密码'],
+  'Your logins': ['Ihre Anmeldungen', '您的登录'], 'Change password': ['Passwort ändern', '修改密码'],
   'New password': ['Neues Passwort', '新密码'],
   'All your sessions end. Log in with the new password.': [
     'Alle Ihre Sitzungen enden. Melden Sie sich mit dem neuen Passwort an.',
@@ -55,7 +55,7 @@ export const TEXTS = {
   'Add authenticator app': ['Authenticator-App hinzufügen', '添加验证器应用'],
   'Remove authenticator app': ['Authenticator-App entfernen', '移除验证器应用'],
   'Enter this key in the app:': ['Geben Sie diesen Schlüssel in der App ein:', '请在应用中输入此密钥：'],
-  'Every log-in will need a code.': ['Jede Anmeldung braucht dann einen Code.', '此后每次登录都需要验证码。'],
+  'Every login will need a code.': ['Jede Anmeldung braucht dann einen Code.', '此后每次登录都需要验证码。'],
   'Your password alone will be enough to log in.': ['Zur Anmeldung genügt dann Ihr Passwort.', '此后仅凭密码即可登录。'],
 
   // Markets and assets
@@ -71,15 +71,15 @@ export const TEXTS = {
   'Orders are accepted and matched. An auction ends with its trades.': [
     'Orders werden angenommen und ausgeführt. Eine Auktion endet mit ihren Umsätzen.',
     '接受并撮合订单。集合竞价成交后结束。'],
-  'New orders are refused and nothing is matched. Open orders stay.': [
+  'New orders are rejected and nothing is matched. Open orders stay.': [
     'Neue Orders werden abgelehnt, nichts wird ausgeführt. Offene Orders bleiben.',
     '拒绝新订单，停止撮合。未成交订单保留。'],
   'Orders can only be cancelled.': ['Orders können nur storniert werden.', '只能撤单。'],
   'Orders gather without trading, until you set TRADING or CLOSED.': [
     'Orders sammeln sich ohne Handel, bis Sie TRADING oder CLOSED setzen.',
     '只收集订单而不成交，直到设为 TRADING 或 CLOSED。'],
-  'New orders are refused until the market opens.': ['Neue Orders werden abgelehnt, bis der Markt öffnet.', '开市前拒绝新订单。'],
-  'An auction ends with its trades. New orders are refused, and orders for the day expire.': [
+  'New orders are rejected until the market opens.': ['Neue Orders werden abgelehnt, bis der Markt öffnet.', '开市前拒绝新订单。'],
+  'An auction ends with its trades. New orders are rejected, and orders for the day expire.': [
     'Eine Auktion endet mit ihren Umsätzen. Neue Orders werden abgelehnt, Tagesorders verfallen.',
     '集合竞价成交后结束。拒绝新订单，当日订单失效。'],
   'All orders are cancelled. The market can never be opened again.': [
@@ -154,7 +154,7 @@ export const TEXTS = {
     'Der Markt ist gelistet. Er nimmt Orders an, sobald Sie den Zustand TRADING setzen.',
     '市场已上架。将状态设为 TRADING 后即可接受订单。'],
   Remove: ['Entfernen', '移除'], 'Remove {0}': ['{0} entfernen', '移除 {0}'],
-  'This undoes the listing. The exchange refuses it if it was ever used.': [
+  'This undoes the listing. The exchange rejects it if it was ever used.': [
     'Dies nimmt das Listing zurück. Die Börse lehnt das ab, wenn es je benutzt wurde.',
     '此操作撤销上架。若曾被使用，交易所将拒绝。'],
 
@@ -181,7 +181,7 @@ export const TEXTS = {
   'On networks': ['Auf Netzwerken', '链上记录'], Network: ['Netzwerk', '网络'], Transaction: ['Transaktion', '交易哈希'],
   'API keys': ['API-Schlüssel', 'API 密钥'], Key: ['Schlüssel', '密钥'], Scopes: ['Rechte', '权限'],
   Networks: ['Netze', '允许的网络'], all: ['alle', '全部'], Created: ['Erstellt', '创建时间'], Expires: ['Läuft ab', '到期时间'],
-  'Log-ins': ['Anmeldungen', '登录'], 'Credit a deposit': ['Einzahlung gutschreiben', '手动入账'],
+  'Logins': ['Anmeldungen', '登录'], 'Credit a deposit': ['Einzahlung gutschreiben', '手动入账'],
   'Reference of the payment': ['Referenz der Zahlung', '付款凭证号'],
   'The user can use the money at once. This cannot be undone. Each reference is credited once.': [
     'Der Nutzer kann das Geld sofort verwenden. Das ist endgültig. Jede Referenz wird einmal gutgeschrieben.',
@@ -229,9 +229,9 @@ export const TEXTS = {
   'Net deposits': ['Nettoeinzahlungen', '净充值'], "Operator's coins": ['Coins des Betreibers', '运营方资金'],
   Difference: ['Differenz', '差额'],
   'stopped: see the log of the wallet': ['angehalten: siehe Log der Wallet', '已停止：请查看钱包日志'],
-  'differs from the books': ['weicht von den Büchern ab', '与账本不符'],
-  'silent since {0}': ['still seit {0}', '自 {0} 起无响应'], 'Deposits that wait': ['Wartende Einzahlungen', '待处理的充值'],
-  'Withdrawals that wait': ['Wartende Auszahlungen', '待处理的提现'], Confirmations: ['Bestätigungen', '确认数'],
+  'differs from the ledger': ['weicht von den Büchern ab', '与账本不符'],
+  'silent since {0}': ['still seit {0}', '自 {0} 起无响应'], 'Pending deposits': ['Wartende Einzahlungen', '待处理的充值'],
+  'Pending withdrawals': ['Wartende Auszahlungen', '待处理的提现'], Confirmations: ['Bestätigungen', '确认数'],
   'needs an approval': ['braucht eine Freigabe', '需要批准'],
   'has left the chain: debit it by a correction': ['nicht mehr auf der Chain: per Korrektur belasten', '已不在链上：请通过调账扣除'],
   'stuck: {0} for over an hour': ['hängt seit über einer Stunde: {0}', '卡住超过一小时：{0}'], Approve: ['Freigeben', '批准'],

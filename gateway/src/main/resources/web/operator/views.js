@@ -48,7 +48,7 @@ function cluster({ members, leader, term, health, gateways }) {
       State: (row) => status(row.status === 'fresh', inWords(row.status)), 'At event': (row) => number(row.event_sequence),
       'Events behind': (row) => row.event_sequence === undefined ? null : number(Math.max(0, health.event_sequence - row.event_sequence)) }),
     panel(say`Gateways`, gateways.length ? gateways : [{ url: say`this one`, health }], { Address: (row) => row.url,
-      State: (row) => status(row.health?.status === 'ok', row.health ? inWords(row.health.status) : say`no answer`),
+      State: (row) => status(row.health?.status === 'ok', row.health ? inWords(row.health.status) : say`no response`),
       Cluster: (row) => row.health && inWords(row.health.cluster),
       'At event': (row) => number(row.health?.event_sequence) }),
   ];
@@ -59,7 +59,7 @@ function sessions({ gateway, connections, log_ins: logIns }) {
     panel(say`FIX and binary sessions at gateway ${gateway}`, connections, {
       Account: (row) => link(row.account_id, 'users', { search: row.account_id }), Session: (row) => row.session_id,
       Protocol: (row) => row.protocol }, cut(connections, 'first')),
-    panel(say`Log-ins at all gateways`, logIns, { User: userLink, ...SESSION }, cut(logIns, 'newest')),
+    panel(say`Logins at all gateways`, logIns, { User: userLink, ...SESSION }, cut(logIns, 'newest')),
   ];
 }
 
@@ -116,5 +116,5 @@ function operators(rows) {
 }
 
 function own([factor, logIns]) {
-  return panel(say`Your log-ins`, logIns, SESSION, buttons(...ofOwnLogIn(factor)));
+  return panel(say`Your logins`, logIns, SESSION, buttons(...ofOwnLogIn(factor)));
 }

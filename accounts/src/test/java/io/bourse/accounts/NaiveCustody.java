@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * The rules of custody for one asset of a real exchange, from docs/operate/users.md, in lists that forget nothing. A command
+ * The rules of custody for one asset of a real exchange, from docs/operate/custody.md, in lists that forget nothing. A command
  * returns OK or the name of its refusal. The commands of a run span less than the life of an approval.
  */
 final class NaiveCustody {

@@ -19,7 +19,7 @@ import java.util.concurrent.Callable;
 @Command(name = "flame", description = "Draws the processor time in a flight recording (JFR) as a flame graph.")
 final class FlameCommand implements Callable<Integer> {
     @Parameters(paramLabel = "RECORDING",
-        description = "Recording with the event jdk.CPUTimeSample; docs/evaluate/performance.md says how to make one.")
+        description = "Recording with the event jdk.CPUTimeSample; docs/contribute/benchmarks.md says how to make one.")
     private Path recording;
 
     @Option(names = "--out", required = true, paramLabel = "FILE", description = "SVG file to write.")

@@ -1,4 +1,4 @@
 /**
- * Benchmarks ({@code ./bourse bench}), see docs/evaluate/performance.md. Begin with {@code Bench}.
+ * Benchmarks ({@code ./bourse bench}), see docs/contribute/benchmarks.md. Begin with {@code Bench}.
  */
 package io.bourse.benchmarks;

@@ -156,7 +156,7 @@ public final class AeronConnection implements AutoCloseable {
     public void onLost(final Runnable handler) {
         if (driver != null) {
             driver.onRemoved(() -> {
-                LOGGER.error("{} was removed, as logind does at a log-out; this process must be restarted", aeronDirectoryName);
+                LOGGER.error("{} was removed, as logind does at a logout; this process must be restarted", aeronDirectoryName);
                 handler.run();
             });
         }

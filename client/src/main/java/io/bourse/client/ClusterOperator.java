@@ -127,10 +127,10 @@ public final class ClusterOperator implements AutoCloseable {
             });
             if (!isAnswered || answers.code != AdminResponseCode.OK) {
                 throw new IllegalStateException("no snapshot: " + (isAnswered ? answers.code + " " + answers.message :
-                    "the leader does not answer"));
+                    "the leader does not respond"));
             }
         } catch (final AeronException nobodyLeads) {
-            throw new IllegalStateException("no snapshot, since no leader answers: " + nobodyLeads.getMessage(), nobodyLeads);
+            throw new IllegalStateException("no snapshot, since no leader responds: " + nobodyLeads.getMessage(), nobodyLeads);
         }
     }
 
@@ -198,13 +198,13 @@ public final class ClusterOperator implements AutoCloseable {
             }
         } catch (final AeronException nobodyLeads) {
             closeAccountsSession();
-            throw new IllegalStateException("no leader answers: " + nobodyLeads.getMessage(), nobodyLeads);
+            throw new IllegalStateException("no leader responds: " + nobodyLeads.getMessage(), nobodyLeads);
         } finally {
             // A late reply to these messages must not be taken for one to the next.
             accountsAnswers.awaited = firstId + messages.size();
         }
         closeAccountsSession();
-        throw new IllegalStateException("the leader does not answer: it is busy, or of a release before 0.9");
+        throw new IllegalStateException("the leader does not respond: it is busy, or of a release before 0.9");
     }
 
     private void closeAccountsSession() {
@@ -239,7 +239,7 @@ public final class ClusterOperator implements AutoCloseable {
         final boolean isWell = member.state() == MemberEvents.State.READY;
         final boolean isSilent = !isAnswered || member.failure().contains(TimeoutException.class.getSimpleName());
         return new MemberAnswer(memberId, isWell ? member.endPosition() : -1,
-            isWell ? "" : isSilent ? "no answer" : member.failure());
+            isWell ? "" : isSilent ? "no response" : member.failure());
     }
 
     private static boolean await(final BooleanSupplier condition) {

@@ -272,7 +272,7 @@ public final class ClusterNode implements AutoCloseable {
         final HousekeepingView view = new HousekeepingView();
         driver = contexts.launchDriver();
         driver.onRemoved(() -> fail(new NodeException(
-            driver.aeronDirectoryName() + " was removed, as logind does at a log-out: start the member again")));
+            driver.aeronDirectoryName() + " was removed, as logind does at a logout: start the member again")));
         archive = contexts.launchArchive(driver);
         eventSync = new EventSync(archive.context());
         eventSync.start(contexts.name(), view, this::onServiceFailure);

@@ -56,7 +56,7 @@ final class HousekeepingOptions {
 
     @Option(
         names = "--storage-refusal", defaultValue = "5", paramLabel = "PERCENT",
-        description = "Report low storage to the other members when free space falls below this; new orders are refused unless " +
+        description = "Report low storage to the other members when free space is below this; new orders are rejected unless " +
             "a majority has enough space; 0 to --storage-warning, 0: never (default: ${DEFAULT-VALUE}).")
     private int storageRefusalPercent;
 

@@ -93,7 +93,7 @@ final class PrincipalAuthenticator implements Authenticator {
         } else if (pending.isAnswered) {
             reject(session, "its key does not belong to " + pending.name, nowMs);
         } else if (pending.deadlineMs - nowMs < 0) {
-            reject(session, pending.name + " did not answer in " + ANSWER_TIMEOUT_MS / 1_000 + " s", nowMs);
+            reject(session, pending.name + " did not respond in " + ANSWER_TIMEOUT_MS / 1_000 + " s", nowMs);
         }
     }
 

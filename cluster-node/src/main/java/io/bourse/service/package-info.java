@@ -1,5 +1,5 @@
 /**
- * Connects Aeron Cluster and the engine: decodes the log, publishes events, answers gateways, writes and loads snapshots.
+ * Connects Aeron Cluster and the engine: decodes the log, publishes events, responds to gateways, writes and loads snapshots.
  * Begin with {@code ExchangeService}.
  */
 package io.bourse.service;

@@ -19,7 +19,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Tests the rolling upgrade of docs/operate/runbooks.md under continuous order flow. The leader is upgraded last. */
+/** Tests the rolling upgrade of docs/operate/upgrade.md under continuous order flow. The leader is upgraded last. */
 @Timeout(240)
 class UpgradeTest {
     private static final long ACCOUNT = 1;

@@ -22,10 +22,10 @@ import java.util.concurrent.Callable;
 
 /** Sends one signed request to the REST interface, for interactive use and scripts. */
 @Command(name = "api", mixinStandardHelpOptions = true, sortOptions = false,
-    description = {"Sends a request to a gateway, signed with a key if one is named, and prints the answer. For example:",
+    description = {"Sends a request to a gateway, signed with a key if one is named, and prints the response. For example:",
         "  ./bourse api POST /api/v1/users '{}' > me.json",
         "  ./bourse api GET /api/v1/user/balances --key me.json",
-        "Exit code 1 if it is refused. docs/reference/rest.md lists all routes."})
+        "Exit code 1 if it is rejected. docs/reference/rest.md lists all routes."})
 final class ApiCommand implements Callable<Integer> {
     private static final String LOCAL = "http://127.0.0.1:8080";
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -56,13 +56,13 @@ final class ApiCommand implements Callable<Integer> {
         } catch (final JsonProcessingException e) {
             throw new StartupException("not a JSON object: " + e.getOriginalMessage(), e);
         } catch (final IOException | UncheckedIOException | IllegalArgumentException e) {
-            throw new StartupException("no answer from " + url + ": " + e, e);
+            throw new StartupException("no response from " + url + ": " + e, e);
         }
         if (!answer.json().isMissingNode()) {
             System.out.println(answer.json().toPrettyString());
         }
         if (!answer.isOk()) {
-            System.err.println("bourse: " + url + " answers with HTTP status " + answer.status());
+            System.err.println("bourse: " + url + " responds with HTTP status " + answer.status());
         }
         return answer.isOk() ? 0 : 1;
     }

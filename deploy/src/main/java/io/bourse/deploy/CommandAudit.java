@@ -54,7 +54,7 @@ final class CommandAudit implements IExecutionStrategy {
             if (early.isPresent()) {
                 write(target, log -> end(log, early.get(), isDone));
             } else if (isDone && write(target, log -> end(log, begin(log, target, parsed), true)).isEmpty()) {
-                command.getErr().println("bourse: this command is not in the audit log, because no leader answers");
+                command.getErr().println("bourse: this command is not in the audit log, because no leader responds");
                 command.getErr().flush();
             }
         }

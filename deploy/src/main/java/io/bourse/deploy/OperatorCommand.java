@@ -36,7 +36,7 @@ import java.util.function.Consumer;
 
 /** Manages the operators of an exchange. Each is a user with a role, a password and an API key. */
 @Command(name = "operator", mixinStandardHelpOptions = true, synopsisSubcommandLabel = "COMMAND",
-    description = "Log-ins and API keys of operators; on a host that runs a gateway.")
+    description = "Logins and API keys of operators; on a host that runs a gateway.")
 final class OperatorCommand implements Runnable {
     /** Longest wait for an exchange that is starting. */
     private static final long START_TIMEOUT_MS = 60_000;
@@ -53,16 +53,16 @@ final class OperatorCommand implements Runnable {
         description = "Creates an operator with a password for the operator's page and an API key. The exchange must " +
             "run.")
     int add(@Mixin final TargetOption target,
-        @Parameters(paramLabel = "NAME", description = "Log-in name, also shown in the audit log.") final String name,
+        @Parameters(paramLabel = "NAME", description = "Login name, also shown in the audit log.") final String name,
         @Option(names = "--out", required = true, paramLabel = "FILE",
             description = "Output file for the password and key, readable by its owner only; pass it to ./bourse api " +
                 "--key.") final Path out,
         @Option(names = "--role", defaultValue = "operator", paramLabel = "operator|custodian|viewer",
             description = "A viewer only reads; a custodian also credits deposits and finishes withdrawals. "
                 + "Default: ${DEFAULT-VALUE}") final Users.Role role,
-        @Option(names = "--custodian", description = "For a wallet service: no log-in, and a key that only credits deposits "
+        @Option(names = "--custodian", description = "For a wallet service: no login, and a key that only credits deposits "
             + "and finishes withdrawals.") final boolean isWalletService,
-        @Option(names = "--verifier", description = "For a provider of identity checks: no log-in, and a key that only sets "
+        @Option(names = "--verifier", description = "For a provider of identity checks: no login, and a key that only sets "
             + "verification levels.") final boolean isVerifier) {
         if (isWalletService && isVerifier) {
             throw new StartupException("give --custodian or --verifier, not both");
@@ -98,7 +98,7 @@ final class OperatorCommand implements Runnable {
     }
 
     @Command(name = "remove", mixinStandardHelpOptions = true,
-        description = "Revokes a key, or the log-in, sessions and keys of an operator, at every gateway.")
+        description = "Revokes a key, or the login, sessions and keys of an operator, at every gateway.")
     int remove(@Mixin final TargetOption target,
         @Parameters(paramLabel = "NAME|KEY", description = "Operator name or key, as shown by ./bourse operator " +
             "list.") final String nameOrKey) {

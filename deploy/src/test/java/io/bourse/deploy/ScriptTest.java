@@ -107,6 +107,9 @@ class ScriptTest {
         final Run test = run(installation.resolve("bourse"), Map.of(), "test");
         assertEquals(1, test.exitCode, test.text);
         assertTrue(test.text.contains("test needs the source tree"), test.text);
+        final Run help = run(installation.resolve("bourse"), Map.of(), "help");
+        assertTrue(help.text.contains("  bourse doctor") && help.text.contains(installation + "/docs/README.md"), help.text);
+        assertFalse(help.text.matches("(?s).*(JDK|Maven|bourse test|\\./bourse ).*"), help.text);
     }
 
     private Path fakeJdk(final String name, final String version) throws IOException {

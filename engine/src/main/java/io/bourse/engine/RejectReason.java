@@ -91,9 +91,9 @@ public enum RejectReason {
     INVALID_SETTING(59),
     /** Negative or longer than a day. */
     INVALID_TIMEOUT(60),
-    /** The members with enough free disk space are not a majority; see docs/operate/runbooks.md. */
+    /** The members with enough free disk space are not a majority. */
     STORAGE_LOW(61),
-    /** The deposit, withdrawal, transfer or numbered request was executed before, and its answer is no longer stored. */
+    /** The deposit, withdrawal, transfer or numbered request was executed before, and its result is no longer stored. */
     ALREADY_EXECUTED(62),
     /** The account has no client session with this id: it was never opened, or was removed after long disuse. */
     UNKNOWN_SESSION(63),

@@ -12,12 +12,12 @@ public final class CompatibilityOptions {
 
     @Option(names = MONTH_INTERVAL, defaultValue = "1M", paramLabel = "1M|1m",
         description = "Name of the monthly interval in /api/v1/klines. 1m, normally a minute, is for front ends written for " +
-            "the original API. Default: ${DEFAULT-VALUE}")
+            "release 0.4.0. Default: ${DEFAULT-VALUE}")
     private String monthInterval;
 
     @Option(names = CLIENT_ORDER_IDS, defaultValue = "reuse", paramLabel = "reuse|once",
         description = "What a REST request does that has the client order id of an order that has ended. reuse: it enters a " +
-            "new order; once: it gets the first answer, which needs PostgreSQL. The same on all gateways. " +
+            "new order; once: it gets the first response, which needs PostgreSQL. The same on all gateways. " +
             "Default: ${DEFAULT-VALUE}")
     private String clientOrderIds;
 

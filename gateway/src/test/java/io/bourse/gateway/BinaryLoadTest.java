@@ -34,7 +34,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
  * Measures the cost of messages, sessions and subscribers. The test prints its figures and asserts no times. See
- * docs/evaluate/performance.md for the properties of a long run.
+ * docs/contribute/benchmarks.md for the properties of a long run.
  */
 @Timeout(400)
 class BinaryLoadTest {

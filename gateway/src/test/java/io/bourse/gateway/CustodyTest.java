@@ -264,7 +264,7 @@ class CustodyTest {
         ok(operator.post("/api/v1/admin/withdrawals/" + id, Map.of("outcome", "reject")));
     }
 
-    /** The wallet service is the example of docs/clients/rest.md. It starts late, and the gateway that reports later still. */
+    /** The wallet service is the example of docs/operate/custody.md. It starts late, and the gateway that reports later still. */
     @Test
     void shouldReportWithdrawalsToAWalletServiceUntilItReceivesThem(@TempDir final Path folder) throws Exception {
         Assumptions.assumeTrue(isPython(), "SKIPPED: python3 is not there");
@@ -336,9 +336,9 @@ class CustodyTest {
             TestExchange.await(() -> attempts.get() == 1);
             final String next = withdraw("1", "after the stalled one");
             TestExchange.await(() -> confirmed.toString().contains("withdrawal-" + next + '"'));
-            assertFalse(log.text().contains("no complete answer"), "the next withdrawal has waited for the stalled call");
+            assertFalse(log.text().contains("no complete response"), "the next withdrawal has waited for the stalled call");
 
-            TestExchange.await(() -> log.text().contains("no complete answer within 10 s"));
+            TestExchange.await(() -> log.text().contains("no complete response within 10 s"));
             assertTrue(age.value() >= 10, "age " + age.value());
             TestExchange.await(() -> age.value() == 0);
             assertEquals(3, attempts.get());
@@ -371,8 +371,8 @@ class CustodyTest {
 
     private static String example() throws Exception {
         final Matcher example = Pattern.compile("```python\n(.*?)```", Pattern.DOTALL)
-            .matcher(Files.readString(Path.of("../docs/clients/rest.md")));
-        assertTrue(example.find(), "docs/clients/rest.md has no example of a receiver");
+            .matcher(Files.readString(Path.of("../docs/operate/custody.md")));
+        assertTrue(example.find(), "docs/operate/custody.md has no example of a receiver");
         return example.group(1);
     }
 

@@ -275,7 +275,7 @@ class ListsAndBatchesTest {
             exchange.stopMember();
             maker.await(() -> maker.disconnects.size() == 2);
             assertTrue(maker.disconnects.getFirst().endsWith("closes the connection: NO_LEADER"), maker.disconnects::toString);
-            assertTrue(maker.disconnects.getLast().endsWith("refuses the logon: NO_LEADER"), maker.disconnects::toString);
+            assertTrue(maker.disconnects.getLast().endsWith("rejects the logon: NO_LEADER"), maker.disconnects::toString);
             TestExchange.await(() -> desk.logoutText().startsWith("NO_LEADER"));
             exchange.startMember();
             maker.awaitAnswers();

@@ -111,7 +111,7 @@ final class MarketDataAgent implements Agent {
             }
             return work;
         } catch (final RedisException e) {
-            backOff(nowNs, "Redis does not answer", e);
+            backOff(nowNs, "Redis does not respond", e);
             return 0;
         } catch (final EventsRemovedException e) {
             onEventsRemoved(nowNs, e);

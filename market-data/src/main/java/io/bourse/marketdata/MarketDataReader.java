@@ -328,7 +328,7 @@ public final class MarketDataReader implements MarketDataView, AutoCloseable {
         try {
             return read.get();
         } catch (final RedisException e) {
-            throw new MarketDataException("market data is not available: Redis does not answer", e);
+            throw new MarketDataException("market data is not available: Redis does not respond", e);
         } catch (final ArithmeticException | ClassCastException e) {
             throw new MarketDataException("market data in Redis cannot be parsed: " + e.getMessage(), e);
         }

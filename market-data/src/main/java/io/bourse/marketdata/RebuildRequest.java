@@ -46,7 +46,7 @@ public final class RebuildRequest {
             }
             return done.event().eventSequence();
         } catch (final RedisException e) {
-            throw new MarketDataException("Redis does not answer", e);
+            throw new MarketDataException("Redis does not respond", e);
         }
     }
 }

@@ -28,7 +28,7 @@ public final class Deadline {
         try {
             return task.get(limit.toMillis(), TimeUnit.MILLISECONDS);
         } catch (final TimeoutException late) {
-            throw new SocketTimeoutException("no complete answer within " + limit.toSeconds() + " s");
+            throw new SocketTimeoutException("no complete response within " + limit.toSeconds() + " s");
         } catch (final ExecutionException failure) {
             if (failure.getCause() instanceof RuntimeException unchecked) {
                 throw unchecked;

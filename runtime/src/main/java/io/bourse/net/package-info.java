@@ -1,3 +1,3 @@
-/** Trust and deadlines of calls to outside services. */
+/** Trusted certificates and deadlines for calls to outside services. */
 package io.bourse.net;
 

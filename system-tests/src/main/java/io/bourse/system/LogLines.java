@@ -59,7 +59,7 @@ final class LogLines {
         // A gateway whose first question meets an election asks again.
         new Expected("the kind of the exchange is not known yet"),
         new Expected("cut off an incomplete frame at the end"),
-        new Expected("Redis does not answer, retrying|it lost data, everything is written again"),
+        new Expected("Redis does not respond, retrying|it lost data, everything is written again"),
         new Expected("nobody writes to Redis behind"),
         new Expected("health: a projection cannot be read|closing (connection|WebSocket) of"),
         new Expected("lost the event stream, resuming at its live position", FaultKind.PAUSE_GATEWAY,
@@ -84,14 +84,14 @@ final class LogLines {
         new Expected("terminating connection due to idle-in-transaction timeout", FaultKind.PAUSE_PERSISTENCE),
         new Expected("Thread starvation or clock leap detected", FaultKind.PAUSE_GATEWAY, FaultKind.PAUSE_PERSISTENCE),
         // A client was paused between the challenge of a member and its answer.
-        new Expected("rejected a session: .* did not answer in", FaultKind.PAUSE_GATEWAY, FaultKind.PAUSE_MARKET_DATA,
+        new Expected("rejected a session: .* did not respond in", FaultKind.PAUSE_GATEWAY, FaultKind.PAUSE_MARKET_DATA,
             FaultKind.PAUSE_PERSISTENCE),
         // PostgreSQL during and after a shutdown or crash.
         new Expected("terminating (connection|autovacuum|background) .*(administrator command|synchronization was lost|crash)"),
         new Expected("the database system is (shutting down|starting up|in recovery|not yet accepting)"),
         // The wallet begins its round again. A gateway that was paused finds its requests too old, or executes one late.
-        new Expected("CHAIN: the exchange (does not answer|answers 503)"),
-        new Expected("CHAIN: the exchange answers 40\\d BAD_TIMESTAMP|cannot be ended: the exchange answers 404",
+        new Expected("CHAIN: the exchange (does not respond|responds with 503)"),
+        new Expected("CHAIN: the exchange responds with 40\\d BAD_TIMESTAMP|cannot be ended: the exchange responds with 404",
             FaultKind.PAUSE_GATEWAY, FaultKind.PAUSE_WALLET),
         new Expected("a round has failed$|SQLITE_IOERR", FaultKind.POWER_LOSS),
         // A member without a leader or an archive postpones the maintenance of its disk.

@@ -105,7 +105,7 @@ final class CustomerSystemTest {
             anybody.post("/api/v1/session", Map.of("username", "alice", "password", "a new one")).ok().text("token"));
         assertTrue(again.delete("/api/v1/user/mail").ok().json().get("mail_address").isNull());
         assertTrue(text(awaitMails(7).get(5)).contains("Address: 127.0.0.1"));
-        assertEquals("Bourse: Your mail address has changed", awaitMails(7).getLast().getSubject());
+        assertEquals("Bourse: Your email address has changed", awaitMails(7).getLast().getSubject());
     }
 
     @Test

@@ -158,6 +158,6 @@ abstract class EvmDepositCases extends EvmCases {
         wallet.blocks(2);
         assertCoins("20", alice.balance(gold));
         wallet.node().close();
-        wallet.assertProblem("the node does not answer");
+        wallet.assertProblem("the node does not respond");
     }
 }

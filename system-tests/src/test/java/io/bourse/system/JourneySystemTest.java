@@ -177,7 +177,7 @@ final class JourneySystemTest {
         customer.send("mail_address", "seller@example.org");
         assertTrue(mail.waitForIncomingEmail(PATIENCE.toMillis(), 1));
         final MimeMessage letter = mail.getReceivedMessages()[0];
-        assertEquals(BRAND + ": Confirm your mail address", letter.getSubject());
+        assertEquals(BRAND + ": Confirm your email address", letter.getSubject());
         assertTrue(letter.getContent().toString().contains("Support: mailto:help@example.org"));
         customer.send("mail_code", letter.getContent().toString().lines().toList().get(2));
         assertThat(page.locator(".steps .done")).hasCount(1);

@@ -136,7 +136,7 @@ final class OperatorPageSystemTest {
                 return row(page, "binary").count() == 1;
             });
         }
-        assertThat(panel(page, "Log-ins at all gateways")).containsText("operator:admin");
+        assertThat(panel(page, "Logins at all gateways")).containsText("operator:admin");
         open(page, "Users");
         page.locator("[name=search]").fill(key.path("api_key").asText());
         page.keyboard().press("Enter");

@@ -54,6 +54,9 @@ final class PackageSystemTest {
         }
         Shell.run("tar", "-xzf", Packages.file(".tar.gz").toString(), "-C", folder.toString());
         assertNotices(folder.resolve(NAME));
+        assertEquals(Files.readString(ROOT.resolve("deploy/src/package/README.md")),
+            Files.readString(folder.resolve(NAME).resolve("README.md")));
+        assertTrue(Files.exists(folder.resolve(NAME).resolve("docs/operate/install.md")));
         try (ExchangeProcess exchange = ExchangeProcess.allInOne("package")) {
             assertTrades(exchange, folder.resolve(NAME));
         }

@@ -104,7 +104,7 @@ final class PageAccountSystemTest {
         // Each code works once, and those of three periods are accepted.
         page.locator("dialog [name=code]").fill(SecondFactors.code(secret, System.currentTimeMillis() - 30_000));
         page.locator("dialog .main").click();
-        assertThat(page.locator(".pages")).containsText("Every log-in needs a code");
+        assertThat(page.locator(".pages")).containsText("Every login needs a code");
         logOut(page);
         assertThat(orders(page)).hasCount(0);
         logIn(page, "page-test");

@@ -435,7 +435,7 @@ final class PageSystemTest {
         try {
             assertThat(page.locator(".banner")).containsText("Not live");
             enter(page, "Buy", "13.01", "1");
-            assertThat(page.locator("#problem")).containsText("No answer in time");
+            assertThat(page.locator("#problem")).containsText("No response in time");
         } finally {
             signal("CONT", pid);
         }

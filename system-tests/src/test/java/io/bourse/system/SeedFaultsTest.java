@@ -26,7 +26,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
- * One test for each fault of the system that Bourse re-creates, from the perspective of a user with HTTP, WebSocket and SQL.
+ * One test for each fault that simple exchanges commonly have, from the perspective of a user with HTTP, WebSocket and SQL.
  * All tests are in one long file, so that a reader finds the complete list in order.
  */
 @TestMethodOrder(MethodOrderer.MethodName.class)

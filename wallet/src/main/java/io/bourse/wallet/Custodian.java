@@ -135,13 +135,13 @@ final class Custodian {
         try {
             answer = request.get();
         } catch (final UncheckedIOException ex) {
-            throw new Problem.Unanswered("the exchange does not answer: " + ex.getMessage());
+            throw new Problem.Unanswered("the exchange does not respond: " + ex.getMessage());
         }
         if (answer.isOk()) {
             return answer.json();
         }
         final String message =
-            "the exchange answers " + answer.status() + " " + answer.text("code") + ": " + answer.text("reason");
+            "the exchange responds with " + answer.status() + " " + answer.text("code") + ": " + answer.text("reason");
         throw REFUSALS.contains(answer.status()) ? new Problem.Refused(answer.text("code"), message)
             : new Problem.Unanswered(message);
     }

@@ -112,7 +112,7 @@ public final class WalletFolder {
         final String given = text.toLowerCase(Locale.ROOT).replaceAll("[^a-z]+", " ").strip();
         if (!MnemonicUtils.validateMnemonic(given) || MnemonicUtils.generateEntropy(given).length != ENTROPY_LENGTH) {
             throw new IllegalArgumentException(
-                "these are not the 24 words of a wallet: one is missing, misspelt or out of order");
+                "this is not a recovery phrase: one of its 24 words is missing, misspelt or out of order");
         }
         final Path file = path.resolve(KEYS);
         try {

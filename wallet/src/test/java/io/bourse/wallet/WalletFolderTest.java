@@ -59,7 +59,7 @@ class WalletFolderTest {
         assertMessage("does not open", () -> folder("another passphrase").words());
         assertMessage("never replaced", wallet::createKeys);
         Files.delete(folder.resolve("keys.json"));
-        assertMessage("not the 24 words", () -> wallet.restoreKeys(words.substring(words.indexOf(' '))));
+        assertMessage("not a recovery phrase", () -> wallet.restoreKeys(words.substring(words.indexOf(' '))));
         wallet.restoreKeys("1. " + words.toUpperCase(Locale.ROOT).replace(" ", ",\r\n2. "));
         assertEquals(words, wallet.words());
     }

@@ -25,7 +25,7 @@ public final class WalletCommand implements Callable<Integer> {
     private enum Action { INIT, RESTORE }
 
     @Parameters(paramLabel = "init|restore",
-        description = "init makes keys and shows their 24 words, once. restore reads these words from standard input.")
+        description = "init creates keys and shows their recovery phrase once. restore reads that phrase from standard input.")
     private Action action;
 
     @Mixin
@@ -42,9 +42,9 @@ public final class WalletCommand implements Callable<Integer> {
             final WalletFolder folder = new WalletFolder(path, passphrase);
             if (action == Action.INIT) {
                 System.out.println(folder.createKeys());
-                System.err.println("Write these words down and keep them offline: whoever has them has the coins.");
+                System.err.println("Write this recovery phrase down and keep it offline: whoever has it has the coins.");
             } else {
-                System.err.println("Enter the 24 words, and then Ctrl-D.");
+                System.err.println("Enter the recovery phrase, and then Ctrl-D.");
                 folder.restoreKeys(new String(System.in.readNBytes(INPUT_LENGTH_MAX), StandardCharsets.UTF_8));
             }
             System.err.println("The keys are in " + path + ", encrypted with the passphrase in " + passphrase +

@@ -65,7 +65,7 @@ public final class WalletDemoCommand implements Callable<Integer> {
         try {
             return demonstrate();
         } catch (final AssertionError refused) {
-            throw new StartupException("the exchange has refused a step: " + refused.getMessage(), refused);
+            throw new StartupException("the exchange has rejected a step: " + refused.getMessage(), refused);
         }
     }
 

@@ -98,7 +98,7 @@ public final class DemoSetup {
         throws IOException, InterruptedException {
         final Answer answer = client.postPatiently(path, fields, RETRIES_MAX);
         if (!answer.isOk() && answer.status() != CONFLICT) {
-            throw new IOException("the exchange refused POST " + path + " " + fields + ": " + answer);
+            throw new IOException("the exchange rejected POST " + path + " " + fields + ": " + answer);
         }
     }
 }

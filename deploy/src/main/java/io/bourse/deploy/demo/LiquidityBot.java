@@ -203,7 +203,7 @@ public final class LiquidityBot implements AutoCloseable {
     private static Answer certain(final Market market, final Answer answer) throws IOException {
         if (answer.status() >= 500 || answer.isBusy()) {
             market.isUncertain = true;
-            throw new IOException("the exchange answered " + answer.status() + " in " + market.definition.symbol());
+            throw new IOException("the exchange responded with " + answer.status() + " in " + market.definition.symbol());
         }
         return answer;
     }

@@ -107,7 +107,7 @@ final class MachineChecks {
             } catch (final PortUnreachableException arrived) {
                 failure = null;
             } catch (final SocketTimeoutException silence) {
-                failure = "no answer; unless ICMP is filtered, open the UDP ports " + endpoints.portBase() + " to "
+                failure = "no response; unless ICMP is filtered, open the UDP ports " + endpoints.portBase() + " to "
                     + endpoints.answerPorts().getLast() + " between all hosts";
             } catch (final IOException e) {
                 failure = e.getMessage() + "; packets are fragmented unless the MTU is at least 1404, with IPv6 1424";

@@ -93,7 +93,7 @@ final class ServiceChecks {
             report.check(policy.matches("noeviction|volatile-.*"), policy.isEmpty() ? WARNING : FAILURE, "Redis",
                 "maxmemory-policy " + (policy.isEmpty() ? "cannot be read" : policy), "it must be noeviction");
         } catch (final MarketDataException e) {
-            report.check(false, FAILURE, "Redis", "it does not answer", "check redis-url, its password and ca-file");
+            report.check(false, FAILURE, "Redis", "it does not respond", "check redis-url, its password and ca-file");
         }
     }
 

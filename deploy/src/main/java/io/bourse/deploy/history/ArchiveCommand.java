@@ -19,7 +19,7 @@ import java.util.concurrent.Callable;
     name = "archive",
     mixinStandardHelpOptions = true,
     description = "Moves trades, ledger entries and ended orders of old months from PostgreSQL into Parquet files, while the "
-        + "exchange runs. The APIs no longer return them. Balances, bars, transfers and open orders stay.")
+        + "exchange runs. The APIs no longer return them. Balances, candles, transfers and open orders stay.")
 public final class ArchiveCommand implements Callable<Integer> {
     @Mixin
     private TargetOption target;

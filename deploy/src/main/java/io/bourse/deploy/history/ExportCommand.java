@@ -33,7 +33,7 @@ import java.util.concurrent.Callable;
 /** Exports orders, trades, the ledger or bars as CSV or Parquet, or the whole database. */
 @Command(
     name = "export", mixinStandardHelpOptions = true,
-    description = {"Writes orders, trades, the ledger or bars as CSV or Parquet, with decimal numbers and times in UTC.",
+    description = {"Writes orders, trades, the ledger or candles (bars) as CSV or Parquet, with decimals and times in UTC.",
         "database is a ZIP file with all tables, for ./bourse rebuild and ./bourse cluster restore. For example:",
         "  ./bourse export trades --market SOL_USDC --from 2026-01-01 --to 2026-02-01 --out trades.csv"})
 public final class ExportCommand implements Callable<Integer> {
@@ -60,7 +60,7 @@ public final class ExportCommand implements Callable<Integer> {
     private String to;
 
     @Option(names = "--interval", paramLabel = "INTERVAL", defaultValue = "1m",
-        description = "Of bars: 1s 1m 3m 5m 15m 30m 1h 2h 4h 6h 8h 12h 1d 3d 1w 1M 1y. Default: ${DEFAULT-VALUE}")
+        description = "For candles: 1s 1m 3m 5m 15m 30m 1h 2h 4h 6h 8h 12h 1d 3d 1w 1M 1y. Default: ${DEFAULT-VALUE}")
     private String interval;
 
     @Option(names = "--out", paramLabel = "FILE",
@@ -89,7 +89,7 @@ public final class ExportCommand implements Callable<Integer> {
             isWritten = true;
             return 0;
         } catch (final SQLException e) {
-            throw new StartupException("PostgreSQL refuses: " + e.getMessage(), e);
+            throw new StartupException("PostgreSQL rejected the request: " + e.getMessage(), e);
         } catch (final IOException e) {
             throw new StartupException("cannot write " + (file == null ? "standard output" : file) + ": " + e, e);
         } finally {

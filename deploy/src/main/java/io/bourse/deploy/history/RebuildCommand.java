@@ -103,7 +103,7 @@ public final class RebuildCommand implements Callable<Integer> {
             progress.say(String.format(Locale.ROOT, "wrote %,d rows; start persistence if it has stopped", rowCount));
             return 0;
         } catch (final SQLException e) {
-            throw new StartupException("PostgreSQL refuses; nothing was changed: " + e.getMessage(), e);
+            throw new StartupException("PostgreSQL rejected the request; nothing was changed: " + e.getMessage(), e);
         } catch (final NodeException | IllegalStateException e) {
             throw new StartupException(e.getMessage(), e);
         }
@@ -114,7 +114,7 @@ public final class RebuildCommand implements Callable<Integer> {
         try {
             results = Rebuild.run(PersistenceOptions.parse(stores.persistence().get()), export, !isCheck, progress::step);
         } catch (final SQLException e) {
-            throw new StartupException("PostgreSQL refuses; nothing was changed: " + e.getMessage(), e);
+            throw new StartupException("PostgreSQL rejected the request; nothing was changed: " + e.getMessage(), e);
         } catch (final IOException e) {
             throw new StartupException("cannot read a file; nothing was changed: " + e, e);
         } catch (final IllegalStateException | IllegalArgumentException e) {

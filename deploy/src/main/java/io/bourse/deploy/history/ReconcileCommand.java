@@ -100,7 +100,7 @@ public final class ReconcileCommand implements Callable<Integer> {
         try {
             return StoredState.read(stores.postgres());
         } catch (final SQLException e) {
-            throw new StartupException("PostgreSQL does not answer: " + e.getMessage(), e);
+            throw new StartupException("PostgreSQL does not respond: " + e.getMessage(), e);
         }
     }
 

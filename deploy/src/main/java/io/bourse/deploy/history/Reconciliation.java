@@ -99,7 +99,7 @@ final class Reconciliation {
             final Check coins = add("coins: chains = ledger");
             statements.forEach((it, decimals) -> compare(coins, it.difference(decimals).signum() == 0, () -> it.asset() + " on " +
                 it.network() + " at block " + it.height() + ", " + it.time() + ": the chain has " + it.onChain() +
-                ", which differs from the books by " + it.difference(decimals).toPlainString()));
+                ", which differs from the ledger by " + it.difference(decimals).toPlainString()));
         }
     }
 

@@ -36,7 +36,7 @@ import java.util.concurrent.TimeUnit;
 @Command(
     name = "reserves", mixinStandardHelpOptions = true,
     description = "Writes a Merkle sum tree of what the exchange owes its users, from the snapshots and log of a member, and " +
-        "shows its root. Gateways serve each user's proof from the file (docs/operate/wallet.md).")
+        "shows its root. Gateways serve each user's proof from the file (docs/operate/reserves.md).")
 public final class ReservesCommand implements Callable<Integer> {
     @Mixin
     private TargetOption target;

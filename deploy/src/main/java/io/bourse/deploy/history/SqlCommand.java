@@ -43,9 +43,9 @@ public final class SqlCommand implements Callable<Integer> {
                 .fetch().format(ROWS_MAX));
             return 0;
         } catch (final SQLException e) {
-            throw new StartupException("PostgreSQL does not answer: " + e.getMessage(), e);
+            throw new StartupException("PostgreSQL does not respond: " + e.getMessage(), e);
         } catch (final DataAccessException e) {
-            throw new StartupException("PostgreSQL refuses: " + e.getCause().getMessage(), e);
+            throw new StartupException("PostgreSQL rejected the request: " + e.getCause().getMessage(), e);
         }
     }
 }

@@ -85,14 +85,14 @@ final class Batches {
         if (attempt == ATTEMPTS_MAX) {
             throw silence;
         }
-        System.err.println("no answer of a leader yet; asking again");
+        System.err.println("no response from a leader yet; asking again");
     }
 
     private static void requireExecuted(final List<Line> lines, final List<AccountsReply> replies) {
         for (int i = 0; i < lines.size(); i++) {
             final AccountsReply reply = replies.get(i);
             if (reply.code() != ResultCode.OK) {
-                throw new IllegalStateException("line " + lines.get(i).number + " is refused with " +
+                throw new IllegalStateException("line " + lines.get(i).number + " is rejected with " +
                     (reply.code() == ResultCode.NOT_AUTHORISED ? Refusal.values()[reply.count()] : reply.code()) +
                     "; GET /api/v1/admin/limits shows whether a limit is reached");
             }

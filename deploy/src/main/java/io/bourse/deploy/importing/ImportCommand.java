@@ -24,7 +24,7 @@ import java.util.concurrent.Callable;
 /** Imports the users, balances and bars of another exchange. */
 @Command(
     name = "import", mixinStandardHelpOptions = true,
-    description = {"Imports users, balances, or bars from before the first trade of a market, from a CSV file.",
+    description = {"Imports users, balances, or candles (bars) from before the first trade of a market, from a CSV file.",
         "If a line is wrong, nothing is imported. A second run imports nothing twice. For example:",
         "  ./bourse import balances balances.csv --dry-run", "  ./bourse import bars sol-2025.csv --market SOL_USDC"})
 public final class ImportCommand implements Callable<Integer> {
@@ -49,13 +49,13 @@ public final class ImportCommand implements Callable<Integer> {
     @Option(names = "--dry-run", description = "Check the file and show its totals, and change nothing.")
     private boolean isDryRun;
 
-    @Option(names = "--market", paramLabel = "SYMBOL", description = "Of bars: the market that gets them.")
+    @Option(names = "--market", paramLabel = "SYMBOL", description = "For candles: the market that gets them.")
     private String symbol;
 
-    @Option(names = "--named", paramLabel = "SYMBOL", description = "Of bars: what the file calls that market.")
+    @Option(names = "--named", paramLabel = "SYMBOL", description = "For candles: what the file calls that market.")
     private String named;
 
-    @Option(names = "--undo", description = "Of bars, in place of a file: remove all that were imported for the market.")
+    @Option(names = "--undo", description = "For candles, in place of a file: remove all that were imported for the market.")
     private boolean isUndo;
 
     @Override
@@ -72,7 +72,7 @@ public final class ImportCommand implements Callable<Integer> {
             throw new StartupException(file + ": " + interrupted.getMessage() + "; other lines may have been imported. " +
                 "The same command again imports the rest", interrupted);
         } catch (final SQLException e) {
-            throw new StartupException("PostgreSQL refuses: " + e.getMessage() + "; nothing was imported", e);
+            throw new StartupException("PostgreSQL rejected the request: " + e.getMessage() + "; nothing was imported", e);
         } catch (final UncheckedIOException e) {
             throw new StartupException("cannot read " + file + ": " + e.getCause(), e);
         }

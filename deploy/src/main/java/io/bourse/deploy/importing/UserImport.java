@@ -51,7 +51,7 @@ final class UserImport {
         return String.format(Locale.ROOT, "%,d users %s, %,d were imported before", newCount,
             isDryRun ? "can be imported" : "imported", rowCount - newCount) +
             (lockedOutCount == 0 ? "" : String.format(Locale.ROOT,
-            "%n%,d have neither a password hash nor a mail address: an operator has to give them a password", lockedOutCount));
+            "%n%,d have neither a password hash nor an email address: an operator has to give them a password", lockedOutCount));
     }
 
     /** The name of a line, as the members compare it. */
@@ -90,10 +90,10 @@ final class UserImport {
         final String mail = line.text(MAIL);
         if (!hash.isEmpty() && !Users.isUsableHash(hash)) {
             throw line.wrong(HASH, "it is no hash of bcrypt (cost up to 14) or argon2 (up to 64 MiB). Leave it empty, " +
-                "and the user sets a password by mail");
+                "and the user sets a password by email");
         }
         if (!mail.isEmpty() && !Mailboxes.isAddress(mail)) {
-            throw line.wrong(MAIL, mail + " is no mail address in ASCII");
+            throw line.wrong(MAIL, mail + " is no email address in ASCII");
         }
         return new Command.CreateUser(userId(line), line.text(NAME), key(line), hash.isEmpty() ? null : hash, Row.User.TRADER,
             false, null, mail.isEmpty() ? null : mail);

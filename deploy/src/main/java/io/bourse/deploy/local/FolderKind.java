@@ -56,7 +56,7 @@ public final class FolderKind {
         if (option.isEmpty() && (signUps == SignUps.BOTH || signUps == SignUps.NONE && mayBeReal)) {
             throw new StartupException(folder.root() + " does not say whether its money is real, and it has "
                 + (signUps == SignUps.BOTH ? "users of both kinds" : "no users")
-                + "; decide it for good with --identity signed (a real exchange) or --identity demo (play money)");
+                + "; fix it permanently with --identity signed (a real exchange) or --identity demo (play money)");
         }
         return identity(signUps, option.orElse(Identity.DEMO));
     }

@@ -37,7 +37,7 @@ public final class StartCache implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(StartCache.class);
     /** Options of {@code load run}: single orders, batches, and signed requests. */
     private static final List<String> LOADS =
-        List.of("--door=binary --rate=1000", "--door=binary --pending=256", "--door=rest --signed --pending=8");
+        List.of("--protocol=binary --rate=1000", "--protocol=binary --pending=256", "--protocol=rest --signed --pending=8");
     private static final String LOAD_SECONDS = "7";
     private static final int MEMBERS = 3;
 

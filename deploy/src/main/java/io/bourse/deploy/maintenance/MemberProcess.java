@@ -64,7 +64,7 @@ public final class MemberProcess {
     /** Runs the member and returns the exit code of the process. */
     public int run() {
         Gauge.builder("bourse.member.needs.repair", () -> damage.isEmpty() ? 0 : 1)
-            .description("1 if the member has refused its data and waits for a repair").register(Metrics.globalRegistry);
+            .description("1 if the member has found its data damaged and waits for a repair").register(Metrics.globalRegistry);
         final ClusterKey key = ClusterKey.read(options.clusterKeyFile());
         try (ControlPort _ = new ControlPort(options.endpoints(), options.memberId(), key, this::onCommand)) {
             final Throwable failure = isStopped ? null : runMember();

@@ -71,7 +71,7 @@ public final class PromoteCommand implements Callable<Integer> {
                 + "bourse cluster restore --from " + folder.root() + " and, if they trade, --only postgres");
         }
         if (members.states().count() < ConfigOption.operator(host).endpoints().memberCount()) {
-            throw new StartupException("not all members of this site answer: start bourse@member on each of its hosts");
+            throw new StartupException("not all members of this site respond: start bourse@member on each of its hosts");
         }
         if (firstSite.states().anyMatch(MemberState::isActive)) {
             throw new StartupException("the first site runs: stop its members first, or both sites would trade");

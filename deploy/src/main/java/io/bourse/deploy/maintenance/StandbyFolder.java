@@ -20,7 +20,7 @@ record StandbyFolder(Path root) {
     record Reach(Instant completeUntil, Instant lastSeen, long missingBytes) {
         @Override
         public String toString() {
-            return "the copy has every command until " + completeUntil + "; the first site last answered at " + lastSeen
+            return "the copy has every command until " + completeUntil + "; the first site last responded at " + lastSeen
                 + ", when it had " + missingBytes + " more bytes of log";
         }
     }

@@ -32,7 +32,7 @@ final class CommandMetrics implements CommandTelemetry.Listener {
         final ResultCode code = result.resultCode();
         if (!commands.containsKey(code)) {
             commands.put(code, Timer.builder("bourse.commands").tag("code", code.name()).serviceLevelObjectives(BUCKETS)
-                .description("Time from the gateway's queue to the answer of the engine").register(registry));
+                .description("Time from the gateway's queue to the response of the engine").register(registry));
         }
         commands.get(code).record(latencyNs, TimeUnit.NANOSECONDS);
     }

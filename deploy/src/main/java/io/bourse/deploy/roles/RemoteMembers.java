@@ -210,7 +210,7 @@ public final class RemoteMembers {
         try {
             return ControlPort.call(endpoints, member, key, action, timeoutMs, content, result);
         } catch (final IOException e) {
-            throw new StartupException("no complete answer from member " + member + " at " + endpoints.controlAddress(member)
+            throw new StartupException("no complete response from member " + member + " at " + endpoints.controlAddress(member)
                 + " (" + e + "); see its log, and check that this TCP port is open", e);
         }
     }

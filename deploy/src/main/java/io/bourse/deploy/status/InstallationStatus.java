@@ -56,7 +56,7 @@ final class InstallationStatus implements AutoCloseable {
                 .put("host", options.endpoints().host(answer.memberId()))
                 .put("role", !answer.isWell() ? "DOWN" : isLeader ? "LEADER" : isActive ? "FOLLOWER" : "JOINING");
             state.ifPresentOrElse(it -> member.put("version", it.version()), () -> member.put("failure",
-                "no answer at TCP port " + options.endpoints().controlAddress(answer.memberId()).getPort()));
+                "no response at TCP port " + options.endpoints().controlAddress(answer.memberId()).getPort()));
             if (answer.isWell()) {
                 member.put("eventPosition", answer.eventPosition());
             } else {

@@ -105,7 +105,7 @@ public final class TopCommand implements Callable<Integer> {
             final JsonNode health = each.path("health");
             final JsonNode earlier = before.path("gateways").path(i).path("health");
             lines.add(String.format(gateway, each.path("httpUrl").asText(),
-                each.path(StatusCommand.SERVING).asBoolean() ? "serves" : health.path("cluster").asText("does not answer"),
+                each.path(StatusCommand.SERVING).asBoolean() ? "serves" : health.path("cluster").asText("does not respond"),
                 number(health.path("event_sequence")), rate(earlier, health, "event_sequence", seconds, ""),
                 lag(health, CONSUMERS.get(0)), lag(health, CONSUMERS.get(1))));
         }

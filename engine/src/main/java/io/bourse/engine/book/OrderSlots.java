@@ -5,7 +5,7 @@ import java.util.Arrays;
 /**
  * The fields of open orders that the book needs, in records of 16 bytes in one array; the engine has all other fields. So an
  * order that has not been used for a while costs the book one cache miss instead of three or four; with a hundred thousand
- * orders in a book this determines its speed (docs/evaluate/performance.md). A slot is the number of a record; 0 is none. Slots
+ * orders in a book this determines its speed (docs/contribute/benchmarks.md). A slot is the number of a record; 0 is none. Slots
  * are allocated by {@link OrderIndex}, which knows their order ids.
  *
  * <p>The records of an order's neighbours are only written, never read: a store does not wait for a cache miss, a load does.

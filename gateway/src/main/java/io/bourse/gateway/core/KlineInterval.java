@@ -11,7 +11,7 @@ public final class KlineInterval {
     /**
      * Converts the name of an interval in the API to its name in PostgreSQL; 400 if it is unknown.
      *
-     * @param isMonth1m whether 1m is a month, as in the original API, and only 1min a minute
+     * @param isMonth1m whether 1m is a month, as in release 0.4.0, and only 1min a minute
      */
     public static String parse(final String text, final boolean isMonth1m) {
         final String name = switch (text) {

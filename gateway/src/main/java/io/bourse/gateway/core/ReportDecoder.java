@@ -18,7 +18,7 @@ import io.bourse.schema.TransferAppliedDecoder;
 import io.bourse.wire.EventFrame;
 import org.agrona.DirectBuffer;
 
-/** Turns the events of the cluster into the reports of accounts, for every door. Allocates nothing. For one thread. */
+/** Turns the events of the cluster into the reports of accounts, for every protocol. Allocates nothing. For one thread. */
 public final class ReportDecoder {
     /** The report number of an event that has none. */
     public static final long UNNUMBERED = 0;

@@ -12,7 +12,7 @@ import io.bourse.schema.QuoteRejectedDecoder;
 import io.bourse.schema.TradeDecoder;
 import io.bourse.schema.TransferAppliedDecoder;
 
-/** Receives the reports of an account, which a door translates into its own messages. */
+/** Receives the reports of an account, which a protocol translates into its own messages. */
 public interface ReportListener {
     /** An order has been accepted. */
     default void onAccepted(final OrderAcceptedDecoder event) {

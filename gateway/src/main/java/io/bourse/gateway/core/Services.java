@@ -37,7 +37,7 @@ import java.time.Duration;
  * @param isDemo        whether new users may be named without a signature and get play money
  * @param isAutoSettle  whether withdrawals are settled at once
  * @param addressDelay  until money may go to a new address
- * @param isMonth1m     whether the interval 1m is a month, as in the original API
+ * @param isMonth1m     whether the interval 1m is a month, as in release 0.4.0
  * @param clientIdLocks null if a client order id may be used again after its order has ended, see {@link OrderEntry}
  * @param hasMail       whether this gateway has a mail server
  * @param reservesFile  with the proof of liabilities; null for none

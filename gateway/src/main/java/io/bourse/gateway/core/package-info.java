@@ -1,5 +1,5 @@
 /**
- * Orders, reports and markets, without any protocol. A door translates a request into an
+ * Orders, reports and markets, shared by all protocols. Each translates a request into an
  * {@link io.bourse.gateway.core.OrderForm}, and what a {@link io.bourse.gateway.core.ReportListener} hears into its own
  * messages.
  */

@@ -248,7 +248,7 @@ public final class PasskeyVerifier {
 
     private static RequestError wrong() {
         return RequestError.of(401, "WRONG_PASSKEY",
-            "The passkey is unknown or was removed, or its answer is not valid for this page and user.");
+            "The passkey is unknown or was removed, or its response is not valid for this page and user.");
     }
 
     /** PublicKeyCredentialCreationOptions of Web Authentication. */

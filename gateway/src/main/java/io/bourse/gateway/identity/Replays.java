@@ -106,7 +106,7 @@ public final class Replays {
             final RequestError error = RequestErrors.of(failure);
             // Only the outcome of the nonce is unknown. The request itself was not sent.
             throw "OUTCOME_UNKNOWN".equals(error.code()) ?
-                RequestError.unavailable("NO_LEADER", "The cluster does not answer now; nothing was done.") : failure;
+                RequestError.unavailable("NO_LEADER", "The cluster does not respond now; nothing was done.") : failure;
         }
     }
 }

@@ -85,7 +85,7 @@ public final class Workers implements AutoCloseable {
     }
 
     private static RequestError tooManyLogins() {
-        return RequestError.tooMany("TOO_MANY_LOGINS", "Too many log-ins at this moment.");
+        return RequestError.tooMany("TOO_MANY_LOGINS", "Too many logins at this moment.");
     }
 
     @Override

@@ -1,2 +1,2 @@
-/** Counts what clients use, for all doors. Begin with {@link io.bourse.gateway.limits.Workers}. */
+/** Rate limits and budgets of clients, for all protocols. Begin with {@link io.bourse.gateway.limits.Workers}. */
 package io.bourse.gateway.limits;

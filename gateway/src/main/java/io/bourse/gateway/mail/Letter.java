@@ -12,7 +12,7 @@ import java.util.function.UnaryOperator;
 record Letter(String subject, String text) {
     private static final String IF_NOT_YOU = "\n\nIf this was not you, change your password and contact the exchange at once.";
     private static final String OR_IGNORE =
-        "\n\nThe code works once, for an hour. Give it to nobody. If you have not asked for it, ignore this mail.";
+        "\n\nThe code works once, for an hour. Give it to nobody. If you have not asked for it, ignore this email.";
     private static final DateTimeFormatter TIME =
         DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -20,20 +20,20 @@ record Letter(String subject, String text) {
     static Letter of(final Notice notice, final UnaryOperator<String> code, final Brand brand) {
         final Object[] details = notice.details().stream().map(text -> text.replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", " ")).toArray();
         final Letter letter = switch (Notice.Kind.valueOf(notice.kind())) {
-            case CONFIRM -> new Letter("Confirm your mail address",
+            case CONFIRM -> new Letter("Confirm your email address",
                 "This code confirms your address:\n\n" + code.apply(notice.details().getFirst()) + OR_IGNORE);
             case RESET -> new Letter("Reset your password",
                 "This code lets you set a new password:\n\n" + code.apply(notice.details().getFirst()) + OR_IGNORE);
-            case MAILBOX -> warning("Your mail address has changed",
-                details.length == 0 ? "This address was removed from your account." : "Mails now go to %s.", details);
-            case LOG_IN -> warning("New log-in", "Somebody has logged in to your account.\n\nAddress: %s\nProgram: %s", details);
+            case MAILBOX -> warning("Your email address has changed",
+                details.length == 0 ? "This address was removed from your account." : "Emails now go to %s.", details);
+            case LOG_IN -> warning("New login", "Somebody has logged in to your account.\n\nAddress: %s\nProgram: %s", details);
             case KEY -> warning("New API key", "Your account has a new API key.\n\nName: %s\nScopes: %s", details);
             case ADDRESS -> warning("New withdrawal address",
                 "Your account has a new address for withdrawals.\n\nAsset: %s\nAddress: %s\nName: %s", details);
             case DEPOSIT -> new Letter("Deposit credited", "%s %s were credited.\n\nReference: %s".formatted(details));
             case WITHDRAWAL -> warning("Withdrawal requested", "A withdrawal of %s %s was requested.\n\nAddress: %s", details);
             case MORE -> warning("More has happened",
-                "%s more log-ins, keys, addresses or payments came while mails were waiting. Your account shows them.", details);
+                "%s more logins, keys, addresses or payments came while emails were waiting. Your account shows them.", details);
         };
         return new Letter(brand.name() + ": " + letter.subject,
             letter.text + "\n\n" + TIME.format(notice.created()) + "\n\n-- \n" + brand.name() + "\n" +

@@ -78,7 +78,7 @@ public final class MailAgent implements ClusterEventListener, AutoCloseable {
         this.options = options;
         session = options.session();
         age = Gauge.builder("bourse.gateway.unsent.mail.seconds", this::waitingSeconds)
-            .description("Age of the oldest mail that is to be sent next; else 0").register(Metrics.globalRegistry);
+            .description("Age of the oldest email that is to be sent next; else 0").register(Metrics.globalRegistry);
         thread.start();
     }
 
@@ -164,7 +164,7 @@ public final class MailAgent implements ClusterEventListener, AutoCloseable {
             final Exception cause = Objects.requireNonNullElse(refused.getNextException(), refused);
             final boolean isFinal =
                 cause instanceof SMTPAddressFailedException && NO_MAILBOX.matcher(cause.getMessage()).matches();
-            LOG.warn("the mail server has refused a mail to the user {}, which is {}: {}", notice.userId(),
+            LOG.warn("the mail server has rejected an email to the user {}, which is {}: {}", notice.userId(),
                 isFinal ? "dropped" : "sent again later",
                 String.valueOf(cause.getMessage()).replace(notice.address(), "...").strip());
             pauseMs = isFinal ? null : pauseMs;
@@ -210,9 +210,9 @@ public final class MailAgent implements ClusterEventListener, AutoCloseable {
 
     private void onProblem(final String now) {
         if (now != null && !now.equals(problem)) {
-            LOG.warn("mails wait, because {} does not take them: {}", options.url(), now);
+            LOG.warn("emails wait, because {} does not take them: {}", options.url(), now);
         } else if (now == null && problem != null) {
-            LOG.info("{} takes mails again", options.url());
+            LOG.info("{} takes emails again", options.url());
         }
         problem = now;
     }

@@ -33,10 +33,10 @@ public final class MailOptions {
 
     @Option(names = URL, paramLabel = "URL",
         description = "smtp://HOST[:587], which needs STARTTLS unless the host is this machine, or smtps://HOST[:465]. " +
-            "Default: no mail")
+            "Default: no email")
     private URI url;
 
-    @Option(names = FROM, paramLabel = "ADDRESS", description = "Sender of mails, such as 'Bourse <mail@example.org>'.")
+    @Option(names = FROM, paramLabel = "ADDRESS", description = "Sender of emails, such as 'Bourse <mail@example.org>'.")
     private String from;
 
     @Option(names = USER, paramLabel = "NAME", description = "User at the mail server. Default: none")
@@ -68,7 +68,7 @@ public final class MailOptions {
         }
         if (url == null || from == null || (user == null) != (passwordFile == null)) {
             throw new IllegalArgumentException(
-                "mail needs " + URL + " and " + FROM + ", and for a log-in both " + USER + " and " + PASSWORD_FILE);
+                "email needs " + URL + " and " + FROM + ", and for a login both " + USER + " and " + PASSWORD_FILE);
         }
         if (url.getHost() == null || !url.toString().matches("smtps?://[^/?#@]+/?")) {
             throw new IllegalArgumentException(URL + " must be like smtp://HOST:PORT or smtps://HOST:PORT, without a user");

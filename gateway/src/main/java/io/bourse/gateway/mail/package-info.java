@@ -1,2 +1,2 @@
-/** Sends the notices of the log by SMTP. */
+/** Sends the email notices that the replicated log has queued. Begin with {@link io.bourse.gateway.mail.MailAgent}. */
 package io.bourse.gateway.mail;

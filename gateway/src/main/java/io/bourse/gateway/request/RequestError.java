@@ -4,8 +4,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The refusal of a request at any door: a stable code, a reason, and its class, numbered like the statuses of HTTP. Carries no
- * stack trace.
+ * The rejection of a request in any protocol: a stable code, a reason, and its class, numbered like the statuses of HTTP. Carries
+ * no stack trace.
  */
 public final class RequestError extends RuntimeException {
     /** Retry-After of 429 and 503, unless the error has its own. */

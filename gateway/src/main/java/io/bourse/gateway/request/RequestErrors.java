@@ -37,7 +37,7 @@ public final class RequestErrors {
             case final RefusedException refused -> refused.refusal() == null ? of(refused.code())
                 : Refusals.of(refused.refusal());
             case final TimeoutException ignored -> RequestError.unavailable("OUTCOME_UNKNOWN",
-                "There was no answer in time; the request may have been carried out.");
+                "There was no response in time; the request may have been carried out.");
             case final MarketDataException ignored -> RequestError.unavailable("MARKET_DATA_UNAVAILABLE",
                 "The public data cannot be read at this moment.");
             default -> unexpected(cause);
@@ -197,7 +197,7 @@ public final class RequestErrors {
             case DEADLINE_EXCEEDED -> "The request reached the exchange after its deadline and was not executed. " +
                 "Check your clock, and send it again with a later deadline.";
             case INVALID_TIMEOUT -> "The timeout is invalid.";
-            default -> "The engine refused: " + code.name() + ".";
+            default -> "The engine rejected the request: " + code.name() + ".";
         };
     }
 }

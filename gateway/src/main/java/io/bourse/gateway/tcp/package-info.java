@@ -1,2 +1,2 @@
-/** Ports, connections and TLS of all doors. Begin with {@link io.bourse.gateway.tcp.ListeningPort}. */
+/** Ports, connections and TLS of all protocols. Begin with {@link io.bourse.gateway.tcp.ListeningPort}. */
 package io.bourse.gateway.tcp;

@@ -45,7 +45,7 @@ final class MailResource {
     private Done.ForUser offer(final HttpCall call) {
         final String address = call.parameters().required("mail_address").strip();
         if (!Mailboxes.isAddress(address)) {
-            throw RequestError.badRequest("BAD_MAIL_ADDRESS", "A mail address looks like name@example.org, in ASCII.");
+            throw RequestError.badRequest("BAD_MAIL_ADDRESS", "An email address looks like name@example.org, in ASCII.");
         }
         requireMail();
         return Refusals.explain(Refusal.NOT_DUE, () -> RequestError.tooMany("TOO_MANY_MAILS",
@@ -65,7 +65,7 @@ final class MailResource {
 
     private Mailbox remove(final HttpCall call) {
         if (!services.users().mailboxes().remove(call.principal().user().userId())) {
-            throw RequestError.notFound("NO_MAIL_ADDRESS", "The user has no mail address.");
+            throw RequestError.notFound("NO_MAIL_ADDRESS", "The user has no email address.");
         }
         return show(call);
     }
@@ -81,7 +81,7 @@ final class MailResource {
 
     private void requireMail() {
         if (!services.hasMail()) {
-            throw RequestError.conflict("MAIL_OFF", "This exchange sends no mail.");
+            throw RequestError.conflict("MAIL_OFF", "This exchange sends no email.");
         }
     }
 

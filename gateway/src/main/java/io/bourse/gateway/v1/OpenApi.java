@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -62,7 +63,7 @@ final class OpenApi {
         return Json.object("openapi", "3.1.0",
             "info", Json.object("title", "Bourse", "version", "1", "license",
                 Json.object("name", "Apache 2.0", "identifier", "Apache-2.0"),
-                "description", "Numbers in answers are decimal texts, times are milliseconds since 1970."),
+                "description", "Numbers in responses are decimal texts, times are milliseconds since 1970."),
             "servers", List.of(Json.object("url", "/")),
             "paths", paths,
             "components", Json.object(
@@ -94,6 +95,7 @@ final class OpenApi {
         final Map<String, Object> operation = Json.object(
             "operationId", (route.method().toLowerCase(Locale.ROOT) + route.path()).replaceAll("[^A-Za-z0-9]+", "_"),
             "summary", text(route.method() + route.path()), "parameters", parameters);
+        details(route).ifPresent(details -> operation.put("description", details));
         if (!properties.isEmpty()) {
             operation.put("requestBody", Json.object("required", route.body() == Route.Body.REQUIRED, "content",
                 Json.object("application/json", Json.object("schema",
@@ -107,7 +109,7 @@ final class OpenApi {
         operation.put("responses", Json.object(
             "200", Json.object("description", "Done", "content", Json.object("application/json",
                 route.answer() == null ? Json.object() : Json.object("schema", schema(route.answer())))),
-            "4XX", Json.object("description", "Refused", "content", error),
+            "4XX", Json.object("description", "Rejected", "content", error),
             "5XX", Json.object("description", "Temporarily unavailable", "content", error)));
         return operation;
     }
@@ -190,7 +192,8 @@ final class OpenApi {
         for (final Route route : routes) {
             page.append("<h2>").append(route.method()).append(' ').append(escaped(route.path())).append("</h2><p>")
                 .append(escaped(text(route.method() + route.path()))).append(" (").append(access(route.access()))
-                .append(")</p><dl>");
+                .append(")</p>").append(details(route).map(details -> "<p>" + escaped(details) + "</p>").orElse(""))
+                .append("<dl>");
             for (final Field field : route.fields().values()) {
                 page.append("<dt><code>").append(field.name()).append("</code> ")
                     .append(field.kind().name().toLowerCase(Locale.ROOT)).append("</dt><dd>")
@@ -198,7 +201,7 @@ final class OpenApi {
             }
             page.append("</dl>");
             if (route.answer() != null) {
-                page.append("<p>Answer").append(route.answer().form() == Answering.Form.LIST ? ", a list" : "")
+                page.append("<p>Response").append(route.answer().form() == Answering.Form.LIST ? ", a list" : "")
                     .append(":</p><dl>");
                 appendAnswer(page, "", AnswerPart.of(route.answer().type()));
                 page.append("</dl>");
@@ -219,6 +222,10 @@ final class OpenApi {
             case VERIFY -> "operator's key with scope VERIFY or OPERATE";
             case OPERATE -> "operator's key with scope OPERATE";
         };
+    }
+
+    private Optional<String> details(final Route route) {
+        return Optional.ofNullable(texts.getProperty("details." + route.method() + route.path()));
     }
 
     private String text(final String name) {

@@ -55,7 +55,7 @@ record ShownOrder(
         return value == 0 ? null : shown.apply(value);
     }
 
-    /** The filled quantities are the executed ones, under the names of the original API. */
+    /** The filled quantities are the executed ones, under the names of release 0.4.0. */
     record Amounts(
         String price, String quantity, String executedQuantity, String executedQuoteQuantity, String remainingQuantity,
         String filledQuantity, String filledQuoteQuantity) {

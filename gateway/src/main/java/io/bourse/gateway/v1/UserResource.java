@@ -124,7 +124,7 @@ final class UserResource {
             throw RequestError.of(401, "CODE_NEEDED", "The current code of the second factor is required.", options);
         }
         if (!own.isEmpty()) {
-            throw RequestError.of(401, "PASSKEY_NEEDED", "Confirm the log-in with a passkey.", options);
+            throw RequestError.of(401, "PASSKEY_NEEDED", "Confirm the login with a passkey.", options);
         }
     }
 

@@ -1,5 +1,5 @@
 /**
- * The door of {@code /api/v3} and its streams, which published client libraries speak. Begin with
+ * The routes of {@code /api/v3} and its streams, which published client libraries speak. Begin with
  * {@link io.bourse.gateway.v3.CompatibleApi}.
  */
 package io.bourse.gateway.v3;

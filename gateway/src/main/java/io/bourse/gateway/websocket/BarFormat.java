@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.function.LongFunction;
 
 /**
- * How a door spells the bars of a market.
+ * How a protocol spells the bars of a market.
  *
  * @param noTradeId stands for the first and last trade of a bar without trades
  * @param more      fields that every bar has

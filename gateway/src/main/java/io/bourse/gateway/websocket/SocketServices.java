@@ -12,7 +12,7 @@ import java.util.function.BiFunction;
  * @param hub           of the public streams
  * @param catalogue     of markets
  * @param authenticator of users
- * @param streams       of each door
+ * @param streams       of each protocol
  * @param api           executes the messages of a connection that sends requests
  */
 public record SocketServices(

@@ -114,7 +114,7 @@ final class StreamCommands extends SessionCommands {
         if (names.contains(WebSocketSession.USER_STREAM) && principal == null) {
             throw RequestError.notAuthenticated();
         }
-        if (names.stream().anyMatch(name -> door(name).isEmpty())) {
+        if (names.stream().anyMatch(name -> streamsOf(name).isEmpty())) {
             throw RequestError.badRequest("UNKNOWN_STREAM", KNOWN);
         }
         await(catalogueOf(names), (nothing, failure) -> answering(id, failure, () -> {
@@ -157,18 +157,18 @@ final class StreamCommands extends SessionCommands {
     }
 
     private CompletableFuture<Void> subscribe(final String stream) {
-        return door(stream).orElseThrow()
+        return streamsOf(stream).orElseThrow()
             .subscribe(stream, new Streams.Subscriber(session(), client, principal, principalRenewal));
     }
 
     /** The streams among which a text has the form of a name. */
-    private Optional<Streams> door(final String name) {
+    private Optional<Streams> streamsOf(final String name) {
         return services.streams().stream().filter(streams -> streams.isName(name)).findFirst();
     }
 
     /** The name of the stream as it is published, or null. */
     private String canonical(final String name) {
-        return door(name).map(streams -> streams.canonical(name)).orElse(null);
+        return streamsOf(name).map(streams -> streams.canonical(name)).orElse(null);
     }
 
     private CompletableFuture<Principal> submit(final Callable<Principal> authentication) {

@@ -5,7 +5,7 @@ import io.bourse.gateway.identity.Principal;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/** The streams of one door. A connection may subscribe to those of several doors. */
+/** The streams of one protocol. A connection may subscribe to those of several protocols. */
 public interface Streams {
     /** Whether a text has the form of a name. The market is not checked. */
     boolean isName(String name);

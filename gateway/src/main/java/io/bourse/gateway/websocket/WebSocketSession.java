@@ -245,7 +245,7 @@ public final class WebSocketSession {
     /** Answers a command. Answers are not conflated. */
     public void reply(final Map<String, Object> answer) {
         if (channel.isActive() && channel.bytesBeforeWritable() > WebSocketLimits.PENDING_BYTES_MAX) {
-            disconnectSlow("it does not read its answers");
+            disconnectSlow("it does not read its responses");
         }
         if (!isClosing) {
             write(Unpooled.copiedBuffer(Json.text(answer), StandardCharsets.UTF_8), isInMicroseconds);
@@ -287,7 +287,7 @@ public final class WebSocketSession {
             if (!isClosing && channel.isActive()) {
                 final long silentMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - activityNs);
                 if (silentMs >= 2 * WebSocketLimits.PING_AFTER_MS) {
-                    close(WebSocketCloseStatus.POLICY_VIOLATION, "no answer to a ping");
+                    close(WebSocketCloseStatus.POLICY_VIOLATION, "no response to a ping");
                 } else {
                     if (silentMs >= WebSocketLimits.PING_AFTER_MS / 2) {
                         channel.writeAndFlush(new PingWebSocketFrame());

@@ -230,7 +230,7 @@ public final class ClusterLoadClient implements LoadClient, EgressListener {
      */
     private void onLogonReply(final GatewayLogonReplyDecoder reply) {
         if (reply.resultCode() != ResultCode.OK) {
-            throw new LoadException("the cluster refuses gateway id " + gatewayId + ": " + reply.resultCode());
+            throw new LoadException("the cluster rejects gateway id " + gatewayId + ": " + reply.resultCode());
         }
         final long executedRequestId = newestRequestId - (inSequence - reply.lastInSequence());
         while (nextAnswer <= executedRequestId) {

@@ -89,7 +89,7 @@ final class FixLoadClient implements LoadClient {
                 case "A" -> logonCount++;
                 case "1" -> send('0', "112=" + field(message, "112") + "|");
                 case "3", "5", "j" -> throw new LoadException(
-                    "the gateway refuses a FIX message: " + message.replace(SEPARATOR, '|'));
+                    "the gateway rejects a FIX message: " + message.replace(SEPARATOR, '|'));
                 case "8" -> onReport(message);
                 case "9" -> answer(message, false, 0);
                 default -> {

@@ -67,7 +67,7 @@ public final class LoadAccounts {
         try {
             outcome = answer.join();
         } catch (final CompletionException e) {
-            throw new LoadException("the cluster does not answer (" + e.getCause().getMessage() + "); is the exchange up?", e);
+            throw new LoadException("the cluster does not respond (" + e.getCause().getMessage() + "); is the exchange up?", e);
         }
         if (!outcome.isOk()) {
             throw new LoadException("the exchange refuses to open accounts: " + outcome.code());

@@ -152,7 +152,7 @@ public final class LoadGenerator {
     private void waitForAnswers(final long nextNs) {
         final long nowNs = System.nanoTime();
         if (sent > answered && nowNs - lastAnswerNs > ANSWER_TIMEOUT_NS) {
-            throw new LoadException("no answer to " + (sent - answered) + " requests within " +
+            throw new LoadException("no response to " + (sent - answered) + " requests within " +
                 TimeUnit.NANOSECONDS.toSeconds(ANSWER_TIMEOUT_NS) + " s; is the exchange up?");
         }
         final long timeoutNs = nextNs == Long.MAX_VALUE ? TimeUnit.MILLISECONDS.toNanos(1) : nextNs - nowNs;

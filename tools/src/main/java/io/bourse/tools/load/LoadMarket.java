@@ -38,7 +38,7 @@ record LoadMarket(ExchangeAddress exchange, Instrument instrument, long middleTi
             return new LoadMarket(exchange, instrument, bid.isMissingNode() || ask.isMissingNode() ? DEFAULT_MIDDLE_TICKS :
                 (instrument.parsePrice(bid.asText()) + instrument.parsePrice(ask.asText())) / 2);
         } catch (final MarketDataException e) {
-            throw new LoadException("market data does not answer at Redis (" + e.getMessage() + "); is the exchange up?", e);
+            throw new LoadException("market data does not respond at Redis (" + e.getMessage() + "); is the exchange up?", e);
         }
     }
 

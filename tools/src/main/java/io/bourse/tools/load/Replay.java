@@ -195,7 +195,7 @@ final class Replay {
 
     private void acquire(final int count) throws InterruptedException {
         if (!permits.tryAcquire(count, WINDOW_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-            throw new LoadException("no answer within " + WINDOW_TIMEOUT_SECONDS + " s; is the exchange up?");
+            throw new LoadException("no response within " + WINDOW_TIMEOUT_SECONDS + " s; is the exchange up?");
         }
     }
 
@@ -229,7 +229,7 @@ final class Replay {
 
     private static Outcome require(final String what, final Outcome outcome) {
         if (!outcome.isOk()) {
-            throw new LoadException("the exchange refused the " + what + ": " + outcome.code());
+            throw new LoadException("the exchange rejected the " + what + ": " + outcome.code());
         }
         return outcome;
     }
@@ -238,7 +238,7 @@ final class Replay {
         try {
             return answer.get(SETUP_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (final ExecutionException | TimeoutException e) {
-            throw new LoadException("the cluster does not answer (" + e.getMessage() + "); is the exchange up?", e);
+            throw new LoadException("the cluster does not respond (" + e.getMessage() + "); is the exchange up?", e);
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new LoadException("interrupted", e);

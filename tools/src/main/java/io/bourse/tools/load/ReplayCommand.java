@@ -142,7 +142,7 @@ final class ReplayCommand implements Callable<Integer> {
             }
             return instrument;
         } catch (final MarketDataException e) {
-            throw new LoadException("market data does not answer at Redis (" + e.getMessage() + "); is the exchange up?", e);
+            throw new LoadException("market data does not respond at Redis (" + e.getMessage() + "); is the exchange up?", e);
         } catch (final JsonProcessingException e) {
             throw new LoadException("the depth of " + market + " is not JSON: " + e.getMessage(), e);
         }
@@ -161,7 +161,7 @@ final class ReplayCommand implements Callable<Integer> {
         final long deadlineNs = System.nanoTime() + CONNECT_TIMEOUT_NS;
         while (!requests.isConnected()) {
             if (System.nanoTime() - deadlineNs >= 0) {
-                throw new LoadException("no leader of the cluster answers within " +
+                throw new LoadException("no leader of the cluster responds within " +
                     TimeUnit.NANOSECONDS.toSeconds(CONNECT_TIMEOUT_NS) + " s; see ./bourse status --data " + dataFolder);
             }
             LockSupport.parkNanos(POLL_INTERVAL_NS);

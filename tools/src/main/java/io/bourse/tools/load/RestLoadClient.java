@@ -95,7 +95,7 @@ public final class RestLoadClient implements LoadClient {
             }
             return true;
         } catch (final IOException failure) {
-            throw new LoadException("REST does not answer: " + failure.getMessage(), failure);
+            throw new LoadException("REST does not respond: " + failure.getMessage(), failure);
         }
     }
 
@@ -106,7 +106,7 @@ public final class RestLoadClient implements LoadClient {
         try {
             selector.selectNow(this::receive);
         } catch (final IOException failure) {
-            throw new LoadException("REST does not answer: " + failure.getMessage(), failure);
+            throw new LoadException("REST does not respond: " + failure.getMessage(), failure);
         }
         return answerCount;
     }
@@ -173,7 +173,7 @@ public final class RestLoadClient implements LoadClient {
             listener.onAnswer(connection.requestId, isAccepted,
                 isAccepted && connection.isNewOrder ? restingOrderId(text.substring(body)) : 0);
         } catch (final IOException failure) {
-            throw new LoadException("REST does not answer: " + failure.getMessage(), failure);
+            throw new LoadException("REST does not respond: " + failure.getMessage(), failure);
         }
     }
 

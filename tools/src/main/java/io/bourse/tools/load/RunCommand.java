@@ -42,12 +42,12 @@ final class RunCommand implements Callable<Integer> {
     private static final double US_PER_MS = 1_000.0;
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    @Option(names = "--door", paramLabel = "rest|binary|fix|cluster", defaultValue = "cluster",
+    @Option(names = {"--protocol", "--door"}, paramLabel = "rest|binary|fix|cluster", defaultValue = "cluster",
         description = "rest: HTTP requests to the first gateway; binary, fix: its binary protocol or FIX, a connection for each "
             + "account; cluster: messages straight to the leader. Default: ${DEFAULT-VALUE}")
-    private ClientKind door;
+    private ClientKind protocol;
 
-    @Option(names = "--signed", description = "Sign the requests of --door rest, instead of naming demo users.")
+    @Option(names = "--signed", description = "Sign the requests of --protocol rest, instead of naming demo users.")
     private boolean isSigned;
 
     @Option(names = "--rate", paramLabel = "N", defaultValue = "1000",
@@ -122,19 +122,19 @@ final class RunCommand implements Callable<Integer> {
         final Instrument instrument = traded.instrument();
         final OrderMix orders = new OrderMix(mix.getOrDefault("rest", 0), mix.getOrDefault("take", 0), accounts,
             traded.middleTicks(), traded.unitLots(), System.nanoTime());
-        if (door == ClientKind.REST) {
+        if (protocol == ClientKind.REST) {
             try (RestLoadClient rest = new RestLoadClient(
                 exchange.httpUrl(), instrument, traded.newUsers(accounts), CONNECTIONS, isSigned)) {
                 return run(new LoadGenerator(rest, orders));
             }
         }
-        if (door == ClientKind.BINARY) {
+        if (protocol == ClientKind.BINARY) {
             try (BinaryLoadClient binary = new BinaryLoadClient(
                 exchange.binaryAddress(), instrument.instrumentId(), traded.newUsers(accounts))) {
                 return run(new LoadGenerator(binary, orders));
             }
         }
-        if (door == ClientKind.FIX) {
+        if (protocol == ClientKind.FIX) {
             try (FixLoadClient fix = new FixLoadClient(exchange.fixAddress(), instrument, traded.newUsers(accounts))) {
                 return run(new LoadGenerator(fix, orders));
             }
@@ -170,15 +170,15 @@ final class RunCommand implements Callable<Integer> {
 
     private void print(final LoadResult result) throws IOException {
         final Histogram latency = result.latencyNs();
-        final String name = "run-" + door.name().toLowerCase(Locale.ROOT) + "-" + rate + "-" + System.currentTimeMillis();
+        final String name = "run-" + protocol.name().toLowerCase(Locale.ROOT) + "-" + rate + "-" + System.currentTimeMillis();
         final Path folder = Files.createDirectories(dataFolder.resolve("load"));
         final Path distribution = folder.resolve(name + ".hgrm");
         try (PrintStream file = new PrintStream(distribution.toFile())) {
             latency.outputPercentileDistribution(file, US_PER_MS);
         }
         final Path plot = folder.resolve(name + ".svg");
-        Files.writeString(plot, PercentilePlot.svg(String.format(Locale.ROOT, "Answers to %,d requests/s, %s",
-            Math.round(result.rate()), door.name().toLowerCase(Locale.ROOT)), latency));
+        Files.writeString(plot, PercentilePlot.svg(String.format(Locale.ROOT, "Responses to %,d requests/s, %s",
+            Math.round(result.rate()), protocol.name().toLowerCase(Locale.ROOT)), latency));
         final PrintWriter out = spec.commandLine().getOut();
         if (isJson) {
             final ObjectNode json = JSON.createObjectNode().put("sent", result.sent()).put("answered", result.answered())

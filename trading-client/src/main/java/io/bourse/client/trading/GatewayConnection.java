@@ -91,7 +91,7 @@ final class GatewayConnection {
                     if (channel.isOpen()) {
                         logOn(nowNs);
                     } else if (nowNs - sinceNs > CONNECT_TIMEOUT_NS) {
-                        throw new IOException("does not answer");
+                        throw new IOException("does not respond");
                     }
                 }
                 case LOGGING_ON, LOGGED_ON -> {
@@ -216,7 +216,7 @@ final class GatewayConnection {
                 final LogonRejectDecoder answer = new LogonRejectDecoder().wrapAndApplyHeader(channel.buffer(), offset, header);
                 final int code = answer.code();
                 refusals = isLasting(code) ? refusals + 1 : 0;
-                disconnect(listener, code, gateway() + " refuses the logon: " + name(code) +
+                disconnect(listener, code, gateway() + " rejects the logon: " + name(code) +
                     (code == SessionCode.REPORTS_GONE.value() ? "; the oldest report is " + answer.oldestReport() : ""), 0);
             }
             case LogoutDecoder.TEMPLATE_ID -> {

@@ -52,7 +52,7 @@ public final class JsonRpc {
         }
         if (answer.hasNonNull("error")) {
             throw new Problem.Refused(answer.path("error").path("code").asText(),
-                "the node refuses " + method + ": " + answer.path("error").path("message").asText());
+                "the node rejects " + method + ": " + answer.path("error").path("message").asText());
         }
         if (!answer.has("result")) {
             throw unexpected(method, response);
@@ -64,7 +64,7 @@ public final class JsonRpc {
     public JsonNode require(final String method, final Object... parameters) {
         final JsonNode result = call(method, parameters);
         if (result.isNull()) {
-            throw new Problem("the node has no answer to " + method + " " + Arrays.toString(parameters));
+            throw new Problem("the node has no response to " + method + " " + Arrays.toString(parameters));
         }
         return result;
     }
@@ -81,12 +81,12 @@ public final class JsonRpc {
             return Deadline.of(TIMEOUT, () -> HTTP.send(request.build(),
                 HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofByteArray(), ANSWER_BYTES_MAX)));
         } catch (final IOException ex) {
-            throw new Problem("the node does not answer: " + ex);
+            throw new Problem("the node does not respond: " + ex);
         }
     }
 
     private static Problem unexpected(final String method, final HttpResponse<?> response) {
-        return new Problem("the node answers " + method + " with status " + response.statusCode() +
+        return new Problem("the node responds to " + method + " with status " + response.statusCode() +
             " and no result: check url and cookie_file");
     }
 }
