@@ -6,6 +6,7 @@ import io.bourse.gateway.core.Services;
 import io.bourse.gateway.http.HttpServer;
 import io.bourse.gateway.http.Origins;
 import io.bourse.gateway.http.Proxies;
+import io.bourse.gateway.tcp.EventLoops;
 import io.bourse.gateway.tcp.ListeningPort;
 import io.bourse.gateway.v1.NativeStreams;
 import io.bourse.gateway.websocket.SocketServices;
@@ -21,7 +22,6 @@ import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
-import io.netty.channel.EventLoopGroup;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.net.InetAddress;
@@ -49,7 +49,7 @@ record Broadcast(int port, Consumer<String> publisher) {
     private static final InetSocketAddress LOOPBACK = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
 
     /** The gateway's own servers, fed at the point where updates arrive from Redis. */
-    static Broadcast gateway(final EventLoopGroup loops) {
+    static Broadcast gateway(final EventLoops loops) {
         final Catalogue catalogue = new Catalogue(null, null);
         catalogue.add(new Asset(1, "SOL", 2));
         catalogue.add(new Asset(2, "USDC", 2));
@@ -60,8 +60,8 @@ record Broadcast(int port, Consumer<String> publisher) {
         catalogue.onEvent(event, 0, event.capacity());
         final StreamHub hub = new StreamHub(loops);
         final Streams streams = new NativeStreams(
-            new Services(null, null, null, null, null, null, catalogue, null, null, null, null, null, null, false, false, null,
-                false, null, false, null, null), null, null);
+            new Services(null, null, null, null, null, null, null, catalogue, null, null, null, null, null, null, false, false,
+                null, false, null, false, null, null), null, null);
         final Origins origins = new Origins(Set.of(), true);
         final WebSocketServer sockets =
             new WebSocketServer(new SocketServices(hub, catalogue, null, List.of(streams), null), origins);
@@ -71,7 +71,7 @@ record Broadcast(int port, Consumer<String> publisher) {
     }
 
     /** Netty without any handler: each loop writes all frames that have arrived, in one shared buffer, to each socket. */
-    static Broadcast bare(final EventLoopGroup loops) {
+    static Broadcast bare(final EventLoops loops) {
         final Map<Executor, BareLoop> byLoop = new HashMap<>();
         loops.forEach(loop -> byLoop.put(loop, new BareLoop(new ArrayList<>(), new ConcurrentLinkedQueue<>())));
         final ListeningPort port = new ListeningPort(loops, LOOPBACK, "", new ChannelInitializer<Channel>() {

@@ -1,8 +1,7 @@
 package io.bourse.benchmarks;
 
 import io.bourse.gateway.tcp.ConnectionLimiter;
-import io.bourse.gateway.tcp.ListeningPort;
-import io.netty.channel.EventLoopGroup;
+import io.bourse.gateway.tcp.EventLoops;
 import org.HdrHistogram.Histogram;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -59,8 +58,8 @@ final class WebSocketCommand implements Callable<Integer> {
         return 0;
     }
 
-    private double measure(final String name, final Function<EventLoopGroup, Broadcast> starter) throws IOException {
-        final EventLoopGroup loops = ListeningPort.newEventLoops(EVENT_LOOPS, "bench-http");
+    private double measure(final String name, final Function<EventLoops, Broadcast> starter) throws IOException {
+        final EventLoops loops = EventLoops.create(EVENT_LOOPS, "bench-http");
         final Broadcast server = starter.apply(loops);
         final long bytesBefore = usedHeapBytes();
         try (BroadcastReaders readers = new BroadcastReaders(server, readerCount)) {
