@@ -88,7 +88,7 @@
       <validValue name="HEARTBEAT_MISSED" description="Nothing was received for twice the heartbeat interval">1010</validValue>
       <validValue name="TOO_SLOW" description="The client does not keep up with its reports. It continues where it was after another Logon">1011</validValue>
       <validValue name="GATEWAY_STOPS" description="The gateway shuts down. Connect to another one">1012</validValue>
-      <validValue name="BUSY" description="The gateway has no free capacity. When its queue is half full, as during an election, each account may add 16 KiB more">1013</validValue>
+      <validValue name="BUSY" description="The gateway has no free capacity, or has just started and does not know all instruments yet. When its queue is half full, as during an election, each account may add 16 KiB more">1013</validValue>
       <validValue name="THROTTLED" description="More requests per second than LogonAck allows">1014</validValue>
       <validValue name="NO_LEADER" description="The exchange did not accept the request in time, or the gateway has lost the cluster">1015</validValue>
       <validValue name="NUMBER_TOO_LOW" description="The request number is not higher than that of the previous request">1016</validValue>

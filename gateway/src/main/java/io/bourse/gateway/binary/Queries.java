@@ -66,25 +66,46 @@ final class Queries {
 
     void balances(final long queryId) {
         if (beginQuery(queryId)) {
-            server.requests().balances(connection.accountId()).whenCompleteAsync((balances, failure) -> {
-                if (failure != null) {
-                    endQuery(queryId, 0, 0, SessionCode.NO_LEADER.value());
-                    return;
-                }
-                balances.balances().forEach(balance ->
-                    answers.balance(queryId, balance, server.catalogue().asset(balance.assetId())));
-                endQuery(queryId, balances.reportNumber(), balances.balances().size(), balances.code().value());
-            }, answers);
+            withCatalogue(queryId, () -> answerBalances(queryId));
         }
+    }
+
+    private void answerBalances(final long queryId) {
+        server.requests().balances(connection.accountId()).whenCompleteAsync((balances, failure) -> {
+            if (failure != null) {
+                endQuery(queryId, 0, 0, SessionCode.NO_LEADER.value());
+                return;
+            }
+            balances.balances().forEach(balance ->
+                answers.balance(queryId, balance, server.catalogue().asset(balance.assetId())));
+            endQuery(queryId, balances.reportNumber(), balances.balances().size(), balances.code().value());
+        }, answers);
     }
 
     void instruments(final long queryId) {
         if (beginQuery(queryId)) {
-            wantsInstruments = true;
-            final var instruments = server.catalogue().instruments();
-            instruments.forEach(instrument -> answers.instrument(queryId, instrument));
-            endQuery(queryId, 0, instruments.size(), ResultCode.OK.value());
+            withCatalogue(queryId, () -> {
+                wantsInstruments = true;
+                final var instruments = server.catalogue().instruments();
+                instruments.forEach(instrument -> answers.instrument(queryId, instrument));
+                endQuery(queryId, 0, instruments.size(), ResultCode.OK.value());
+            });
         }
+    }
+
+    /** A gateway that has just started answers only when it knows all assets and instruments. */
+    private void withCatalogue(final long queryId, final Runnable answer) {
+        if (server.catalogue().isRead()) {
+            answer.run();
+            return;
+        }
+        server.catalogue().whenRead().whenCompleteAsync((nothing, failure) -> {
+            if (server.catalogue().isRead()) {
+                answer.run();
+            } else {
+                endQuery(queryId, 0, 0, SessionCode.BUSY.value());
+            }
+        }, answers);
     }
 
     void subscribe(final SubscribeDecoder request) {
@@ -93,8 +114,10 @@ final class Queries {
         final BookDepth depth = isOld ? BookDepth.LEVELS : request.depth();
         final long nextUpdateId = isOld ? 0 : request.nextUpdateId();
         subscriptions.unsubscribe(instrumentId);
+        // Read first: the catalogue may become complete between the two calls.
+        final boolean knowsAllInstruments = server.catalogue().isRead();
         if (server.catalogue().instrument(instrumentId) == null) {
-            answers.noBook(instrumentId, ResultCode.UNKNOWN_INSTRUMENT.value());
+            answers.noBook(instrumentId, knowsAllInstruments ? ResultCode.UNKNOWN_INSTRUMENT.value() : SessionCode.BUSY.value());
         } else if (request.nextTrade() < 0 || nextUpdateId < 0 || depth == BookDepth.NULL_VAL || depth == BookDepth.SBE_UNKNOWN) {
             answers.noBook(instrumentId, SessionCode.INVALID_FIELD.value());
         } else if (!gate.mayQuery()) {

@@ -42,15 +42,20 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * In-memory catalogue of assets and instruments. It is loaded from Redis at start and when an unknown name is requested, and
- * updated from the events of the cluster. Without Redis it is loaded from a market snapshot in the event stream. Thread-safe; a
- * method blocks only if it says so.
+ * In-memory catalogue of assets and instruments. It is loaded from Redis when the gateway joins the event stream, and then
+ * updated from the events. If Redis is down or behind, it is loaded from a market snapshot in the stream. Until it is complete it
+ * calls no name unknown, but says that it is not ready. Thread-safe; a method blocks only if it says so.
  */
 public final class Catalogue implements ClusterEventListener {
     private static final Logger LOG = LoggerFactory.getLogger(Catalogue.class);
     private static final long REFRESH_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
     /** Maximum wait for a market snapshot, or for the event of a new instrument. */
     private static final long EVENT_WAIT_MS = 2_000;
+    /** How often and at what interval a Redis that is behind is read, before a market snapshot is requested instead. */
+    private static final int REDIS_READS_MAX = 10;
+    private static final long REDIS_INTERVAL_MS = 50;
+    /** Maximum wait of a client for the catalogue to become complete. */
+    private static final long READY_WAIT_MS = 4_000;
 
     private final MarketDataView reader;
     private final Workers workers;
@@ -64,15 +69,13 @@ public final class Catalogue implements ClusterEventListener {
     private final MaxPriceChangedDecoder maxPriceChanged = new MaxPriceChangedDecoder();
     private final MarketSnapshotAssetDecoder snapshotAsset = new MarketSnapshotAssetDecoder();
     private final MarketSnapshotInstrumentDecoder snapshotInstrument = new MarketSnapshotInstrumentDecoder();
-    /** Done when a whole market snapshot has passed; from then on the events alone keep the catalogue complete. */
-    private final CompletableFuture<Void> snapshotEnd = new CompletableFuture<>();
+    private final CatalogueCoverage coverage = new CatalogueCoverage();
     /** Ids are not used again. Redis may still have these. */
     private final Set<Integer> removedAssetIds = new HashSet<>();
     private final Set<Integer> removedInstrumentIds = new HashSet<>();
     private final Object refreshLock = new Object();
     private long lastRefreshNs = System.nanoTime() - REFRESH_INTERVAL_NS;
     private CompletableFuture<Void> lastRefresh = CompletableFuture.completedFuture(null);
-    private volatile boolean isRead;
     private volatile boolean hasMissedRedis;
     private boolean isInSnapshot;
     private volatile Contents contents = new Contents(Map.of(), Map.of(), 0);
@@ -83,14 +86,22 @@ public final class Catalogue implements ClusterEventListener {
         this.workers = workers;
     }
 
-    /** All assets, ordered by id. */
+    /** All assets, ordered by id; 503 while some may be missing. */
     public List<Asset> assets() {
-        return List.copyOf(contents.assets.values());
+        return List.copyOf(listed().assets.values());
     }
 
-    /** All instruments, ordered by id. */
+    /** All instruments, ordered by id; 503 while some may be missing. */
     public List<Instrument> instruments() {
-        return List.copyOf(contents.instruments.values());
+        return List.copyOf(listed().instruments.values());
+    }
+
+    private Contents listed() {
+        if (!coverage.mayBeListed()) {
+            refreshSoon();
+            throw notReady();
+        }
+        return contents;
     }
 
     /** The asset with this id, or null. */
@@ -129,9 +140,9 @@ public final class Catalogue implements ClusterEventListener {
         return findAsset(symbol).orElseThrow(() -> unknown("UNKNOWN_ASSET", "There is no such asset; /api/v1/assets lists all."));
     }
 
-    /** Blocks to read Redis if no instrument is known yet. */
-    public void refreshIfEmpty() {
-        if (contents.instruments.isEmpty()) {
+    /** Blocks to load the catalogue if it is not complete yet. */
+    public void refreshIfIncomplete() {
+        if (!isRead()) {
             refreshSoon().join();
         }
     }
@@ -191,15 +202,29 @@ public final class Catalogue implements ClusterEventListener {
         publish(contents.copy(), contents.eventSequence);
     }
 
-    /** Whether the catalogue has been loaded; before that all names are unknown. */
+    /** Whether the catalogue is complete. Before that, a name that it lacks may still exist. */
     public boolean isRead() {
-        return isRead || contents.eventSequence > 0;
+        return coverage.isComplete();
     }
 
-    /** The error for an unknown name: 400, or 503 if the catalogue has not been loaded yet. */
+    /** Done as soon as the catalogue is complete. Fails with 503 if that takes too long. */
+    public CompletableFuture<Void> whenRead() {
+        if (isRead()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        refreshSoon();
+        return coverage.completion().orTimeout(READY_WAIT_MS, TimeUnit.MILLISECONDS)
+            .exceptionallyCompose(timeout -> CompletableFuture.failedFuture(notReady()));
+    }
+
+    /** The error for an unknown name: 400, or 503 if the catalogue is not complete yet. */
     public RequestError unknown(final String code, final String reason) {
-        return isRead() ? RequestError.badRequest(code, reason) :
-            RequestError.unavailable("MARKET_DATA_UNAVAILABLE", "The markets have not been read yet.");
+        return isRead() ? RequestError.badRequest(code, reason) : notReady();
+    }
+
+    private static RequestError notReady() {
+        return RequestError.unavailable("MARKET_DATA_UNAVAILABLE",
+            "This gateway has not read the markets yet. Try again, or use another gateway.");
     }
 
     /** Refreshes the catalogue on a worker. Calls shortly after a refresh share its result, so that unknown names are cheap. */
@@ -229,22 +254,49 @@ public final class Catalogue implements ClusterEventListener {
 
     /** Whether the catalogue cannot be loaded without a market snapshot. */
     public boolean wantsMarketSnapshot() {
-        return hasMissedRedis && !isRead;
+        return hasMissedRedis && !isRead();
     }
 
     /** Reloads the catalogue from Redis, or else waits for a market snapshot; blocks. */
     public void refresh() {
         try {
             readRedis();
-        } catch (final MarketDataException unavailable) {
-            hasMissedRedis = true;
-            if (wantsMarketSnapshot()) {
-                snapshotEnd.copy().completeOnTimeout(null, EVENT_WAIT_MS, TimeUnit.MILLISECONDS).join();
+            for (int reads = 1; reads < REDIS_READS_MAX && isRedisBehind(); reads++) {
+                awaitComplete(REDIS_INTERVAL_MS);
+                readRedis();
             }
-            if (!snapshotEnd.isDone()) {
+            if (isRedisBehind()) {
+                awaitMarketSnapshot();
+            }
+        } catch (final MarketDataException unavailable) {
+            awaitMarketSnapshot();
+            if (!isRead()) {
                 throw unavailable;
             }
         }
+    }
+
+    private boolean isRedisBehind() {
+        return coverage.followsEvents() && !isRead();
+    }
+
+    private void awaitMarketSnapshot() {
+        hasMissedRedis = true;
+        awaitComplete(EVENT_WAIT_MS);
+    }
+
+    private void awaitComplete(final long timeoutMs) {
+        coverage.completion().completeOnTimeout(null, timeoutMs, TimeUnit.MILLISECONDS).join();
+    }
+
+    /** Loads the catalogue without waiting for a client to ask. A refresh that began before the missed events is too old. */
+    private void onEventsMissed() {
+        final CompletableFuture<Void> earlier;
+        synchronized (refreshLock) {
+            lastRefreshNs = System.nanoTime() - REFRESH_INTERVAL_NS;
+            earlier = lastRefresh;
+        }
+        earlier.whenComplete((nothing, failure) -> refreshSoon());
     }
 
     private void readRedis() {
@@ -264,13 +316,17 @@ public final class Catalogue implements ClusterEventListener {
                 }
             }
             publish(next, contents.eventSequence);
-            isRead |= appliedEventSequence > 0;
+            coverage.onRedisRead(appliedEventSequence);
         }
     }
 
     @Override
     public void onEvent(final DirectBuffer buffer, final int offset, final int length) {
         final int templateId = EventFrame.templateId(buffer, offset);
+        if (coverage.onEvent(EventFrame.eventSequence(buffer, offset))) {
+            isInSnapshot = false;
+            onEventsMissed();
+        }
         if (isInSnapshot || templateId == MarketSnapshotBeginDecoder.TEMPLATE_ID && wantsMarketSnapshot()) {
             onSnapshot(templateId, buffer, offset);
             return;
@@ -287,6 +343,7 @@ public final class Catalogue implements ClusterEventListener {
             return;
         }
         synchronized (this) {
+            coverage.onDefinition(EventFrame.eventSequence(buffer, offset));
             final Contents next = contents.copy();
             switch (templateId) {
                 case AssetDefinedDecoder.TEMPLATE_ID -> {
@@ -340,8 +397,7 @@ public final class Catalogue implements ClusterEventListener {
                 snapshotInstrument, asset(snapshotInstrument.baseAssetId()), asset(snapshotInstrument.quoteAssetId())));
             publish(next, EventFrame.eventSequence(buffer, offset));
         } else if (templateId == MarketSnapshotEndDecoder.TEMPLATE_ID) {
-            isRead = true;
-            snapshotEnd.complete(null);
+            coverage.onComplete();
         }
     }
 

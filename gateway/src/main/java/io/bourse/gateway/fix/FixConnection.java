@@ -31,7 +31,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
@@ -165,8 +164,7 @@ final class FixConnection extends SimpleChannelInboundHandler<String> implements
         }
         final Catalogue catalogue = server.services().catalogue();
         server.services().authenticator().secret(logon.username(), logon.password(), ConnectionLimiter.address(context))
-            .thenCombine(catalogue.isRead() ? CompletableFuture.completedFuture(null) : catalogue.refreshSoon(),
-                (principal, nothing) -> principal)
+            .thenCombine(catalogue.whenRead(), (principal, nothing) -> principal)
             .whenCompleteAsync(this::onAuthenticated, context.executor());
     }
 

@@ -29,12 +29,12 @@ final class CatalogueResource {
     }
 
     private List<Market> markets(final HttpCall call) {
-        services.catalogue().refreshIfEmpty();
+        services.catalogue().refreshIfIncomplete();
         return services.catalogue().instruments().stream().map(CatalogueResource::market).toList();
     }
 
     private List<ListedAsset> assets(final HttpCall call) {
-        services.catalogue().refreshIfEmpty();
+        services.catalogue().refreshIfIncomplete();
         return services.catalogue().assets().stream().map(asset -> new ListedAsset(asset.symbol(), asset.decimals())).toList();
     }
 

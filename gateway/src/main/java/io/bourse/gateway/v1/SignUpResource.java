@@ -104,9 +104,7 @@ final class SignUpResource {
 
     /** Rejects are ignored: a user can be created even if the engine accepts no more of an asset. */
     private void depositPlayMoney(final UUID userId, final long accountId) {
-        if (services.catalogue().instruments().isEmpty()) {
-            services.catalogue().refresh();
-        }
+        services.catalogue().whenRead().join();
         final List<Asset> quotes = services.catalogue().instruments().stream().map(i -> i.quote()).toList();
         for (final Asset asset : services.catalogue().assets()) {
             services.cluster().depositPlayMoney(accountId, asset.assetId(), PlayMoney.ofNewUser(asset, quotes.contains(asset)),

@@ -62,9 +62,9 @@ final class StatusResource {
             isWell ? null : "UNHEALTHY", isWell ? null : reason));
     }
 
-    /** Orders need only the cluster. Reads nothing, so it never waits. */
+    /** Orders need only the cluster and the definitions of the markets. Reads nothing, so it never waits. */
     private Ready ready(final HttpCall call) {
-        if (!services.cluster().isConnected() || !services.registry().isKnownToBeOpen()) {
+        if (!services.cluster().isConnected() || !services.registry().isKnownToBeOpen() || !services.catalogue().isRead()) {
             throw RequestError.unavailable("NOT_READY", "This gateway cannot take orders; /api/v1/health says why.");
         }
         return new Ready("ok");

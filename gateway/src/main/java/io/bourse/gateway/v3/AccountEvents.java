@@ -54,7 +54,8 @@ public final class AccountEvents implements ClusterEventListener {
         final AccountReports reports =
             reportsByAccountId.computeIfAbsent(accountId, id -> new AccountReports(id, services.catalogue()));
         if (reports.loading == null) {
-            reports.loading = OpenOrders.read(services.cluster(), accountId, 0, 0, page -> onOpenOrders(reports, page))
+            reports.loading = services.catalogue().whenRead()
+                .thenCompose(read -> OpenOrders.read(services.cluster(), accountId, 0, 0, page -> onOpenOrders(reports, page)))
                 .thenCompose(last -> loadLists(reports, last.eventSequence())).thenAccept(lists -> onLoaded(reports, lists));
         }
         reports.userCount++;

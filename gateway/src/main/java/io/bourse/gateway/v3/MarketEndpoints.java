@@ -263,7 +263,7 @@ final class MarketEndpoints {
     static List<Instrument> instruments(final Services services, final Call call) {
         final List<String> symbols = call.form().symbols();
         if (symbols.isEmpty()) {
-            services.catalogue().refreshIfEmpty();
+            services.catalogue().refreshIfIncomplete();
         }
         final List<Instrument> instruments = symbols.isEmpty() ?
             services.catalogue().instruments() : symbols.stream().map(symbol -> services.catalogue().instrument(symbol)).toList();

@@ -128,8 +128,11 @@ final class StreamCommands extends SessionCommands {
 
     /** Refreshes the catalogue if a name is unknown: the market may be new, or the gateway may have just started. */
     private CompletableFuture<Void> catalogueOf(final List<String> names) {
-        // Reports of a user can only be written with the definitions of the markets.
-        return !services.catalogue().instruments().isEmpty() && names.stream().noneMatch(name -> canonical(name) == null) ?
+        if (names.contains(WebSocketSession.USER_STREAM)) {
+            // Reports of a user can only be written with the definitions of all markets.
+            return services.catalogue().whenRead();
+        }
+        return names.stream().noneMatch(name -> canonical(name) == null) ?
             CompletableFuture.completedFuture(null) : services.catalogue().refreshSoon();
     }
 

@@ -2,13 +2,13 @@ package io.bourse.gateway.core;
 
 import io.bourse.client.Asset;
 import io.bourse.gateway.limits.Workers;
+import io.bourse.gateway.request.RequestError;
 import org.junit.jupiter.api.Test;
-
-import java.util.List;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 /** Tests catalogue entries that are available before they arrive from Redis or the event stream. */
 class CatalogueTest {
@@ -21,7 +21,8 @@ class CatalogueTest {
         catalogue.add(asset);
         catalogue.add(new Asset(1, "SOL", 9));
         assertSame(asset, catalogue.asset("sol"));
-        assertEquals(List.of(asset), catalogue.assets());
         assertFalse(catalogue.isRead(), "one asset is not the catalogue");
+        assertEquals(503, assertThrows(RequestError.class, catalogue::assets).status());
+        assertEquals(503, catalogue.unknown("UNKNOWN_ASSET", "").status());
     }
 }
