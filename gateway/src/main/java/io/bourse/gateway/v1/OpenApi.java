@@ -37,6 +37,10 @@ final class OpenApi {
 
     private final Properties texts = texts();
     private final List<Route> routes;
+    private Rendered rendered;
+
+    private record Rendered(HttpAnswer document, HttpAnswer page) {
+    }
 
     /** Creates the document from all routes except its own. */
     OpenApi(final List<Route> routes) {
@@ -44,12 +48,19 @@ final class OpenApi {
     }
 
     List<Route> routes() {
-        final HttpAnswer document = HttpAnswer.ok(document());
-        final HttpAnswer page = new HttpAnswer(200, "text/html; charset=utf-8", page().getBytes(StandardCharsets.UTF_8),
-            Map.of("Content-Security-Policy", "default-src 'none'; frame-ancestors 'none'; base-uri 'none'"));
         return List.of(
-            Route.get("/openapi.json", Access.PUBLIC, call -> document),
-            Route.get("/docs", Access.PUBLIC, call -> page));
+            Route.get("/openapi.json", Access.PUBLIC, call -> rendered().document),
+            Route.get("/docs", Access.PUBLIC, call -> rendered().page));
+    }
+
+    /** Rendering is most of the work of a gateway's start, so it waits for the first reader. */
+    private synchronized Rendered rendered() {
+        if (rendered == null) {
+            rendered = new Rendered(HttpAnswer.ok(document()), new HttpAnswer(200, "text/html; charset=utf-8",
+                page().getBytes(StandardCharsets.UTF_8),
+                Map.of("Content-Security-Policy", "default-src 'none'; frame-ancestors 'none'; base-uri 'none'")));
+        }
+        return rendered;
     }
 
     private Map<String, Object> document() {
