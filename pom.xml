@@ -29,6 +29,7 @@
     <module>persistence</module>
     <module>market-data</module>
     <module>gateway</module>
+    <module>simulator</module>
     <module>tools</module>
     <module>wallet</module>
     <module>deploy</module>

@@ -1,0 +1,43 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent><groupId>io.bourse</groupId><artifactId>bourse</artifactId><version>0.10.0</version></parent>
+  <artifactId>bourse-simulator</artifactId>
+  <name>Bourse: deterministic simulator</name>
+
+  <dependencies>
+    <dependency><groupId>io.bourse</groupId><artifactId>bourse-cluster-node</artifactId></dependency>
+    <dependency><groupId>io.bourse</groupId><artifactId>bourse-gateway</artifactId></dependency>
+    <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
+    <!-- Only for the constants of FIX, which the compiler copies. -->
+    <dependency><groupId>org.quickfixj</groupId><artifactId>quickfixj-messages-all</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>io.bourse</groupId><artifactId>bourse-testing</artifactId></dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-clean-plugin</artifactId>
+      </plugin>
+      <plugin>
+        <!-- The class path of ./bourse simulate. -->
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>lib</id>
+            <phase>package</phase>
+            <goals><goal>copy-dependencies</goal></goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/lib</outputDirectory>
+              <includeScope>runtime</includeScope>
+              <overWriteSnapshots>true</overWriteSnapshots>
+              <overWriteReleases>true</overWriteReleases>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+</project>

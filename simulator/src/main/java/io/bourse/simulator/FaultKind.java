@@ -1,0 +1,43 @@
+package io.bourse.simulator;
+
+/** The faults of a simulation. */
+enum FaultKind {
+    ELECTION(true),
+    MEMBER_KILLED(true),
+    /** Every member dies and loses the events that were not synced. */
+    POWER_LOSS(true),
+    /** A member reaches gateways, but not the other members. */
+    MEMBER_ISOLATED(true),
+    MAJORITY_LOST(true),
+    EGRESS_LOST(true),
+    /** The recorded events reach a gateway late. */
+    EVENTS_DELAYED(true),
+    SNAPSHOT(false),
+    GATEWAY_KILLED(true),
+    GATEWAY_STOPPED(true),
+    GATEWAY_PAUSED(true),
+    GATEWAY_CUT_OFF(true),
+    /** A connection breaks after a random byte, and both ends are told. */
+    CONNECTION_RESET(false),
+    /** A connection breaks after a random byte, and its ends hear nothing for a while. */
+    CONNECTION_SILENT(true),
+    SLOW_READER(true),
+    CLIENT_PAUSED(true),
+    FIX_SEQUENCE_RESET(false),
+    FIX_RESEND(true),
+    POSTGRES_LAGS(false),
+    POSTGRES_FAILS(false),
+    REDIS_LAGS(false),
+    REDIS_FAILS(false),
+    /** The clock of a member or a gateway steps forward or back, and later returns. */
+    CLOCK_STEP(false),
+    /** The operator halts a market or holds an auction. */
+    MARKET_HALTED(false);
+
+    /** Whether reports and responses may be late because of it. */
+    final boolean excusesDelay;
+
+    FaultKind(final boolean excusesDelay) {
+        this.excusesDelay = excusesDelay;
+    }
+}

@@ -1,0 +1,82 @@
+package io.bourse.simulator;
+
+import io.bourse.config.Principal;
+import io.bourse.gateway.Backends;
+import io.bourse.gateway.Gateway;
+import io.bourse.gateway.GatewayOptions;
+import io.bourse.gateway.core.Freshness;
+import io.bourse.simulator.client.Surroundings;
+import io.bourse.simulator.cluster.Transport;
+import io.bourse.simulator.host.Host;
+import io.bourse.simulator.net.NettyPort;
+
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+
+/** A gateway that can be killed and started again. */
+final class GatewayProcess {
+    private final int id;
+    private final Exchange exchange;
+    private final GatewayOptions options;
+    private Host host;
+    private Transport transport;
+    private Gateway gateway;
+    private boolean isStopping;
+
+    GatewayProcess(final int id, final Exchange exchange, final Path masterKeyFile) {
+        this.id = id;
+        this.exchange = exchange;
+        // The options name stores and a key that the stand-ins replace.
+        options = GatewayOptions.parse(new String[] {"--gateway-id", "" + id, "--http-port", "" + httpPort(),
+            "--binary-port", "" + (httpPort() + Surroundings.BINARY_OFFSET), "--fix-port",
+            "" + (httpPort() + Surroundings.FIX_OFFSET),
+            "--master-key-file", masterKeyFile.toString(), "--principal-key-file", "unused", "--postgres-url", "unused",
+            "--report-memory", "1", "--request-weight-per-minute", "1000000", "--connections-per-address", "1000"});
+    }
+
+    int httpPort() {
+        return 8_079 + id;
+    }
+
+    Host host() {
+        return host;
+    }
+
+    Transport transport() {
+        return transport;
+    }
+
+    boolean isRunning() {
+        return !host.isKilled() && !isStopping;
+    }
+
+    /** Starts its process, which listens a moment later. */
+    void start() {
+        final Host process = new Host(exchange.scheduler, "gateway-" + id);
+        final Freshness freshness = new Freshness();
+        host = process;
+        transport = new Transport(exchange.log, process, Principal.GATEWAY.named(id));
+        gateway = null;
+        isStopping = false;
+        final Backends backends = new Backends(transport, () -> NettyPort.eventLoops(process, exchange.network), freshness,
+            exchange.markets.reader(process, freshness::isFresh), exchange.orders, null, null, null);
+        process.threads().start(() -> gateway = Gateway.launch(options, backends));
+    }
+
+    void kill() {
+        host.kill();
+        exchange.network.onKilled(host);
+    }
+
+    /** Stops it as SIGTERM does. Until that is complete it is not {@link #isRunning}, so no other fault chooses it. */
+    CompletableFuture<Void> stop() {
+        final Gateway stopping = gateway;
+        isStopping = true;
+        return CompletableFuture.runAsync(stopping::close, host.threads()::start).thenRun(this::kill);
+    }
+
+    /** Whether it has started and is not stopping. */
+    boolean isListening() {
+        return isRunning() && gateway != null;
+    }
+}

@@ -1,0 +1,169 @@
+package io.bourse.simulator;
+
+import io.bourse.gateway.users.Users;
+import io.bourse.simulator.client.BinaryClient;
+import io.bourse.simulator.client.Customer;
+import io.bourse.simulator.client.FixClient;
+import io.bourse.simulator.client.HealthProbe;
+import io.bourse.simulator.client.ModelClient;
+import io.bourse.simulator.client.Surroundings;
+import io.bourse.simulator.client.V1Client;
+import io.bourse.simulator.client.V3Client;
+import io.bourse.simulator.client.Workload;
+import io.bourse.simulator.host.JdkCalls;
+import io.bourse.simulator.host.Scheduler;
+import io.bourse.simulator.host.Trace;
+import io.bourse.simulator.loader.Run;
+import io.bourse.simulator.loader.Simulator;
+import io.bourse.simulator.net.NioSocket;
+import io.bourse.simulator.truth.Calm;
+import io.bourse.trading.BookDepth;
+import org.agrona.IoUtil;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HexFormat;
+import java.util.Iterator;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/**
+ * One run. It consists of rounds. Each round chooses a few kinds of faults and injects them while the clients trade. Then the
+ * clients stop trading, and everything must recover within {@link #RECOVERY_NS_MAX}.
+ */
+public final class Simulation {
+    /** How long after the end of the last fault every gateway is healthy and every client agrees with the engine. */
+    static final long RECOVERY_NS_MAX = TimeUnit.SECONDS.toNanos(30);
+
+    private static final long CHECK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(250);
+    /** The longest time that the faults of a round may take to end. */
+    private static final long HEALING_NS_MAX = TimeUnit.SECONDS.toNanos(120);
+    private static final int CUSTOMER_COUNT = 6;
+    private static final int ROUND_FAULTS_MAX = 60;
+
+    private final Scheduler scheduler;
+    private final Exchange exchange;
+    private final Calm calm;
+    private final Surroundings world;
+    private List<ModelClient> clients = List.of();
+    private HealthProbe probe;
+    private int faultCount;
+    private long longestRecoveryNs;
+
+    /** The way in for {@link Simulator#load}. */
+    public static final class Entry implements Simulator {
+        @Override
+        public Run run(final long seed, final int faultCount, final Consumer<String> echo) {
+            final Scheduler scheduler = new Scheduler(seed);
+            scheduler.trace().echo(echo);
+            JdkCalls.use(scheduler);
+            TraceAppender.use(scheduler);
+            try {
+                final Path folder = Files.createTempDirectory("bourse-simulation");
+                try {
+                    Users.createMasterKey(folder.resolve("master-key"));
+                    return new Simulation(scheduler, folder.resolve("master-key")).run(seed, faultCount);
+                } finally {
+                    IoUtil.delete(folder.toFile(), true);
+                }
+            } catch (final IOException failure) {
+                throw new UncheckedIOException("cannot write the master key into a temporary folder", failure);
+            }
+        }
+    }
+
+    private Simulation(final Scheduler scheduler, final Path masterKeyFile) {
+        this.scheduler = scheduler;
+        exchange = new Exchange(scheduler, masterKeyFile);
+        calm = new Calm(scheduler);
+        world = new Surroundings(scheduler, exchange.network, exchange.truth, calm, new Workload(scheduler),
+            exchange.gateways.stream().map(GatewayProcess::httpPort).toList());
+        NioSocket.use(exchange.network);
+    }
+
+    private Run run(final long seed, final int wantedFaults) {
+        final Trace trace = scheduler.trace();
+        start();
+        final Faults faults = new Faults(exchange, calm, clients);
+        while (faultCount < wantedFaults && !trace.hasViolations()) {
+            runRound(faults, Math.min(wantedFaults - faultCount, scheduler.random().nextInt(2, ROUND_FAULTS_MAX)));
+        }
+        if (!trace.hasViolations()) {
+            EngineCheck.compare(exchange);
+        }
+        return new Run(seed, faultCount, TimeUnit.NANOSECONDS.toMillis(scheduler.nowNs()),
+            TimeUnit.NANOSECONDS.toMillis(longestRecoveryNs), HexFormat.of().toHexDigits(trace.hash()), trace.violations(),
+            trace.counts());
+    }
+
+    private void start() {
+        final CompletableFuture<List<Customer>> setUp = exchange.setUp(CUSTOMER_COUNT);
+        if (!runUntil(setUp::isDone, RECOVERY_NS_MAX, () -> scheduler.trace().violation("", "The exchange does not start."))) {
+            return;
+        }
+        final Iterator<Customer> customers = setUp.join().iterator();
+        clients = List.of(new BinaryClient("binary-1", customers.next(), world, BookDepth.LEVELS),
+            new BinaryClient("binary-2", customers.next(), world, BookDepth.ORDERS),
+            new FixClient("fix-1", customers.next(), world, "1", scheduler.chance(0.5)),
+            new FixClient("fix-2", customers.next(), world, "desk", scheduler.chance(0.5)),
+            new V1Client("api-v1", customers.next(), world), new V3Client("api-v3", customers.next(), world));
+        probe = new HealthProbe(world);
+        calm.disturb();
+        clients.forEach(ModelClient::start);
+        recover();
+        calm.restore();
+    }
+
+    /** Few kinds at a time make their rare combinations likely. Some rounds have only faults that excuse no delay. */
+    private void runRound(final Faults faults, final int count) {
+        final boolean isCalm = scheduler.chance(0.25);
+        final List<FaultKind> kinds = new ArrayList<>(List.of(FaultKind.values()));
+        kinds.removeIf(kind -> isCalm && kind.excusesDelay);
+        Collections.shuffle(kinds, scheduler.random());
+        final List<FaultKind> chosen = kinds.subList(0, scheduler.random().nextInt(3, Math.min(kinds.size(), 10)));
+        clients.forEach(client -> client.trade(true));
+        final int endCount = faultCount + count;
+        while (faultCount < endCount && !scheduler.trace().hasViolations()) {
+            scheduler.runFor(scheduler.durationNs(10, 5_000));
+            faultCount += faults.inject(scheduler.pick(chosen)) ? 1 : 0;
+        }
+        scheduler.runFor(scheduler.durationNs(500, 5_000));
+        clients.forEach(client -> client.trade(false));
+        runUntil(faults::areAllOver, HEALING_NS_MAX,
+            () -> scheduler.trace().violation("", "A gateway does not stop, or a command of the operator is never confirmed."));
+        final long endNs = scheduler.nowNs();
+        recover();
+        longestRecoveryNs = Math.max(longestRecoveryNs, scheduler.nowNs() - endNs);
+    }
+
+    private void recover() {
+        final String limit = TimeUnit.NANOSECONDS.toSeconds(RECOVERY_NS_MAX) + " s after the last fault, ";
+        probe.ask();
+        runUntil(() -> probe.sickPort().isEmpty() && clients.stream().allMatch(client -> client.difference().isEmpty()),
+            RECOVERY_NS_MAX, () -> {
+                probe.sickPort().ifPresent(port -> scheduler.trace().violation("", limit + "the gateway at " + port + "."));
+                clients.forEach(client -> client.difference().ifPresent(difference -> scheduler.trace().violation(
+                    difference.subject().isEmpty() ? client.host().name() : difference.subject(),
+                    limit + "the client " + client.host().name() + " " + difference.text() + ".")));
+            });
+    }
+
+    /** Returns whether the condition holds. */
+    private boolean runUntil(final BooleanSupplier condition, final long limitNs, final Runnable onTimeout) {
+        final long endNs = scheduler.nowNs() + limitNs;
+        while (!scheduler.trace().hasViolations() && !condition.getAsBoolean()) {
+            if (scheduler.nowNs() >= endNs) {
+                onTimeout.run();
+            }
+            scheduler.runFor(CHECK_INTERVAL_NS);
+        }
+        return !scheduler.trace().hasViolations();
+    }
+}

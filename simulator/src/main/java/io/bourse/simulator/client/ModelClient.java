@@ -1,0 +1,91 @@
+package io.bourse.simulator.client;
+
+import io.bourse.simulator.host.Host;
+import io.bourse.simulator.host.Scheduler;
+import io.bourse.simulator.truth.Attempts;
+import io.bourse.simulator.truth.Facts;
+import io.bourse.simulator.truth.Witness;
+
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/** A trading program in a process of its own. Subclasses speak one protocol each. */
+public abstract class ModelClient {
+    /** The longest sleep of a client that waits for input. */
+    static final long TICK_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    final Surroundings world;
+    final Scheduler scheduler;
+    final Customer customer;
+    final Host host;
+    final Witness witness;
+    final Portfolio view;
+    private boolean isTrading;
+    private long nextRequestNs;
+
+    ModelClient(final String name, final Customer customer, final Surroundings world) {
+        this.world = world;
+        this.customer = customer;
+        scheduler = world.scheduler();
+        host = new Host(scheduler, name);
+        witness = new Witness(world.truth(), world.calm(), scheduler.trace(), name, customer.accountId());
+        view = new Portfolio(customer.deposit());
+    }
+
+    /** Its process. */
+    public Host host() {
+        return host;
+    }
+
+    /** Starts its threads. It connects and reads, but sends no requests yet. */
+    public abstract void start();
+
+    /** Lets it send new requests, or only finish those that it has begun. */
+    public void trade(final boolean isOn) {
+        isTrading = isOn;
+    }
+
+    /** Describes why it has not recovered; empty if it is connected, waits for nothing, and agrees with the engine. */
+    public Optional<Difference> difference() {
+        return unfinished().map(text -> new Difference("", text))
+            .or(() -> view.difference(world.truth(), world.truth().account(customer.accountId())));
+    }
+
+    /** Says what it is still waiting for. */
+    abstract Optional<String> unfinished();
+
+    /** The next request, if one is due. Requests come in bursts and at leisure. */
+    Optional<Request> dueRequest() {
+        if (!isTrading || scheduler.nowNs() < nextRequestNs) {
+            return Optional.empty();
+        }
+        nextRequestNs = scheduler.nowNs() + (scheduler.chance(0.25) ? scheduler.durationNs(0.05, 5) :
+            scheduler.durationNs(100, 1_500));
+        final Request request = world.workload().next(view);
+        scheduler.trace().count("request " + request.getClass().getSimpleName());
+        return Optional.of(request);
+    }
+
+    /** Sleeps until there is input, a request is due, or a tick has passed. */
+    void idle() {
+        final long untilRequestNs = nextRequestNs - scheduler.nowNs();
+        host.park(untilRequestNs > 0 ? Math.min(untilRequestNs, TICK_NS) : TICK_NS);
+    }
+
+    /** A deadline for a new request, as the time of this client's clock. */
+    long newDeadlineMs() {
+        return host.timeMs() + TimeUnit.NANOSECONDS.toMillis(scheduler.durationNs(200, 10_000));
+    }
+
+    Attempts.Attempt entry(final Terms order, final long deadlineMs) {
+        return witness.attempt(Attempts.Effect.ENTRY, order.facts(), order.facts(), deadlineMs);
+    }
+
+    Attempts.Attempt cancellation(final Facts order, final long deadlineMs) {
+        return witness.attempt(Attempts.Effect.CANCELLATION, order, new Facts(), deadlineMs);
+    }
+
+    Attempts.Attempt amendment(final Facts order, final Facts terms, final long deadlineMs) {
+        return witness.attempt(Attempts.Effect.AMENDMENT, order, terms, deadlineMs);
+    }
+}
