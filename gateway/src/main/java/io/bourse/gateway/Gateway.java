@@ -240,7 +240,7 @@ public final class Gateway implements AutoCloseable {
         cluster.wantMarketSnapshot(catalogue::wantsMarketSnapshot);
         open(new UserImport(registry, backends.earlier(), backends.orders()::appliedEventSequence))
             .start(cluster.requests()::isConnected);
-        final CompatibleApi compatibleApi = new CompatibleApi(services);
+        final CompatibleApi compatibleApi = new CompatibleApi(services, accountEvents);
         final KindOfExchange kind = open(new KindOfExchange(services, backends.earlier(), onRefused));
         final Router router = new Router(kind.guarded(Api.routes(services)), files(options), authenticator,
             origins, compatibleApi::answer, workers, options.rateLimits());

@@ -22,6 +22,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -229,6 +230,74 @@ class CompatibleApiTest {
         assertEquals("409 -2021 FAILURE SUCCESS", halves(signed("POST", "/api/v3/order/cancelReplace",
             LIMIT + "6" + both.replace("STOP_ON", "ALLOW") + id)));
         assertEquals(1, signed("DELETE", "/api/v3/openOrders", "symbol=CCCQQQ").json().size());
+    }
+
+    @Test
+    void shouldCheckTheNewOrderBeforeItCancelsTheOld() throws Exception {
+        final String path = "/api/v3/order/cancelReplace";
+        final String old = "&cancelOrderId=" + signed("POST", "/api/v3/order", LIMIT + "6").text("orderId");
+        for (final String mode : List.of("STOP_ON_FAILURE", "ALLOW_FAILURE", "STOP_ON_FAILURE&cancelRestrictions=ONLY_NEW")) {
+            assertEquals("Filter failure: NOTIONAL",
+                signed("POST", path, LIMIT + "0.5" + old + "&cancelReplaceMode=" + mode).text("msg"));
+        }
+        assertEquals(1, signed("DELETE", "/api/v3/openOrders", "symbol=CCCQQQ").json().size());
+    }
+
+    @Test
+    void shouldCancelAboveTheOrderRateOnlyIfAsked() throws Exception {
+        final RestClient shared = user;
+        user = TestExchange.client(exchange.port()).newUser();
+        try {
+            final String replace = LIMIT + "6&cancelReplaceMode=STOP_ON_FAILURE&cancelOrderId=" +
+                signed("POST", "/api/v3/order", LIMIT + "6").ok().text("orderId");
+            final String path = "/api/v3/order/cancelReplace";
+            final String bracket = "symbol=CCCQQQ&workingType=LIMIT&workingTimeInForce=GTC&workingSide=BUY&workingQuantity=1" +
+                "&workingPrice=0.01&pendingSide=SELL&pendingQuantity=1&pendingAboveType=LIMIT_MAKER&pendingAbovePrice=25" +
+                "&pendingBelowType=STOP_LOSS&pendingBelowStopPrice=18&listClientOrderId=r";
+            // Rejected orders use up the rate, which is counted in windows of 10 s. The window must last for the checks below.
+            final AtomicInteger count = new AtomicInteger();
+            TestExchange.await(() ->
+                signed("POST", "/api/v3/orderList/otoco", bracket + count.incrementAndGet()).status() == 429 &&
+                signed("POST", "/api/v3/order", LIMIT + "0.01&newClientOrderId=r" + count).status() == 429 &&
+                System.currentTimeMillis() % 10_000 < 8_000);
+
+            assertEquals("-1015", signed("POST", path, replace).text("code"));
+            assertEquals("-1015", signed("POST", path, replace + "&orderRateLimitExceededMode=DO_NOTHING").text("code"));
+            assertEquals("429 -2021 SUCCESS FAILURE",
+                halves(signed("POST", path, replace + "&orderRateLimitExceededMode=CANCEL_ONLY")));
+            assertEquals(0, signed("GET", "/api/v3/openOrders", "").json().size());
+        } finally {
+            user = shared;
+        }
+    }
+
+    @Test
+    void shouldEchoTheIdOfACancel() throws Exception {
+        try (WebSocketClient socket = new WebSocketClient(exchange.port(), "/ws-api/v3")) {
+            socket.send(message(1, "userDataStream.subscribe.signature", ""));
+            socket.awaitReply();
+            signed("POST", "/api/v3/order", LIMIT + "6&newClientOrderId=one").ok();
+            final Answer replaced = signed("POST", "/api/v3/order/cancelReplace", LIMIT + "6&newClientOrderId=two" +
+                "&cancelReplaceMode=STOP_ON_FAILURE&cancelOrigClientOrderId=one&cancelNewClientOrderId=end-one").ok();
+            assertEquals("end-one", replaced.json().at("/cancelResponse/clientOrderId").asText());
+            final Answer cancelled =
+                signed("DELETE", "/api/v3/order", "symbol=CCCQQQ&origClientOrderId=two&newClientOrderId=end-two").ok();
+            assertEquals("two end-two", cancelled.text("origClientOrderId") + ' ' + cancelled.text("clientOrderId"));
+
+            final List<String> ids = new ArrayList<>();
+            while (ids.size() < 2) {
+                final JsonNode event = socket.awaitReply().path("event");
+                if ("CANCELED".equals(event.path("x").asText())) {
+                    ids.add(event.path("C").asText() + ' ' + event.path("c").asText());
+                }
+            }
+            assertEquals(List.of("one end-one", "two end-two"), ids);
+        }
+        final String list = "symbol=CCCQQQ&orderListId=" + signed("POST", "/api/v3/order/oco",
+            "symbol=CCCQQQ&side=BUY&quantity=1&price=2&stopPrice=900&listClientOrderId=named").ok().text("orderListId");
+        assertEquals("-2039", signed("DELETE", "/api/v3/orderList", list + "&listClientOrderId=other").text("code"));
+        assertEquals(List.of("end", "end"), signed("DELETE", "/api/v3/orderList", list + "&newClientOrderId=end").json()
+            .path("orderReports").findValuesAsText("clientOrderId"));
     }
 
     private static String halves(final Answer answer) throws Exception {

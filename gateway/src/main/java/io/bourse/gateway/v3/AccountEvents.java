@@ -32,12 +32,17 @@ public final class AccountEvents implements ClusterEventListener {
     private final ReportDecoder decoder = new ReportDecoder(new Readers());
     /** The event that is being decoded. */
     private final UnsafeBuffer event = new UnsafeBuffer(0, 0);
+    private final CancelIds cancelIds = new CancelIds();
     private final Services services;
     private long lastEventSequence;
 
     /** Reads from the cluster and PostgreSQL, and formats numbers by the catalogue. */
     public AccountEvents(final Services services) {
         this.services = services;
+    }
+
+    CancelIds cancelIds() {
+        return cancelIds;
     }
 
     /** Adds a reader. Completes when the reader receives every event from now on. */
@@ -52,7 +57,7 @@ public final class AccountEvents implements ClusterEventListener {
 
     private synchronized AccountReports acquire(final long accountId) {
         final AccountReports reports =
-            reportsByAccountId.computeIfAbsent(accountId, id -> new AccountReports(id, services.catalogue()));
+            reportsByAccountId.computeIfAbsent(accountId, id -> new AccountReports(id, services.catalogue(), cancelIds));
         if (reports.loading == null) {
             reports.loading = services.catalogue().whenRead()
                 .thenCompose(read -> OpenOrders.read(services.cluster(), accountId, 0, 0, page -> onOpenOrders(reports, page)))

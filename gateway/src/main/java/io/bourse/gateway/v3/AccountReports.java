@@ -60,6 +60,7 @@ final class AccountReports implements ReportListener {
     CompletableFuture<Void> loading;
 
     private final Catalogue catalogue;
+    private final CancelIds cancelIds;
     private final Map<Long, Order> orders = new HashMap<>();
     private final Map<Long, AccountOrderList> lists = new HashMap<>();
     private final Map<Integer, Object> balances = new LinkedHashMap<>();
@@ -70,7 +71,8 @@ final class AccountReports implements ReportListener {
     private Order undecided;
     private Map<String, Object> undecidedFill;
 
-    AccountReports(final long accountId, final Catalogue catalogue) {
+    AccountReports(final long accountId, final Catalogue catalogue, final CancelIds cancelIds) {
+        this.cancelIds = cancelIds;
         this.accountId = accountId;
         this.catalogue = catalogue;
     }
@@ -157,8 +159,13 @@ final class AccountReports implements ReportListener {
         if (order != null) {
             final String status = event.status() == OrderStatus.CANCELLED ? "CANCELED" : event.status().name();
             publishUndecided();
-            publish(report(
-                order, event.header(), event.status() == OrderStatus.EXPIRED_IN_MATCH ? "TRADE_PREVENTION" : status, status));
+            final Map<String, Object> report = report(
+                order, event.header(), event.status() == OrderStatus.EXPIRED_IN_MATCH ? "TRADE_PREVENTION" : status, status);
+            final String cancelId = cancelIds.take(order.orderId);
+            if (report != null && cancelId != null && event.status() == OrderStatus.CANCELLED) {
+                report.put("c", cancelId);
+            }
+            publish(report);
             remove(order, event.header());
         }
     }

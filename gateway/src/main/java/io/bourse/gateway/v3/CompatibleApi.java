@@ -111,15 +111,15 @@ public final class CompatibleApi {
     }
 
     /** Creates the API on the services of the gateway. */
-    public CompatibleApi(final Services services) {
+    public CompatibleApi(final Services services, final AccountEvents accountEvents) {
         this.services = services;
         signedForms = new SignedForms(services.authenticator(), System::currentTimeMillis);
         new MarketEndpoints(services).addTo(endpoints);
         new TickerEndpoints(services).addTo(endpoints);
         new AccountEndpoints(services).addTo(endpoints);
         new CapitalEndpoints(services).addTo(endpoints);
-        new OrderEndpoints(services, limits).addTo(endpoints);
-        new OrderListEndpoints(services, limits).addTo(endpoints);
+        new OrderEndpoints(services, limits, accountEvents.cancelIds()).addTo(endpoints);
+        new OrderListEndpoints(services, limits, accountEvents.cancelIds()).addTo(endpoints);
         new PastEndpoints(services).addTo(endpoints);
     }
 

@@ -11,6 +11,8 @@ final class ErrorCodes {
     static final String DEADLINE_HEADER = "X-Deadline";
     /** With error -2013: the exchange's time in ms at which the order was looked up. */
     static final String AS_OF_HEADER = "X-As-Of";
+    static final String UNKNOWN_OUTCOME =
+        "Timeout waiting for response from backend server. Send status unknown; execution status unknown.";
 
     private ErrorCodes() {
     }
@@ -55,8 +57,7 @@ final class ErrorCodes {
             case "BANNED" -> of(418, -1003, reason);
             case "TOO_MANY_ORDERS" -> of(429, -1015, reason);
             case "UNKNOWN_LISTEN_KEY" -> of(400, -1125, reason);
-            case "OUTCOME_UNKNOWN" -> of(503, -1007, "Timeout waiting for response from backend server. Send status unknown; " +
-                "execution status unknown.");
+            case "OUTCOME_UNKNOWN" -> of(503, -1007, UNKNOWN_OUTCOME);
             case "BUSY" -> of(503, -1008,
                 "Server is currently overloaded with other requests. Please try again in a few minutes.");
             default -> error.status() >= 500 ? of(error.status(), -1001, "Internal error; unable to process your request. " +

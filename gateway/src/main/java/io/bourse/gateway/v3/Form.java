@@ -132,6 +132,16 @@ final class Form {
         return value;
     }
 
+    /** True or false, in any case, because clients write flags as their languages do. */
+    boolean flag(final String name, final boolean otherwise) {
+        final String value = text(name);
+        if (value != null && !value.matches("(?i)true|false")) {
+            throw RequestError.badRequest("BAD_NUMBER",
+                "Illegal characters found in parameter '" + name + "'; legal values are true, false.");
+        }
+        return value == null ? otherwise : Boolean.parseBoolean(value);
+    }
+
     /** Refuses a parameter that would be ignored. */
     void allowOnly(final Set<String> names) {
         values.forEach((name, value) -> {

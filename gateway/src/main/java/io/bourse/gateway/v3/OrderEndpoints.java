@@ -1,11 +1,9 @@
 package io.bourse.gateway.v3;
 
 import io.bourse.client.Instrument;
-import io.bourse.client.InstrumentRule;
 import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.client.cluster.ClusterRequests.OpenOrder;
 import io.bourse.client.cluster.ClusterRequests.OrderPage;
-import io.bourse.client.cluster.NewOrder;
 import io.bourse.client.cluster.Outcome;
 import io.bourse.gateway.core.OpenOrders;
 import io.bourse.gateway.core.OrderEntry;
@@ -15,24 +13,19 @@ import io.bourse.gateway.core.Services;
 import io.bourse.gateway.http.HttpAnswer;
 import io.bourse.gateway.http.RateLimits;
 import io.bourse.gateway.request.Field;
-import io.bourse.gateway.request.Json;
 import io.bourse.gateway.request.Parameters;
 import io.bourse.gateway.request.RequestError;
 import io.bourse.gateway.request.RequestErrors;
 import io.bourse.gateway.users.Users.Scope;
 import io.bourse.gateway.v3.CompatibleApi.Endpoint;
 import io.bourse.persistence.query.History;
-import io.bourse.schema.OrderType;
 import io.bourse.schema.ResultCode;
-import io.bourse.schema.Side;
 
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -44,8 +37,10 @@ final class OrderEndpoints {
 
     private final Services services;
     private final RateLimits limits;
+    private final CancelIds cancelIds;
 
-    OrderEndpoints(final Services services, final RateLimits limits) {
+    OrderEndpoints(final Services services, final RateLimits limits, final CancelIds cancelIds) {
+        this.cancelIds = cancelIds;
         this.services = services;
         this.limits = limits;
     }
@@ -55,7 +50,6 @@ final class OrderEndpoints {
         endpoints.put("POST /api/v3/order/test",
             Endpoint.trading(1, OrderParameters.allowed(ONE, "computeCommissionRates"), this::test));
         endpoints.put("GET /api/v3/order", new Endpoint(4, Scope.READ, this::show));
-        // The client order id of a cancel names only the request.
         endpoints.put("DELETE /api/v3/order", Endpoint.trading(
             1, Set.of("symbol", "orderId", "origClientOrderId", "newClientOrderId", "cancelRestrictions"), this::cancel));
         endpoints.put("GET /api/v3/openOrders", new Endpoint(6, Scope.READ, this::open));
@@ -82,30 +76,18 @@ final class OrderEndpoints {
     /** Checks the filters of the market, as for an order; not the balance. */
     private HttpAnswer test(final Call call) {
         final OrderForm form = form(call);
-        final Instrument instrument = form.instrument();
-        final NewOrder order = form.order();
-        final long priceTicks = order.priceTicks() == 0 ? order.stopPriceTicks() : order.priceTicks();
-        final BigDecimal notional = form.side() == Side.BUY && order.quoteAmount() != 0 ?
-            new BigDecimal(instrument.quoteText(order.quoteAmount())) :
-            new BigDecimal(instrument.priceText(priceTicks))
-                .multiply(new BigDecimal(instrument.quantityText(order.quantityLots())));
-        if (notional.signum() != 0 && notional.compareTo(new BigDecimal(instrument.quoteText(instrument.minNotional()))) < 0) {
-            throw RequestErrors.of(ResultCode.NOTIONAL_BELOW_MINIMUM);
-        }
-        if (notional.compareTo(new BigDecimal(instrument.quoteText(instrument.maxNotional()))) > 0) {
-            throw RequestErrors.of(ResultCode.NOTIONAL_ABOVE_MAXIMUM);
-        }
-        if ((order.type() == OrderType.LIMIT || order.type() == OrderType.LIMIT_MAKER) && order.priceTicks() != 0 &&
-            instrument.rules().get(InstrumentRule.PRICE_BAND_BASIS_POINTS) != 0) {
-            RequestErrors.requireOk(services.cluster().checkPrice(instrument.instrumentId(), order.priceTicks()).join());
-        }
-        return HttpAnswer.ok("true".equals(call.form().text("computeCommissionRates")) ?
-            AccountEndpoints.commission(services, call, instrument, "ForOrder") : Map.of());
+        Filters.check(services, form);
+        return HttpAnswer.ok(call.form().flag("computeCommissionRates", false) ?
+            AccountEndpoints.commission(services, call, form.instrument(), "ForOrder") : Map.of());
     }
 
     private HttpAnswer create(final Call call, final OrderForm form) {
-        return limits.counting(call.principal(), 1, () -> HttpAnswer.ok(OrderTexts.created(
-            call.form().text("newOrderRespType"), form, awaitOk(new OrderEntry(services, call.accountId()).order(form)))));
+        return limits.counting(call.principal(), 1, () -> enter(call, form));
+    }
+
+    private HttpAnswer enter(final Call call, final OrderForm form) {
+        return HttpAnswer.ok(OrderTexts.created(
+            call.form().text("newOrderRespType"), form, awaitOk(new OrderEntry(services, call.accountId()).order(form))));
     }
 
     private HttpAnswer show(final Call call) {
@@ -126,22 +108,33 @@ final class OrderEndpoints {
     }
 
     private HttpAnswer cancel(final Call call) {
-        return cancel(call, Name.of(call.form()), instrument(call));
+        return cancel(call, Name.of(call.form()), instrument(call), cancelId(call, "newClientOrderId"));
+    }
+
+    /** The client order id of a cancel; null for none. */
+    static String cancelId(final Call call, final String name) {
+        OrderForm.checkClientOrderId(call.form().text(name));
+        return call.form().text(name);
     }
 
     /** Cancels an order. It is looked up first, because the answer contains its terms. */
-    private HttpAnswer cancel(final Call call, final Name name, final Instrument instrument) {
+    private HttpAnswer cancel(final Call call, final Name name, final Instrument instrument, final String cancelId) {
         final String restriction = restriction(call);
         final OpenOrder order = checked(name.query(services, call), instrument, name);
         // An order that has traded never becomes new again.
         if ("ONLY_PARTIALLY_FILLED".equals(restriction) && order.executedLots() == 0) {
             throw restricted();
         }
-        final Outcome outcome = awaitOk("ONLY_NEW".equals(restriction) ?
+        cancelIds.begin(List.of(order), cancelId);
+        final Outcome outcome = ("ONLY_NEW".equals(restriction) ?
             services.cluster().cancelUnfilledOrder(call.accountId(), order.orderId()) :
-            services.cluster().cancelOrder(call.accountId(), order.orderId(), ""));
+            services.cluster().cancelOrder(call.accountId(), order.orderId(), "")).join();
+        if (!outcome.isOk()) {
+            cancelIds.onRefused(List.of(order));
+        }
+        RequestErrors.requireOk(outcome.code());
         return HttpAnswer.ok(
-            OrderTexts.cancelled(instrument, order, outcome.executedLots(), outcome.executedQuote()));
+            OrderTexts.named(OrderTexts.cancelled(instrument, order, outcome.executedLots(), outcome.executedQuote()), cancelId));
     }
 
     private static String restriction(final Call call) {
@@ -155,68 +148,71 @@ final class OrderEndpoints {
         return order;
     }
 
-    /** Cancels an order and then enters another. With ALLOW_FAILURE the new order is entered even if the cancel fails. */
+    /**
+     * Cancels an order and then enters another. The filters and the order rate are checked before the cancel, and the new order
+     * counts even if it is not attempted. With ALLOW_FAILURE it is entered even if the cancel fails.
+     */
     private HttpAnswer cancelReplace(final Call call) {
         call.form().required("cancelReplaceMode");
         final boolean goesOn =
             "ALLOW_FAILURE".equals(call.form().choice("cancelReplaceMode", "STOP_ON_FAILURE", "ALLOW_FAILURE"));
+        final boolean alwaysCancels = "CANCEL_ONLY".equals(
+            call.form().choice("orderRateLimitExceededMode", "DO_NOTHING", "DO_NOT_ATTEMPT", "CANCEL_ONLY"));
         final Name name = Name.of(call.form(), "cancelOrderId", "cancelOrigClientOrderId");
+        final boolean isOnlyNew = "ONLY_NEW".equals(restriction(call));
+        final String cancelId = cancelId(call, "cancelNewClientOrderId");
         final OrderForm form = form(call);
-        if ("ONLY_NEW".equals(restriction(call)) && !goesOn) {
-            for (final OpenOrder order : name.query(services, call).orders()) {
-                name.check(order.terms().clientOrderId());
-                if (order.instrumentId() == form.instrument().instrumentId() && order.side() == form.side() &&
-                    order.orderListId() == 0) {
-                    return replaceUnfilled(call, order, form);
-                }
+        Filters.check(services, form);
+        final Supplier<HttpAnswer> cancel = () -> cancel(call, name, form.instrument(), cancelId);
+        try {
+            limits.orders().add(call.principal().user().masterAccountId(), 1);
+        } catch (final RequestError tooMany) {
+            if (!alwaysCancels) {
+                throw tooMany;
+            }
+            return Replacement.withoutRoom(Replacement.attempt(cancel), goesOn, tooMany);
+        }
+        final OpenOrder unfilled = isOnlyNew && !goesOn ? replaceable(call, name, form) : null;
+        if (unfilled != null) {
+            return limits.withCounts(replaceUnfilled(call, unfilled, form, cancelId), call.principal());
+        }
+        final Replacement.Step cancelled = Replacement.attempt(cancel);
+        final boolean isAttempted = cancelled.isDone() || goesOn && !cancelled.isUnknown();
+        final Replacement.Step created = isAttempted ? Replacement.attempt(() -> enter(call, form)) : Replacement.NOT_ATTEMPTED;
+        return limits.withCounts(Replacement.answer(cancelled, created), call.principal());
+    }
+
+    /** The order of a request, if one command can replace it; else null. */
+    private OpenOrder replaceable(final Call call, final Name name, final OrderForm form) {
+        for (final OpenOrder order : name.query(services, call).orders()) {
+            name.check(order.terms().clientOrderId());
+            if (order.instrumentId() == form.instrument().instrumentId() && order.side() == form.side() &&
+                order.orderListId() == 0) {
+                return order;
             }
         }
-        final HttpAnswer cancelled = attempt(() -> cancel(call, name, form.instrument()));
-        return replaced(cancelled, cancelled.status() == 200 || goesOn ? attempt(() -> create(call, form)) : null);
+        return null;
     }
 
     /** One command, so that no fill can come between the check and the cancel. */
-    private HttpAnswer replaceUnfilled(final Call call, final OpenOrder order, final OrderForm form) {
-        limits.orders().add(call.principal().user().masterAccountId(), 1);
+    private HttpAnswer replaceUnfilled(final Call call, final OpenOrder order, final OrderForm form, final String cancelId) {
+        cancelIds.begin(List.of(order), cancelId);
         final Outcome outcome = new OrderEntry(services, call.accountId()).replace(order.orderId(), "", order.orderId(),
             ClusterRequests.REPLACE_CANCEL_REGARDLESS | ClusterRequests.REPLACE_ONLY_UNFILLED, form);
-        if (!outcome.isOk() && outcome.count() == 0) {
-            return replaced(CompatibleApi.errorAnswer(RequestErrors.of(outcome.code())), null);
-        }
-        return replaced(HttpAnswer.ok(OrderTexts.cancelled(form.instrument(), order, 0, 0)), attempt(() -> {
+        final Replacement.Step created = Replacement.attempt(() -> {
             RequestErrors.requireOk(outcome.code());
             return HttpAnswer.ok(OrderTexts.created(call.form().text("newOrderRespType"), form, outcome));
-        }));
+        });
+        if (!outcome.isOk() && outcome.count() == 0) {
+            cancelIds.onRefused(List.of(order));
+            return Replacement.answer(created, Replacement.NOT_ATTEMPTED);
+        }
+        return Replacement.answer(Replacement.attempt(() ->
+            HttpAnswer.ok(OrderTexts.named(OrderTexts.cancelled(form.instrument(), order, 0, 0), cancelId))), created);
     }
 
     static RequestError restricted() {
         return RequestError.conflict("ORDER_ALREADY_TRADED", "Order was not canceled due to cancel restrictions.");
-    }
-
-    private static HttpAnswer attempt(final Supplier<HttpAnswer> step) {
-        try {
-            return step.get();
-        } catch (final RequestError | CompletionException failure) {
-            return CompatibleApi.errorAnswer(failure);
-        }
-    }
-
-    private static HttpAnswer replaced(final HttpAnswer cancelled, final HttpAnswer created) {
-        final Map<String, Object> data = Json.object(
-            "cancelResult", result(cancelled), "newOrderResult", result(created),
-            "cancelResponse", cancelled.json(), "newOrderResponse", created == null ? null : created.json());
-        final boolean isCancelled = cancelled.status() == 200;
-        final boolean isCreated = created != null && created.status() == 200;
-        if (isCancelled && isCreated) {
-            return HttpAnswer.ok(data);
-        }
-        return isCancelled || isCreated ?
-            HttpAnswer.json(409, Json.object("code", -2021, "msg", "Order cancel-replace partially failed.", "data", data)) :
-            HttpAnswer.json(400, Json.object("code", -2022, "msg", "Order cancel-replace failed.", "data", data));
-    }
-
-    private static String result(final HttpAnswer answer) {
-        return answer == null ? "NOT_ATTEMPTED" : answer.status() == 200 ? "SUCCESS" : "FAILURE";
     }
 
     /** Reduces the quantity of an order, which keeps its place in the queue. */

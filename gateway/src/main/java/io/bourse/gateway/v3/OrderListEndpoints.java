@@ -12,6 +12,7 @@ import io.bourse.gateway.core.Services;
 import io.bourse.gateway.http.HttpAnswer;
 import io.bourse.gateway.http.RateLimits;
 import io.bourse.gateway.request.Json;
+import io.bourse.gateway.request.RequestError;
 import io.bourse.gateway.request.RequestErrors;
 import io.bourse.gateway.users.Users.Scope;
 import io.bourse.gateway.v3.CompatibleApi.Endpoint;
@@ -44,8 +45,10 @@ final class OrderListEndpoints {
 
     private final Services services;
     private final RateLimits limits;
+    private final CancelIds cancelIds;
 
-    OrderListEndpoints(final Services services, final RateLimits limits) {
+    OrderListEndpoints(final Services services, final RateLimits limits, final CancelIds cancelIds) {
+        this.cancelIds = cancelIds;
         this.services = services;
         this.limits = limits;
     }
@@ -160,11 +163,12 @@ final class OrderListEndpoints {
         return row.orders().stream().anyMatch(order -> "NEW".equals(order.status()) || "PARTIALLY_FILLED".equals(order.status()));
     }
 
-    /** Cancels a list. Works without PostgreSQL if the list is identified by its id. */
+    /** Cancels a list. Works without PostgreSQL if the list is identified only by its id. */
     private HttpAnswer cancel(final Call call) {
         final String clientListId = call.form().text(LIST_ID);
         final Instrument instrument = instrument(call);
-        final long listId = call.form().text("orderListId") == null ?
+        final String cancelId = OrderEndpoints.cancelId(call, "newClientOrderId");
+        final long listId = clientListId != null || call.form().text("orderListId") == null ?
             find(call, LIST_ID).orderListId() : call.form().number("orderListId", 0);
         final OrderPage page =
             services.cluster().openOrders(call.accountId(), instrument.instrumentId(), Math.max(0, listId - 1)).join();
@@ -173,6 +177,7 @@ final class OrderListEndpoints {
         if (listId == 0 || orders.isEmpty()) {
             throw OrderEndpoints.unknown();
         }
+        cancelIds.begin(orders, cancelId);
         final Outcome outcome = awaitOk(services.cluster().cancelOrderList(call.accountId(), listId));
         return HttpAnswer.ok(cancelled(call, instrument, listId, clientListId, orders, outcome));
     }
@@ -185,7 +190,8 @@ final class OrderListEndpoints {
         final OrderListType type = orders.stream().anyMatch(OpenOrder::isPending) ? OrderListType.OTO : OrderListType.OCO;
         final Map<String, Object> list = list(instrument, listId, type.name(), false,
             clientListId == null ? "" : clientListId, TimeUnit.NANOSECONDS.toMillis(outcome.timestampNs()), reports);
-        list.put("orderReports", reports);
+        final String cancelId = call.form().text("newClientOrderId");
+        list.put("orderReports", reports.stream().map(report -> OrderTexts.named(report, cancelId)).toList());
         return list;
     }
 
@@ -193,7 +199,12 @@ final class OrderListEndpoints {
         final long listId = call.form().number("orderListId", 0);
         final String clientListId = listId == 0 ? call.form().required(clientName) : "";
         ReadYourWrites.awaitAccount(services, call.accountId());
-        return services.orders().list(call.accountId(), listId, clientListId).orElseThrow(OrderEndpoints::unknown);
+        final OrderListRow row =
+            services.orders().list(call.accountId(), listId, clientListId).orElseThrow(OrderEndpoints::unknown);
+        if (call.form().text(clientName) != null && !call.form().text(clientName).equals(row.clientListId())) {
+            throw RequestError.badRequest("OTHER_CLIENT_ORDER_ID", "Client order ID is not correct for this order list ID.");
+        }
+        return row;
     }
 
     private HttpAnswer show(final Call call) {

@@ -92,6 +92,14 @@ final class OrderTexts {
         return answer;
     }
 
+    /** A cancelled order with the client order id of its cancel, unless that is null. */
+    static Map<String, Object> named(final Map<String, Object> cancelled, final String cancelId) {
+        if (cancelId != null) {
+            cancelled.put("clientOrderId", cancelId);
+        }
+        return cancelled;
+    }
+
     static Map<String, Object> trade(final Instrument instrument, final History.OwnTradeRow trade) {
         final Asset feeAsset = instrument.feeAsset(trade.feeAssetId(), trade.isBuyer());
         return Json.object(

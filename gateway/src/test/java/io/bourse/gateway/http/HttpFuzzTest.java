@@ -17,6 +17,7 @@ import io.bourse.gateway.testing.LogRecorder;
 import io.bourse.gateway.testing.WebSocketClient;
 import io.bourse.gateway.v1.Api;
 import io.bourse.gateway.v1.NativeStreams;
+import io.bourse.gateway.v3.AccountEvents;
 import io.bourse.gateway.v3.ApiCommands;
 import io.bourse.gateway.v3.CompatibleApi;
 import io.bourse.gateway.v3.CompatibleStreams;
@@ -55,7 +56,7 @@ public final class HttpFuzzTest {
     private static final Services SERVICES = new Services(null,
         null, null, null, null, null, null, CATALOGUE, WORKERS, AUTHENTICATOR, null, null, null, null, false, false, null, false,
             null, false, null, null);
-    private static final CompatibleApi API = new CompatibleApi(SERVICES);
+    private static final CompatibleApi API = new CompatibleApi(SERVICES, new AccountEvents(SERVICES));
     private static final Map<String, Field> ORDER = Api.routes(SERVICES).stream()
         .filter(route -> "POST /api/v1/order".equals(route.method() + ' ' + route.path())).findFirst().orElseThrow().fields();
 

@@ -50,8 +50,8 @@ class AuthorisationTest {
 
             final Map<String, Endpoint> endpoints = new CompatibleApi(
                 new Services(null, null, null, null, null, null, null, null, null, null, null, null, null, null, false, false,
-                    null, false, null, false, null, null))
-                .endpoints();
+                    null, false, null, false, null, null),
+                new AccountEvents(null)).endpoints();
             for (final String caller : callers.keySet()) {
                 final RestClient client = callers.get(caller);
                 try (WebSocketClient socket = new WebSocketClient(exchange.port(), "/ws-api/v3")) {
