@@ -300,6 +300,41 @@ class CompatibleApiTest {
             .path("orderReports").findValuesAsText("clientOrderId"));
     }
 
+    @Test
+    void shouldPageThroughTradesWithoutLosingAny() throws Exception {
+        exchange.defineAssets("PPP");
+        exchange.defineMarket("PPP", "QQQ");
+        final RestClient shared = user;
+        user = TestExchange.client(exchange.port()).newUser();
+        try {
+            final List<String> orderIds = new ArrayList<>();
+            long timeMs = 0;
+            for (int i = 0; i < 6; i++) {
+                final long lastMs = timeMs;
+                TestExchange.await(() -> System.currentTimeMillis() > lastMs + 1);
+                final Answer order = signed("POST", "/api/v3/order",
+                    "symbol=PPPQQQ&type=LIMIT&timeInForce=GTC&quantity=1&price=2&side=" + (i % 2 == 0 ? "BUY" : "SELL")).ok();
+                orderIds.add(order.text("orderId"));
+                timeMs = order.json().path("transactTime").asLong();
+            }
+            assertEquals(List.of("1", "1", "2", "2"),
+                signed("GET", "/api/v3/myTrades", "symbol=PPPQQQ&fromId=1&limit=3").json().findValuesAsText("id"));
+            assertEquals(List.of("3", "3"),
+                signed("GET", "/api/v3/myTrades", "symbol=PPPQQQ&limit=1").json().findValuesAsText("id"));
+            assertEquals(4, user.get("/api/v1/user/trades?market=PPP_QQQ&limit=3").ok().json().size());
+            assertEquals(List.of(orderIds.getLast()),
+                user.get("/api/v1/orders?status=all&after=" + orderIds.get(4)).ok().json().findValuesAsText("order_id"));
+
+            final String trades = "/api/v3/aggTrades?symbol=PPPQQQ&";
+            assertEquals(List.of("2", "3"), user.get(trades + "limit=2&endTime=" + timeMs).json().findValuesAsText("a"));
+            assertEquals(List.of("2"), user.get(trades + "limit=1&endTime=" + (timeMs - 1)).json().findValuesAsText("a"));
+            assertEquals(List.of("1"), user.get(trades + "limit=1&startTime=0&endTime=" + timeMs).json().findValuesAsText("a"));
+            assertEquals(List.of("3"), user.get(trades + "fromId=1&startTime=" + timeMs).json().findValuesAsText("a"));
+        } finally {
+            user = shared;
+        }
+    }
+
     private static String halves(final Answer answer) throws Exception {
         final JsonNode data = answer.json().path("data");
         return answer.status() + " " + answer.json().path("code").asInt() + ' ' + data.path("cancelResult").asText() + ' ' +

@@ -249,10 +249,8 @@ final class Queries {
         final Instrument instrument = wanted.instruments.get(index);
         final List<OwnTradeRow> rows = services.history().ownTrades(new OwnTradesQuery(accountId, instrument.instrumentId(),
             wanted.orderId, fromTradeId, Long.MAX_VALUE, wanted.fromNs, wanted.toNs, true), TRADES_OF_PAGE);
-        // A trade of the account with itself has two rows, so a full page leaves its last trade to the next one.
-        final long nextId = rows.size() < TRADES_OF_PAGE ? 0 : rows.getLast().tradeId();
-        final List<Message> reports = rows.stream().filter(row -> row.tradeId() != nextId)
-            .map(row -> QueryAnswers.trade(wanted.request, instrument, row)).toList();
+        final long nextId = rows.size() < TRADES_OF_PAGE ? 0 : rows.getLast().tradeId() + 1;
+        final List<Message> reports = rows.stream().map(row -> QueryAnswers.trade(wanted.request, instrument, row)).toList();
         return new Page(reports, () -> trades(wanted, nextId == 0 ? index + 1 : index, nextId, count + reports.size()));
     }
 }

@@ -62,14 +62,14 @@ final class OrdersResource {
             throw RequestError.badRequest("INVALID_STATUS", "The field before_time needs the status all.");
         }
         return switch (status) {
-            case "open" -> open(call, instrumentId(call), after, limit);
-            case "all" -> all(call, instrumentId(call), before, limit);
+            case "open" -> open(call, instrumentId(call), after, before, limit);
+            case "all" -> all(call, instrumentId(call), after, before, limit);
             default -> throw RequestError.badRequest("INVALID_STATUS", "The status must be open or all.");
         };
     }
 
     /** Reads pages in order of id until the limit is reached. */
-    private HttpAnswer open(final HttpCall call, final int instrumentId, final long after, final int limit) {
+    private HttpAnswer open(final HttpCall call, final int instrumentId, final long after, final long before, final int limit) {
         final List<OpenOrder> orders = new ArrayList<>();
         final AtomicLong reportNumber = new AtomicLong(Long.MAX_VALUE);
         OpenOrders.read(services.cluster(), call.principal().accountId(), instrumentId, after, page -> {
@@ -77,19 +77,19 @@ final class OrdersResource {
             reportNumber.accumulateAndGet(page.reportNumber(), Math::min);
             return orders.size() < limit;
         }).join();
-        return HttpAnswer.ok(orders.stream().limit(limit).map(order -> ShownOrder.of(call.principal(),
-            services.catalogue().requiredInstrument(order.instrumentId()), order)).toList())
+        return HttpAnswer.ok(orders.stream().filter(order -> order.orderId() < before).limit(limit).map(order -> ShownOrder.of(
+            call.principal(), services.catalogue().requiredInstrument(order.instrumentId()), order)).toList())
             .with("X-Report-Number", reportNumber.toString());
     }
 
-    private HttpAnswer all(final HttpCall call, final int instrumentId, final long before, final int limit) {
+    private HttpAnswer all(final HttpCall call, final int instrumentId, final long after, final long before, final int limit) {
         final long accountId = call.principal().accountId();
         ReadYourWrites.awaitAccount(services, accountId);
         final long beforeNs = beforeNs(call);
         final OrderHistory orders = services.history().orders();
         final List<History.OrderRow> rows = orders.newest(accountId, instrumentId,
             beforeNs == Long.MAX_VALUE ? before : Math.min(before, orders.firstOrderId(beforeNs)), limit);
-        return HttpAnswer.ok(rows.stream().map(row -> ShownOrder.of(call.principal(),
+        return HttpAnswer.ok(rows.stream().filter(row -> row.orderId() > after).map(row -> ShownOrder.of(call.principal(),
             services.catalogue().requiredInstrument(row.instrumentId()), row)).toList());
     }
 

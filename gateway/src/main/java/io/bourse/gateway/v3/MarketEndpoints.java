@@ -15,6 +15,7 @@ import io.bourse.gateway.limits.RequestWeights;
 import io.bourse.gateway.request.Json;
 import io.bourse.gateway.request.RequestError;
 import io.bourse.gateway.v3.CompatibleApi.Endpoint;
+import io.bourse.persistence.query.History;
 import io.bourse.schema.InstrumentState;
 
 import java.math.BigDecimal;
@@ -206,20 +207,22 @@ final class MarketEndpoints {
     /** Trades are not aggregated: each one is returned separately. */
     private HttpAnswer aggregateTrades(final Call call) {
         final int limit = call.form().limit(ROWS, ROWS_MAX);
-        final long fromMs = call.form().timeMs("startTime", 0);
-        final long toMs = call.form().timeMs("endTime", Long.MAX_VALUE / 1_000_000);
-        final boolean isFromId = call.form().text("fromId") != null;
+        final long fromNs = PastEndpoints.fromNs(call);
+        final long toNs = PastEndpoints.toNs(call);
+        final boolean isFromStart = call.form().text("fromId") != null || call.form().text("startTime") != null;
         final long fromId = call.form().number("fromId", 0);
         final Instrument instrument = instrument(call);
-        if (!isFromId && call.form().text("startTime") == null && call.form().text("endTime") == null) {
+        if (!isFromStart && toNs == Long.MAX_VALUE) {
             return HttpAnswer.ok(newest(instrument, limit).stream().map(trade -> aggregate(trade.path("id"),
                 trade.path("price"), trade.path("qty"), trade.path("time"), trade.path("isBuyerMaker"))).toList());
         }
+        final History history = services.history();
+        final int instrumentId = instrument.instrumentId();
         ReadYourWrites.await(services.orders(), services.reader().appliedEventSequence());
-        final long firstId = isFromId ? fromId :
-            services.history().firstTradeId(instrument.instrumentId(), TimeUnit.MILLISECONDS.toNanos(fromMs));
-        return HttpAnswer.ok(services.history().tradesFrom(instrument.instrumentId(), firstId, limit).stream()
-            .filter(row -> TimeUnit.NANOSECONDS.toMillis(row.timestampNs()) <= toMs)
+        final long firstId = fromNs == 0 ? fromId : Math.max(fromId, history.firstTradeId(instrumentId, fromNs));
+        final List<History.TradeRow> rows = isFromStart ? history.tradesFrom(instrumentId, firstId, limit) :
+            history.trades(instrumentId, history.firstTradeId(instrumentId, toNs + 1), limit).reversed();
+        return HttpAnswer.ok(rows.stream().filter(row -> row.timestampNs() <= toNs)
             .map(row -> aggregate(row.tradeId(), Spelling.price(instrument, row.priceTicks()),
                 Spelling.quantity(instrument, row.quantityLots()), TimeUnit.NANOSECONDS.toMillis(row.timestampNs()),
                 row.buyerIsMaker())).toList());

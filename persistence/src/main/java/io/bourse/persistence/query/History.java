@@ -314,9 +314,9 @@ public final class History implements AutoCloseable {
     }
 
     /**
-     * Returns trades of an account.
+     * Returns trades of an account. A trade of the account with itself has two rows, which are never separated.
      *
-     * @param limit maximum number of rows, up to {@link #LIMIT_MAX}
+     * @param limit maximum number of rows, up to {@link #LIMIT_MAX}; there is one more if the last trade needs it
      */
     public List<OwnTradeRow> ownTrades(final OwnTradesQuery query, final int limit) {
         return ownTrades.rows(query, bounded(limit));

@@ -29,7 +29,9 @@ final class OwnTrades {
         rows.addAll(side(query, ids, false, limit));
         final Comparator<History.OwnTradeRow> byId = Comparator.comparingLong(History.OwnTradeRow::tradeId);
         rows.sort(query.isOldestFirst() ? byId : byId.reversed());
-        return List.copyOf(rows.subList(0, Math.min(limit, rows.size())));
+        // The next page begins at the next trade id, so this one must have both rows of its last trade.
+        final boolean wouldSplit = rows.size() > limit && rows.get(limit).tradeId() == rows.get(limit - 1).tradeId();
+        return List.copyOf(rows.subList(0, Math.min(wouldSplit ? limit + 1 : limit, rows.size())));
     }
 
     /** A range of trade ids: {@code from} inclusive, {@code behind} exclusive. */
