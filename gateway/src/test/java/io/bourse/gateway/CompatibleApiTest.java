@@ -335,6 +335,20 @@ class CompatibleApiTest {
         }
     }
 
+    @Test
+    void shouldHonourTheOptionsOfQueriesAndConnections() throws Exception {
+        assertEquals(0, user.get("/api/v3/exchangeInfo?permissions=MARGIN").ok().json().path("symbols").size());
+        assertEquals("[]", user.get("/api/v3/exchangeInfo?permissions=SPOT&showPermissionSets=false").ok().json()
+            .at("/symbols/0/permissionSets").toString());
+        assertEquals(1, signed("GET", "/sapi/v1/asset/assetDetail", "asset=CCC").ok().json().size());
+        try (WebSocketClient socket = new WebSocketClient(exchange.port(), "/ws-api/v3?returnRateLimits=false")) {
+            socket.send("{\"id\":1,\"method\":\"v3/ping\"}");
+            assertEquals("{\"id\":1,\"status\":200,\"result\":{}}", socket.awaitReply().toString());
+            socket.send("{\"id\":2,\"method\":\"ping\",\"params\":{\"returnRateLimits\":true}}");
+            assertTrue(socket.awaitReply().has("rateLimits"));
+        }
+    }
+
     private static String halves(final Answer answer) throws Exception {
         final JsonNode data = answer.json().path("data");
         return answer.status() + " " + answer.json().path("code").asInt() + ' ' + data.path("cancelResult").asText() + ' ' +
@@ -460,6 +474,9 @@ class CompatibleApiTest {
         DELETE /api/v3/openOrders     | side=BUY                                                | -1104 | side
         DELETE /api/v3/order          | orderId=1&cancelRestrictions=ONLY_OLD                   | -1100 | cancelRestrictions
         GET /api/v3/depth             | symbolStatus=HALT                                       | -1220 | symbolStatus
+        GET /api/v3/ticker/24hr       | type=SMALL                                              | -1100 | type
+        GET /api/v3/account           | omitZeroBalances=1                                      | -1100 | omitZeroBalances
+        POST /sapi/v3/asset/dance     | limit=1                                                 | -1000 | /sapi/v3/asset/dance
         GET /api/v3/dance             | limit=1                                                 | -1000 | GET /api/v3/dance
         """)
     void shouldRefuseWhatItWouldIgnoreAndNameIt(final String route, final String parameters, final int code, final String name)

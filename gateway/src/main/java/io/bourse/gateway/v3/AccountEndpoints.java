@@ -127,7 +127,8 @@ final class AccountEndpoints {
     private HttpAnswer assetDetail(final Call call) {
         final Map<String, Object> details = new LinkedHashMap<>();
         final List<Row.Network> networks = new Custody(services).networks();
-        for (final Asset asset : services.catalogue().assets()) {
+        final String wanted = call.form().text("asset");
+        for (final Asset asset : wanted == null ? services.catalogue().assets() : List.of(services.catalogue().asset(wanted))) {
             final Optional<Row.Network> first = networks.stream().filter(each -> each.asset().equals(asset.symbol())).findFirst();
             final boolean isOpen = first.map(Row.Network::isOpen).orElse(true);
             details.put(asset.symbol(), Json.object("depositStatus", isOpen, "withdrawStatus", isOpen,
@@ -138,7 +139,7 @@ final class AccountEndpoints {
     }
 
     private HttpAnswer account(final Call call) {
-        final boolean isWithoutZeros = "true".equals(call.form().text("omitZeroBalances"));
+        final boolean isWithoutZeros = call.form().flag("omitZeroBalances", false);
         final Balances balances = balances(call);
         final List<Map<String, Object>> texts = new ArrayList<>();
         for (final Asset asset : services.catalogue().assets()) {

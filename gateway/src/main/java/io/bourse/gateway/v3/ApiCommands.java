@@ -27,6 +27,9 @@ import java.util.function.Function;
  * {@code status} and {@code result} or {@code error}. Also the login of a connection, and the events of its user.
  */
 public final class ApiCommands extends SessionCommands {
+    /** A method may name the version of the API. */
+    private static final String VERSION = "v3/";
+
     private final CompatibleApi api;
     private final AccountEvents accountEvents;
     private final Authenticator authenticator;
@@ -57,13 +60,14 @@ public final class ApiCommands extends SessionCommands {
         try {
             final Map<String, Object> message = StrictJson.object(text);
             id = echo(message.get("id"));
-            if (!(message.get("method") instanceof final String method)) {
+            if (!(message.get("method") instanceof final String sentMethod)) {
                 throw RequestError.badRequest("MISSING_FIELD", "Mandatory parameter 'method' was not sent.");
             }
             final Object params = Objects.requireNonNullElse(message.get("params"), Map.of());
             if (!(params instanceof final Map<?, ?> fields)) {
                 throw RequestError.badRequest("BAD_TYPE", "The field params must be an object.");
             }
+            final String method = sentMethod.startsWith(VERSION) ? sentMethod.substring(VERSION.length()) : sentMethod;
             execute(method, new SocketRequest(method, fields, login, client.address(), client.network()), id);
         } catch (final RequestError error) {
             reply(id, CompatibleApi.errorAnswer(error), true);
@@ -139,7 +143,8 @@ public final class ApiCommands extends SessionCommands {
 
     private <T> void answerAfter(
         final Object id, final SocketRequest request, final CompletableFuture<T> future, final Function<T, HttpAnswer> answer) {
-        final boolean hasLimits = !"false".equals(request.text("returnRateLimits"));
+        final boolean hasLimits = request.text("returnRateLimits") == null ? client.wantsRateLimits() :
+            !"false".equalsIgnoreCase(request.text("returnRateLimits"));
         await(future, (found, failure) ->
             reply(id, failure == null ? answer.apply(found) : CompatibleApi.errorAnswer(failure), hasLimits));
     }
@@ -147,7 +152,8 @@ public final class ApiCommands extends SessionCommands {
     private Map<String, Object> status() {
         return Json.object(
             "apiKey", login == null ? null : login.apiKey(), "authorizedSince", login == null ? null : login.sinceMs(),
-            "connectedSince", connectedMs, "returnRateLimits", true, "serverTime", System.currentTimeMillis(),
+            "connectedSince", connectedMs, "returnRateLimits", client.wantsRateLimits(),
+            "serverTime", System.currentTimeMillis(),
             "userDataStream", !session().subscriptions().isEmpty());
     }
 

@@ -68,7 +68,10 @@ final class MarketEndpoints {
     }
 
     private HttpAnswer exchangeInfo(final Call call) {
-        final List<Instrument> instruments = instruments(services, call);
+        final String permissions = call.form().text("permissions");
+        final boolean wantsSpot = permissions == null || List.of(permissions.split("\\W+")).contains("SPOT");
+        final List<Instrument> instruments = wantsSpot ? instruments(services, call) : List.of();
+        final boolean showsSets = call.form().flag("showPermissionSets", true);
         return HttpAnswer.ok(Json.object(
             "timezone", "UTC",
             "serverTime", System.currentTimeMillis(),
@@ -78,10 +81,10 @@ final class MarketEndpoints {
                 LimitTexts.limit("ORDERS", "DAY", 1, OrderCounts.MAX_DAY)),
             // XChange does not start if this list has an entry.
             "exchangeFilters", List.of(),
-            "symbols", instruments.stream().map(MarketEndpoints::market).toList()));
+            "symbols", instruments.stream().map(instrument -> market(instrument, showsSets)).toList()));
     }
 
-    private static Map<String, Object> market(final Instrument instrument) {
+    private static Map<String, Object> market(final Instrument instrument, final boolean showsPermissionSets) {
         final int baseDecimals = instrument.base().decimals();
         final int quoteDecimals = instrument.quote().decimals();
         return Json.object(
@@ -96,7 +99,7 @@ final class MarketEndpoints {
             "allowTrailingStop", true, "cancelReplaceAllowed", true, "amendAllowed", true, "pegInstructionsAllowed", true,
             "isSpotTradingAllowed", true, "isMarginTradingAllowed", false,
             "filters", filters(instrument, OPEN_ORDERS_MAX),
-            "permissions", List.of("SPOT"), "permissionSets", List.of(List.of("SPOT")),
+            "permissions", List.of("SPOT"), "permissionSets", showsPermissionSets ? List.of(List.of("SPOT")) : List.of(),
             "defaultSelfTradePreventionMode", "NONE",
             "allowedSelfTradePreventionModes",
             List.of("NONE", "EXPIRE_TAKER", "EXPIRE_MAKER", "EXPIRE_BOTH", "DECREMENT"));

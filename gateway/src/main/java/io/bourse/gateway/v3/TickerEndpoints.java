@@ -76,7 +76,10 @@ final class TickerEndpoints {
 
     /** Returns an object for {@code symbol}, else an array. */
     private HttpAnswer all(final Call call, final Function<Instrument, Map<String, Object>> ticker) {
-        final boolean isMini = "MINI".equals(call.form().text("type"));
+        if (call.form().text("symbol") != null && call.form().text("symbols") != null) {
+            throw RequestError.badRequest("UNEXPECTED_FIELD", "Send either the parameter 'symbol' or 'symbols'.");
+        }
+        final boolean isMini = "MINI".equals(call.form().choice("type", "FULL", "MINI"));
         final List<Instrument> instruments = MarketEndpoints.instruments(services, call);
         final List<Map<String, Object>> all = instruments.stream().map(ticker).toList();
         if (isMini) {

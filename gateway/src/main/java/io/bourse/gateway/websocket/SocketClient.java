@@ -3,9 +3,10 @@ package io.bourse.gateway.websocket;
 /**
  * The client of a connection.
  *
- * @param address     of the client
- * @param network     key of the client for limits
- * @param isForwarded whether a proxy has forwarded the request
+ * @param address         of the client
+ * @param network         key of the client for limits
+ * @param isForwarded     whether a proxy has forwarded the request
+ * @param wantsRateLimits false if the URL has {@code returnRateLimits=false}
  */
-public record SocketClient(String address, String network, boolean isForwarded) {
+public record SocketClient(String address, String network, boolean isForwarded, boolean wantsRateLimits) {
 }

@@ -126,7 +126,8 @@ public final class WebSocketServer implements WebSocketUpgrade, AutoCloseable {
             WRAPPED_PATH.equals(path) || API_PATH.equals(path), isInMicroseconds(request));
         sessions.add(session);
         channel.closeFuture().addListener(closed -> sessions.remove(session));
-        final SocketClient client = new SocketClient(request.remoteAddress(), request.network(), request.isForwarded());
+        final SocketClient client = new SocketClient(request.remoteAddress(), request.network(), request.isForwarded(),
+            !List.of(request.query().split("&")).contains("returnRateLimits=false"));
         final ChannelHandler frames = new FrameAssembler(session);
         pipeline.addLast("frames", frames);
         for (final String name : HttpServer.HANDLERS) {
