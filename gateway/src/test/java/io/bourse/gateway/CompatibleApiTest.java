@@ -395,23 +395,32 @@ class CompatibleApiTest {
         final Answer early = signed("POST", "/api/v3/orderList/oco", pair + "early");
         assertEquals(200, early.status(), early.body());
         try (WebSocketClient socket = new WebSocketClient(exchange.port(), "/ws-api/v3")) {
-            socket.send(message(1, "userDataStream.subscribe.signature", ""));
-            assertEquals(200, socket.awaitReply().path("status").asInt());
-            signed("DELETE", "/api/v3/orderList", "symbol=CCCQQQ&orderListId=" + early.text("orderListId"));
+            // Only PostgreSQL has the id of the early list. Nothing but the report of its end may wait for that.
+            exchange.pausePostgres();
+            try {
+                socket.send(message(1, "userDataStream.subscribe.signature", ""));
+                assertEquals(200, socket.awaitReply().path("status").asInt());
+                signed("DELETE", "/api/v3/orderList", "symbol=CCCQQQ&orderListId=" + early.text("orderListId"));
+                assertEquals(List.of("CANCELED CANCELED 0", "CANCELED CANCELED 0"), reports(socket, 2));
+            } finally {
+                exchange.resumePostgres();
+            }
+            assertEquals("early OCO ALL_DONE ALL_DONE [low, high]", listStatus(socket));
+
             signed("POST", "/api/v3/orderList/oco", pair + "late");
             signed("DELETE", "/api/v3/openOrders", "symbol=CCCQQQ");
-
-            final List<String> reports = new ArrayList<>();
-            while (reports.size() < 3) {
-                final JsonNode event = socket.awaitReply().path("event");
-                if ("listStatus".equals(event.path("e").asText())) {
-                    reports.add(event.path("C").asText() + ' ' + event.path("c").asText() + ' ' + event.path("l").asText() + ' ' +
-                        event.path("L").asText() + ' ' + event.path("O").findValuesAsText("c"));
-                }
-            }
-            assertEquals(List.of("early OCO ALL_DONE ALL_DONE [low, high]", "late OCO EXEC_STARTED EXECUTING [low, high]",
-                "late OCO ALL_DONE ALL_DONE [low, high]"), reports);
+            assertEquals("late OCO EXEC_STARTED EXECUTING [low, high]", listStatus(socket));
+            assertEquals("late OCO ALL_DONE ALL_DONE [low, high]", listStatus(socket));
         }
+    }
+
+    private static String listStatus(final WebSocketClient socket) throws Exception {
+        JsonNode event = socket.awaitReply().path("event");
+        while (!"listStatus".equals(event.path("e").asText())) {
+            event = socket.awaitReply().path("event");
+        }
+        return event.path("C").asText() + ' ' + event.path("c").asText() + ' ' + event.path("l").asText() + ' ' +
+            event.path("L").asText() + ' ' + event.path("O").findValuesAsText("c");
     }
 
     private static String ids(final JsonNode list) {

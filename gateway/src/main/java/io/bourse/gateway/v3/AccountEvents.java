@@ -19,14 +19,17 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The events of accounts for published client libraries. Their reports contain all terms of an order, which most events of
  * the cluster do not, so the open orders of accounts with readers are kept here. For the first reader they are requested from
- * the engine, and their lists from PostgreSQL; events that arrive before the answers are queued. One lock guards everything
- * here.
+ * the engine; events that arrive before the answer are queued. Their lists are read from PostgreSQL, for which only the report
+ * of the end of such a list waits. One lock guards everything here.
  */
 public final class AccountEvents implements ClusterEventListener {
+    private static final int RETRY_MS = 1_000;
+
     private final Map<Long, AccountReports> reportsByAccountId = new ConcurrentHashMap<>();
     private final Set<AccountReports> changed = new LinkedHashSet<>();
     private final ReportDecoder decoder = new ReportDecoder(new Readers());
@@ -61,7 +64,7 @@ public final class AccountEvents implements ClusterEventListener {
         if (reports.loading == null) {
             reports.loading = services.catalogue().whenRead()
                 .thenCompose(read -> OpenOrders.read(services.cluster(), accountId, 0, 0, page -> onOpenOrders(reports, page)))
-                .thenCompose(last -> loadLists(reports, last.eventSequence())).thenAccept(lists -> onLoaded(reports, lists));
+                .thenAccept(last -> onLoaded(reports, last.eventSequence()));
         }
         reports.userCount++;
         return reports;
@@ -75,18 +78,31 @@ public final class AccountEvents implements ClusterEventListener {
         }
     }
 
-    private synchronized CompletableFuture<List<OrderListRow>> loadLists(
-        final AccountReports reports, final long eventSequence) {
-        final List<Long> ids = reports.listIds();
-        return ids.isEmpty() ? CompletableFuture.completedFuture(List.of()) : services.workers().submit(() -> {
+    private synchronized void onLoaded(final AccountReports reports, final long eventSequence) {
+        final List<Long> listIds = reports.listIds();
+        reports.onLoaded();
+        if (!listIds.isEmpty()) {
+            loadLists(reports, listIds, eventSequence);
+        }
+    }
+
+    /** Tries again for as long as the account has readers. */
+    private void loadLists(final AccountReports reports, final List<Long> ids, final long eventSequence) {
+        CompletableFuture.completedFuture(ids).thenCompose(wanted -> services.workers().submit(() -> {
             ReadYourWrites.await(services.orders(), eventSequence);
-            return services.orders().lists(reports.accountId, ids);
+            return services.orders().lists(reports.accountId, wanted);
+        })).whenComplete((lists, failure) -> {
+            if (failure == null) {
+                onLists(reports, lists);
+            } else if (reportsByAccountId.get(reports.accountId) == reports) {
+                new CompletableFuture<Void>().completeOnTimeout(null, RETRY_MS, TimeUnit.MILLISECONDS)
+                    .thenRun(() -> loadLists(reports, ids, eventSequence));
+            }
         });
     }
 
-    private synchronized void onLoaded(final AccountReports reports, final List<OrderListRow> lists) {
-        lists.forEach(reports::onOpenList);
-        reports.onLoaded();
+    private synchronized void onLists(final AccountReports reports, final List<OrderListRow> lists) {
+        lists.forEach(reports::onEarlierList);
     }
 
     private synchronized boolean onOpenOrders(final AccountReports reports, final ClusterRequests.OrderPage page) {

@@ -67,6 +67,8 @@ final class AccountReports implements ReportListener {
     /** Events that are queued until the open orders are known; null after that. */
     private List<DirectBuffer> early = new ArrayList<>();
     private boolean hasMissedEarly;
+    /** When an order of a list has last ended. */
+    private long lastEndMs;
     /** An order by amount with an unreported fill: only the end of the command shows whether it was the last one. */
     private Order undecided;
     private Map<String, Object> undecidedFill;
@@ -101,11 +103,17 @@ final class AccountReports implements ReportListener {
         return orders.values().stream().map(order -> order.listId).filter(id -> id != 0).distinct().toList();
     }
 
-    void onOpenList(final OrderListRow row) {
+    /** A list that was open when the orders were read. If it has ended since, that is reported now. */
+    void onEarlierList(final OrderListRow row) {
         final AccountOrderList list = new AccountOrderList(
             row.orderListId(), row.instrumentId(), OrderListType.valueOf(row.type()), row.clientListId());
         row.orders().forEach(order -> list.add(order.orderId(), order.clientOrderId()));
-        lists.put(row.orderListId(), list);
+        if (list.isOpen(orders)) {
+            lists.put(row.orderListId(), list);
+        } else {
+            lists.remove(row.orderListId());
+            publish(list, lastEndMs, false);
+        }
     }
 
     void onLoaded() {
@@ -148,7 +156,7 @@ final class AccountReports implements ReportListener {
         if (list != null) {
             list.add(event.orderId(), terms.clientOrderId());
             if (list.isComplete()) {
-                publish(list, event.header(), true);
+                publish(list, timeMs(event.header()), true);
             }
         }
     }
@@ -280,10 +288,11 @@ final class AccountReports implements ReportListener {
     /** Removes an order that has ended, and its list if this was its last open order. */
     private void remove(final Order order, final EventHeaderDecoder event) {
         orders.remove(order.orderId);
+        lastEndMs = order.listId == 0 ? lastEndMs : timeMs(event);
         final AccountOrderList list = lists.get(order.listId);
         if (list != null && list.isComplete() && !list.isOpen(orders)) {
             lists.remove(order.listId);
-            publish(list, event, false);
+            publish(list, lastEndMs, false);
         }
     }
 
@@ -293,10 +302,10 @@ final class AccountReports implements ReportListener {
         return order == null || order.sequence >= event.eventSequence() ? null : order;
     }
 
-    private void publish(final AccountOrderList list, final EventHeaderDecoder event, final boolean isOpen) {
+    private void publish(final AccountOrderList list, final long timeMs, final boolean isOpen) {
         final Instrument instrument = catalogue.instrument(list.instrumentId());
         if (instrument != null) {
-            publish(list.report(instrument.symbol().replace("_", ""), timeMs(event), isOpen));
+            publish(list.report(instrument.symbol().replace("_", ""), timeMs, isOpen));
         }
     }
 
