@@ -13,6 +13,7 @@ import io.bourse.engine.CommandResult;
 import io.bourse.engine.Engine;
 import io.bourse.engine.Funds;
 import io.bourse.engine.RejectReason;
+import io.bourse.engine.RuleLevel;
 
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -77,6 +78,7 @@ public final class Accounts {
             begin();
             try {
                 Refused.require(command != null, RejectReason.MALFORMED);
+                Refused.require(isInForce(command), RejectReason.MALFORMED);
                 Refused.require(register.isOpen() != command instanceof Command.Import || command instanceof Command.Open,
                     Refusal.NOT_OPEN);
                 execute(command, funds);
@@ -137,6 +139,11 @@ public final class Accounts {
         return rows.hash();
     }
 
+    /** Members of an earlier release cannot decode a later command, so all refuse it until the rules are raised. */
+    private boolean isInForce(final Command command) {
+        return !(command instanceof Command.ExtendListenKeys) || engine.ruleLevel().code() >= RuleLevel.V0_10.code();
+    }
+
     private void begin() {
         rows.at(time(engine.timestampNs()));
         rows.expire();
@@ -161,6 +168,7 @@ public final class Accounts {
             case final Command.CreateKey it -> credentials.createKey(it);
             case final Command.RevokeKeys it -> result.count = credentials.revokeKeys(it);
             case final Command.EndListenKeys it -> credentials.endListenKeys(it);
+            case final Command.ExtendListenKeys it -> credentials.extendListenKeys(it);
             case final Command.Reseal it -> credentials.reseal(it);
             case final Command.SetFactor it -> credentials.setFactor(it);
             case final Command.UseFactor it -> credentials.useFactor(it);

@@ -13,7 +13,9 @@ import io.bourse.accounts.data.Row.User;
 import io.bourse.engine.RejectReason;
 
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
 
@@ -62,6 +64,18 @@ final class Credentials {
     void endListenKeys(final Command.EndListenKeys it) {
         final Key key = Refused.found(key(it.apiKey()), Refusal.UNKNOWN);
         change(key, key.secretNonce(), key.secretCiphertext(), null, key.listenEpoch() + 1);
+    }
+
+    /** At the limit it takes the place of the extension that ends first. */
+    void extendListenKeys(final Command.ExtendListenKeys it) {
+        Refused.found(key(it.apiKey()), Refusal.UNKNOWN);
+        final List<Row.Listening> others = rows.list(Row.Listening.class, Index.LISTENING.path(it.apiKey())).stream()
+            .filter(each -> each.createdDay() != it.createdDay()).sorted(Comparator.comparing(Row.Listening::expires)).toList();
+        if (others.size() >= Row.Listening.PER_KEY_MAX) {
+            rows.remove(others.getFirst());
+        }
+        final Instant endOfTomorrow = rows.now().truncatedTo(ChronoUnit.DAYS).plus(2, ChronoUnit.DAYS);
+        rows.put(new Row.Listening(it.apiKey(), it.createdDay(), endOfTomorrow));
     }
 
     void reseal(final Command.Reseal it) {

@@ -48,7 +48,8 @@ public final class Codec {
         Command.SetLevel.class, Command.SetLevelLimit.class, Command.Verify.class,
         Row.Mailbox.class, Row.MailCode.class, Row.Notice.class,
         Command.OfferMailbox.class, Command.ConfirmMailbox.class, Command.RemoveMailbox.class, Command.OfferReset.class,
-        Command.ResetByMail.class, Command.BeginNotice.class, Command.EndNotice.class);
+        Command.ResetByMail.class, Command.BeginNotice.class, Command.EndNotice.class,
+        Row.Listening.class, Command.ExtendListenKeys.class);
 
     /** The end of the year 9999, so that sums of times do not overflow. */
     private static final long MICROS_MAX = 253_402_300_800_000_000L;

@@ -72,6 +72,10 @@ public sealed interface Command extends Message {
     record EndListenKeys(String apiKey) implements Command {
     }
 
+    /** Keeps the listen keys that an API key has created on a day, counted from 1970 in UTC, valid until the end of tomorrow. */
+    record ExtendListenKeys(String apiKey, long createdDay) implements Command {
+    }
+
     /** Replaces the encryption of a key, or without one of a second factor, if it still has the former nonce. */
     record Reseal(UUID userId, @Nullable String apiKey, byte[] formerNonce, byte[] secretNonce, byte[] secretCiphertext)
         implements Command {

@@ -138,6 +138,17 @@ public sealed interface Row extends Message {
         }
     }
 
+    /** The listen keys that an API key has created on a day have been extended. PostgreSQL has no copy of this row. */
+    record Listening(String apiKey, long createdDay, Instant expires) implements Row {
+        /** Maximum number of these rows of an API key. */
+        public static final int PER_KEY_MAX = 8;
+
+        @Override
+        public List<byte[]> paths() {
+            return List.of(Index.LISTENING.path(apiKey, createdDay));
+        }
+    }
+
     /** A challenge that a passkey has answered. */
     record Challenge(String challenge, Instant used) implements Row {
         /** Time in which gateways accept a challenge. */

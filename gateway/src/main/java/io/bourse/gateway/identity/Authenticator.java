@@ -256,6 +256,11 @@ public final class Authenticator {
         return checked(listenKeys.verify(listenKey, apiKey -> find(apiKey, address)), address);
     }
 
+    /** Extends a listen key that {@link #listener} has accepted, at all gateways. */
+    public void extendListenKey(final String listenKey) {
+        listenKeys.extend(listenKey);
+    }
+
     /** Ends the listen keys of an API key at all gateways; their streams end within seconds. */
     public void endListenKeys(final String apiKey) {
         users.apiKeys().endListenKeys(apiKey);

@@ -16,7 +16,8 @@ import java.util.regex.Pattern;
 /**
  * Names of private streams for published client libraries, which put them into a URL instead of a signature. A listen key
  * consists of an API key, the day, a random text, and a tag of these made with the instance's master key, so every gateway
- * can verify it without stored state. It is valid on its day and the next, as long as its API key is valid.
+ * can verify it without stored state. It is valid on its day and the next, as long as its API key is valid. The members store
+ * an extension beyond that.
  * The tag also covers the listen epoch of the API key, so that its owner can end it early.
  */
 public final class ListenKeys {
@@ -30,7 +31,8 @@ public final class ListenKeys {
     private final Users users;
     private final LongSupplier clockMs;
 
-    ListenKeys(final Users users, final LongSupplier clockMs) {
+    /** Creates them with a clock in ms since the epoch. */
+    public ListenKeys(final Users users, final LongSupplier clockMs) {
         this.users = users;
         this.clockMs = clockMs;
     }
@@ -40,7 +42,8 @@ public final class ListenKeys {
         return FORM.matcher(text).matches();
     }
 
-    String create(final Users.ApiKey key) {
+    /** A new listen key of an API key. */
+    public String create(final Users.ApiKey key) {
         final byte[] bytes = new byte[RANDOM_BYTES];
         random.nextBytes(bytes);
         final String content = key.apiKey() + today() + Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
@@ -52,19 +55,39 @@ public final class ListenKeys {
      *
      * @throws RequestError 401 if it is invalid, expired or ended
      */
-    Users.ApiKey verify(final String listenKey, final Function<String, Optional<Users.ApiKey>> keys) {
+    public Users.ApiKey verify(final String listenKey, final Function<String, Optional<Users.ApiKey>> keys) {
         if (isOne(listenKey)) {
             final int tag = listenKey.length() - TAG_LENGTH;
-            final long ageDays =
-                today() - Long.parseLong(listenKey.substring(API_KEY_LENGTH, API_KEY_LENGTH + DAY_LENGTH));
-            final Users.ApiKey key = keys.apply(listenKey.substring(0, API_KEY_LENGTH)).orElse(null);
-            if (key != null && (ageDays == 0 || ageDays == 1) && MessageDigest.isEqual(
+            final Users.ApiKey key = keys.apply(apiKey(listenKey)).orElse(null);
+            final boolean isGenuine = key != null && MessageDigest.isEqual(
                 tag(listenKey.substring(0, tag), key).getBytes(StandardCharsets.US_ASCII),
-                listenKey.substring(tag).getBytes(StandardCharsets.US_ASCII))) {
+                listenKey.substring(tag).getBytes(StandardCharsets.US_ASCII));
+            if (isGenuine && isValidOn(today(), listenKey)) {
                 return key;
             }
         }
         throw RequestError.of(401, "UNKNOWN_LISTEN_KEY", "This listenKey does not exist.");
+    }
+
+    /** Keeps a listen key that has been verified valid until the end of tomorrow. That takes one command a day at most. */
+    public void extend(final String listenKey) {
+        if (!isValidOn(today() + 1, listenKey)) {
+            users.apiKeys().extendListenKeys(apiKey(listenKey), createdDay(listenKey));
+        }
+    }
+
+    private boolean isValidOn(final long day, final String listenKey) {
+        final long createdDay = createdDay(listenKey);
+        return day <= createdDay + 1 ||
+            TimeUnit.DAYS.toMillis(day) < users.apiKeys().listenKeysEnd(apiKey(listenKey), createdDay).toEpochMilli();
+    }
+
+    private static String apiKey(final String listenKey) {
+        return listenKey.substring(0, API_KEY_LENGTH);
+    }
+
+    private static long createdDay(final String listenKey) {
+        return Long.parseLong(listenKey.substring(API_KEY_LENGTH, API_KEY_LENGTH + DAY_LENGTH));
     }
 
     private String tag(final String content, final Users.ApiKey key) {

@@ -13,6 +13,7 @@ import io.bourse.gateway.users.Users.Scope;
 
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.EnumSet;
 import java.util.List;
@@ -73,6 +74,17 @@ public final class ApiKeys {
             return new ApiKey(apiKey, Algorithm.valueOf(row.algorithm()), secrets.open(sealed, owner(apiKey, row.userId())),
                 terms(row), Users.user(page), row.listenEpoch());
         });
+    }
+
+    /** Keeps the listen keys that an API key has created on a day valid until the end of tomorrow. */
+    public void extendListenKeys(final String apiKey, final long createdDay) {
+        registry.execute(new Command.ExtendListenKeys(apiKey, createdDay));
+    }
+
+    /** The time until which those keys have been extended; the epoch if they have not. */
+    public Instant listenKeysEnd(final String apiKey, final long createdDay) {
+        return registry.get(Row.Listening.class, Index.LISTENING.path(apiKey, createdDay))
+            .map(Row.Listening::expires).orElse(Instant.EPOCH);
     }
 
     /** Ends the listen keys of an API key. */

@@ -46,6 +46,7 @@ final class AccountEndpoints {
             HttpAnswer.ok(Json.object("listenKey", services.authenticator().newListenKey(call.apiKey())))));
         endpoints.put("PUT /api/v3/userDataStream", new Endpoint(2, Scope.READ, false, call -> {
             listener(call);
+            services.authenticator().extendListenKey(call.form().required("listenKey"));
             return HttpAnswer.ok(Map.of());
         }));
         endpoints.put("DELETE /api/v3/userDataStream", new Endpoint(2, Scope.READ, false, this::endListenKey));

@@ -9,6 +9,8 @@ import io.bourse.accounts.data.Row;
 import io.bourse.client.AccountsReply;
 import io.bourse.client.cluster.Outcome;
 import io.bourse.engine.CommandResult;
+import io.bourse.gateway.identity.ListenKeys;
+import io.bourse.gateway.request.RequestError;
 import io.bourse.gateway.users.Users.NewKey;
 import io.bourse.gateway.users.Users.Role;
 import io.bourse.gateway.users.Users.User;
@@ -72,6 +74,29 @@ class UsersTest {
 
     private static void assertRefused(final Refusal refusal, final Executable command) {
         assertEquals(refusal, assertThrows(RefusedException.class, command).refusal());
+    }
+
+    @Test
+    void shouldKeepAListenKeyForAsLongAsItIsExtended() {
+        final Duration day = Duration.ofDays(1);
+        // A listen key has its day in five digits.
+        bench.pass(Duration.between(Instant.EPOCH.plusNanos(bench.nowNs), Instant.parse("2100-01-01T12:00:00Z")));
+        create(ALICE, null, null);
+        final Users.ApiKey key = users.apiKeys().key(users.apiKeys().createKey(ALICE).apiKey()).orElseThrow();
+        final ListenKeys listenKeys = new ListenKeys(users, () -> bench.nowNs / 1_000_000);
+        final String kept = listenKeys.create(key);
+        bench.pass(day);
+        final String forgotten = listenKeys.create(key);
+
+        for (int i = 0; i < 5; i++) {
+            listenKeys.extend(kept);
+            bench.pass(day);
+            assertEquals(key.apiKey(), listenKeys.verify(kept, users.apiKeys()::key).apiKey());
+        }
+
+        assertThrows(RequestError.class, () -> listenKeys.verify(forgotten, users.apiKeys()::key));
+        bench.pass(day);
+        assertThrows(RequestError.class, () -> listenKeys.verify(kept, users.apiKeys()::key));
     }
 
     @Test
