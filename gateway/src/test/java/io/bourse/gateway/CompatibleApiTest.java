@@ -135,8 +135,8 @@ class CompatibleApiTest {
             assertEquals(400, answer.status(), answer.body());
             assertEquals(each.getValue(), answer.json().path("code").asInt(), each.getKey() + ": " + answer.body());
         }
-        assertEquals(-2011, signed("DELETE", "/api/v3/order", "symbol=CCCQQQ&orderId=9").json().path("code").asInt());
-        assertEquals(-2013, signed("GET", "/api/v3/order", "symbol=CCCQQQ&orderId=9").json().path("code").asInt());
+        assertEquals(-2011, signed("DELETE", "/api/v3/order", "symbol=CCCQQQ&orderId=999999").json().path("code").asInt());
+        assertEquals(-2013, signed("GET", "/api/v3/order", "symbol=CCCQQQ&orderId=999999").json().path("code").asInt());
         final String late = "timestamp=" + (System.currentTimeMillis() - 6_000);
         assertEquals(-1021, send("GET", "/api/v3/account?" + late + "&signature=0", "").json().path("code").asInt());
         assertEquals(-1022, send("GET", "/api/v3/account?" + timed("") + "&signature=0", "").json().path("code").asInt());
@@ -392,18 +392,17 @@ class CompatibleApiTest {
     void shouldReportBeginAndEndOfOrderLists() throws Exception {
         final String pair = "symbol=CCCQQQ&side=BUY&quantity=1&belowType=LIMIT_MAKER&belowPrice=2&belowClientOrderId=low" +
             "&aboveType=STOP_LOSS_LIMIT&aboveStopPrice=900&abovePrice=901&aboveClientOrderId=high&listClientOrderId=";
-        final Answer early = signed("POST", "/api/v3/orderList/oco", pair + "early");
-        assertEquals(200, early.status(), early.body());
         try (WebSocketClient socket = new WebSocketClient(exchange.port(), "/ws-api/v3")) {
             // Only PostgreSQL has the id of the early list. Nothing but the report of its end may wait for that.
-            exchange.pausePostgres();
+            exchange.stopConsumers();
             try {
+                final Answer early = signed("POST", "/api/v3/orderList/oco", pair + "early").ok();
                 socket.send(message(1, "userDataStream.subscribe.signature", ""));
                 assertEquals(200, socket.awaitReply().path("status").asInt());
                 signed("DELETE", "/api/v3/orderList", "symbol=CCCQQQ&orderListId=" + early.text("orderListId"));
                 assertEquals(List.of("CANCELED CANCELED 0", "CANCELED CANCELED 0"), reports(socket, 2));
             } finally {
-                exchange.resumePostgres();
+                exchange.startConsumers();
             }
             assertEquals("early OCO ALL_DONE ALL_DONE [low, high]", listStatus(socket));
 
