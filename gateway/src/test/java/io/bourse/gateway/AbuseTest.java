@@ -24,17 +24,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -200,73 +195,24 @@ class AbuseTest {
         }
     }
 
-    /** Alternates normal and abusive load. With {@code -Dabuse.rounds=N} (idle machine) it also asserts the p99 ratio. */
+    /** {@link AbuseBenchmark} measures what the abuse costs that client. */
     @Test
-    void shouldServeAHealthyClientDuringAbuse() throws Exception {
-        final int rounds = Integer.getInteger("abuse.rounds", 1);
-        final List<Long> calmUs = new ArrayList<>();
-        final List<Long> abusedUs = new ArrayList<>();
-        for (int round = 0; round < rounds; round++) {
-            if (round == rounds / 3) {
-                // The rounds so far were the warm-up.
-                calmUs.clear();
-                abusedUs.clear();
-            }
-            trade(calmUs);
-            final AtomicBoolean isOver = new AtomicBoolean();
-            try (ExecutorService threads = Executors.newCachedThreadPool()) {
-                final List<Future<Void>> attackers =
-                    IntStream.range(0, 5).mapToObj(kind -> threads.submit(() -> abuse(kind, isOver))).toList();
-                try {
-                    trade(abusedUs);
-                } finally {
-                    isOver.set(true);
-                }
-                for (final Future<Void> attacker : attackers) {
-                    attacker.get();
-                }
+    void shouldLimitGuessingAndGoOnServingAHealthyClient() throws Exception {
+        try (Abuse abuse = new Abuse(port, user.apiKey())) {
+            TestExchange.await(() -> {
+                Abuse.trade(user);
+                return Stream.of(Abuse.Kind.KEY, Abuse.Kind.TOKEN, Abuse.Kind.PASSWORD)
+                    .allMatch(kind -> abuse.statuses(kind).contains(429));
+            });
+
+            // The limits are in force now, and the wrong signatures have not locked this client's key.
+            Abuse.trade(user);
+            for (final Abuse.Kind kind : Abuse.Kind.values()) {
+                final Set<Integer> statuses = new HashSet<>(abuse.statuses(kind));
+                statuses.remove(429);
+                assertEquals(Set.of(kind == Abuse.Kind.BODY ? 400 : 401), statuses, kind::name);
             }
         }
-        final String figures = "p99 of a healthy client: " + p99(calmUs) + " us, during abuse " + p99(abusedUs) + " us";
-        System.out.println(figures);
-        assertTrue(rounds == 1 || p99(abusedUs) <= 2 * p99(calmUs), figures);
-    }
-
-    private static void trade(final List<Long> latenciesUs) {
-        for (int i = 0; i < 50; i++) {
-            for (final String method : List.of("POST", "DELETE")) {
-                final long startNs = System.nanoTime();
-                ("POST".equals(method) ? user.send(method, "/api/v1/order", ORDER) : user.delete("/api/v1/orders")).ok();
-                latenciesUs.add(TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - startNs));
-                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
-            }
-        }
-    }
-
-    /** Sends up to 200 requests per second of one kind, and holds a connection with an unfinished request. */
-    private static Void abuse(final int kind, final AtomicBoolean isOver) throws IOException {
-        try (RawClient client = new RawClient(port); RawClient slow = new RawClient(port)) {
-            slow.send("GET / HTTP/1.1\r\nHost");
-            while (!isOver.get()) {
-                final String forged = UUID.randomUUID().toString().substring(0, 22);
-                final String head = switch (kind) {
-                    case 0, 1 -> "DELETE /api/v1/orders HTTP/1.1\r\nX-SIGNATURE: 00\r\nX-TIMESTAMP: " +
-                        System.currentTimeMillis() + "\r\nX-API-KEY: " + (kind == 0 ? forged : user.apiKey());
-                    case 2 -> "GET /api/v1/orders HTTP/1.1\r\nAuthorization: Bearer " + forged + forged.substring(1);
-                    default -> "POST /api/v1/session HTTP/1.1";
-                };
-                final String body = kind == 3 ? "{\"a\":" + "[".repeat(10_000) :
-                    kind == 4 ? "{\"username\":\"victim\",\"password\":\"" + forged + "\"}" : "{}";
-                assertEquals(4, client.send(head + "\r\nHost: a\r\nContent-Type: application/json\r\nX-Forwarded-For: 192.0.2." +
-                    kind + "\r\nContent-Length: " + body.length() + "\r\n\r\n" + body).response().status() / 100);
-                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
-            }
-        }
-        return null;
-    }
-
-    private static long p99(final List<Long> values) {
-        return values.stream().sorted().toList().get(values.size() * 99 / 100);
     }
 
     private static String path(final Route route, final String parameter) {
