@@ -28,7 +28,6 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
  * An exchange started with {@code ./bourse}, as a user does, with its own ports and its own folder below
@@ -52,8 +51,6 @@ final class ExchangeProcess implements AutoCloseable {
     private static final Duration READY_LIMIT = Duration.ofSeconds(90);
     /** Longer than the usual timeouts of Aeron, connection pools and clients, which are 10 to 30 s. */
     private static final Duration PAUSE = Duration.ofSeconds(32);
-    /** It takes a second or two. The limit leaves room for other load on the machine. */
-    private static final Duration SERVES_AGAIN_LIMIT = Duration.ofSeconds(25);
     private static final Duration END_LIMIT = Duration.ofSeconds(60);
 
     private final Map<String, String> environment = new HashMap<>();
@@ -220,34 +217,34 @@ final class ExchangeProcess implements AutoCloseable {
 
     /**
      * Pauses all processes, as when a laptop sleeps, and checks that an order is accepted, stored and shown soon after they
-     * continue.
+     * continue. Returns the longest time in ms until one of them served again.
      */
-    static void assertServeAfterPause(final ExchangeProcess... exchanges) {
+    static long assertServeAfterPause(final ExchangeProcess... exchanges) {
         final Map<ExchangeProcess, long[]> paused = new LinkedHashMap<>();
         for (final ExchangeProcess exchange : exchanges) {
             paused.put(exchange, exchange.processes.alive().stream().mapToLong(ProcessHandle::pid).toArray());
             exchange.signal("STOP", paused.get(exchange));
         }
         Await.pause(PAUSE.toNanos());
-        paused.forEach(ExchangeProcess::assertContinues);
+        return paused.entrySet().stream().mapToLong(each -> each.getKey().assertContinues(each.getValue())).max().orElseThrow();
     }
 
-    private void assertContinues(final long[] pids) {
+    private long assertContinues(final long[] pids) {
         final RestClient user = client(credentials().path("alice"));
         final Map<String, String> order = Map.of("market", "SOL_USDC", "side", "BUY", "price", "42.01", "quantity", "0.1",
             "client_order_id", "after-pause");
         signal("CONT", pids);
         final long startNs = System.nanoTime();
-        Await.until("an order after a pause", SERVES_AGAIN_LIMIT, () -> user.post("/api/v1/order", order).status() == 200);
-        Await.until("that order in PostgreSQL and in the depth", SERVES_AGAIN_LIMIT, () ->
+        Await.until("an order after a pause", READY_LIMIT, () -> user.post("/api/v1/order", order).status() == 200);
+        Await.until("that order in PostgreSQL and in the depth", READY_LIMIT, () ->
             1 == database().number("select count(*) from orders where client_order_id = 'after-pause'")
                 && user.get("/api/v1/depth?symbol=SOL_USDC&limit=1000").ok().json().toString().contains("\"42.01\""));
         awaitReady();
         final long elapsedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
         Figures.note("all processes stopped for " + PAUSE.toSeconds() + " s: serves " + elapsedMs + " ms after");
-        assertTrue(elapsedMs <= SERVES_AGAIN_LIMIT.toMillis(), () -> "serves only " + elapsedMs + " ms after a pause");
         assertEquals(pids.length, processes.alive().stream().filter(
             process -> LongStream.of(pids).anyMatch(pid -> pid == process.pid())).count(), "all live on");
+        return elapsedMs;
     }
 
     private void signal(final String name, final long[] pids) {

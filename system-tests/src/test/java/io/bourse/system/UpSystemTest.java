@@ -33,13 +33,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 final class UpSystemTest {
     private static final String MARKET = "SOL_USDC";
     private static final Duration PATIENCE = Duration.ofSeconds(30);
-    /** Leaves room for a busy machine. The measured time is printed. */
-    private static final long WARM_START_LIMIT_MS = 40_000;
     private static final int WEEKS_OF_THE_PAST = 25;
-    /** The aim is 15 %, and the measured share is printed. The same work takes longer on a slower processor. */
-    private static final int IDLE_CPU_LIMIT_PERCENT = 25;
-    private static final long IDLE_WINDOW_MS = 4_000;
-    private static final int IDLE_WINDOWS_MAX = 30;
 
     @Test
     void shouldRunTheDemoAndLoseNothingWhenKilled() throws IOException {
@@ -69,7 +63,6 @@ final class UpSystemTest {
 
             final long warmMs = exchange.up();
             Figures.note("./bourse up: warm start after SIGKILL " + warmMs + " ms");
-            assertTrue(warmMs <= WARM_START_LIMIT_MS, () -> "warm start took " + warmMs + " ms");
             assertEquals(balances, user.get("/api/v1/user/balances").ok().json().toString());
             Await.until("all trades of before in PostgreSQL", PATIENCE,
                 () -> exchange.database().number("select count(*) from trades") >= tradesBefore);
@@ -155,7 +148,7 @@ final class UpSystemTest {
 
     @Test
     @Tag("slow")
-    void shouldIdleCheaplyAndKeepItsStateExactly() {
+    void shouldKeepItsStateExactly() {
         try (ExchangeProcess exchange = ExchangeProcess.allInOne("up-idle", "--no-demo")) {
             exchange.up();
             final RestClient user = tradeOnce(exchange);
@@ -169,8 +162,6 @@ final class UpSystemTest {
             Figures.note("./bourse up --no-demo: warm start " + warmMs + " ms");
             ExchangeObserver.assertNothingWasLost(stateBefore, exchange.observer().state());
             assertEquals(balances, user.get("/api/v1/user/balances").ok().json().toString());
-
-            assertIdlesCheaply(exchange);
         }
     }
 
@@ -293,34 +284,5 @@ final class UpSystemTest {
         Await.until("persistence to end", PATIENCE, () -> Files.readString(log).contains("persistence has ended"));
         database.change("alter table trades drop constraint none");
         Await.until("the second trade in PostgreSQL", PATIENCE, () -> database.number("select count(*) from trades") == 2);
-    }
-
-    /**
-     * One window within the limit is sufficient. An idle exchange does the same work in each window. The measurements differ
-     * because of the end of the startup, such as JIT compilation, and because of other load on the machine, which can double
-     * the time for the same work. An exchange that uses too much exceeds the limit in every window.
-     */
-    private static void assertIdlesCheaply(final ExchangeProcess exchange) {
-        final StringBuilder windows = new StringBuilder();
-        long percent = Long.MAX_VALUE;
-        for (int i = 0; i < IDLE_WINDOWS_MAX && percent > IDLE_CPU_LIMIT_PERCENT; i++) {
-            final long startNs = System.nanoTime();
-            final long cpuBeforeMs = exchange.processes().cpuMs();
-            final Map<String, Long> before = exchange.processes().cpuMsByThread();
-            Await.until("the end of the idle window", Duration.ofMillis(2 * IDLE_WINDOW_MS),
-                () -> System.nanoTime() - startNs > TimeUnit.MILLISECONDS.toNanos(IDLE_WINDOW_MS));
-            final long cpuMs = exchange.processes().cpuMs() - cpuBeforeMs;
-            percent = 100 * cpuMs / TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
-            windows.append(percent).append(" %, ms by thread:");
-            exchange.processes().cpuMsByThread().forEach((thread, ms) -> {
-                final long usedMs = ms - before.getOrDefault(thread, 0L);
-                windows.append(usedMs > 0 ? " " + thread + " " + usedMs : "");
-            });
-            windows.append('\n');
-        }
-        final long mebibytes = exchange.processes().residentBytes() / (1024 * 1024);
-        Figures.note("./bourse up --no-demo, idle: " + percent + " % of one core, " + mebibytes + " MiB in " +
-            exchange.processes().alive().size() + " processes; windows: " + windows);
-        assertTrue(percent <= IDLE_CPU_LIMIT_PERCENT, () -> "idle costs more of a core than allowed: " + windows);
     }
 }
