@@ -19,8 +19,13 @@ record WalletRig(ExchangeProcess exchange, RestClient operator, RestClient custo
 
     static WalletRig start(final ExchangeProcess exchange) {
         exchange.up();
+        return of(exchange, "alice", "bob");
+    }
+
+    /** For an exchange that is running. The names are those of two new customers. */
+    static WalletRig of(final ExchangeProcess exchange, final String alice, final String bob) {
         return new WalletRig(exchange, exchange.operator(), exchange.client(exchange.credentials().path("custodian")),
-            new RegularCustomer(exchange, "alice"), new RegularCustomer(exchange, "bob"));
+            new RegularCustomer(exchange, alice), new RegularCustomer(exchange, bob));
     }
 
     /** Makes the names of networks and assets unique. */
