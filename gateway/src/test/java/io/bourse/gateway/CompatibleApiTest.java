@@ -16,13 +16,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 import java.math.BigDecimal;
 import java.net.http.HttpRequest;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -248,27 +250,39 @@ class CompatibleApiTest {
         final RestClient shared = user;
         user = TestExchange.client(exchange.port()).newUser();
         try {
-            final String replace = LIMIT + "6&cancelReplaceMode=STOP_ON_FAILURE&cancelOrderId=" +
-                signed("POST", "/api/v3/order", LIMIT + "6").ok().text("orderId");
-            final String path = "/api/v3/order/cancelReplace";
-            final String bracket = "symbol=CCCQQQ&workingType=LIMIT&workingTimeInForce=GTC&workingSide=BUY&workingQuantity=1" +
-                "&workingPrice=0.01&pendingSide=SELL&pendingQuantity=1&pendingAboveType=LIMIT_MAKER&pendingAbovePrice=25" +
-                "&pendingBelowType=STOP_LOSS&pendingBelowStopPrice=18&listClientOrderId=r";
-            // Rejected orders use up the rate, which is counted in windows of 10 s. The window must last for the checks below.
-            final AtomicInteger count = new AtomicInteger();
-            TestExchange.await(() ->
-                signed("POST", "/api/v3/orderList/otoco", bracket + count.incrementAndGet()).status() == 429 &&
-                signed("POST", "/api/v3/order", LIMIT + "0.01&newClientOrderId=r" + count).status() == 429 &&
-                System.currentTimeMillis() % 10_000 < 8_000);
+            signed("POST", "/api/v3/order", LIMIT + "6&newClientOrderId=same").ok();
 
-            assertEquals("-1015", signed("POST", path, replace).text("code"));
-            assertEquals("-1015", signed("POST", path, replace + "&orderRateLimitExceededMode=DO_NOTHING").text("code"));
-            assertEquals("429 -2021 SUCCESS FAILURE",
-                halves(signed("POST", path, replace + "&orderRateLimitExceededMode=CANCEL_ONLY")));
+            assertEquals("-1015", replaceAboveTheRate("").text("code"));
+            assertEquals("-1015", replaceAboveTheRate("&orderRateLimitExceededMode=DO_NOTHING").text("code"));
+            assertEquals(1, signed("GET", "/api/v3/openOrders", "").json().size());
+            assertEquals("429 -2021 SUCCESS FAILURE", halves(replaceAboveTheRate("&orderRateLimitExceededMode=CANCEL_ONLY")));
             assertEquals(0, signed("GET", "/api/v3/openOrders", "").json().size());
         } finally {
             user = shared;
         }
+    }
+
+    /** Replaces an order until that is refused. Rejected lists use up the rate, which begins anew every 10 s. */
+    private static Answer replaceAboveTheRate(final String mode) throws Exception {
+        final String rejected = "symbol=CCCQQQ&workingType=LIMIT&workingTimeInForce=GTC&workingSide=BUY&workingQuantity=1" +
+            "&workingPrice=0.01&pendingSide=SELL&pendingQuantity=1&pendingAboveType=LIMIT_MAKER&pendingAbovePrice=25" +
+            "&pendingBelowType=STOP_LOSS&pendingBelowStopPrice=18&listClientOrderId=";
+        final Callable<Void> useUp = () -> {
+            int status = 0;
+            while (status != 429) {
+                status = signed("POST", "/api/v3/orderList/otoco", rejected + UUID.randomUUID()).status();
+            }
+            return null;
+        };
+        Answer answer;
+        do {
+            try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+                threads.invokeAll(Collections.nCopies(16, useUp));
+            }
+            answer = signed("POST", "/api/v3/order/cancelReplace", LIMIT + "6&cancelReplaceMode=STOP_ON_FAILURE" + mode +
+                "&newClientOrderId=same&cancelOrigClientOrderId=same&cancelNewClientOrderId=" + UUID.randomUUID());
+        } while (answer.isOk());
+        return answer;
     }
 
     @Test

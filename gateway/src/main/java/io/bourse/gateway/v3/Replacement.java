@@ -49,7 +49,11 @@ final class Replacement {
             return HttpAnswer.ok(data);
         }
         if (cancelled.isUnknown() || created.isUnknown()) {
-            return HttpAnswer.json(503, Json.object("code", -1007, "msg", ErrorCodes.UNKNOWN_OUTCOME, "data", data));
+            // Its headers have the deadline.
+            final HttpAnswer unknown = cancelled.isUnknown() ? cancelled.answer : created.answer;
+            return new HttpAnswer(unknown.status(), unknown.contentType(),
+                Json.bytes(Json.text(Json.object("code", -1007, "msg", ErrorCodes.UNKNOWN_OUTCOME, "data", data))),
+                unknown.headers());
         }
         return cancelled.isDone() || created.isDone() ?
             HttpAnswer.json(409, Json.object("code", -2021, "msg", "Order cancel-replace partially failed.", "data", data)) :
