@@ -538,6 +538,39 @@ class FixTest {
     }
 
     @Test
+    void shouldRejectARequestAfterItsDeadline() throws Exception {
+        final RestClient user = exchange.trader("FIX", "QUO");
+        final String past = " 20006=" + RawFixClient.time(-1_000);
+        try (RawFixClient desk = new RawFixClient(first.fixPort(), user, 1)) {
+            desk.logOn("20007=30000");
+            desk.send("D", limit("early", 1, "1", "2") + " 20006=" + RawFixClient.time(60_000));
+            desk.await("150=0 11=early");
+            desk.send("D", limit("late", 1, "1", "2") + past);
+            assertTrue(text(desk.await("150=8 103=8 11=late"), 58).startsWith("DEADLINE_EXCEEDED"));
+            desk.send("D", limit("unclear", 1, "1", "2") + " 20006=soon");
+            assertTrue(text(desk.await("150=8 11=unclear"), 58).startsWith("BAD_NUMBER"));
+            desk.send("E", "66=each 394=3 68=2 73=2 11=one 67=1 55=FIX_QUO 54=1 38=1 40=1 11=two 67=2 55=FIX_QUO 54=1 38=1 40=1" +
+                past);
+            desk.await("150=8 103=8 11=one");
+            desk.await("150=8 103=8 11=two");
+            desk.send("G", "41=early " + limit("moved", 1, "1", "3") + past);
+            desk.await("35=9 11=moved 39=0");
+            desk.send("F", "11=kept 41=early 55=FIX_QUO 54=1" + past);
+            desk.await("35=9 11=kept 39=0");
+            desk.send("q", "11=all 530=7" + past);
+            desk.await("35=r 11=all 531=0");
+
+            // The timeout of the Logon counts from the first sending, and does not apply to a cancel.
+            final String resent = "43=Y 122=" + RawFixClient.time(-31_000) + " ";
+            desk.send("D", resent + limit("resent", 1, "1", "2"));
+            desk.await("150=8 103=8 11=resent");
+            desk.send("F", resent + "11=end 41=early 55=FIX_QUO 54=1");
+            desk.await("150=4 11=end 44=2");
+        }
+        assertEquals(1, ok(user.get("/api/v1/orders?status=all")).json().size());
+    }
+
+    @Test
     void shouldTakeTheSameTermsInListsAndReplaces() throws Exception {
         exchange.defineAssets("TERM");
         exchange.defineMarket("TERM", "QUO");

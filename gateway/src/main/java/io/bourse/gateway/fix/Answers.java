@@ -330,6 +330,7 @@ final class Answers {
             case "INSUFFICIENT_BALANCE", "OPEN_NOTIONAL_ABOVE_LIMIT", "TOO_MANY_OPEN_ORDERS" ->
                 OrdRejReason.ORDER_EXCEEDS_LIMIT;
             case "UNKNOWN_ORDER" -> OrdRejReason.UNKNOWN_ORDER;
+            case "DEADLINE_EXCEEDED" -> OrdRejReason.STALE_ORDER;
             case "DUPLICATE_CLIENT_ORDER_ID" -> OrdRejReason.DUPLICATE_ORDER;
             case "INVALID_QUANTITY", "QUANTITY_BELOW_MINIMUM", "QUANTITY_ABOVE_MAXIMUM" -> OrdRejReason.INCORRECT_QUANTITY;
             default -> OrdRejReason.OTHER;

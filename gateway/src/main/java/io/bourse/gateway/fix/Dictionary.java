@@ -22,6 +22,10 @@ public final class Dictionary {
         try (InputStream standard = Message.class.getResourceAsStream("/FIX44.xml")) {
             String xml = new String(standard.readAllBytes(), StandardCharsets.UTF_8);
             xml = add(xml, Logon.GRACE_MS, "DisconnectGraceMs", "INT", "Logon");
+            xml = add(xml, Logon.REQUEST_TIMEOUT_MS, "RequestTimeoutMs", "INT", "Logon");
+            xml = add(xml, Deadlines.DEADLINE, "RequestDeadline", "UTCTIMESTAMP", "NewOrderSingle", "NewOrderList",
+                "OrderCancelReplaceRequest", "OrderCancelRequest", "OrderMassCancelRequest", "ListCancelRequest", "MassQuote",
+                "QuoteCancel");
             xml = add(xml, RequestFields.WINDOW_MS, "ProtectionWindowMs", "INT", "MassQuote");
             xml = add(xml, RequestFields.MAX_LOTS, "ProtectionMaxLots", "QTY", "MassQuote");
             xml = add(xml, RequestFields.MAX_FILLS, "ProtectionMaxFills", "INT", "MassQuote");

@@ -412,6 +412,11 @@ final class FixSession extends ApplicationAdapter implements Responder {
         return logon.graceMs();
     }
 
+    /** See {@link Logon#requestTimeoutMs}. */
+    int requestTimeoutMs() {
+        return logon.requestTimeoutMs();
+    }
+
     /** How often the client has restarted its sequence numbers. */
     int numbering() {
         return numbering;

@@ -22,16 +22,18 @@ import java.util.Objects;
  * @param nextExpected     NextExpectedMsgSeqNum (789); 0 for none
  * @param heartbeatSeconds HeartBtInt (108)
  * @param graceMs          time for which orders with cancel on disconnect outlast the connection
+ * @param requestTimeoutMs default for the deadline of requests, see {@link Deadlines#of}; 0 for none
  * @param username         API key
  * @param password         its secret
  * @param sessionName      the SenderCompID, unless the key can only read
  * @param sessionId        the client session that numbers the requests: the name if it is such a number, else a hash of it
  */
 record Logon(
-    String compId, int msgSeqNum, int nextExpected, int heartbeatSeconds, int graceMs, String username, String password,
-    String sessionName, int sessionId) {
-    /** A user-defined field, because FIX 4.4 has none for cancel on disconnect. */
+    String compId, int msgSeqNum, int nextExpected, int heartbeatSeconds, int graceMs, int requestTimeoutMs, String username,
+    String password, String sessionName, int sessionId) {
+    /** User-defined fields, because FIX 4.4 has none for these settings. */
     static final int GRACE_MS = 20_005;
+    static final int REQUEST_TIMEOUT_MS = 20_007;
     /** Higher session numbers are reserved for the gateways, see {@link FixSession#positionSession}. */
     static final int SESSION_ID_MAX = (1 << 30) - 1;
 
@@ -53,7 +55,7 @@ record Logon(
             number(text, MsgSeqNum.FIELD, "MsgSeqNum", 1, Integer.MAX_VALUE),
             field(text, NextExpectedMsgSeqNum.FIELD) == null ? 0
                 : number(text, NextExpectedMsgSeqNum.FIELD, "NextExpectedMsgSeqNum", 1, Integer.MAX_VALUE),
-            number(text, HeartBtInt.FIELD, "HeartBtInt", 1, HEARTBEAT_SECONDS_MAX), graceMs(text, 0),
+            number(text, HeartBtInt.FIELD, "HeartBtInt", 1, HEARTBEAT_SECONDS_MAX), graceMs(text, 0), requestTimeoutMs(text, 0),
             field(text, Username.FIELD), field(text, Password.FIELD), compId,
             isNumber(compId) ? Integer.parseInt(compId) : ClientSessions.sessionId(compId));
         if (!FixSession.COMP_ID.equals(field(text, TargetCompID.FIELD))) {
@@ -81,8 +83,13 @@ record Logon(
             throw wrong("Password (554) cannot change within a session");
         }
         return new Logon(compId, number(text, MsgSeqNum.FIELD, "MsgSeqNum", 1, 1), 0,
-            number(text, HeartBtInt.FIELD, "HeartBtInt", 1, HEARTBEAT_SECONDS_MAX), graceMs(text, graceMs), username, password,
-            sessionName, sessionId);
+            number(text, HeartBtInt.FIELD, "HeartBtInt", 1, HEARTBEAT_SECONDS_MAX), graceMs(text, graceMs),
+            requestTimeoutMs(text, requestTimeoutMs), username, password, sessionName, sessionId);
+    }
+
+    private static int requestTimeoutMs(final String text, final int otherwise) {
+        return field(text, REQUEST_TIMEOUT_MS) == null ? otherwise
+            : number(text, REQUEST_TIMEOUT_MS, "RequestTimeoutMs", 0, Integer.MAX_VALUE);
     }
 
     private static int graceMs(final String text, final int otherwise) {
@@ -98,8 +105,8 @@ record Logon(
     /** The same for a key that cannot trade. */
     Logon readOnly() {
         final String name = ClientSessions.sessionOfReader(username, "FIX");
-        return new Logon(
-            compId, msgSeqNum, nextExpected, heartbeatSeconds, graceMs, username, password, name, ClientSessions.sessionId(name));
+        return new Logon(compId, msgSeqNum, nextExpected, heartbeatSeconds, graceMs, requestTimeoutMs, username, password, name,
+            ClientSessions.sessionId(name));
     }
 
     boolean isReadOnly() {

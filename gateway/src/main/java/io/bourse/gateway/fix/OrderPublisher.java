@@ -5,6 +5,7 @@ import io.bourse.client.cluster.NewOrder;
 import io.bourse.client.cluster.NewOrderList;
 import io.bourse.client.cluster.QuoteRequests.Quote;
 import io.bourse.client.cluster.Text;
+import io.bourse.gateway.fix.Requests.Request;
 import io.bourse.schema.AmendAndRenameOrderEncoder;
 import io.bourse.schema.CancelAllEncoder;
 import io.bourse.schema.CancelOrderEncoder;
@@ -45,61 +46,61 @@ final class OrderPublisher {
         this.sessionId = sessionId;
     }
 
-    boolean newOrder(final long number, final int instrumentId, final Side side, final NewOrder order) {
-        header(newOrder.wrapAndApplyHeader(buffer, BEGIN, messageHeader).header(), number);
+    boolean newOrder(final Request request, final int instrumentId, final Side side, final NewOrder order) {
+        header(newOrder.wrapAndApplyHeader(buffer, BEGIN, messageHeader).header(), request);
         order.encode(Text.clientOrderId(order.clientOrderId()), instrumentId, side, newOrder);
         newOrder.sessionId(sessionId);
-        return send(NewOrderEncoder.BLOCK_LENGTH + order.labelsLength());
+        return send(request, NewOrderEncoder.BLOCK_LENGTH + order.labelsLength());
     }
 
     /** Sets the limit, the total quantity and the client order id of an order. */
     boolean amendOrder(
-        final long number, final long orderId, final long priceTicks, final long quantityLots, final String clientOrderId) {
-        header(amendOrder.wrapAndApplyHeader(buffer, BEGIN, messageHeader).header(), number);
+        final Request request, final long orderId, final long priceTicks, final long quantityLots, final String clientOrderId) {
+        header(amendOrder.wrapAndApplyHeader(buffer, BEGIN, messageHeader).header(), request);
         Text.clientOrderId("").encode(amendOrder.clientOrderId());
         amendOrder.orderId(orderId).priceTicks(priceTicks).quantityLots(quantityLots);
         Text.clientOrderId(clientOrderId).encode(amendOrder.newClientOrderId());
-        return send(AmendAndRenameOrderEncoder.BLOCK_LENGTH);
+        return send(request, AmendAndRenameOrderEncoder.BLOCK_LENGTH);
     }
 
-    boolean cancelOrder(final long number, final long orderId) {
-        header(cancelOrder.wrapAndApplyHeader(buffer, BEGIN, messageHeader).header(), number);
+    boolean cancelOrder(final Request request, final long orderId) {
+        header(cancelOrder.wrapAndApplyHeader(buffer, BEGIN, messageHeader).header(), request);
         Text.clientOrderId("").encode(cancelOrder.clientOrderId());
         cancelOrder.orderId(orderId);
-        return send(CancelOrderEncoder.BLOCK_LENGTH);
+        return send(request, CancelOrderEncoder.BLOCK_LENGTH);
     }
 
     /** Cancels all orders of an instrument (0: of all) and a side (null: of both). */
-    boolean massCancel(final long number, final int instrumentId, final Side side) {
-        header(cancelAll.wrapAndApplyHeader(buffer, BEGIN, messageHeader).header(), number);
+    boolean massCancel(final Request request, final int instrumentId, final Side side) {
+        header(cancelAll.wrapAndApplyHeader(buffer, BEGIN, messageHeader).header(), request);
         cancelAll.instrumentId(instrumentId).sessionId(0).side(side == null ? Side.NULL_VAL : side);
-        return send(CancelAllEncoder.BLOCK_LENGTH);
+        return send(request, CancelAllEncoder.BLOCK_LENGTH);
     }
 
-    boolean newOrderList(final long number, final NewOrderList list) {
-        header(newOrderList.wrapAndApplyHeader(buffer, BEGIN, messageHeader).header(), number);
+    boolean newOrderList(final Request request, final NewOrderList list) {
+        header(newOrderList.wrapAndApplyHeader(buffer, BEGIN, messageHeader).header(), request);
         list.encode(newOrderList);
         newOrderList.sessionId(sessionId);
-        return send(NewOrderListEncoder.BLOCK_LENGTH + list.labelsLength());
+        return send(request, NewOrderListEncoder.BLOCK_LENGTH + list.labelsLength());
     }
 
-    boolean cancelOrderList(final long number, final long orderListId) {
-        header(cancelOrderList.wrapAndApplyHeader(buffer, BEGIN, messageHeader).header(), number);
+    boolean cancelOrderList(final Request request, final long orderListId) {
+        header(cancelOrderList.wrapAndApplyHeader(buffer, BEGIN, messageHeader).header(), request);
         cancelOrderList.orderListId(orderListId);
-        return send(CancelOrderListEncoder.BLOCK_LENGTH);
+        return send(request, CancelOrderListEncoder.BLOCK_LENGTH);
     }
 
-    boolean massQuote(final long number, final int quoteSetId, final List<Quote> quotes) {
-        header(massQuote.wrapAndApplyHeader(buffer, BEGIN, messageHeader).header(), number);
+    boolean massQuote(final Request request, final int quoteSetId, final List<Quote> quotes) {
+        header(massQuote.wrapAndApplyHeader(buffer, BEGIN, messageHeader).header(), request);
         final var group = massQuote.sessionId(sessionId).quoteSetId(quoteSetId).quotesCount(quotes.size());
         quotes.forEach(quote -> quote.encode(group.next()));
-        return send(massQuote.encodedLength());
+        return send(request, massQuote.encodedLength());
     }
 
-    boolean resetProtection(final long number, final int quoteSetId, final RequestFields.Protection limits) {
-        header(resetProtection.wrapAndApplyHeader(buffer, BEGIN, messageHeader).header(), number);
+    boolean resetProtection(final Request request, final int quoteSetId, final RequestFields.Protection limits) {
+        header(resetProtection.wrapAndApplyHeader(buffer, BEGIN, messageHeader).header(), request);
         resetProtection.windowNs(limits.windowNs()).maxLots(limits.maxLots()).maxFills(limits.maxFills()).quoteSetId(quoteSetId);
-        return send(ResetProtectionEncoder.BLOCK_LENGTH);
+        return send(request, ResetProtectionEncoder.BLOCK_LENGTH);
     }
 
     /** Consumes a request number without any other effect. */
@@ -112,12 +113,12 @@ final class OrderPublisher {
         return requests.skip(accountId, ofSessionId, number);
     }
 
-    private CommandHeaderEncoder header(final CommandHeaderEncoder header, final long number) {
-        return header.inSequence(0).correlationId(number).accountId(accountId).gatewayId(requests.gatewayId())
+    private CommandHeaderEncoder header(final CommandHeaderEncoder header, final Request request) {
+        return header.inSequence(0).correlationId(request.number()).accountId(accountId).gatewayId(requests.gatewayId())
             .clientSessionId(sessionId);
     }
 
-    private boolean send(final int blockLength) {
-        return requests.sendOrSkip(buffer, BEGIN + MessageHeaderEncoder.ENCODED_LENGTH + blockLength);
+    private boolean send(final Request request, final int blockLength) {
+        return requests.sendOrSkip(buffer, BEGIN + MessageHeaderEncoder.ENCODED_LENGTH + blockLength, request.deadlineNs());
     }
 }

@@ -46,8 +46,8 @@ final class OrderTerms {
      * the security and the venue, texts and times.
      */
     private static final Set<Integer> ORDER_FIELDS = Set.of(11, 18, 38, 40, 44, 54, 55, 59, 99, 110, 111, 126, 152, 211, 432, 836,
-        848, PREVENTION_MODE, 1, 15, 21, 22, 37, 41, 48, 58, 60, 66, 67, 75, 100, 107, 167, 207, 229, 354, 355, 376, 453, 460,
-        461, 526, 528, 581, 582, 583, 586, 660);
+        848, PREVENTION_MODE, Deadlines.DEADLINE, 1, 15, 21, 22, 37, 41, 48, 58, 60, 66, 67, 75, 100, 107, 167, 207, 229, 354,
+        355, 376, 453, 460, 461, 526, 528, 581, 582, 583, 586, 660);
     private static final char STAY_ON_BID_SIDE = '9';
     private static final char STAY_ON_OFFER_SIDE = '0';
     private static final Map<Integer, Field> TERMS = Map.of(

@@ -52,8 +52,6 @@ final class Queries {
 
     private static final int SECURITIES_OF_MESSAGE = 100;
     private static final int TRADES_OF_PAGE = 500;
-    private static final LocalDateTime FIRST_TIME = Answers.time(0);
-    private static final LocalDateTime LAST_TIME = Answers.time(Long.MAX_VALUE);
 
     /** A part of an answer. {@code next} reads the one after it; null after the last. */
     private record Page(List<Message> messages, Callable<Page> next) {
@@ -235,8 +233,7 @@ final class Queries {
             final LocalDateTime midnight = RequestFields.date(date, TradeDate.FIELD).atStartOfDay();
             time = isEnd ? midnight.plusDays(1).minusNanos(1) : midnight;
         }
-        return time.isBefore(FIRST_TIME) ? 0
-            : time.isAfter(LAST_TIME) ? Long.MAX_VALUE : ChronoUnit.NANOS.between(FIRST_TIME, time);
+        return RequestFields.timeNs(time);
     }
 
     /** The trades of one instrument from an id on. {@code count} were sent before them. */

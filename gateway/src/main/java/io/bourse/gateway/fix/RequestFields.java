@@ -35,8 +35,10 @@ import quickfix.field.Symbol;
 import quickfix.field.TotNoOrders;
 
 import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -59,6 +61,8 @@ final class RequestFields {
     /** Fields that only describe the account or the instrument. */
     private static final Set<Integer> DESCRIPTIONS = Set.of(1, 22, 48, 58, 107, 167, 207, 354, 355, 453, 460, 461, 581, 660);
     private static final int LIST_WEIGHT = 20;
+    private static final LocalDateTime FIRST_TIME = Answers.time(0);
+    private static final LocalDateTime LAST_TIME = Answers.time(Long.MAX_VALUE);
 
     private final Catalogue catalogue;
 
@@ -68,7 +72,8 @@ final class RequestFields {
 
     /** Causes a Reject for a user-defined field that would be ignored. QuickFIX/J can only accept all of them or none. */
     static void rejectUnknownFields(final Message message) {
-        rejectUnknownFields(message, switch (Answers.type(message)) {
+        final String type = Answers.type(message);
+        rejectUnknownFields(message, RequestNumber.isNumbered(type), switch (type) {
             case MsgType.MASS_QUOTE -> PROTECTION;
             case MsgType.NEW_ORDER_SINGLE, MsgType.NEW_ORDER_LIST, MsgType.ORDER_CANCEL_REPLACE_REQUEST ->
                 Set.of(OrderTerms.PREVENTION_MODE);
@@ -76,14 +81,17 @@ final class RequestFields {
         });
     }
 
-    private static void rejectUnknownFields(final FieldMap fields, final Set<Integer> known) {
+    private static void rejectUnknownFields(final FieldMap fields, final boolean isRequest, final Set<Integer> known) {
         fields.iterator().forEachRemaining(field -> {
-            if (field.getTag() >= FIRST_USER_DEFINED && !known.contains(field.getTag())) {
+            final boolean isKnown = known.contains(field.getTag()) || isRequest && field.getTag() == Deadlines.DEADLINE;
+            if (field.getTag() >= FIRST_USER_DEFINED && !isKnown) {
                 throw new FieldException(SessionRejectReason.INVALID_TAG_NUMBER, field.getTag());
             }
         });
         for (final int tag : fields.groupKeys()) {
-            fields.getGroups(tag).forEach(group -> rejectUnknownFields(group, tag == NoOrders.FIELD ? known : Set.of()));
+            for (final Group entry : fields.getGroups(tag)) {
+                rejectUnknownFields(entry, isRequest, tag == NoOrders.FIELD ? known : Set.of());
+            }
         }
     }
 
@@ -131,6 +139,14 @@ final class RequestFields {
         } catch (final DateTimeParseException wrong) {
             throw RequestError.badRequest("BAD_NUMBER", "The field " + tag + " must be a date such as 20261231.");
         }
+    }
+
+    /** A time in UTC as ns since the epoch, limited to the range of these. */
+    static long timeNs(final LocalDateTime time) {
+        if (time.isBefore(FIRST_TIME)) {
+            return 0;
+        }
+        return time.isAfter(LAST_TIME) ? Long.MAX_VALUE : ChronoUnit.NANOS.between(FIRST_TIME, time);
     }
 
     /** The orders of a NewOrderList. A mode of self-trade prevention before them applies to those that have none. */
@@ -220,7 +236,7 @@ final class RequestFields {
 
     /** The instruments of a QuoteCancel; empty for all. */
     Set<Integer> quotedInstruments(final Message quoteCancel) throws FieldNotFound {
-        allowOnly(quoteCancel, QuoteID.FIELD, QuoteCancelType.FIELD, NoQuoteEntries.FIELD);
+        allowOnly(quoteCancel, QuoteID.FIELD, QuoteCancelType.FIELD, NoQuoteEntries.FIELD, Deadlines.DEADLINE);
         final Set<Integer> instrumentIds = new HashSet<>();
         if (!cancelsAllQuotes(quoteCancel)) {
             for (final Group entry : quoteCancel.getGroups(NoQuoteEntries.FIELD)) {

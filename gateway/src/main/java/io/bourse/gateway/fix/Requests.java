@@ -53,11 +53,12 @@ final class Requests {
     /**
      * An unanswered request.
      *
-     * @param number  see {@link RequestNumber}
-     * @param orderId order that it concerns; 0 for none
-     * @param refusal error that was found here; null if the engine decides
+     * @param number     see {@link RequestNumber}
+     * @param orderId    order that it concerns; 0 for none
+     * @param refusal    error that was found here; null if the engine decides
+     * @param deadlineNs see {@link Deadlines#of}
      */
-    record Request(long number, Message message, long orderId, RequestError refusal) {
+    record Request(long number, Message message, long orderId, RequestError refusal, long deadlineNs) {
     }
 
     private final Deque<Runnable> waiting = new ArrayDeque<>();
@@ -73,6 +74,8 @@ final class Requests {
     private int lastMsgSeqNum;
     /** Parts of the current message after the one that is being sent. */
     private int laterPartCount;
+    /** Of the current message. */
+    private long deadlineNs;
 
     /**
      * Creates the queue of a connection.
@@ -131,7 +134,7 @@ final class Requests {
         for (int left = unanswered.size(); left > 0; left--) {
             final Request each = unanswered.remove();
             unanswered.add(each.number != number || each.refusal != null ? each
-                : new Request(number, each.message, 0, Reports.NOT_SENT));
+                : new Request(number, each.message, 0, Reports.NOT_SENT, each.deadlineNs));
         }
     }
 
@@ -206,15 +209,15 @@ final class Requests {
         if (Queries.isQuery(message)) {
             session.refuse(message, FixSession.NO_REPORT, refusal, 0);
         } else {
-            onSent(publisher.skip(remember(message, 0, refusal)));
+            onSent(publisher.skip(remember(message, 0, refusal).number));
         }
     }
 
-    private long remember(final Message message, final long orderId, final RequestError refusal) {
+    private Request remember(final Message message, final long orderId, final RequestError refusal) {
         final long number = session.number(message) - laterPartCount;
-        unanswered.add(new Request(number, message, orderId, refusal));
+        unanswered.add(new Request(number, message, orderId, refusal, deadlineNs));
         lastMsgSeqNum = RequestNumber.msgSeqNum(number);
-        return number;
+        return unanswered.getLast();
     }
 
     /** Ends the session if a request could not be sent. The client sends it again after its next logon. */
@@ -232,7 +235,9 @@ final class Requests {
         final boolean mayRepeat = "Y".equals(message.getHeader().getOptionalString(PossResend.FIELD).orElse(""));
         if (refusal != null) {
             throw refusal;
-        } else if (MsgType.ORDER_STATUS_REQUEST.equals(Answers.type(message))) {
+        }
+        deadlineNs = Deadlines.of(message, session.requestTimeoutMs());
+        if (MsgType.ORDER_STATUS_REQUEST.equals(Answers.type(message))) {
             show(message);
         } else if (Queries.TYPES.contains(Answers.type(message))) {
             queries.answer(message);
@@ -275,7 +280,7 @@ final class Requests {
             } else if (order == null) {
                 enter(message);
             } else {
-                onSent(publisher.skip(remember(message, order.orderId, REPEATED)));
+                onSent(publisher.skip(remember(message, order.orderId, REPEATED).number));
             }
         }), Step::run);
     }
@@ -371,10 +376,10 @@ final class Requests {
             OrderTerms.checkReplace(message, fields.instrument(message), order);
             final long priceTicks = order.instrument.parsePrice(RequestFields.decimal(message, Price.FIELD));
             final long quantityLots = order.instrument.parseQuantity(RequestFields.decimal(message, OrderQty.FIELD));
-            final long number = remember(message, order.orderId, null);
+            final Request request = remember(message, order.orderId, null);
             orders.onReplace(clientOrderId, order.orderId);
             orders.onReplace(message.getString(ClOrdID.FIELD), order.orderId);
-            onSent(publisher.amendOrder(number, order.orderId, priceTicks, quantityLots, message.getString(ClOrdID.FIELD)));
+            onSent(publisher.amendOrder(request, order.orderId, priceTicks, quantityLots, message.getString(ClOrdID.FIELD)));
         });
     }
 
