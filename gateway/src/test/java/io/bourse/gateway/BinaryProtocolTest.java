@@ -3,8 +3,8 @@ package io.bourse.gateway;
 import io.bourse.client.rest.RestClient;
 import io.bourse.gateway.testing.BinaryClient;
 import io.bourse.gateway.testing.BinaryClient.Message;
-import io.bourse.gateway.testing.FixClient;
 import io.bourse.gateway.testing.LeakWatch;
+import io.bourse.gateway.testing.RawFixClient;
 import io.bourse.gateway.testing.TestExchange;
 import io.bourse.trading.AmendOrderEncoder;
 import io.bourse.trading.BalancesRequestEncoder;
@@ -30,9 +30,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
 
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -369,13 +367,14 @@ class BinaryProtocolTest {
 
     /** The gateway buffers 1 MB of reports. A slow reader is disconnected and recovers the rest from the recordings. */
     @Test
-    void shouldDisconnectAReaderThatIsTooSlowAndLoseNothing(@TempDir final Path store) throws Exception {
+    void shouldDisconnectAReaderThatIsTooSlowAndLoseNothing() throws Exception {
         final RestClient user = exchange.trader("BIN", "QUO");
         final int orders = 8_000;
         final RestClient desk = exchange.trader("BIN", "QUO");
-        try (FixClient fix = new FixClient(second.fixPort(), desk, 7, store, FixClient.noReports())) {
-            fix.send("D", "11=early 55=BIN_QUO 54=1 38=1 40=2 44=0.5 59=1");
-            fix.await("150=0 11=early");
+        try (RawFixClient fix = new RawFixClient(second.fixPort(), desk, 1)) {
+            fix.logOn("");
+            fix.send("D", "11=early 55=BIN_QUO 54=1 38=3 40=2 44=0.5 59=1");
+            fix.confirmAndLogOut(fix.await("150=0 11=early"));
         }
         ok(desk.post("/api/v1/order", Map.of("market", MARKET, "side", "Buy", "price", "0.5", "quantity", "1",
             "client_order_id", "missed")));
@@ -419,12 +418,23 @@ class BinaryProtocolTest {
                     assertEquals(report + 2, again.lastReport());
                 }
             }
-            try (FixClient fix = new FixClient(second.fixPort(), desk, 7, store, FixClient.noReports())) {
-                fix.await("150=0 11=missed");
-            }
+            assertFixReportsFromRecordings(desk);
             try (BinaryClient again = new BinaryClient(first.binaryPort()).logOn(user, 1, slow.lastReport() + 1)) {
                 again.await(each -> "RequestDone".equals(each.name()) && each.number("request") == orders, "the last answer");
             }
+        }
+    }
+
+    /** Only the recordings have the first ClOrdID of the early order as the one that the amend has replaced. */
+    private static void assertFixReportsFromRecordings(final RestClient desk) throws Exception {
+        final String rename = "symbol=BINQUO&origClientOrderId=early&newClientOrderId=renamed&newQty=2&timestamp=" +
+            System.currentTimeMillis();
+        ok(desk.send(desk.request("PUT", "/api/v3/order/amend/keepPriority?" + rename + "&signature=" +
+            RestClient.sign(desk.apiSecret(), rename), "").header("X-MBX-APIKEY", desk.apiKey())));
+        try (RawFixClient fix = new RawFixClient(second.fixPort(), desk, 1)) {
+            fix.logOn("141=Y");
+            fix.await("150=0 11=missed");
+            fix.await("150=5 11=renamed 41=early 38=2");
         }
     }
 }

@@ -2,18 +2,20 @@ package io.bourse.gateway;
 
 import io.bourse.client.rest.RestClient;
 import io.bourse.gateway.testing.PolledClient;
+import io.bourse.gateway.testing.RawFixClient;
 import io.bourse.gateway.testing.TestExchange;
 import io.bourse.marketdata.RebuildRequest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 import static io.bourse.gateway.testing.TestExchange.ok;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/** Market data after the members have removed their first events. */
+/** Market data and FIX reports after the members have removed their first events. */
 @Tag("slow")
 class RetentionTest {
     private static final List<String> PATHS = List.of("tickers", "trades?symbol=OLD_QUO", "trades?symbol=BIN_QUO",
@@ -28,11 +30,20 @@ class RetentionTest {
             exchange.defineMarket("OLD", "QUO");
             exchange.trade("OLD", "QUO", "7");
             exchange.trade("BIN", "QUO", "5");
-            final Gateway gateway = exchange.gateway(2, "--binary-port", "0", "--binary-requests-per-second", "1000000");
+            final Gateway gateway = exchange.gateway(2, "--binary-port", "0", "--binary-requests-per-second", "1000000",
+                "--fix-port", "0", "--report-memory", "1");
+            final RestClient maker = exchange.trader("OLD", "QUO");
+            try (RawFixClient desk = new RawFixClient(gateway.fixPort(), maker, 1)) {
+                desk.logOn("");
+                desk.send("D", "11=ended 55=OLD_QUO 54=2 38=1 40=2 44=8 59=1");
+                desk.send("D", "11=open 55=OLD_QUO 54=2 38=3 40=2 44=9 59=1");
+                desk.confirmAndLogOut(desk.await("150=0 11=open"));
+            }
             try (PolledClient trader = new PolledClient(exchange.trader(), gateway.binaryPort())) {
                 trader.exchangeOrders(18, 500);
             }
             TestExchange.await(exchange::hasRemovedEvents);
+            assertReportsOrdersWhoseEntryIsGone(exchange, gateway, maker);
             exchange.trade("BIN", "QUO", "6");
             final RestClient anybody = TestExchange.client(exchange.port());
             TestExchange.await(() -> "6".equals(anybody.get("/api/v1/tickers?symbol=BIN_QUO").text("lastPrice")));
@@ -49,6 +60,17 @@ class RetentionTest {
                 exchange.resumePostgres();
             }
             TestExchange.await(() -> before.equals(marketData(anybody)));
+        }
+    }
+
+    private static void assertReportsOrdersWhoseEntryIsGone(
+        final TestExchange exchange, final Gateway gateway, final RestClient maker) throws Exception {
+        ok(exchange.trader("QUO").post("/api/v1/order",
+            Map.of("market", "OLD_QUO", "side", "BUY", "price", "9", "quantity", "2")));
+        try (RawFixClient desk = new RawFixClient(gateway.fixPort(), maker, 1)) {
+            desk.logOn("141=Y");
+            desk.await("150=F 39=2 11=ended 14=1 151=0 6=8");
+            desk.await("150=F 39=1 11=open 14=1 151=2 6=9");
         }
     }
 
