@@ -570,6 +570,23 @@ class FixTest {
         assertEquals(1, ok(user.get("/api/v1/orders?status=all")).json().size());
     }
 
+    /** The first cancel ends both orders, so the second comes too late. */
+    @Test
+    void shouldAnswerTheCancelsOfBothOrdersOfAList() throws Exception {
+        try (FixClient desk = client(first, exchange.trader("FIX", "QUO"), "pair", FixClient.noReports())) {
+            desk.send("E", "66=pair 68=2 69=OTO 394=3 11=a 67=1 55=FIX_QUO 54=1 38=1 40=2 44=0.5 " +
+                "11=b 67=2 55=FIX_QUO 54=2 38=1 40=2 44=900");
+            desk.await("35=N 66=pair 431=3");
+
+            desk.send("F", "11=end-a 41=a 55=FIX_QUO 54=1");
+            desk.send("F", "11=end-b 41=b 55=FIX_QUO 54=2");
+
+            desk.await("150=4 11=end-a 41=a");
+            desk.await("150=4 11=b 41=");
+            desk.await("35=9 11=end-b 41=b 39=4 102=0");
+        }
+    }
+
     @Test
     void shouldTakeTheSameTermsInListsAndReplaces() throws Exception {
         exchange.defineAssets("TERM");

@@ -33,6 +33,7 @@ import quickfix.field.Text;
 import quickfix.field.TransactTime;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Function;
@@ -52,8 +53,8 @@ final class Reports {
     private final Catalogue catalogue;
     /** The newest orders since the last answer, newest first. A request has entered them if its answer names the first. */
     private final Deque<FixOrder> entered = new ArrayDeque<>();
-    /** Null unless the flow is held for it. */
-    private Claim claim;
+    /** The flow is held while there are any. One command can cancel several orders of a list. */
+    private final List<Claim> claims = new ArrayList<>();
     /** Null unless the flow is held for it. */
     private AmountFill amountFill;
     /** The command of the amount fill has no report above this one; 0 if that was not asked, -1 while it is being asked. */
@@ -90,8 +91,8 @@ final class Reports {
      */
     void onReport(final FixOrder order, final boolean isWanted) {
         final boolean isDone = frame.templateId() == RequestDoneDecoder.TEMPLATE_ID;
-        if (claim != null && (isDone || claim.timeNs != frame.timeNs())) {
-            endClaim(isDone);
+        if (!claims.isEmpty() && (isDone || claims.getFirst().timeNs != frame.timeNs())) {
+            endClaims(isDone);
         }
         if (amountFill != null && amountFill.order == order) {
             endAmountFill(false);
@@ -130,21 +131,23 @@ final class Reports {
 
     /** Reports are read again, also those that are held. */
     void onRepeat() {
-        claim = null;
+        claims.clear();
         amountFill = null;
         entered.clear();
         orders.forgetLists();
     }
 
-    private void endClaim(final boolean isDone) {
+    private void endClaims(final boolean isDone) {
         final RequestDoneDecoder done = frame.done;
-        final boolean isOwn = isDone && done.sessionId() == session.sessionId() && done.request() == claim.request.number();
-        if (isOwn && done.code() == ResultCode.OK.value()) {
-            claim.report.setString(ClOrdID.FIELD, clientOrderId(claim.request));
-            claim.report.setString(OrigClOrdID.FIELD, claim.original);
-            References.echo(claim.request.message(), claim.report);
+        final boolean isOwn = isDone && done.sessionId() == session.sessionId() && done.code() == ResultCode.OK.value();
+        for (final Claim claim : claims) {
+            if (isOwn && done.request() == claim.request.number()) {
+                claim.report.setString(ClOrdID.FIELD, clientOrderId(claim.request));
+                claim.report.setString(OrigClOrdID.FIELD, claim.original);
+                References.echo(claim.request.message(), claim.report);
+            }
         }
-        claim = null;
+        claims.clear();
         releaseUnlessHeld();
     }
 
@@ -159,7 +162,7 @@ final class Reports {
     }
 
     private void releaseUnlessHeld() {
-        if (claim == null && amountFill == null) {
+        if (claims.isEmpty() && amountFill == null) {
             flow.release();
         }
     }
@@ -283,8 +286,8 @@ final class Reports {
         if (request == null) {
             send(report);
         } else {
-            claim = new Claim(
-                request, report, order.clientOrderId.isEmpty() ? original(request) : order.clientOrderId, frame.timeNs());
+            claims.add(new Claim(
+                request, report, order.clientOrderId.isEmpty() ? original(request) : order.clientOrderId, frame.timeNs()));
             hold(report);
         }
     }
