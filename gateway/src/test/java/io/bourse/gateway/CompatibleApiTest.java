@@ -363,6 +363,32 @@ class CompatibleApiTest {
         }
     }
 
+    @Test
+    void shouldReportTheFillsOfAnOrderByAmountInOrderWithThoseOfItsMakers() throws Exception {
+        exchange.defineAssets("SSS");
+        exchange.defineMarket("SSS", "QQQ");
+        final RestClient shared = user;
+        user = TestExchange.client(exchange.port()).newUser();
+        final String ask = "symbol=SSSQQQ&side=SELL&type=LIMIT&timeInForce=GTC&price=10&quantity=";
+        try (WebSocketClient socket = new WebSocketClient(exchange.port(), "/ws-api/v3")) {
+            signed("POST", "/api/v3/order", ask + "2").ok();
+            final String id = signed("POST", "/api/v3/order", ask + "5").ok().text("orderId");
+            socket.send(message(1, "userDataStream.subscribe.signature", ""));
+            socket.awaitReply();
+
+            signed("POST", "/api/v3/order", "symbol=SSSQQQ&side=BUY&type=MARKET&quoteOrderQty=30").ok();
+
+            assertEquals(List.of("NEW NEW 0", "TRADE FILLED 2", "TRADE PARTIALLY_FILLED 2", "TRADE PARTIALLY_FILLED 1",
+                "TRADE FILLED 3"), reports(socket, 5));
+            // An amend to the executed quantity or less closes the order, which keeps its quantity.
+            final JsonNode closed = signed("PUT", "/api/v3/order/amend/keepPriority", "symbol=SSSQQQ&newQty=0.5&orderId=" + id)
+                .ok().json().path("amendedOrder");
+            assertEquals("CANCELED 5.00000000", closed.path("status").asText() + ' ' + closed.path("qty").asText());
+        } finally {
+            user = shared;
+        }
+    }
+
     private static String halves(final Answer answer) throws Exception {
         final JsonNode data = answer.json().path("data");
         return answer.status() + " " + answer.json().path("code").asInt() + ' ' + data.path("cancelResult").asText() + ' ' +

@@ -72,6 +72,8 @@ final class AccountReports implements ReportListener {
     /** An order by amount with an unreported fill: only the end of the command shows whether it was the last one. */
     private Order undecided;
     private Map<String, Object> undecidedFill;
+    /** The reports of that command which follow the fill. */
+    private final List<Map<String, Object>> behindUndecided = new ArrayList<>();
 
     AccountReports(final long accountId, final Catalogue catalogue, final CancelIds cancelIds) {
         this.cancelIds = cancelIds;
@@ -123,6 +125,7 @@ final class AccountReports implements ReportListener {
         final ReportDecoder decoder = new ReportDecoder((id, number) -> id == accountId ? this : ReportDecoder.NOBODY);
         early.forEach(event -> decoder.onEvent(event, 0));
         early = null;
+        onUndecidedFilled();
         balances.clear();
     }
 
@@ -166,7 +169,9 @@ final class AccountReports implements ReportListener {
         final Order order = changed(event.orderId(), event.header());
         if (order != null) {
             final String status = event.status() == OrderStatus.CANCELLED ? "CANCELED" : event.status().name();
-            publishUndecided();
+            if (order == undecided) {
+                publishUndecided();
+            }
             final Map<String, Object> report = report(
                 order, event.header(), event.status() == OrderStatus.EXPIRED_IN_MATCH ? "TRADE_PREVENTION" : status, status);
             final String cancelId = cancelIds.take(order.orderId);
@@ -174,7 +179,7 @@ final class AccountReports implements ReportListener {
                 report.put("c", cancelId);
             }
             publish(report);
-            remove(order, event.header());
+            remove(order, timeMs(event.header()));
         }
     }
 
@@ -243,7 +248,7 @@ final class AccountReports implements ReportListener {
             publish(report);
         }
         if (isFilled) {
-            remove(order, event.header());
+            remove(order, timeMs(event.header()));
         }
     }
 
@@ -264,13 +269,7 @@ final class AccountReports implements ReportListener {
 
     /** All events of a command have arrived: reports what depends on them together. */
     void onCommandEnd(final CommandResultDecoder event) {
-        if (undecided != null && event.subjectId() == undecided.orderId && event.orderStatus() == OrderStatus.FILLED) {
-            final Order filled = undecided;
-            undecidedFill.put("X", "FILLED");
-            publishUndecided();
-            remove(filled, event.header());
-        }
-        publishUndecided();
+        onUndecidedFilled();
         if (!balances.isEmpty()) {
             final long timeMs = timeMs(event.header());
             publish(Json.object("e", "outboundAccountPosition", "E", timeMs, "u", timeMs, "B", List.copyOf(balances.values())));
@@ -278,17 +277,28 @@ final class AccountReports implements ReportListener {
         }
     }
 
+    /** An order by amount that its command has not closed is filled. */
+    private void onUndecidedFilled() {
+        if (undecided != null) {
+            undecidedFill.put("X", "FILLED");
+            remove(undecided, (Long) undecidedFill.get("T"));
+            publishUndecided();
+        }
+    }
+
     private void publishUndecided() {
         if (undecided != null) {
-            publish(undecidedFill);
             undecided = null;
+            publish(undecidedFill);
+            behindUndecided.forEach(this::publish);
+            behindUndecided.clear();
         }
     }
 
     /** Removes an order that has ended, and its list if this was its last open order. */
-    private void remove(final Order order, final EventHeaderDecoder event) {
+    private void remove(final Order order, final long timeMs) {
         orders.remove(order.orderId);
-        lastEndMs = order.listId == 0 ? lastEndMs : timeMs(event);
+        lastEndMs = order.listId == 0 ? lastEndMs : timeMs;
         final AccountOrderList list = lists.get(order.listId);
         if (list != null && list.isComplete() && !list.isOpen(orders)) {
             lists.remove(order.listId);
@@ -310,7 +320,9 @@ final class AccountReports implements ReportListener {
     }
 
     private void publish(final Map<String, Object> event) {
-        if (event != null && !readers.isEmpty()) {
+        if (undecided != null) {
+            behindUndecided.add(event);
+        } else if (event != null && !readers.isEmpty()) {
             final String text = Json.text(event);
             readers.forEach(reader -> reader.onEvent(text));
         }

@@ -236,7 +236,7 @@ final class OrderEndpoints {
         RequestErrors.requireOk(outcome.code());
         // An amend that ends the order does not rename it.
         final boolean isRenamed = !newId.isEmpty() && !outcome.change().orElseThrow().isCancelled();
-        return HttpAnswer.ok(OrderTexts.amended(instrument, order, lots, isRenamed ? newId : null, outcome));
+        return HttpAnswer.ok(OrderTexts.amended(instrument, order, isRenamed ? newId : null, outcome));
     }
 
     private HttpAnswer open(final Call call) {

@@ -55,7 +55,7 @@ final class OrderTexts {
 
     /** An order whose quantity was lowered. {@code newId} is null if it has kept its client order id. */
     static Map<String, Object> amended(
-        final Instrument instrument, final OpenOrder order, final long quantityLots, final String newId, final Outcome outcome) {
+        final Instrument instrument, final OpenOrder order, final String newId, final Outcome outcome) {
         final NewOrder terms = order.terms();
         final String clientOrderId = Spelling.clientOrderId(terms.clientOrderId(), order.orderId());
         return Json.object("transactTime", TimeUnit.NANOSECONDS.toMillis(outcome.timestampNs()),
@@ -65,7 +65,7 @@ final class OrderTexts {
                 "orderListId", listId(order.orderListId()), "origClientOrderId", clientOrderId,
                 "clientOrderId", newId == null ? clientOrderId : newId,
                 "price", Spelling.price(instrument, outcome.change().orElseThrow().priceTicks()), "qty",
-                    Spelling.quantity(instrument, quantityLots),
+                    Spelling.quantity(instrument, outcome.change().orElseThrow().quantityLots()),
                 "executedQty", Spelling.quantity(instrument, outcome.executedLots()),
                 "preventedQty", Spelling.quantity(instrument, order.preventedLots()), "quoteOrderQty", Spelling.ZERO,
                 "cumulativeQuoteQty", Spelling.quote(instrument, outcome.executedQuote()),
