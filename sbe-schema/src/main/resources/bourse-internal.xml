@@ -138,11 +138,12 @@
       <validValue name="EXPIRED_IN_MATCH">7</validValue>
     </enum>
     <enum name="SelfTradePrevention" encodingType="uint8" description="The taker's mode decides">
-      <validValue name="NONE">0</validValue>
+      <validValue name="NONE" description="In a request, the default of the account. In a report, no prevention">0</validValue>
       <validValue name="EXPIRE_TAKER">1</validValue>
       <validValue name="EXPIRE_MAKER">2</validValue>
       <validValue name="EXPIRE_BOTH">3</validValue>
       <validValue name="DECREMENT">4</validValue>
+      <validValue name="ALLOW" description="Only in a request: no prevention, even if the account has a default">5</validValue>
     </enum>
     <enum name="InstrumentState" encodingType="uint8">
       <validValue name="PRE_OPEN">1</validValue>
@@ -577,6 +578,10 @@
   </sbe:message>
   <sbe:message name="EngineTime" id="71" description="Follows a GatewayLogonReply, and the OrdersReply to a QueryOrder, in the same egress message">
     <field name="timestampNs" id="1" type="int64" description="No command with an earlier deadline is executed after this reply"/>
+  </sbe:message>
+  <sbe:message name="SetSelfTradePrevention" id="72" description="Sets the mode of the account's orders that name none">
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="mode" id="2" type="SelfTradePrevention"/>
   </sbe:message>
 
   <!-- ======== queries: through the log, so that they see everything acknowledged before; change nothing ======== -->
@@ -1098,6 +1103,11 @@
   <sbe:message name="InstrumentRemoved" id="135" description="It was never used. Only by the rules of 0.9">
     <field name="header" id="1" type="eventHeader"/>
     <field name="instrumentId" id="2" type="int32"/>
+  </sbe:message>
+  <sbe:message name="SelfTradePreventionSet" id="136" description="An account has set the mode of its orders that name none">
+    <field name="header" id="1" type="eventHeader"/>
+    <field name="accountId" id="2" type="int64"/>
+    <field name="mode" id="3" type="SelfTradePrevention"/>
   </sbe:message>
   <sbe:message name="CommandResult" id="120" description="The last event of every sequenced command, accepted or rejected. Each command has exactly one">
     <field name="header" id="1" type="eventHeader"/>

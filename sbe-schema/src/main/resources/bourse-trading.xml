@@ -59,11 +59,12 @@
       <validValue name="DAY">5</validValue>
     </enum>
     <enum name="SelfTradePrevention" encodingType="uint8">
-      <validValue name="NONE">0</validValue>
+      <validValue name="NONE" description="In a request, the default of the account. In a report, no prevention">0</validValue>
       <validValue name="EXPIRE_TAKER">1</validValue>
       <validValue name="EXPIRE_MAKER">2</validValue>
       <validValue name="EXPIRE_BOTH">3</validValue>
       <validValue name="DECREMENT">4</validValue>
+      <validValue name="ALLOW" description="Only in a request: no prevention, even if the account has a default">5</validValue>
     </enum>
     <enum name="OrderStatus" encodingType="uint8">
       <validValue name="NEW">1</validValue>

@@ -26,6 +26,7 @@ import io.bourse.schema.SetFeeRatesDecoder;
 import io.bourse.schema.SetInstrumentStateDecoder;
 import io.bourse.schema.SetLimitDecoder;
 import io.bourse.schema.SetReferencePriceDecoder;
+import io.bourse.schema.SetSelfTradePreventionDecoder;
 import io.bourse.schema.TransferDecoder;
 import io.bourse.schema.UseNonceDecoder;
 import org.agrona.DirectBuffer;
@@ -55,6 +56,7 @@ final class AccountCommandAdapter {
     private final DefineInstrumentDecoder defineInstrument = new DefineInstrumentDecoder();
     private final SetInstrumentStateDecoder setInstrumentState = new SetInstrumentStateDecoder();
     private final SetFeeAssetDecoder setFeeAsset = new SetFeeAssetDecoder();
+    private final SetSelfTradePreventionDecoder setPrevention = new SetSelfTradePreventionDecoder();
     private final UseNonceDecoder useNonce = new UseNonceDecoder();
     private final SetReferencePriceDecoder setReferencePrice = new SetReferencePriceDecoder();
     private final ChangeInstrumentDecoder changeInstrument = new ChangeInstrumentDecoder();
@@ -76,7 +78,8 @@ final class AccountCommandAdapter {
                 TransferDecoder.TEMPLATE_ID, DepositPlayMoneyDecoder.TEMPLATE_ID, DeclareExchangeKindDecoder.TEMPLATE_ID ->
                 executeMoney(header, message, blockLength, version);
             case CreateAccountDecoder.TEMPLATE_ID, BlockAccountDecoder.TEMPLATE_ID, BlockSessionDecoder.TEMPLATE_ID,
-                SetAccountSettingsDecoder.TEMPLATE_ID, SetFeeAssetDecoder.TEMPLATE_ID, UseNonceDecoder.TEMPLATE_ID ->
+                SetAccountSettingsDecoder.TEMPLATE_ID, SetFeeAssetDecoder.TEMPLATE_ID, UseNonceDecoder.TEMPLATE_ID,
+                SetSelfTradePreventionDecoder.TEMPLATE_ID ->
                 executeAccount(header, message, blockLength, version);
             default -> executeDefinition(header, message, blockLength, version);
         };
@@ -126,6 +129,8 @@ final class AccountCommandAdapter {
             }
             case SetFeeAssetDecoder.TEMPLATE_ID ->
                 engine.accounts().setFeeAsset(header, setFeeAsset.wrap(message, HEADER_LENGTH, blockLength, version).inQuote());
+            case SetSelfTradePreventionDecoder.TEMPLATE_ID -> engine.accounts().setSelfTradePrevention(
+                header, setPrevention.wrap(message, HEADER_LENGTH, blockLength, version).modeRaw());
             case UseNonceDecoder.TEMPLATE_ID -> {
                 useNonce.wrap(message, HEADER_LENGTH, blockLength, version);
                 engine.useNonce(header, useNonce.nonce(), useNonce.timestampMs());

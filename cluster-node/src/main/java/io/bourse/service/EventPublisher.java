@@ -38,6 +38,8 @@ import io.bourse.schema.MaxPriceChangedEncoder;
 import io.bourse.schema.OrderStatus;
 import io.bourse.schema.ResultCode;
 import io.bourse.schema.RowChangedEncoder;
+import io.bourse.schema.SelfTradePrevention;
+import io.bourse.schema.SelfTradePreventionSetEncoder;
 import io.bourse.schema.SessionBlockedEncoder;
 import io.bourse.schema.TransferAppliedEncoder;
 import io.bourse.schema.WithdrawalFinishedEncoder;
@@ -58,6 +60,7 @@ final class EventPublisher implements EngineListener, AccountsListener {
     private final WithdrawalFinishedEncoder withdrawalFinished = new WithdrawalFinishedEncoder();
     private final CommandResultEncoder commandResult = new CommandResultEncoder();
     private final AccountChangedEncoder accountChanged = new AccountChangedEncoder();
+    private final SelfTradePreventionSetEncoder preventionSet = new SelfTradePreventionSetEncoder();
     private final SessionBlockedEncoder sessionBlocked = new SessionBlockedEncoder();
     private final DeadManTimerSetEncoder deadManTimerSet = new DeadManTimerSetEncoder();
     private final FeeRatesChangedEncoder feeRatesChanged = new FeeRatesChangedEncoder();
@@ -235,6 +238,13 @@ final class EventPublisher implements EngineListener, AccountsListener {
             .feeTier(account.feeTier())
             .blocked((short) account.block().code())
             .paysFeesInQuote((short) (account.paysFeesInQuote() ? 1 : 0));
+        frames.publish(false);
+    }
+
+    @Override
+    public void onSelfTradePreventionSet(final Account account) {
+        frames.head(preventionSet.wrapAndApplyHeader(frames.clear(), 0, frames.messageHeader()).header());
+        preventionSet.accountId(account.accountId()).mode(SelfTradePrevention.get((short) account.selfTradePrevention().code()));
         frames.publish(false);
     }
 

@@ -46,6 +46,7 @@ import io.bourse.schema.SetFeeRatesDecoder;
 import io.bourse.schema.SetInstrumentStateDecoder;
 import io.bourse.schema.SetLimitDecoder;
 import io.bourse.schema.SetReferencePriceDecoder;
+import io.bourse.schema.SetSelfTradePreventionDecoder;
 import io.bourse.schema.TransferDecoder;
 import io.bourse.schema.UseNonceDecoder;
 import io.bourse.schema.WithDeadlineDecoder;
@@ -118,6 +119,7 @@ final class SchemaVersions {
             case FinishWithdrawalDecoder.TEMPLATE_ID -> FinishWithdrawalDecoder.BLOCK_LENGTH;
             case TransferDecoder.TEMPLATE_ID -> TransferDecoder.BLOCK_LENGTH;
             case SetFeeAssetDecoder.TEMPLATE_ID -> SetFeeAssetDecoder.BLOCK_LENGTH;
+            case SetSelfTradePreventionDecoder.TEMPLATE_ID -> SetSelfTradePreventionDecoder.BLOCK_LENGTH;
             case SetReferencePriceDecoder.TEMPLATE_ID -> SetReferencePriceDecoder.BLOCK_LENGTH;
             case ChangeInstrumentDecoder.TEMPLATE_ID -> ChangeInstrumentDecoder.BLOCK_LENGTH;
             case DefineAssetDecoder.TEMPLATE_ID -> DefineAssetDecoder.BLOCK_LENGTH;

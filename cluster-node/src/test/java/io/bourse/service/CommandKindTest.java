@@ -23,7 +23,7 @@ class CommandKindTest {
         Map.entry("ResetProtection", CommandKind.RESET_PROTECTION), Map.entry("ReplaceOrder", CommandKind.REPLACE),
         Map.entry("AmendOrder", CommandKind.AMEND), Map.entry("EndSession", CommandKind.END_SESSION),
         Map.entry("AmendAndRenameOrder", CommandKind.AMEND_AND_RENAME),
-        Map.entry("OpenSession", CommandKind.OPEN_SESSION),
+        Map.entry("OpenSession", CommandKind.OPEN_SESSION), Map.entry("SetSelfTradePrevention", CommandKind.DEFAULT_PREVENTION),
         Map.entry("SetDeadManTimer", CommandKind.DEAD_MAN_TIMER), Map.entry("Deposit", CommandKind.DEPOSIT),
         Map.entry("RequestWithdrawal", CommandKind.WITHDRAW), Map.entry("FinishWithdrawal", CommandKind.FINISH_WITHDRAWAL),
         Map.entry("CreateAccount", CommandKind.CREATE_ACCOUNT), Map.entry("DefineAsset", CommandKind.DEFINE_ASSET),

@@ -202,6 +202,8 @@ class EventPublisherTest {
     private void auctionAndChange() {
         begin(1);
         engine.accounts().setFeeAsset(header, 1);
+        begin(2);
+        engine.accounts().setSelfTradePrevention(header, 3);
         begin(0);
         engine.accounts().createAccount(header, 11, 3, 1);
         begin(0);
@@ -359,6 +361,7 @@ class EventPublisherTest {
                     account.accountId(), account.block().code(), account.tradeGroup(), account.feeTier(), account.maxOpenOrders(),
                     account.maxOpenNotional(), account.paysFeesInQuote());
             }
+            case "onSelfTradePreventionSet" -> named("accountId mode", ((Account) it[0]).accountId(), 3);
             case "onAuctionIndicated" ->
                 named("instrumentId priceTicks quantityLots surplusLots endNs", 1, it[1], it[2], it[3], 0);
             case "onInstrumentChanged" -> {

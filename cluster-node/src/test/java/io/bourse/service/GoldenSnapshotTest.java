@@ -53,7 +53,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  */
 @Timeout(120)
 class GoldenSnapshotTest {
-    private static final Path FILE = Path.of("src/test/resources/snapshots/golden-11.bin");
+    private static final Path FILE = Path.of("src/test/resources/snapshots/golden-12.bin");
+    /** Written by release 0.9.0. */
+    private static final Path FILE_OF_0_9 = Path.of("src/test/resources/snapshots/golden-11.bin");
     /** Written by release 0.8.0. */
     private static final Path FILE_OF_0_8 = Path.of("src/test/resources/snapshots/golden-8.bin");
     /** A snapshot without a checksum, in an older record format. */
@@ -93,7 +95,7 @@ class GoldenSnapshotTest {
             Thread.onSpinWait();
         }
         if (Boolean.getBoolean("snapshot.rewrite")) {
-            Files.write(FILE, join(write(GoldenState.engine(RuleLevel.V0_9))));
+            Files.write(FILE, join(write(GoldenState.engine())));
         }
     }
 
@@ -105,7 +107,7 @@ class GoldenSnapshotTest {
 
     @Test
     void shouldWriteTheSameBytesAsEver() throws IOException {
-        final byte[] written = join(write(GoldenState.engine(RuleLevel.V0_9)));
+        final byte[] written = join(write(GoldenState.engine()));
         assertTrue(golden().size() > 3, "records are cut within a message");
         assertArrayEquals(Files.readAllBytes(FILE), written, "the format has changed: see docs/reference/snapshot-records.md");
     }
@@ -122,10 +124,19 @@ class GoldenSnapshotTest {
     }
 
     @Test
+    void shouldWriteAndLoadTheBytesOfRelease09ByItsRules() throws IOException {
+        assertArrayEquals(Files.readAllBytes(FILE_OF_0_9), join(write(GoldenState.engine(RuleLevel.V0_9))));
+
+        final Engine engine = GoldenState.emptyEngine();
+        load(read(FILE_OF_0_9), engine);
+        assertArrayEquals(Files.readAllBytes(FILE_OF_0_9), join(write(engine)));
+    }
+
+    @Test
     void shouldLoadTheGoldenFile() throws IOException {
         final Engine engine = GoldenState.emptyEngine();
         final SnapshotLoader loader = load(golden(), engine);
-        assertEquals(GoldenState.engine(RuleLevel.V0_9).stateHash(), engine.stateHash());
+        assertEquals(GoldenState.engine().stateHash(), engine.stateHash());
         assertEquals(EPOCH, loader.epoch());
         assertEquals(EVENT_SEQUENCE, loader.eventSequence());
         assertEquals(CHAIN_HASH, loader.chainHash());

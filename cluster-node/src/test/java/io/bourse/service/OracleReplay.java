@@ -57,6 +57,7 @@ import io.bourse.schema.SetFeeRatesDecoder;
 import io.bourse.schema.SetInstrumentStateDecoder;
 import io.bourse.schema.SetLimitDecoder;
 import io.bourse.schema.SetReferencePriceDecoder;
+import io.bourse.schema.SetSelfTradePreventionDecoder;
 import io.bourse.schema.StorageReportDecoder;
 import io.bourse.schema.TransferAppliedDecoder;
 import io.bourse.schema.TransferDecoder;
@@ -553,6 +554,10 @@ public final class OracleReplay {
             case RemoveInstrumentDecoder.TEMPLATE_ID -> {
                 kind = CommandKind.REMOVE_INSTRUMENT;
                 fields = new long[] {new RemoveInstrumentDecoder().wrapAndApplyHeader(message, 0, messageHeader).instrumentId()};
+            }
+            case SetSelfTradePreventionDecoder.TEMPLATE_ID -> {
+                kind = CommandKind.DEFAULT_PREVENTION;
+                fields = new long[] {new SetSelfTradePreventionDecoder().wrapAndApplyHeader(message, 0, messageHeader).modeRaw()};
             }
             case SetLimitDecoder.TEMPLATE_ID -> {
                 final SetLimitDecoder it = new SetLimitDecoder().wrapAndApplyHeader(message, 0, messageHeader);

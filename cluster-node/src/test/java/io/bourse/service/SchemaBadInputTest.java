@@ -127,6 +127,7 @@ class SchemaBadInputTest {
         "SetAccountSettings targetAccountId=1 tradeGroup=3 feeTier=1 maxOpenOrders=9 maxOpenNotional=100000000000",
         "SetFeeRates instrumentId=1 feeTier=1 makerFeePpm=5 takerFeePpm=600",
         "SetFeeAsset account=1 inQuote=1",
+        "SetSelfTradePrevention account=1 mode=2",
         "UseNonce account=1 nonce=9 timestampMs=9",
         "SetReferencePrice instrumentId=1 priceTicks=100001",
         change(1, 0),

@@ -34,6 +34,8 @@ public final class Account extends Keyed {
     final IdCount recentIds = new IdCount();
     AccountBlock block = AccountBlock.NONE;
     boolean paysFeesInQuote;
+    /** The mode of the orders that name none. */
+    SelfTradePrevention selfTradePrevention = SelfTradePrevention.NONE;
     long tradeGroup;
     int feeTier;
     int maxOpenOrders;
@@ -91,6 +93,11 @@ public final class Account extends Keyed {
     /** Whether its buys pay their fees in the quote asset while its available balance covers them. */
     public boolean paysFeesInQuote() {
         return paysFeesInQuote;
+    }
+
+    /** The mode of self-trade prevention of the orders that name none. */
+    public SelfTradePrevention selfTradePrevention() {
+        return selfTradePrevention;
     }
 
     /** Number of its newest report, see {@link Order#reportNumber()}. */

@@ -79,6 +79,21 @@ final class AccountCommands {
         return null;
     }
 
+    RejectReason setSelfTradePrevention(final long accountId, final int modeCode, final CommandResult result) {
+        final Account account = ledger.account(accountId);
+        if (account == null) {
+            return RejectReason.UNKNOWN_ACCOUNT;
+        }
+        final SelfTradePrevention mode = SelfTradePrevention.of(modeCode);
+        if (mode == null) {
+            return RejectReason.INVALID_SELF_TRADE_PREVENTION;
+        }
+        account.selfTradePrevention = mode;
+        result.subjectId = accountId;
+        listener.onSelfTradePreventionSet(account);
+        return null;
+    }
+
     RejectReason cancelAll(
         final long accountId, final int instrumentId, final int sideCode, final long sessionId, final CommandResult result) {
         if (instrumentId != 0 && instruments.get(instrumentId) == null) {

@@ -97,6 +97,16 @@ public final class AccountOperations {
     }
 
     /**
+     * Sets the {@link SelfTradePrevention} code of the account's later orders that name none. Open orders keep their mode.
+     * Outcomes: subject account id; UNKNOWN_ACCOUNT, INVALID_SELF_TRADE_PREVENTION; MALFORMED before the rules of 0.10.
+     */
+    public void setSelfTradePrevention(final CommandHeader header, final int mode) {
+        cycle.begin(header);
+        cycle.end(header, !rules.since(RuleLevel.V0_10) ? RejectReason.MALFORMED
+            : accountCommands.setSelfTradePrevention(header.accountId, mode, result));
+    }
+
+    /**
      * Adds minor units to the account. A repeated id with the same content has no further effect and gets the same answer. The
      * deposits, withdrawals and transfers of an account share one id space. Outcomes: subject account id and the balance;
      * MALFORMED (id is 0), UNKNOWN_ACCOUNT, UNKNOWN_ASSET, INVALID_AMOUNT, IDEMPOTENCY_MISMATCH, ALREADY_EXECUTED,

@@ -100,7 +100,7 @@ public final class Engine {
         dueWork = new DueWork(limits, expiries, triggered, lifecycle, accountCommands, clientSessions, instruments,
             instrumentCommands, quoteSets, rules);
         final OrderValidator validator =
-            new OrderValidator(expiries, live, capacity, blockedSessions, storage);
+            new OrderValidator(expiries, live, capacity, blockedSessions, storage, rules);
         final Amendments amendments =
             new Amendments(listener, orders, lists, expiries, live, capacity, validator, lifecycle, touched, matcher);
         orderCommands =

@@ -55,6 +55,10 @@ public interface EngineListener {
     default void onAccountChanged(final Account account) {
     }
 
+    /** An account has set its {@link Account#selfTradePrevention}. */
+    default void onSelfTradePreventionSet(final Account account) {
+    }
+
     /** A session of an account has been blocked or unblocked. */
     default void onSessionBlocked(final long accountId, final long sessionId, final boolean blocked) {
     }

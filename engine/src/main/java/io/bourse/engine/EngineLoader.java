@@ -327,6 +327,10 @@ final class EngineLoader extends RecordReader {
         }
         require(formatVersion < EngineState.RULES_SINCE || account.recentIds.restore(nextInt(), nextInt(), timestampNs),
             "the recent ids of accountId=", accountId, " are not possible");
+        if (formatVersion >= EngineState.PREVENTION_SINCE) {
+            account.selfTradePrevention = SelfTradePrevention.of(nextInt());
+            require(account.selfTradePrevention != null, "the self-trade prevention of accountId=", accountId, " is unknown");
+        }
     }
 
     private void balance() {

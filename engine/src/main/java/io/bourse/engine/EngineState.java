@@ -2,7 +2,7 @@ package io.bourse.engine;
 
 /** Writes the state, record by record in the order of {@link RecordKind}. {@link EngineLoader} reads the same records. */
 final class EngineState {
-    static final long FORMAT_VERSION = 11;
+    static final long FORMAT_VERSION = 12;
     /** The oldest format that is still read. */
     static final long OLDEST_FORMAT_VERSION = 2;
     /** First format with disk space reports. */
@@ -21,6 +21,8 @@ final class EngineState {
     static final long LIMITS_SINCE = 10;
     /** First format with the labels of orders and the time of their last event. */
     static final long LABELS_SINCE = 11;
+    /** First format with the default self-trade prevention of accounts. */
+    static final long PREVENTION_SINCE = 12;
     /** Last format with answers to orders and with ended orders. */
     static final long ANSWERS_UNTIL = 3;
 
@@ -61,11 +63,15 @@ final class EngineState {
     }
 
     /**
-     * The format that is written. By the rules of 0.8 it is that of release 0.8, so that members of both releases have the same
-     * snapshots and hashes during an upgrade.
+     * The format that is written. By the rules of an earlier release it is that of the release, so that members of both
+     * releases have the same snapshots and hashes during an upgrade.
      */
     long formatVersion() {
-        return rules.since(RuleLevel.V0_9) ? FORMAT_VERSION : NONCES_SINCE;
+        return switch (rules.level) {
+            case V0_8 -> NONCES_SINCE;
+            case V0_9 -> LABELS_SINCE;
+            case V0_10 -> FORMAT_VERSION;
+        };
     }
 
     void accept(final long timestampNs, final StateVisitor visitor) {
@@ -260,6 +266,9 @@ final class EngineState {
             visitor.field("nonceFloorMs", account.nonces == null ? 0 : account.nonces.floorMs);
             if (rules.since(RuleLevel.V0_9)) {
                 recentIds(account.recentIds, visitor);
+            }
+            if (rules.since(RuleLevel.V0_10)) {
+                visitor.field("selfTradePrevention", account.selfTradePrevention.code());
             }
         }
         for (int i = 1; i <= ledger.accountCount(); i++) {

@@ -214,7 +214,7 @@ public final class Order extends Keyed {
         side = itsSide;
         orderType = OrderType.of(request.orderType);
         timeInForce = TimeInForce.of(request.timeInForce);
-        selfTradePrevention = SelfTradePrevention.of(request.selfTradePrevention);
+        selfTradePrevention = request.preventionIn(account);
         priceTicks = request.priceTicks;
         quantityLots = request.quantityLots;
         remainingLots = request.quantityLots;

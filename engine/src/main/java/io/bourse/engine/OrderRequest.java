@@ -4,6 +4,9 @@ import io.bourse.engine.book.Side;
 
 /** The fields of a new order as received, not validated. Reused by the caller. */
 public final class OrderRequest {
+    /** In place of a {@link #selfTradePrevention}: no prevention, even if the account has a default. */
+    public static final int ALLOW_SELF_TRADES = 5;
+
     /** Instrument id; ignored by a replace, which uses that of the original. */
     public int instrumentId;
     /** {@link Side} code; ignored by a replace, which uses that of the original. */
@@ -26,7 +29,7 @@ public final class OrderRequest {
     public long displayLots;
     /** Expiry of a GTD order, ns since the epoch; else 0. */
     public long expireTimeNs;
-    /** {@link SelfTradePrevention} code. */
+    /** {@link SelfTradePrevention} code, where NONE stands for the default of the account; or {@link #ALLOW_SELF_TRADES}. */
     public int selfTradePrevention;
     /** Quantity that a LIMIT IOC order must be able to trade, or it trades nothing, lots; 0: any. */
     public long minimumLots;
@@ -47,6 +50,21 @@ public final class OrderRequest {
 
     boolean isMarketByAmount() {
         return orderType == OrderType.MARKET.code() && quoteAmount > 0 && quantityLots == 0;
+    }
+
+    /** The mode of self-trade prevention that a valid request gets in an account. */
+    SelfTradePrevention preventionIn(final Account account) {
+        if (selfTradePrevention == ALLOW_SELF_TRADES) {
+            return SelfTradePrevention.NONE;
+        }
+        if (selfTradePrevention != SelfTradePrevention.NONE.code()) {
+            return SelfTradePrevention.of(selfTradePrevention);
+        }
+        if (account.selfTradePrevention == SelfTradePrevention.DECREMENT && quoteAmount != 0) {
+            // A buy by amount has no quantity that could be reduced.
+            return SelfTradePrevention.EXPIRE_TAKER;
+        }
+        return account.selfTradePrevention;
     }
 
     boolean isPegged() {

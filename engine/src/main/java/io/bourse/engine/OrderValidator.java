@@ -14,6 +14,7 @@ final class OrderValidator {
     private final Capacity capacity;
     private final BlockedSessions blockedSessions;
     private final DiskSpaceReports storage;
+    private final Rules rules;
     /** Null if all may. */
     private TradingPermission permission;
     private long limitTicks;
@@ -25,7 +26,8 @@ final class OrderValidator {
 
     OrderValidator(
         final Expiries expiries, final UnexpiredOrders live, final Capacity capacity,
-        final BlockedSessions blockedSessions, final DiskSpaceReports storage) {
+        final BlockedSessions blockedSessions, final DiskSpaceReports storage, final Rules rules) {
+        this.rules = rules;
         this.expiries = expiries;
         this.live = live;
         this.capacity = capacity;
@@ -77,7 +79,7 @@ final class OrderValidator {
         if (side == null) {
             return RejectReason.INVALID_SIDE;
         }
-        RejectReason reason = RequestChecks.check(request, instrument, side, expiries.nowNs);
+        RejectReason reason = RequestChecks.check(request, instrument, side, expiries.nowNs, rules);
         if (reason != null) {
             return reason;
         }
@@ -148,7 +150,7 @@ final class OrderValidator {
             return RejectReason.STORAGE_LOW;
         }
         openNotional = 0;
-        RejectReason reason = RequestChecks.check(request, instrument, side, expiries.nowNs);
+        RejectReason reason = RequestChecks.check(request, instrument, side, expiries.nowNs, rules);
         if (reason != null) {
             return reason;
         }

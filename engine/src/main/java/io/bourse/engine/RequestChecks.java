@@ -15,7 +15,7 @@ final class RequestChecks {
 
     /** Checks 8 to 18; null if all pass. */
     static RejectReason check(
-        final OrderRequest request, final Instrument instrument, final Side side, final long nowNs) {
+        final OrderRequest request, final Instrument instrument, final Side side, final long nowNs, final Rules rules) {
         final OrderType type = OrderType.of(request.orderType);
         if (type == null) {
             return RejectReason.INVALID_ORDER_TYPE;
@@ -24,8 +24,7 @@ final class RequestChecks {
         if (timeInForce == null || !goTogether(type, timeInForce)) {
             return RejectReason.INVALID_TIME_IN_FORCE;
         }
-        final SelfTradePrevention prevention = SelfTradePrevention.of(request.selfTradePrevention);
-        if (prevention == null || prevention == SelfTradePrevention.DECREMENT && request.quoteAmount != 0) {
+        if (!isPreventionValid(request, rules)) {
             return RejectReason.INVALID_SELF_TRADE_PREVENTION;
         }
         final int delta = request.trailingDeltaBasisPoints;
@@ -49,6 +48,16 @@ final class RequestChecks {
         final RejectReason reason = (request.minimumLots | request.pricing | request.pegOffsetLevels) == 0
             ? null : checkInstructions(request, type, timeInForce);
         return reason == null ? checkNumbers(request, type, instrument, side) : reason;
+    }
+
+    private static boolean isPreventionValid(final OrderRequest request, final Rules rules) {
+        if (request.selfTradePrevention == OrderRequest.ALLOW_SELF_TRADES) {
+            return rules.since(RuleLevel.V0_10);
+        }
+        if (request.selfTradePrevention == SelfTradePrevention.DECREMENT.code()) {
+            return request.quoteAmount == 0;
+        }
+        return SelfTradePrevention.of(request.selfTradePrevention) != null;
     }
 
     private static RejectReason checkInstructions(

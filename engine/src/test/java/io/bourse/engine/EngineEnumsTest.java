@@ -3,6 +3,7 @@ package io.bourse.engine;
 import io.bourse.engine.book.Side;
 import org.junit.jupiter.api.Test;
 
+import java.util.EnumSet;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -27,7 +28,10 @@ class EngineEnumsTest {
             OrderType.values(), OrderType::code, OrderType::of);
         assertSameList(io.bourse.schema.TimeInForce.values(), io.bourse.schema.TimeInForce::value,
             TimeInForce.values(), TimeInForce::code, TimeInForce::of);
-        assertSameList(io.bourse.schema.SelfTradePrevention.values(), io.bourse.schema.SelfTradePrevention::value,
+        // ALLOW is no mode of an order, and occurs only in requests.
+        assertEquals(OrderRequest.ALLOW_SELF_TRADES, io.bourse.schema.SelfTradePrevention.ALLOW.value());
+        assertSameList(EnumSet.complementOf(EnumSet.of(io.bourse.schema.SelfTradePrevention.ALLOW))
+            .toArray(io.bourse.schema.SelfTradePrevention[]::new), io.bourse.schema.SelfTradePrevention::value,
             SelfTradePrevention.values(), SelfTradePrevention::code, SelfTradePrevention::of);
         assertSameList(io.bourse.schema.OrderStatus.values(), io.bourse.schema.OrderStatus::value,
             OrderStatus.values(), OrderStatus::code, OrderStatus::of);

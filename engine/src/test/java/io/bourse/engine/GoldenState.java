@@ -20,7 +20,8 @@ public final class GoldenState {
         driver.ruleLevel = level;
         try (InputStream commands = GoldenState.class.getResourceAsStream("/golden-state.txt")) {
             new String(commands.readAllBytes(), StandardCharsets.US_ASCII).lines().filter(line -> !line.startsWith("#"))
-                .filter(line -> level != RuleLevel.V0_8 || !line.contains(" as=renamed")).forEach(driver::execute);
+                .filter(line -> level != RuleLevel.V0_8 || !line.contains(" as=renamed"))
+                .filter(line -> level == RuleLevel.V0_10 || !line.startsWith("default-stp")).forEach(driver::execute);
         }
         return driver.engine;
     }

@@ -100,6 +100,8 @@ final class ScenarioDriver {
             case "reference" -> engine.markets().setReferencePrice(header(option("as")), instrumentId(words[1]),
                 Long.parseLong(words[2]));
             case "fees-in-quote" -> engine.accounts().setFeeAsset(header(words[1]), Integer.parseInt(words[2]));
+            case "default-stp" -> engine.accounts().setSelfTradePrevention(
+                header(words[1]), code(words[2], SelfTradePrevention.values(), SelfTradePrevention::code));
             case "state" -> engine.markets().setInstrumentState(
                 header(option("as")), instrumentId(words[1]), code(words[2], InstrumentState.values(), InstrumentState::code));
             case "deposit" -> engine.accounts().deposit(

@@ -116,6 +116,11 @@ final class TextListener implements EngineListener {
     }
 
     @Override
+    public void onSelfTradePreventionSet(final Account account) {
+        lines.add("default-stp " + accountNames.get(account.accountId()) + " " + account.selfTradePrevention());
+    }
+
+    @Override
     public void onSessionBlocked(final long accountId, final long sessionId, final boolean blocked) {
         lines.add("session " + sessionId + " " + accountNames.get(accountId) + (blocked ? " BLOCKED" : " UNBLOCKED"));
     }

@@ -31,8 +31,10 @@ import io.bourse.schema.QueryStateHashEncoder;
 import io.bourse.schema.ReplaceOrderEncoder;
 import io.bourse.schema.RequestWithdrawalEncoder;
 import io.bourse.schema.ResultCode;
+import io.bourse.schema.SelfTradePrevention;
 import io.bourse.schema.SetDeadManTimerEncoder;
 import io.bourse.schema.SetFeeAssetEncoder;
+import io.bourse.schema.SetSelfTradePreventionEncoder;
 import io.bourse.schema.Side;
 import io.bourse.schema.TransferEncoder;
 import io.bourse.schema.UseNonceEncoder;
@@ -319,6 +321,16 @@ public final class ClusterRequests {
                 new SetFeeAssetEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
             header(message.header(), correlationId, accountId);
             message.inQuote((short) (isInQuote ? 1 : 0));
+        });
+    }
+
+    /** Sets the mode of the account's later orders that name none. Fails with NO_LEADER while a member of release 0.9 leads. */
+    public CompletableFuture<Outcome> setSelfTradePrevention(final long accountId, final SelfTradePrevention mode) {
+        return command(RequestKind.COMMAND_SINCE_0_10, SetSelfTradePreventionEncoder.BLOCK_LENGTH, (buffer, correlationId) -> {
+            final SetSelfTradePreventionEncoder message =
+                new SetSelfTradePreventionEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
+            header(message.header(), correlationId, accountId);
+            message.mode(mode);
         });
     }
 

@@ -26,7 +26,7 @@ import java.util.Map;
  * @param trailingDeltaBasisPoints trailing distance of a trailing stop; else 0
  * @param displayLots              displayed quantity of an iceberg order; else 0
  * @param expireTimeNs             expiry time of a GTD order, in ns since the epoch; else 0
- * @param selfTradePrevention      self-trade prevention mode
+ * @param selfTradePrevention      self-trade prevention mode; in a request, NONE is the account's default and ALLOW is none
  * @param sessionId                session of the client, not interpreted; 0 for none
  * @param cancelOnDisconnect       whether the order is cancelled when the session ends
  * @param clientOrderId            up to 36 ASCII characters; null or empty for none
@@ -87,6 +87,12 @@ public record NewOrder(
             .selfTradePrevention(selfTradePrevention).cancelOnDisconnect((short) (cancelOnDisconnect ? 1 : 0))
             .minimumLots(entry.minimumLots).pegOffsetLevels(entry.pegOffsetLevels).pricing(entry.pricing);
         appendLabels(List.of(this), message.buffer(), message.offset());
+    }
+
+    /** The same order with another mode of self-trade prevention. */
+    public NewOrder withSelfTradePrevention(final SelfTradePrevention mode) {
+        return new NewOrder(type, timeInForce, priceTicks, quantityLots, quoteAmount, stopPriceTicks, trailingDeltaBasisPoints,
+            displayLots, expireTimeNs, mode, sessionId, cancelOnDisconnect, clientOrderId, entry, labels);
     }
 
     /** Bytes by which the labels lengthen the block of its command. */

@@ -2,6 +2,7 @@ package io.bourse.client.cluster;
 
 import io.bourse.schema.OrderStatus;
 import io.bourse.schema.ResultCode;
+import io.bourse.schema.SelfTradePrevention;
 import io.bourse.schema.Side;
 
 import java.util.List;
@@ -25,6 +26,7 @@ import java.util.Optional;
  * @param priceTicks    limit of the order if this command has entered it; else 0
  * @param rejectedQuotes sides of a mass quote that were rejected
  * @param changes       orders that this command has amended or cancelled, in order; also those of other accounts
+ * @param selfTradePrevention mode of the order if this command has entered it; else null
  */
 public record Outcome(
     ResultCode code,
@@ -41,7 +43,23 @@ public record Outcome(
     List<Fill> fills,
     long priceTicks,
     List<RejectedQuote> rejectedQuotes,
-    List<Change> changes) {
+    List<Change> changes,
+    SelfTradePrevention selfTradePrevention) {
+
+    /**
+     * Creates an outcome without a mode of self-trade prevention.
+     *
+     * @deprecated pass the mode too, or null
+     */
+    @Deprecated
+    public Outcome(
+        final ResultCode code, final long subjectId, final OrderStatus status, final long executedLots, final long executedQuote,
+        final long remainingLots, final int count, final long available, final long locked, final long timestampNs,
+        final long eventSequence, final List<Fill> fills, final long priceTicks, final List<RejectedQuote> rejectedQuotes,
+        final List<Change> changes) {
+        this(code, subjectId, status, executedLots, executedQuote, remainingLots, count, available, locked, timestampNs,
+            eventSequence, fills, priceTicks, rejectedQuotes, changes, null);
+    }
 
     /**
      * Creates an outcome without changes.
@@ -54,7 +72,7 @@ public record Outcome(
         final long remainingLots, final int count, final long available, final long locked, final long timestampNs,
         final long eventSequence, final List<Fill> fills, final long priceTicks, final List<RejectedQuote> rejectedQuotes) {
         this(code, subjectId, status, executedLots, executedQuote, remainingLots, count, available, locked, timestampNs,
-            eventSequence, fills, priceTicks, rejectedQuotes, List.of());
+            eventSequence, fills, priceTicks, rejectedQuotes, List.of(), null);
     }
 
     /**

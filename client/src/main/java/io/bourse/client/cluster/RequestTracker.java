@@ -205,7 +205,7 @@ final class RequestTracker implements ResultAdapter.Listener {
             request.onAsked(nowNs);
             return ControlledMessageHandler.Action.CONTINUE;
         }
-        if (request.requiresDeadline() && !leaderEnforcesDeadlines) {
+        if (request.needsRelease010() && !leaderEnforcesDeadlines) {
             queue.take(correlationId);
             request.fail(Reason.NO_LEADER);
             return ControlledMessageHandler.Action.CONTINUE;
@@ -277,9 +277,13 @@ final class RequestTracker implements ResultAdapter.Listener {
 
     /** A leader of release 0.9 gets a command without its deadline. The window keeps that for a resend to the next leader. */
     private boolean send(final long sequence) {
-        final int omitted = leaderEnforcesDeadlines ? 0 : window.envelopeLength(sequence);
-        return connection.send(
-            window.buffer(sequence), window.messageOffset(sequence) + omitted, window.messageLength(sequence) - omitted);
+        if (leaderEnforcesDeadlines) {
+            return connection.send(window.buffer(sequence), window.messageOffset(sequence), window.messageLength(sequence));
+        }
+        final int omitted = window.envelopeLength(sequence);
+        final int offset = window.messageOffset(sequence) + omitted;
+        OrdersForRelease09.convert(window.buffer(sequence), offset);
+        return connection.send(window.buffer(sequence), offset, window.messageLength(sequence) - omitted);
     }
 
     /** Removes expired requests from the queue while none can be sent. */

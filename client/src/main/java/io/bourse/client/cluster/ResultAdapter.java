@@ -8,6 +8,7 @@ import io.bourse.schema.OrderAmendedDecoder;
 import io.bourse.schema.OrderCancelledDecoder;
 import io.bourse.schema.OrderStatus;
 import io.bourse.schema.QuoteRejectedDecoder;
+import io.bourse.schema.SelfTradePrevention;
 import io.bourse.schema.TradeDecoder;
 import io.bourse.wire.EventFrame;
 import org.agrona.DirectBuffer;
@@ -67,6 +68,7 @@ final class ResultAdapter {
     private final List<Outcome.RejectedQuote> rejectedQuotes = new ArrayList<>();
     private long acceptedOrderId;
     private long acceptedPriceTicks;
+    private SelfTradePrevention acceptedPrevention;
     private long commandLogPosition;
 
     ResultAdapter(final int gatewayId, final Listener listener) {
@@ -102,6 +104,7 @@ final class ResultAdapter {
                 begin(accepted.wrapAndApplyHeader(buffer, offset, header).header().logPosition());
                 acceptedOrderId = accepted.orderId();
                 acceptedPriceTicks = accepted.priceTicks();
+                acceptedPrevention = accepted.selfTradePrevention();
             }
             case OrderAmendedDecoder.TEMPLATE_ID -> {
                 begin(amended.wrapAndApplyHeader(buffer, offset, header).header().logPosition());
@@ -213,7 +216,8 @@ final class ResultAdapter {
             fills(event.subjectId()),
             event.subjectId() == acceptedOrderId ? acceptedPriceTicks : 0,
             List.copyOf(rejectedQuotes),
-            changes());
+            changes(),
+            event.subjectId() == acceptedOrderId && acceptedOrderId != 0 ? acceptedPrevention : null);
     }
 
     /** Returns the fills of one order, without those of stop orders that the command triggered. */

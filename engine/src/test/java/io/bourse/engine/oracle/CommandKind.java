@@ -42,6 +42,7 @@ public enum CommandKind {
     FINISH_WITHDRAWAL("withdrawal", "#outcome"),
     CREATE_ACCOUNT("high", "low", "master"),
     FEE_ASSET("#inQuote"),
+    DEFAULT_PREVENTION("#mode"),
     USE_NONCE("nonce", "timestamp"),
     DEFINE_ASSET("symbol0", "symbol1", "#decimals"),
     DEFINE_INSTRUMENT("symbol0", "symbol1", "tick", "lot", "min", "max", "maxPrice", "minNotional", "maxNotional",

@@ -113,6 +113,7 @@ final class EngineDriver {
             case FINISH_WITHDRAWAL -> engine.accounts().finishWithdrawal(header, it[0], (int) it[1]);
             case CREATE_ACCOUNT -> engine.accounts().createAccount(header, it[0], it[1], it[2]);
             case FEE_ASSET -> engine.accounts().setFeeAsset(header, (int) it[0]);
+            case DEFAULT_PREVENTION -> engine.accounts().setSelfTradePrevention(header, (int) it[0]);
             case REMOVE_ASSET -> engine.markets().removeAsset(header, (int) it[0]);
             case REMOVE_INSTRUMENT -> engine.markets().removeInstrument(header, (int) it[0]);
             case SET_LIMIT -> engine.markets().setLimit(header, (int) it[0], (int) it[1]);

@@ -73,6 +73,11 @@ final class EngineRecorder implements EngineListener {
     }
 
     @Override
+    public void onSelfTradePreventionSet(final Account account) {
+        log.add(EventKind.DEFAULT_PREVENTION, account.accountId(), account.selfTradePrevention().code());
+    }
+
+    @Override
     public void onSessionBlocked(final long accountId, final long sessionId, final boolean blocked) {
         log.add(EventKind.SESSION_BLOCKED, accountId, sessionId, bit(blocked));
     }

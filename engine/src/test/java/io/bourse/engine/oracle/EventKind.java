@@ -14,6 +14,7 @@ enum EventKind {
     INDICATION("instrument", "price", "lots", "surplus"),
     ACCOUNT("account", "high", "low", "master"),
     ACCOUNT_CHANGED("account", "blocked", "group", "tier", "maxOrders", "maxNotional", "feesInQuote"),
+    DEFAULT_PREVENTION("account", "mode"),
     SESSION_BLOCKED("account", "session", "blocked"),
     DEAD_MAN_TIMER("account", "deadline"),
     ASSET_REMOVED("asset"),

@@ -211,6 +211,7 @@ final class Generator {
                 orders.name(it, 1);
             }
             case FEE_ASSET -> set(it, swarm.pick(0, 1, 1));
+            case DEFAULT_PREVENTION -> set(it, swarm.random.nextInt(6));
             case GATEWAY_CLOSED -> set(it, 1 + swarm.random.nextInt(3));
             case END_SESSION -> set(it, 1 + swarm.random.nextInt(3));
             case RESET_PROTECTION -> set(it, 1 + swarm.random.nextInt(2 * swarm.horizonNs),

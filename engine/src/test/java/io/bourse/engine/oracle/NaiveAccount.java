@@ -15,6 +15,7 @@ final class NaiveAccount {
     boolean blocked;
     boolean frozen;
     boolean feesInQuote;
+    int prevention;
     long group;
     int tier;
     int maxOrders;

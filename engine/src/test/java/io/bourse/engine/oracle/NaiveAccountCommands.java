@@ -77,6 +77,20 @@ final class NaiveAccountCommands {
         return null;
     }
 
+    RejectReason prevention(final Command command, final NaiveResult result) {
+        final NaiveAccount account = state.account(command.accountId());
+        if (account == null) {
+            return RejectReason.UNKNOWN_ACCOUNT;
+        }
+        if (command.field(0) < 0 || command.field(0) > NaiveMatching.DECREMENT) {
+            return RejectReason.INVALID_SELF_TRADE_PREVENTION;
+        }
+        account.prevention = command.intField(0);
+        state.log.add(EventKind.DEFAULT_PREVENTION, account.id, account.prevention);
+        result.subject = account.id;
+        return null;
+    }
+
     RejectReason feeAsset(final Command command, final NaiveResult result) {
         final NaiveAccount account = state.account(command.accountId());
         if (account == null) {

@@ -248,6 +248,7 @@ final class NaiveEngine {
                 : command.accountId() != 0 ? RejectReason.NOT_AUTHORISED : operate(command, result);
             case USE_NONCE -> nonces.use(command);
             case FEE_ASSET -> accounts.feeAsset(command, result);
+            case DEFAULT_PREVENTION -> state.rules >= 10 ? accounts.prevention(command, result) : RejectReason.MALFORMED;
             case WITH_DEADLINE -> command.field(0) < state.nowNs ? late(command, result) : RejectReason.MALFORMED;
             case TIMER -> null;
             default -> RejectReason.MALFORMED;

@@ -92,6 +92,7 @@ final class NaiveValidator {
         if (!known || !fits) {
             return RejectReason.INVALID_TIME_IN_FORCE;
         }
+        order.prevention = prevention(order);
         if (order.prevention < 0 || order.prevention > NaiveMatching.DECREMENT ||
             order.prevention == NaiveMatching.DECREMENT && order.amount != 0) {
             return RejectReason.INVALID_SELF_TRADE_PREVENTION;
@@ -347,5 +348,15 @@ final class NaiveValidator {
             around = best == null ? 0 : best.price;
         }
         return instrument.rangeEnd(order.isBuy(), around);
+    }
+
+    /** The mode that an order gets: its own, none for the code 5, or else that of its account. */
+    private int prevention(final NaiveOrder order) {
+        final int named = order.command.intField(Command.PREVENTION);
+        if (state.rules < 10 || named != 0 && named != 5) {
+            return named;
+        }
+        final int mode = named == 5 ? 0 : state.account(order.accountId).prevention;
+        return mode == NaiveMatching.DECREMENT && order.amount != 0 ? 1 : mode;
     }
 }

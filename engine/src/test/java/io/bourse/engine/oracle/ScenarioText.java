@@ -85,6 +85,7 @@ final class ScenarioText {
                 operator;
             case USE_NONCE -> "nonce " + account + " " + it[0] + " " + it[1];
             case FEE_ASSET -> "fees-in-quote " + account + " " + it[0];
+            case DEFAULT_PREVENTION -> "default-stp " + account + " " + it[0];
             case REFERENCE_PRICE -> "reference " + it[0] + " " + it[1] + operator;
             case CHANGE_INSTRUMENT, CHANGE_MAX_PRICE -> "change " + it[0] + operator +
                 named(it, 1, IntStream.range(1, it.length).mapToObj(command.kind()::fieldName).toArray(String[]::new));

@@ -15,7 +15,7 @@ final class Swarm {
     final int[] kindWeights = new int[CommandKind.VALUES.length];
     final int[] typeWeights = new int[8];
     final int[] timeInForceWeights = new int[6];
-    final int[] preventionWeights = new int[5];
+    final int[] preventionWeights = new int[6];
     final EngineLimits limits;
     final long basePrice;
     final int spread;
@@ -89,7 +89,8 @@ final class Swarm {
                 case DEPOSIT -> 25;
                 case CANCEL_ALL, FINISH_WITHDRAWAL, END_SESSION, DEAD_MAN_TIMER, INSTRUMENT_STATE,
                     OPEN_SESSION, CANCEL_ORDER_LIST -> 8;
-                case PLAY_MONEY, ACCOUNT_SETTINGS, FEE_RATES, BLOCK_ACCOUNT, BLOCK_SESSION, FEE_ASSET, CHANGE_INSTRUMENT -> 5;
+                case PLAY_MONEY, ACCOUNT_SETTINGS, FEE_RATES, BLOCK_ACCOUNT, BLOCK_SESSION, FEE_ASSET, CHANGE_INSTRUMENT,
+                    DEFAULT_PREVENTION -> 5;
                 default -> 2;
             };
         }

@@ -15,6 +15,7 @@ import io.bourse.schema.OrderListType;
 import io.bourse.schema.OrderStatus;
 import io.bourse.schema.Pricing;
 import io.bourse.schema.ResultCode;
+import io.bourse.schema.SelfTradePrevention;
 import io.bourse.schema.Side;
 
 import java.util.ArrayList;
@@ -171,7 +172,17 @@ public final class OrderEntry {
             order.trailingDeltaBasisPoints() == terms.trailingDeltaBasisPoints() &&
             (order.trailingDeltaBasisPoints() != 0 || order.stopPriceTicks() == terms.stopPriceTicks()) &&
             order.displayLots() == terms.displayLots() && order.expireTimeNs() == terms.expireTimeNs() &&
-            order.selfTradePrevention().name().equals(terms.selfTradePrevention()) && order.labels().equals(terms.labels());
+            isSame(order.selfTradePrevention(), SelfTradePrevention.valueOf(terms.selfTradePrevention())) &&
+            order.labels().equals(terms.labels());
+    }
+
+    /** An order that names no mode has got the default of its account, which may have changed since. */
+    private static boolean isSame(final SelfTradePrevention sent, final SelfTradePrevention stored) {
+        return switch (sent) {
+            case NONE -> true;
+            case ALLOW -> stored == SelfTradePrevention.NONE;
+            default -> sent == stored;
+        };
     }
 
     private static Outcome first(final Entry entry) {
@@ -182,12 +193,13 @@ public final class OrderEntry {
             entry.executedLots() == 0 ? OrderStatus.NEW : OrderStatus.PARTIALLY_FILLED;
         return new Outcome(ResultCode.OK, order.orderId(), status, entry.executedLots(), entry.executedQuote(),
             Math.max(0, entry.quantityLots() - entry.executedLots() - entry.preventedLots()), 0, 0, 0, order.timestampNs(), 0,
-            List.of(), entry.priceTicks(), List.of(), List.of());
+            List.of(), entry.priceTicks(), List.of(), List.of(),
+            SelfTradePrevention.valueOf(order.terms().selfTradePrevention()));
     }
 
     private static Outcome duplicate() {
         return new Outcome(
             ResultCode.DUPLICATE_CLIENT_ORDER_ID, 0, OrderStatus.REJECTED, 0, 0, 0, 0, 0, 0, 0, 0, List.of(), 0, List.of(),
-                List.of());
+                List.of(), null);
     }
 }

@@ -3,6 +3,7 @@ package io.bourse.gateway.core;
 import io.bourse.client.Instrument;
 import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.client.cluster.NewOrder;
+import io.bourse.client.cluster.Outcome;
 import io.bourse.gateway.request.Field;
 import io.bourse.gateway.request.Parameters;
 import io.bourse.gateway.request.RequestError;
@@ -85,6 +86,15 @@ public record OrderForm(Instrument instrument, Side side, NewOrder order) {
             displayLots(parameters, instrument, type, timeInForce, quantityLots), expireTimeNs(parameters, timeInForce),
             selfTradePrevention(parameters, isByAmount), 0, false, clientOrderId == null ? "" : clientOrderId, entry,
             OrderLabel.read(label -> parameters.number(label.field(), 0))));
+    }
+
+    /** The order as it was entered, with the mode of self-trade prevention that the engine has given it. */
+    public NewOrder entered(final Outcome outcome) {
+        if (outcome.selfTradePrevention() != null) {
+            return order.withSelfTradePrevention(outcome.selfTradePrevention());
+        }
+        final boolean isAllowed = order.selfTradePrevention() == SelfTradePrevention.ALLOW;
+        return isAllowed ? order.withSelfTradePrevention(SelfTradePrevention.NONE) : order;
     }
 
     /** The same order with another client order id. */
@@ -277,7 +287,21 @@ public record OrderForm(Instrument instrument, Side side, NewOrder order) {
     }
 
     private static SelfTradePrevention selfTradePrevention(final Parameters parameters, final boolean isByAmount) {
-        final SelfTradePrevention mode = switch (parameters.text("stp_mode", "NONE").toUpperCase(Locale.ROOT)) {
+        if (parameters.text("stp_mode") == null) {
+            // The engine then takes the default of the account.
+            return SelfTradePrevention.NONE;
+        }
+        final SelfTradePrevention mode = preventionMode(parameters.text("stp_mode"));
+        if (mode == SelfTradePrevention.DECREMENT && isByAmount) {
+            throw RequestError.badRequest(
+                "INVALID_SELF_TRADE_PREVENTION", "DECREMENT is not possible for an order by quote_quantity.");
+        }
+        return mode == SelfTradePrevention.NONE ? SelfTradePrevention.ALLOW : mode;
+    }
+
+    /** The mode of self-trade prevention with a name; 400 if there is none. */
+    public static SelfTradePrevention preventionMode(final String name) {
+        return switch (name.toUpperCase(Locale.ROOT)) {
             case "NONE" -> SelfTradePrevention.NONE;
             case "EXPIRE_TAKER" -> SelfTradePrevention.EXPIRE_TAKER;
             case "EXPIRE_MAKER" -> SelfTradePrevention.EXPIRE_MAKER;
@@ -286,11 +310,6 @@ public record OrderForm(Instrument instrument, Side side, NewOrder order) {
             default -> throw RequestError.badRequest("INVALID_SELF_TRADE_PREVENTION",
                 "The stp_mode must be NONE, EXPIRE_TAKER, EXPIRE_MAKER, EXPIRE_BOTH or DECREMENT.");
         };
-        if (mode == SelfTradePrevention.DECREMENT && isByAmount) {
-            throw RequestError.badRequest(
-                "INVALID_SELF_TRADE_PREVENTION", "DECREMENT is not possible for an order by quote_quantity.");
-        }
-        return mode;
     }
 
     private static long quoteAmount(final Parameters parameters, final Instrument instrument) {

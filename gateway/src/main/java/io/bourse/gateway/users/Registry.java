@@ -47,7 +47,7 @@ public final class Registry {
         return new Registry(cluster::queryAccounts, command -> {
             final AccountsReply reply = cluster.changeAccounts(command);
             return new Outcome(reply.code(), reply.subjectId(), null, 0, 0, 0, reply.count(), 0, 0, 0, reply.eventSequence(),
-                List.of(), 0, List.of(), List.of());
+                List.of(), 0, List.of(), List.of(), null);
         });
     }
 

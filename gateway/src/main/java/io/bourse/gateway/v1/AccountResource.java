@@ -1,11 +1,14 @@
 package io.bourse.gateway.v1;
 
+import io.bourse.gateway.core.OrderForm;
+import io.bourse.gateway.core.ReadYourWrites;
 import io.bourse.gateway.core.Services;
 import io.bourse.gateway.http.HttpCall;
 import io.bourse.gateway.http.Route;
 import io.bourse.gateway.request.Field;
 import io.bourse.gateway.request.RequestError;
 import io.bourse.gateway.users.SubAccounts;
+import io.bourse.schema.SelfTradePrevention;
 
 import java.util.List;
 import java.util.UUID;
@@ -16,8 +19,10 @@ import static io.bourse.gateway.identity.Access.READ;
 import static io.bourse.gateway.identity.Access.TRADE;
 import static io.bourse.gateway.request.RequestErrors.awaitOk;
 
-/** Sub-accounts and the fee asset of the caller. */
+/** Sub-accounts, the fee asset and the default self-trade prevention of the caller. */
 final class AccountResource {
+    private static final String PREVENTION = "/api/v1/user/self-trade-prevention";
+
     private final Services services;
 
     AccountResource(final Services services) {
@@ -28,7 +33,9 @@ final class AccountResource {
         return List.of(
             Route.post("/api/v1/sub-accounts", TRADE, one(Created.class, this::create), Field.text("name")),
             Route.get("/api/v1/sub-accounts", READ, many(SubAccount.class, this::list)),
-            Route.post("/api/v1/user/fee-asset", TRADE, one(Done.class, this::setFeeAsset), Field.flag("in_quote")));
+            Route.post("/api/v1/user/fee-asset", TRADE, one(Done.class, this::setFeeAsset), Field.flag("in_quote")),
+            Route.get(PREVENTION, READ, one(Prevention.class, this::prevention)),
+            Route.post(PREVENTION, TRADE, one(Done.class, this::setPrevention), Field.text("stp_mode")));
     }
 
     private Created create(final HttpCall call) {
@@ -52,6 +59,21 @@ final class AccountResource {
         final boolean isInQuote = Boolean.parseBoolean(call.parameters().required("in_quote"));
         awaitOk(services.cluster().setFeeAsset(call.principal().accountId(), isInQuote));
         return new Done("Set Fee Asset");
+    }
+
+    private Prevention prevention(final HttpCall call) {
+        final long accountId = call.principal().accountId();
+        ReadYourWrites.awaitAccount(services, accountId);
+        return new Prevention(services.history().selfTradePrevention(accountId).orElseThrow());
+    }
+
+    private Done setPrevention(final HttpCall call) {
+        final SelfTradePrevention mode = OrderForm.preventionMode(call.parameters().required("stp_mode"));
+        awaitOk(services.cluster().setSelfTradePrevention(call.principal().accountId(), mode));
+        return new Done("Set Self-Trade Prevention");
+    }
+
+    record Prevention(String stpMode) {
     }
 
     record SubAccount(String name, String userId) {

@@ -131,7 +131,8 @@ final class OrderListEndpoints {
             final OrderForm form = forms.get(i);
             final Map<String, Object> report = OrderTexts.created(kind, form, i == 0 ? outcome :
                 new Outcome(ResultCode.OK, outcome.subjectId() - i, OrderStatus.NEW, 0, 0, form.order().quantityLots(), 0, 0, 0,
-                    outcome.timestampNs(), outcome.eventSequence(), List.of(), 0, List.of(), List.of()));
+                    outcome.timestampNs(), outcome.eventSequence(), List.of(), 0, List.of(), List.of(),
+                    outcome.selfTradePrevention()));
             report.put("orderListId", listId);
             reports.add(report);
         }

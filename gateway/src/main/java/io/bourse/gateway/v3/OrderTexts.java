@@ -22,7 +22,7 @@ final class OrderTexts {
 
     /** A new order in the requested kind of answer: ACK, RESULT, or FULL for null. */
     static Map<String, Object> created(final String kind, final OrderForm form, final Outcome outcome) {
-        final NewOrder order = form.order();
+        final NewOrder order = form.entered(outcome);
         final Instrument instrument = form.instrument();
         final long timeMs = TimeUnit.NANOSECONDS.toMillis(outcome.timestampNs());
         final Map<String, Object> answer = Json.object(

@@ -53,7 +53,7 @@ class UsersTest {
         find -> new AccountsReply(ResultCode.OK, 0, 0, 0, bench.accounts.find(find, bench.nowNs)), command -> {
             final CommandResult it = bench.accounts.execute(bench.next(), command);
             return new Outcome(it.rejectReason == null ? ResultCode.OK : ResultCode.get(it.rejectReason.code()), it.subjectId,
-                null, 0, 0, 0, it.count, 0, 0, 0, 0, List.of(), 0, List.of(), List.of());
+                null, 0, 0, 0, it.count, 0, 0, 0, 0, List.of(), 0, List.of(), List.of(), null);
         });
     @TempDir
     private Path folder;

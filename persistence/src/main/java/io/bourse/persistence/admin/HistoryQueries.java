@@ -137,6 +137,7 @@ public final class HistoryQueries {
         queries.put("unreportedWithdrawals", () -> history.unreportedWithdrawals(1));
         queries.put("oldestUnreportedWithdrawal", history::oldestUnreportedWithdrawal);
         queries.put("feeRates", () -> history.feeRates(account()));
+        queries.put("selfTradePrevention", () -> history.selfTradePrevention(account()));
         queries.put("accountSettings", () -> history.accountSettings(account()));
         queries.put("appliedEventSequence", history::appliedEventSequence);
     }

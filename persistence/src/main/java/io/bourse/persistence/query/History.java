@@ -396,6 +396,12 @@ public final class History implements AutoCloseable {
         return FeeRates.byInstrument(dsl, accountId);
     }
 
+    /** The name of the mode that an account's orders have unless they name one; empty if the account is not stored yet. */
+    public Optional<String> selfTradePrevention(final long accountId) {
+        return dsl.select(ACCOUNTS.SELF_TRADE_PREVENTION).from(ACCOUNTS).where(ACCOUNTS.ACCOUNT_ID.eq(accountId))
+            .fetchOptional(row -> row.value1().getLiteral());
+    }
+
     /** Settings of an account; empty if the account is not stored yet. */
     public Optional<AccountSettings> accountSettings(final long accountId) {
         return dsl.selectFrom(ACCOUNTS).where(ACCOUNTS.ACCOUNT_ID.eq(accountId)).fetchOptional(row -> new AccountSettings(

@@ -36,6 +36,7 @@ import io.bourse.schema.OrderTriggeredDecoder;
 import io.bourse.schema.PreventedMatchDecoder;
 import io.bourse.schema.QuoteRejectedDecoder;
 import io.bourse.schema.RowChangedDecoder;
+import io.bourse.schema.SelfTradePreventionSetDecoder;
 import io.bourse.schema.SessionBlockedDecoder;
 import io.bourse.schema.TradeDecoder;
 import io.bourse.schema.TransferAppliedDecoder;
@@ -288,6 +289,8 @@ final class EventBatch implements EventHandler {
                 references.onOrderList(orderListAccepted.wrap(buffer, block, blockLength, version), timestampNs);
             case AccountChangedDecoder.TEMPLATE_ID ->
                 references.onAccountSettings(accountChanged.wrap(buffer, block, blockLength, version));
+            case SelfTradePreventionSetDecoder.TEMPLATE_ID ->
+                references.onSelfTradePrevention(new SelfTradePreventionSetDecoder().wrap(buffer, block, blockLength, version));
             case SessionBlockedDecoder.TEMPLATE_ID ->
                 references.onSessionBlocked(sessionBlocked.wrap(buffer, block, blockLength, version), timestampNs);
             case DeadManTimerSetDecoder.TEMPLATE_ID ->

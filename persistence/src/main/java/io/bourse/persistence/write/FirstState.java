@@ -143,7 +143,7 @@ public final class FirstState {
             case "INSTRUMENT" -> instrument(it);
             case "ACCOUNT" -> add(ACCOUNTS, it, "external_id", new UUID(it.get("externalIdHigh"), it.get("externalIdLow")),
                 "created_ns", timestampNs, "blocked", it.get("blocked") == 1, "trading_blocked", it.get("blocked") == 2,
-                "master_account_id", orNull(it.get("masterAccountId")));
+                "master_account_id", orNull(it.get("masterAccountId")), "self_trade_prevention", prevention(it));
             case "BALANCE" -> balance(it.get("accountId"), it.get("assetId"), it.get("available"), it.get("locked"));
             case "ORDER" -> order(it);
             case "WITHDRAWAL" -> withdrawal(it);
@@ -200,7 +200,7 @@ public final class FirstState {
             "side", Side.get((short) it.get("side")).name(),
             "order_type", OrderTypes.withLimit(OrderType.get((short) it.get("orderType")), it.get("priceTicks")).name(),
             "time_in_force", TimeInForce.get((short) it.get("timeInForce")).name(),
-            "self_trade_prevention", SelfTradePrevention.get((short) it.get("selfTradePrevention")).name(),
+            "self_trade_prevention", prevention(it),
             "status", it.get("executedLots") == 0 ? "NEW" : "PARTIALLY_FILLED", "order_list_id", orNull(it.get("listId")),
             "triggered_ns", it.get("triggered") * timestampNs, "updated_ns",
             updatedAfterNs == null ? timestampNs : it.get("timestampNs") + updatedAfterNs)).toArray());
@@ -258,6 +258,12 @@ public final class FirstState {
             name.deleteCharAt(i).setCharAt(i, Character.toUpperCase(name.charAt(i)));
         }
         return name.toString();
+    }
+
+    /** The record of an account has no mode by the rules of 0.9. */
+    private static String prevention(final Fields it) {
+        final Long code = it.find("selfTradePrevention", 0);
+        return (code == null ? SelfTradePrevention.NONE : SelfTradePrevention.get(code.shortValue())).name();
     }
 
     private static Long orNull(final long id) {

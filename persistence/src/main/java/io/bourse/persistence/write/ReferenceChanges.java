@@ -3,6 +3,7 @@ package io.bourse.persistence.write;
 import io.bourse.client.InstrumentRule;
 import io.bourse.persistence.jooq.enums.InstrumentState;
 import io.bourse.persistence.jooq.enums.OrderListType;
+import io.bourse.persistence.jooq.enums.SelfTradePrevention;
 import io.bourse.persistence.jooq.enums.TransferKind;
 import io.bourse.persistence.jooq.enums.TransferStatus;
 import io.bourse.schema.AccountChangedDecoder;
@@ -20,6 +21,7 @@ import io.bourse.schema.MaxPriceChangedDecoder;
 import io.bourse.schema.OrderListAcceptedDecoder;
 import io.bourse.schema.Packed2Decoder;
 import io.bourse.schema.Packed4Decoder;
+import io.bourse.schema.SelfTradePreventionSetDecoder;
 import io.bourse.schema.SessionBlockedDecoder;
 import io.bourse.schema.TransferAppliedDecoder;
 import io.bourse.schema.WithdrawalFinishedDecoder;
@@ -150,6 +152,13 @@ final class ReferenceChanges {
             .set(ACCOUNTS.EXTERNAL_ID, uuid(event.externalId()))
             .set(ACCOUNTS.MASTER_ACCOUNT_ID, event.masterAccountId() > 0 ? event.masterAccountId() : null)
             .set(ACCOUNTS.CREATED_NS, timestampNs));
+    }
+
+    void onSelfTradePrevention(final SelfTradePreventionSetDecoder event) {
+        statements.add(DSL_CONTEXT.update(ACCOUNTS)
+            .set(ACCOUNTS.SELF_TRADE_PREVENTION, SelfTradePrevention.valueOf(event.mode().name()))
+            .where(ACCOUNTS.ACCOUNT_ID.eq(event.accountId())));
+        addVersion(event.header(), ACCOUNTS.ACCOUNT_ID, event.accountId());
     }
 
     void onAccountSettings(final AccountChangedDecoder event) {
