@@ -310,6 +310,17 @@
       <field name="clientOrderId" id="2" type="int64"/>
     </group>
   </sbe:message>
+  <sbe:message name="AmendOrderBatch" id="42" sinceVersion="4" description="Amends up to 100 orders. Each entry is an AmendOrder request of its own, as described for NewOrderBatch">
+    <field name="request" id="1" type="int64" description="Number of the first entry; the others have the following numbers"/>
+    <field name="sendTimeNs" id="2" type="int64"/>
+    <field name="deadlineNs" id="4" type="int64" sinceVersion="4" description="Applies to every entry. After this time of the replicated log the request is rejected with DEADLINE_EXCEEDED; 0 for no deadline"/>
+    <group name="amends" id="3" dimensionType="groupSizeEncoding" description="1 to 100">
+      <field name="orderId" id="1" type="int64" description="0 to use clientOrderId"/>
+      <field name="clientOrderId" id="2" type="int64"/>
+      <field name="price" id="3" type="int64"/>
+      <field name="quantity" id="4" type="int64" description="Total quantity, including the executed part"/>
+    </group>
+  </sbe:message>
 
   <!-- ======== queries ======== -->
 

@@ -80,6 +80,7 @@ class LateRequestsTest {
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
         POST   | order             | ORDER
         PUT    | order             | 'client_order_id':'1','quantity':'2'
+        PUT    | orders            | 'orders':[{'client_order_id':'1','quantity':'2'}]
         POST   | order/replace     | 'client_order_id':'1','price':'9','quantity':'2'
         POST   | order/list        | 'market':'D_Q','list_type':'OTO','orders':[{SIDE},{SIDE}]
         POST   | orders            | 'market':'D_Q','orders':[{SIDE},{SIDE}]

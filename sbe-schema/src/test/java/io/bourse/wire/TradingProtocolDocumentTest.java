@@ -104,6 +104,7 @@ class TradingProtocolDocumentTest {
     void shouldGiveBatchesTheFieldsOfTheirSingleRequests() {
         assertEquals(fields("NewOrder"), fields("NewOrderBatch"));
         assertEquals(fields("CancelOrder"), fields("CancelOrderBatch"));
+        assertEquals(fields("AmendOrder"), fields("AmendOrderBatch"));
     }
 
     private List<String> fields(final String name) {

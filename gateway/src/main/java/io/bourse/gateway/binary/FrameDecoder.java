@@ -3,6 +3,7 @@ package io.bourse.gateway.binary;
 import io.bourse.client.trading.BatchReader;
 import io.bourse.client.trading.TradingClient;
 import io.bourse.gateway.session.Frame;
+import io.bourse.trading.AmendOrderBatchDecoder;
 import io.bourse.trading.AmendOrderDecoder;
 import io.bourse.trading.BalancesRequestDecoder;
 import io.bourse.trading.CancelOrderBatchDecoder;
@@ -121,6 +122,7 @@ final class FrameDecoder {
                 ? NewOrderBatchDecoder.OrdersDecoder.strategyIdEncodingOffset()
                 : NewOrderBatchDecoder.OrdersDecoder.sbeBlockLength();
             case CancelOrderBatchDecoder.TEMPLATE_ID -> CancelOrderBatchDecoder.CancelsDecoder.sbeBlockLength();
+            case AmendOrderBatchDecoder.TEMPLATE_ID -> AmendOrderBatchDecoder.AmendsDecoder.sbeBlockLength();
             default -> 0;
         };
         return entryLength == 0 || RepeatingGroup.isComplete(message, offset, end, entryLength,
@@ -167,6 +169,8 @@ final class FrameDecoder {
                 version < 2 ? LENGTH_MAX : NewOrderBatchDecoder.deadlineNsEncodingOffset();
             case CancelOrderBatchDecoder.TEMPLATE_ID ->
                 version < 2 ? LENGTH_MAX : CancelOrderBatchDecoder.deadlineNsEncodingOffset();
+            case AmendOrderBatchDecoder.TEMPLATE_ID ->
+                version < 4 ? LENGTH_MAX : AmendOrderBatchDecoder.deadlineNsEncodingOffset();
             default -> LENGTH_MAX;
         };
     }

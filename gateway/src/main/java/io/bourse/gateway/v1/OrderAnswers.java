@@ -25,11 +25,15 @@ final class OrderAnswers {
     sealed interface OfEntry permits Entered, Refused {
     }
 
+    /** The answer for an amend of a batch. */
+    sealed interface OfAmend permits Amended, Refused {
+    }
+
     /** The answer for a cancel of a batch. */
     sealed interface OfCancel permits Cancelled, Refused {
     }
 
-    record Refused(String status, String code, String reason) implements OfEntry, OfCancel {
+    record Refused(String status, String code, String reason) implements OfEntry, OfAmend, OfCancel {
         static Refused of(final String status, final RequestError error) {
             return new Refused(status, error.code(), error.getMessage());
         }
@@ -72,7 +76,7 @@ final class OrderAnswers {
         }
     }
 
-    record Amended(@JsonUnwrapped State state, String price, String quantity) {
+    record Amended(@JsonUnwrapped State state, String price, String quantity) implements OfAmend {
     }
 
     record Replaced(@JsonUnwrapped Entered entered, String replacedOrderId) {

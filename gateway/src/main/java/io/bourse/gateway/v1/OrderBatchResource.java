@@ -1,6 +1,8 @@
 package io.bourse.gateway.v1;
 
 import io.bourse.client.Instrument;
+import io.bourse.client.cluster.ClusterRequests.OpenOrder;
+import io.bourse.client.cluster.ClusterRequests.OrderPage;
 import io.bourse.gateway.core.OrderForm;
 import io.bourse.gateway.core.Services;
 import io.bourse.gateway.http.HttpCall;
@@ -13,16 +15,19 @@ import io.bourse.gateway.v1.OrderAnswers.Refused;
 import io.bourse.gateway.v1.OrderResource.Sent;
 
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 
 import static io.bourse.gateway.http.Answering.one;
 import static io.bourse.gateway.identity.Access.TRADE;
 
-/** Several orders or cancels in one request. They are executed in order, and each has its own result. */
+/** Several orders, amends or cancels in one request. They are executed in order, and each has its own result. */
 final class OrderBatchResource {
-    /** Maximum number of orders or cancels in one request. */
+    /** Maximum number of orders, amends or cancels in one request. */
     private static final int ORDERS_MAX = 100;
 
     private final Services services;
@@ -36,6 +41,9 @@ final class OrderBatchResource {
             Route.post("/api/v1/orders", TRADE, one(EnteredOrders.class, this::create), Field.text("market"), OrderForm.LIST,
             Route.FIRST_SENT)
                 .failing("Failed to Create Orders"),
+            Route.put("/api/v1/orders", TRADE, one(AmendedOrders.class, this::amend), Field.objects("orders",
+                Field.id("order_id"), Field.text("client_order_id"), Field.decimal("price"), Field.decimal("quantity")))
+                .failing("Failed to Amend Orders"),
             Route.post("/api/v1/orders/cancel", TRADE, one(CancelledOrders.class, this::cancel),
                 Field.objects("orders", Field.id("order_id"), Field.text("client_order_id"))).failing("Failed to Cancel Orders"));
     }
@@ -45,6 +53,31 @@ final class OrderBatchResource {
         final Instrument instrument = services.catalogue().instrument(call.parameters().required("market"));
         return new EnteredOrders(each(orders, error -> Refused.of("Failed to Create Order", error),
             order -> OrderResource.enter(services, call, instrument, order)));
+    }
+
+    /** Looks all orders up at once, because their markets define the units. Then it sends all amends at once. */
+    private AmendedOrders amend(final HttpCall call) {
+        final List<Parameters> amends = orders(call);
+        final Map<Parameters, Sent<OpenOrder>> lookups = new IdentityHashMap<>();
+        amends.forEach(amend -> lookups.put(amend, lookUp(call, amend)));
+        return new AmendedOrders(each(amends, error -> Refused.of("Failed to Amend Order", error), amend -> {
+            final OpenOrder order = lookups.get(amend).await();
+            final Instrument instrument = services.catalogue().requiredInstrument(order.instrumentId());
+            return OrderResource.amend(services, call, amend, instrument, order.side(), new OrderId(order.orderId(), ""));
+        }));
+    }
+
+    private Sent<OpenOrder> lookUp(final HttpCall call, final Parameters amend) {
+        try {
+            final OrderId id = OrderResource.amendedId(amend);
+            final CompletableFuture<OrderPage> query =
+                services.cluster().openOrder(call.principal().accountId(), id.orderId(), id.clientOrderId());
+            return () -> query.join().orders().stream().findFirst().orElseThrow(OrderId::unknown);
+        } catch (final RequestError malformed) {
+            return () -> {
+                throw malformed;
+            };
+        }
     }
 
     private CancelledOrders cancel(final HttpCall call) {
@@ -68,8 +101,8 @@ final class OrderBatchResource {
         for (final Parameters order : orders) {
             try {
                 commands.add(action.apply(order));
-            } catch (final RequestError malformed) {
-                commands.add(() -> refusal.apply(malformed));
+            } catch (final RequestError | CompletionException notSent) {
+                commands.add(() -> refusal.apply(RequestErrors.of(notSent)));
             }
         }
         final List<A> answers = new ArrayList<>();
@@ -84,6 +117,9 @@ final class OrderBatchResource {
     }
 
     record EnteredOrders(List<OrderAnswers.OfEntry> orders) {
+    }
+
+    record AmendedOrders(List<OrderAnswers.OfAmend> orders) {
     }
 
     record CancelledOrders(List<OrderAnswers.OfCancel> orders) {

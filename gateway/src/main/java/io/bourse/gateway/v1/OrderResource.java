@@ -82,26 +82,40 @@ final class OrderResource {
             past -> ShownOrder.of(call.principal(), instrument(past.instrumentId()), past));
     }
 
-    /** Looks the order up first, because its market defines the units of price and quantity. The engine validates the amend. */
+    /** Looks the order up first, because its market defines the units of price and quantity. */
     private Amended amend(final HttpCall call) {
-        final Parameters parameters = call.parameters();
+        final OrderId id = amendedId(call.parameters());
+        final Original original = original(call, id);
+        return amend(services, call, call.parameters(), original.instrument, original.side, id).await();
+    }
+
+    /** The order that an amend names. */
+    static OrderId amendedId(final Parameters parameters) {
         final OrderId id = OrderId.of(parameters);
         if (parameters.text("price") == null && parameters.text("quantity") == null) {
             throw RequestError.badRequest("MISSING_FIELD", "Give a price, a quantity or both.");
         }
-        final Original original = original(call, id);
-        final Instrument instrument = original.instrument;
+        return id;
+    }
+
+    /** Sends the amend of an order with this market and side. The engine validates it. */
+    static Sent<Amended> amend(
+        final Services services, final HttpCall call, final Parameters parameters, final Instrument instrument, final Side side,
+        final OrderId id) {
         final long priceTicks = parameters.text("price") == null ?
             ClusterRequests.UNCHANGED : OrderForm.price("price", parameters, instrument);
         final long quantityLots = parameters.text("quantity") == null ?
             ClusterRequests.UNCHANGED : OrderForm.quantity(parameters, instrument);
-        final Outcome outcome = awaitOk(services.cluster()
-            .amendOrder(call.principal().accountId(), id.orderId(), id.clientOrderId(), priceTicks, quantityLots));
-        final Outcome.Change change = outcome.change().orElseThrow();
-        // A quantity that is already executed closes the order, which keeps its terms.
-        return new Amended(State.of("Amended Order", call, instrument, original.side, outcome),
-            instrument.priceText(change.priceTicks()),
-            instrument.quantityText(quantityLots == ClusterRequests.UNCHANGED ? change.quantityLots() : quantityLots));
+        final CompletableFuture<Outcome> command = services.cluster()
+            .amendOrder(call.principal().accountId(), id.orderId(), id.clientOrderId(), priceTicks, quantityLots);
+        return () -> {
+            final Outcome outcome = awaitOk(command);
+            final Outcome.Change change = outcome.change().orElseThrow();
+            // A quantity that is already executed closes the order, which keeps its terms.
+            return new Amended(State.of("Amended Order", call, instrument, side, outcome),
+                instrument.priceText(change.priceTicks()),
+                instrument.quantityText(quantityLots == ClusterRequests.UNCHANGED ? change.quantityLots() : quantityLots));
+        };
     }
 
     private Replaced replace(final HttpCall call) {

@@ -1,5 +1,7 @@
 package io.bourse.client.trading;
 
+import io.bourse.trading.AmendOrderBatchEncoder;
+import io.bourse.trading.AmendOrderEncoder;
 import io.bourse.trading.CancelOrderBatchEncoder;
 import io.bourse.trading.CancelOrderEncoder;
 import io.bourse.trading.GroupSizeEncodingDecoder;
@@ -33,18 +35,18 @@ public final class BatchReader {
 
     /** Begins to read a well-formed frame. Returns the number of its requests; 0 if it is not a batch. */
     public int wrap(final DirectBuffer batch) {
-        final int templateId = batchHeader.wrap(batch, HEADER).templateId();
-        final boolean hasOrders = templateId == NewOrderBatchEncoder.TEMPLATE_ID;
-        if (!hasOrders && templateId != CancelOrderBatchEncoder.TEMPLATE_ID) {
-            return 0;
+        switch (batchHeader.wrap(batch, HEADER).templateId()) {
+            case NewOrderBatchEncoder.TEMPLATE_ID ->
+                begin(NewOrderEncoder.TEMPLATE_ID, NewOrderEncoder.BLOCK_LENGTH, NewOrderEncoder.deadlineNsEncodingOffset());
+            case CancelOrderBatchEncoder.TEMPLATE_ID -> begin(
+                CancelOrderEncoder.TEMPLATE_ID, CancelOrderEncoder.BLOCK_LENGTH, CancelOrderEncoder.deadlineNsEncodingOffset());
+            case AmendOrderBatchEncoder.TEMPLATE_ID -> begin(
+                AmendOrderEncoder.TEMPLATE_ID, AmendOrderEncoder.BLOCK_LENGTH, AmendOrderEncoder.deadlineNsEncodingOffset());
+            default -> {
+                return 0;
+            }
         }
-        blockLength = hasOrders ? NewOrderEncoder.BLOCK_LENGTH : CancelOrderEncoder.BLOCK_LENGTH;
-        entryEnd = hasOrders ? NewOrderEncoder.deadlineNsEncodingOffset() : CancelOrderEncoder.deadlineNsEncodingOffset();
         firstRequest = batch.getLong(BLOCK, ByteOrder.LITTLE_ENDIAN);
-        frame.putShort(0, (short) (frameLength() - HEADER), ByteOrder.LITTLE_ENDIAN);
-        header.wrap(frame, HEADER).blockLength(blockLength)
-            .templateId(hasOrders ? NewOrderEncoder.TEMPLATE_ID : CancelOrderEncoder.TEMPLATE_ID)
-            .schemaId(MessageHeaderEncoder.SCHEMA_ID).version(MessageHeaderEncoder.SCHEMA_VERSION);
         frame.putBytes(BLOCK, batch, BLOCK, PREFIX_LENGTH);
         final boolean hasDeadline = batchHeader.version() >= NewOrderBatchEncoder.deadlineNsSinceVersion();
         final long deadlineNs = hasDeadline ? batch.getLong(BLOCK + PREFIX_LENGTH, ByteOrder.LITTLE_ENDIAN) : 0;
@@ -66,5 +68,14 @@ public final class BatchReader {
     /** Length of each such frame in bytes, including its length field. */
     public int frameLength() {
         return BLOCK + blockLength;
+    }
+
+    /** Writes the header of the single requests. */
+    private void begin(final int templateId, final int singleBlockLength, final int deadlineOffset) {
+        blockLength = singleBlockLength;
+        entryEnd = deadlineOffset;
+        frame.putShort(0, (short) (frameLength() - HEADER), ByteOrder.LITTLE_ENDIAN);
+        header.wrap(frame, HEADER).blockLength(blockLength).templateId(templateId)
+            .schemaId(MessageHeaderEncoder.SCHEMA_ID).version(MessageHeaderEncoder.SCHEMA_VERSION);
     }
 }

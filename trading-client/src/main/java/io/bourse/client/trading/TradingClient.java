@@ -1,5 +1,6 @@
 package io.bourse.client.trading;
 
+import io.bourse.trading.AmendOrderBatchEncoder;
 import io.bourse.trading.AmendOrderEncoder;
 import io.bourse.trading.BookDepth;
 import io.bourse.trading.CancelOrderBatchEncoder;
@@ -60,15 +61,15 @@ public final class TradingClient implements AutoCloseable {
     public static final long BACK_PRESSURED = -1;
     /** Returned by {@link #send} before the client is logged on, see {@link TradingListener#onLoggedOn}. */
     public static final long NOT_LOGGED_ON = -2;
-    /** Returned by {@link #send} for a request with a deadline if the gateway is older than release 0.10 and would ignore it. */
-    public static final long DEADLINE_NOT_SUPPORTED = -3;
+    /** Returned by {@link #send} for a request with a deadline, or a batch of amends, if the gateway is older than 0.10. */
+    public static final long NOT_SUPPORTED = -3;
     /** The code in the RequestDone of a request that has reached the exchange after its deadline. */
     public static final int DEADLINE_EXCEEDED = 75;
     /** Maximum number of unanswered requests. */
     public static final int UNANSWERED_MAX = 1_024;
     /** Maximum number of quotes in a mass quote. */
     public static final int QUOTES_MAX = 15;
-    /** Maximum number of orders or cancels in a batch. */
+    /** Maximum number of orders, amends or cancels in a batch. */
     public static final int BATCH_MAX = 100;
 
     private static final int HEADER = FrameChannel.LENGTH_FIELD;
@@ -107,6 +108,7 @@ public final class TradingClient implements AutoCloseable {
     private final CancelOrderListEncoder cancelOrderList = new CancelOrderListEncoder();
     private final NewOrderBatchEncoder newOrderBatch = new NewOrderBatchEncoder();
     private final CancelOrderBatchEncoder cancelOrderBatch = new CancelOrderBatchEncoder();
+    private final AmendOrderBatchEncoder amendOrderBatch = new AmendOrderBatchEncoder();
     private final GroupSizeEncodingDecoder group = new GroupSizeEncodingDecoder();
     private final MessageHeaderDecoder requestHeader = new MessageHeaderDecoder();
     private final MassQuoteDecoder preparedQuotes = new MassQuoteDecoder();
@@ -241,11 +243,21 @@ public final class TradingClient implements AutoCloseable {
     }
 
     /**
+     * Prepares 1 to {@value #BATCH_MAX} amends in one message. They are numbered as in {@link #newOrderBatch}. Set their count,
+     * then price, quantity and one id of each order.
+     */
+    public AmendOrderBatchEncoder amendOrderBatch() {
+        prepare(AmendOrderBatchEncoder.BLOCK_LENGTH, AmendOrderBatchEncoder.deadlineNsEncodingOffset(),
+            BATCH_MAX, AmendOrderBatchEncoder.AmendsEncoder.sbeBlockLength());
+        return amendOrderBatch.wrapAndApplyHeader(requestFrame, HEADER, headerEncoder);
+    }
+
+    /**
      * Sends the prepared request. The next {@link #poll} writes it to the socket. Its outcome is reported by
      * {@link TradingListener#onRequestDone} or {@link TradingListener#onRequestNotExecuted}.
      *
      * @return the request number, above 0; else {@link #BACK_PRESSURED}, {@link #NOT_LOGGED_ON} or
-     *         {@link #DEADLINE_NOT_SUPPORTED}, and the request remains prepared. A default deadline counts from the first call
+     *         {@link #NOT_SUPPORTED}, and the request remains prepared. A default deadline counts from the first call
      * @throws IllegalStateException if no request is prepared, or its group has no entries or too many
      */
     public long send() {
@@ -266,8 +278,8 @@ public final class TradingClient implements AutoCloseable {
             return NOT_LOGGED_ON;
         }
         final boolean hasDeadline = deadlineNs() != 0;
-        if (hasDeadline && !session.gatewayKnowsDeadlines()) {
-            return DEADLINE_NOT_SUPPORTED;
+        if (!session.gatewayHasVersion4() && (hasDeadline || templateId() == AmendOrderBatchEncoder.TEMPLATE_ID)) {
+            return NOT_SUPPORTED;
         }
         final long request = session.nextRequest();
         requestFrame.putLong(REQUEST_NUMBER, request, ByteOrder.LITTLE_ENDIAN);
@@ -363,7 +375,7 @@ public final class TradingClient implements AutoCloseable {
 
     /** Whether the prepared request only takes orders out of the market. The default deadline does not apply to it. */
     private boolean onlyCancels() {
-        return switch (requestHeader.wrap(requestFrame, HEADER).templateId()) {
+        return switch (templateId()) {
             case CancelOrderEncoder.TEMPLATE_ID, CancelOrderBatchEncoder.TEMPLATE_ID, CancelOrderListEncoder.TEMPLATE_ID,
                 MassCancelEncoder.TEMPLATE_ID -> true;
             case MassQuoteEncoder.TEMPLATE_ID -> onlyWithdrawsQuotes();
@@ -381,6 +393,10 @@ public final class TradingClient implements AutoCloseable {
             }
         }
         return true;
+    }
+
+    private int templateId() {
+        return requestHeader.wrap(requestFrame, HEADER).templateId();
     }
 
     private long deadlineNs() {

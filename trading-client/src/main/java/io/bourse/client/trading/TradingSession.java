@@ -28,7 +28,7 @@ final class TradingSession {
     private long repeatedRequest;
     /** Highest request that has a deadline. */
     private long lastRequestWithDeadline;
-    private boolean gatewayKnowsDeadlines;
+    private boolean gatewayHasVersion4;
     private int queriesWanted;
     private Query queryInFlight;
 
@@ -50,8 +50,8 @@ final class TradingSession {
         return nextRequest;
     }
 
-    boolean gatewayKnowsDeadlines() {
-        return gatewayKnowsDeadlines;
+    boolean gatewayHasVersion4() {
+        return gatewayHasVersion4;
     }
 
     /** Sends the request or batch with the number {@link #nextRequest}. Returns false if there is no room for it. */
@@ -92,9 +92,9 @@ final class TradingSession {
     }
 
     void onLoggedOn(final LogonAckDecoder answer) throws IOException {
-        gatewayKnowsDeadlines = answer.actingVersion() >= NewOrderEncoder.deadlineNsSinceVersion();
+        gatewayHasVersion4 = answer.actingVersion() >= NewOrderEncoder.deadlineNsSinceVersion();
         final long firstResent = Math.max(unanswered.oldest(), answer.lastRequest() + 1);
-        if (!gatewayKnowsDeadlines && lastRequestWithDeadline >= firstResent) {
+        if (!gatewayHasVersion4 && lastRequestWithDeadline >= firstResent) {
             throw new IOException("it is older than release 0.10 and would ignore the deadlines of unanswered requests");
         }
         // Requests of an earlier run of this program may still be in transit. Their numbers are skipped.

@@ -129,7 +129,7 @@ class TradingClientTest {
         second.disconnect();
         logOn(second, 2, request);
         client.newOrder().deadlineNs(77);
-        assertEquals(TradingClient.DEADLINE_NOT_SUPPORTED, client.send());
+        assertEquals(TradingClient.NOT_SUPPORTED, client.send());
         awaitOrder(second, order());
     }
 
