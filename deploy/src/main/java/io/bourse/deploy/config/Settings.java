@@ -142,6 +142,16 @@ public record Settings(
         return httpUrl(1);
     }
 
+    /** Host and port of the binary protocol of a gateway, numbered from 1. */
+    public String binaryAddress(final int gateway) {
+        return HOST + ":" + binaryPort(gateway);
+    }
+
+    /** Host and FIX port of a gateway, numbered from 1. */
+    public String fixAddress(final int gateway) {
+        return HOST + ":" + fixPort(gateway);
+    }
+
     /** HTTP URLs of all gateways. */
     public List<String> httpUrls() {
         return IntStream.rangeClosed(1, gateways).mapToObj(this::httpUrl).toList();

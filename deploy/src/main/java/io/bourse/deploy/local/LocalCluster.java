@@ -73,6 +73,10 @@ public final class LocalCluster {
             throw new StartupException("not ready after " + progress.elapsedMs() / 1000 + " s; the gateway says: "
                 + HealthCheck.of(settings.httpUrl()).text() + "; see " + folder.log());
         }
+        for (int number = 1; number <= settings.gateways(); number++) {
+            progress.step("gateway " + number + ": binary protocol at " + settings.binaryAddress(number) + ", FIX at " +
+                settings.fixAddress(number));
+        }
         progress.step("operator's page: " + OperatorAccount.howToLogIn(settings));
         FirstMarket.howToList(settings).ifPresent(progress::say);
         progress.step("ready: " + String.join(", ", settings.httpUrls()));

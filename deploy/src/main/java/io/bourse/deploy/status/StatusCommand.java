@@ -23,7 +23,6 @@ import picocli.CommandLine.Option;
 
 import java.io.PrintStream;
 import java.nio.file.Files;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -40,6 +39,8 @@ public final class StatusCommand implements Callable<Integer> {
     /** JSON field that says whether everything is well. */
     static final String SERVING = "serving";
 
+    private static final String BINARY_ADDRESS = "binaryAddress";
+    private static final String FIX_ADDRESS = "fixAddress";
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final long MEGABYTE = 1024 * 1024;
     private static final long LOOK_INTERVAL_MS = 500;
@@ -110,8 +111,7 @@ public final class StatusCommand implements Callable<Integer> {
         status.put("serving", health.isServing());
         status.set("health", health.json());
         if (isReady) {
-            addGateways(status, run.get().path("mode").asText().equals("cluster") ? Settings.ofRunningCluster(folder).httpUrls()
-                : List.of(run.get().path("httpUrl").asText()), health);
+            addGateways(status, folder, run.get(), health);
         }
         return status;
     }
@@ -164,14 +164,29 @@ public final class StatusCommand implements Callable<Integer> {
         }
     }
 
-    private static void addGateways(final ObjectNode status, final List<String> httpUrls, final HealthCheck.Health first) {
+    /** The run file has the addresses of the first gateway. Only a cluster can have more. */
+    private static void addGateways(
+        final ObjectNode status, final DataFolder folder, final JsonNode run, final HealthCheck.Health firstHealth) {
         final ArrayNode gateways = status.putArray("gateways");
-        for (int number = 1; number <= httpUrls.size(); number++) {
-            final String httpUrl = httpUrls.get(number - 1);
-            final HealthCheck.Health health = number == 1 ? first : HealthCheck.of(httpUrl);
-            gateways.addObject().put("gateway", number).put("httpUrl", httpUrl)
-                .put(SERVING, health.isServing()).set("health", health.json());
+        addGateway(gateways, run.path("httpUrl").asText(), firstHealth)
+            .put(BINARY_ADDRESS, run.path(BINARY_ADDRESS).asText("-")).put(FIX_ADDRESS, run.path(FIX_ADDRESS).asText("-"));
+        if (run.path("mode").asText().equals("cluster")) {
+            final Settings settings = Settings.ofRunningCluster(folder);
+            for (int number = 2; number <= settings.gateways(); number++) {
+                addGateway(gateways, settings.httpUrl(number), HealthCheck.of(settings.httpUrl(number)))
+                    .put(BINARY_ADDRESS, settings.binaryAddress(number)).put(FIX_ADDRESS, settings.fixAddress(number));
+            }
         }
+    }
+
+    private static ObjectNode addGateway(final ArrayNode gateways, final String httpUrl, final HealthCheck.Health health) {
+        final ObjectNode gateway = gateways.addObject();
+        gateway.put("gateway", gateways.size()).put("httpUrl", httpUrl).put(SERVING, health.isServing());
+        return gateway.set("health", health.json());
+    }
+
+    private static String addresses(final JsonNode status, final String field) {
+        return String.join(", ", status.path("gateways").findValuesAsText(field));
     }
 
     private static void print(final ObjectNode status, final PrintStream out) {
@@ -218,6 +233,8 @@ public final class StatusCommand implements Callable<Integer> {
                     + (gateway.path("serving").asBoolean() ? " serves" : " does not serve"));
             }
         }
+        out.println("binary       " + addresses(status, BINARY_ADDRESS));
+        out.println("FIX          " + addresses(status, FIX_ADDRESS));
         out.println("PostgreSQL   " + run.path("postgresUrl").asText());
         out.println("Redis        " + run.path("redisUrl").asText().replaceFirst("//.*@", "//"));
         out.println("cluster      UDP ports from " + run.path("clusterPortBase").asText() + " on " + Settings.HOST);
