@@ -90,7 +90,6 @@ public final class Gateway implements AutoCloseable {
     private static final long STOP_MS = 1_000;
 
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
-    /** Null without FIX and the binary protocol. */
     private ClientSessions clients;
     private DedicatedCores cores;
     private int port;
@@ -233,10 +232,12 @@ public final class Gateway implements AutoCloseable {
             options.addressDelay(), options.compatibility().isMonth1m(),
             options.compatibility().isClientOrderIdUsedOnce() ? open(history.clientIdLocks()) : null,
             options.mail().isOn(), options.reservesFile(), options.brand());
+        List.of(new UserChanges(authenticator), catalogue).forEach(cluster::addEventListener);
+        final EventLoops loops = openLoops(backends.loops().get());
+        clients = open(new ClientSessions(cluster, backends.cluster(), loops, options.reportMemory()));
         final PrivateStreams privateStreams = new PrivateStreams(catalogue, cluster.requests());
         final AccountEvents accountEvents = new AccountEvents(services);
-        List.of(new UserChanges(authenticator), catalogue, privateStreams, accountEvents, freshness)
-            .forEach(cluster::addEventListener);
+        List.of(privateStreams, accountEvents, freshness).forEach(cluster::addEventListener);
         cluster.wantMarketSnapshot(catalogue::wantsMarketSnapshot);
         open(new UserImport(registry, backends.earlier(), backends.orders()::appliedEventSequence))
             .start(cluster.requests()::isConnected);
@@ -245,22 +246,19 @@ public final class Gateway implements AutoCloseable {
         final Router router = new Router(kind.guarded(Api.routes(services)), files(options), authenticator,
             origins, compatibleApi::answer, workers, options.rateLimits());
 
-        final EventLoops loops = openLoops(backends.loops().get());
         final StreamHub hub = new StreamHub(loops);
         final PolledStreams polled = open(new PolledStreams(hub, history));
         final CompatibleStreams streams = new CompatibleStreams(services, hub, polled, accountEvents);
         final WebSocketServer webSockets = open(new WebSocketServer(new SocketServices(
             hub, catalogue, authenticator, List.of(new NativeStreams(services, polled, privateStreams), streams),
-            (session, client) -> new ApiCommands(session, client, compatibleApi, accountEvents, authenticator)), origins));
+            (session, client) -> new ApiCommands(session, client, compatibleApi, accountEvents, authenticator, clients)),
+            origins));
         webSockets.watchCluster(loops, cluster.requests()::isConnected);
         final HttpServer server =
             open(HttpServer.start(loops, address, router, origins, webSockets, options.connectionsPerAddress(),
                 options.proxies(), tls("--http-tls", options.httpTls(), "TLSv1.3", "TLSv1.2")));
         port = server.port();
-        if (options.binaryPort() >= 0 || options.fixPort() >= 0) {
-            clients = open(new ClientSessions(cluster, backends.cluster(), loops, options.reportMemory()));
-            openClientPorts(options, address, services, loops);
-        }
+        openClientPorts(options, address, services, loops);
         if (options.operatorAddress() != null) {
             openOperatorPort(options, cluster, services, kind, loops);
         }
@@ -277,7 +275,7 @@ public final class Gateway implements AutoCloseable {
         final GatewayOptions options, final ClusterAgent cluster, final Services services, final KindOfExchange kind,
         final EventLoops loops) {
         final OverviewResource overview = new OverviewResource(
-            services, new ClusterSurvey(cluster, options)::read, limit -> clients == null ? List.of() : clients.describe(limit));
+            services, new ClusterSurvey(cluster, options)::read, clients::describe);
         final Origins origins = new Origins(Set.of(), false);
         final Router router =
             new Router(kind.guarded(Api.operatorRoutes(services, overview)), WebPages.loadForOperators(options.brand()),

@@ -269,9 +269,9 @@ public final class GatewayOptions extends ClientOptions {
         return binaryTls;
     }
 
-    /** Memory for the newest reports, in bytes. */
+    /** Memory for the newest reports, in bytes. It is the minimum without FIX and the binary protocol, which alone read it. */
     int reportMemory() {
-        return reportMegabytes << 20;
+        return (binaryPort() >= 0 || fixPort() >= 0 ? reportMegabytes : 1) << 20;
     }
 
     Identity identity() {

@@ -562,7 +562,7 @@ public final class ClusterRequests {
         }
     }
 
-    /** An order of a list. Its session is that of the list. */
+    /** An order of a list. All orders of a list have the session of the first. */
     public record ListedOrder(Side side, NewOrder order) {
     }
 

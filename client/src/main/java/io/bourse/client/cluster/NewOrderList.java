@@ -18,11 +18,12 @@ public record NewOrderList(int instrumentId, OrderListType type, String clientLi
     /** Maximum number of orders of a list. */
     public static final int ORDERS_MAX = 3;
 
-    /** Encodes the command except for its header, without a session. */
+    /** Encodes the command except for its header. The list has the session of its first order. */
     public void encode(final NewOrderListEncoder message) {
         Text.clientOrderId(clientListId).encode(message.clientListId());
-        message.quoteAmount(orders.getFirst().order().quoteAmount()).sessionId(0).instrumentId(instrumentId)
-            .listType(type).cancelOnDisconnect((short) (orders.getFirst().order().cancelOnDisconnect() ? 1 : 0));
+        message.quoteAmount(orders.getFirst().order().quoteAmount()).sessionId(orders.getFirst().order().sessionId())
+            .instrumentId(instrumentId).listType(type)
+            .cancelOnDisconnect((short) (orders.getFirst().order().cancelOnDisconnect() ? 1 : 0));
         for (int i = 0; i < ORDERS_MAX; i++) {
             final ListedOrderEncoder order = i == 0 ? message.first() : i == 1 ? message.second() : message.third();
             message.buffer().setMemory(order.offset(), ListedOrderEncoder.ENCODED_LENGTH, (byte) 0);

@@ -99,18 +99,23 @@ public record OrderForm(Instrument instrument, Side side, NewOrder order) {
 
     /** The same order with another client order id. */
     OrderForm named(final String clientOrderId) {
-        return with(clientOrderId, order.cancelOnDisconnect());
+        return with(clientOrderId, order.sessionId(), order.cancelOnDisconnect());
     }
 
     /** The same order, to be cancelled when its session is disconnected. */
     public OrderForm cancelledOnDisconnect() {
-        return with(order.clientOrderId(), true);
+        return cancelledWithSession(order.sessionId());
     }
 
-    private OrderForm with(final String clientOrderId, final boolean cancelOnDisconnect) {
+    /** The same order, to be cancelled when this session is disconnected. */
+    public OrderForm cancelledWithSession(final long sessionId) {
+        return with(order.clientOrderId(), sessionId, true);
+    }
+
+    private OrderForm with(final String clientOrderId, final long sessionId, final boolean cancelOnDisconnect) {
         return new OrderForm(instrument, side, new NewOrder(order.type(), order.timeInForce(), order.priceTicks(),
             order.quantityLots(), order.quoteAmount(), order.stopPriceTicks(), order.trailingDeltaBasisPoints(),
-            order.displayLots(), order.expireTimeNs(), order.selfTradePrevention(), order.sessionId(), cancelOnDisconnect,
+            order.displayLots(), order.expireTimeNs(), order.selfTradePrevention(), sessionId, cancelOnDisconnect,
             clientOrderId, order.entry(), order.labels()));
     }
 

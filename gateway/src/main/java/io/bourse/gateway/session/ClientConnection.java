@@ -3,8 +3,8 @@ package io.bourse.gateway.session;
 import io.bourse.trading.InstrumentState;
 
 /**
- * A connection of a client session, by FIX or the binary protocol. All methods except the first three are called on other
- * threads than the connection's own and must not block.
+ * A connection of a client session, by FIX, the binary protocol or a WebSocket. All methods except the first three are called
+ * on other threads than the connection's own and must not block.
  */
 public interface ClientConnection {
     /** Account of the session; set before {@link ClientSessions#open}. */

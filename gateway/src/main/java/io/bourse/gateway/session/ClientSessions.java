@@ -37,7 +37,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Shared by FIX and the binary protocol: the connected client sessions and the reports of all accounts. */
+/** Shared by FIX, the binary protocol and WebSockets: the connected client sessions and the reports of all accounts. */
 public final class ClientSessions implements AutoCloseable {
     private static final int FIRST_NAMED_SESSION = 1 << 29;
     private static final long RETRY_MS = 500;

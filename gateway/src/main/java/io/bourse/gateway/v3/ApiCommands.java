@@ -5,6 +5,7 @@ import io.bourse.gateway.identity.Authenticator;
 import io.bourse.gateway.request.Json;
 import io.bourse.gateway.request.RequestError;
 import io.bourse.gateway.request.StrictJson;
+import io.bourse.gateway.session.ClientSessions;
 import io.bourse.gateway.users.Users.Scope;
 import io.bourse.gateway.websocket.SessionCommands;
 import io.bourse.gateway.websocket.SocketClient;
@@ -34,9 +35,12 @@ public final class ApiCommands extends SessionCommands {
     private final AccountEvents accountEvents;
     private final Authenticator authenticator;
     private final SocketClient client;
+    private final ClientSessions clients;
     private final long connectedMs = System.currentTimeMillis();
     /** Login by session.logon; null for none. */
     private CompatibleApi.Login login;
+    /** Null until session.cancelOnDisconnect. */
+    private CancelOnDisconnect cancelOnDisconnect;
     /** Accounts of the subscriptions, by their names. */
     private final Map<String, Long> accountIds = new ConcurrentHashMap<>();
     /** Subscriptions that end with the login. */
@@ -46,12 +50,13 @@ public final class ApiCommands extends SessionCommands {
     /** Serves one connection. */
     public ApiCommands(
         final WebSocketSession session, final SocketClient client, final CompatibleApi api, final AccountEvents accountEvents,
-        final Authenticator authenticator) {
+        final Authenticator authenticator, final ClientSessions clients) {
         super(session);
         this.api = api;
         this.accountEvents = accountEvents;
         this.authenticator = authenticator;
         this.client = client;
+        this.clients = clients;
     }
 
     @Override
@@ -68,7 +73,8 @@ public final class ApiCommands extends SessionCommands {
                 throw RequestError.badRequest("BAD_TYPE", "The field params must be an object.");
             }
             final String method = sentMethod.startsWith(VERSION) ? sentMethod.substring(VERSION.length()) : sentMethod;
-            execute(method, new SocketRequest(method, fields, login, client.address(), client.network()), id);
+            execute(method,
+                new SocketRequest(method, fields, login, cancelOnDisconnect, client.address(), client.network()), id);
         } catch (final RequestError error) {
             reply(id, CompatibleApi.errorAnswer(error), true);
         }
@@ -80,6 +86,7 @@ public final class ApiCommands extends SessionCommands {
                 login = found;
                 return HttpAnswer.ok(status());
             });
+            case "session.cancelOnDisconnect" -> cancelOnDisconnect(id, request);
             case "session.status" -> reply(id, HttpAnswer.ok(status()), true);
             case "session.logout" -> {
                 login = null;
@@ -103,6 +110,26 @@ public final class ApiCommands extends SessionCommands {
     @Override
     protected void onShutdown() {
         session().reply(Json.object("event", Json.object("e", "serverShutdown", "E", System.currentTimeMillis())));
+    }
+
+    @Override
+    protected void onEnd() {
+        if (cancelOnDisconnect != null) {
+            cancelOnDisconnect.leave();
+        }
+    }
+
+    private void cancelOnDisconnect(final Object id, final SocketRequest request) {
+        request.form().allowOnly(Set.of("sessionId", "gracePeriod"));
+        if (cancelOnDisconnect != null) {
+            throw RequestError.badRequest("ALREADY_SUBSCRIBED", "Cancel on disconnect is already active on this connection.");
+        }
+        final CompletableFuture<CancelOnDisconnect> opened = api.logIn(request, Scope.TRADE)
+            .thenCompose(found -> new CancelOnDisconnect(clients, session(), found, request.form()).open());
+        answerAfter(id, request, opened, session -> {
+            cancelOnDisconnect = session;
+            return HttpAnswer.ok(Json.object("cancelOnDisconnect", true, "gracePeriod", session.graceMs()));
+        });
     }
 
     private void subscribe(final Object id, final SocketRequest request) {

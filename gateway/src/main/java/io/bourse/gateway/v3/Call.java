@@ -1,6 +1,8 @@
 package io.bourse.gateway.v3;
 
+import io.bourse.gateway.core.OrderForm;
 import io.bourse.gateway.identity.Principal;
+import io.bourse.gateway.request.RequestError;
 
 /**
  * A call of a handler.
@@ -9,8 +11,25 @@ import io.bourse.gateway.identity.Principal;
  * @param apiKey    of the client; null for public data
  * @param principal owner of the key; null for public data
  * @param address   of the client
+ * @param session   whose end cancels the new orders of the call; null for none
  */
-record Call(Form form, String apiKey, Principal principal, String address) {
+record Call(Form form, String apiKey, Principal principal, String address, CancelOnDisconnect session) {
+    Call(final Form form, final String apiKey, final Principal principal, final String address) {
+        this(form, apiKey, principal, address, null);
+    }
+
+    /** A new order of this call, with cancel on disconnect if its connection has asked for that. */
+    OrderForm inSession(final OrderForm order) {
+        if (session == null) {
+            return order;
+        }
+        if (session.accountId() != accountId()) {
+            throw RequestError.badRequest("UNEXPECTED_FIELD",
+                "This connection has cancel on disconnect for another account. Send the order on another connection.");
+        }
+        return order.cancelledWithSession(session.sessionId());
+    }
+
     long accountId() {
         return principal.accountId();
     }

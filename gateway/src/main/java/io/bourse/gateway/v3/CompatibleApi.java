@@ -147,8 +147,8 @@ public final class CompatibleApi {
      */
     CompletableFuture<Login> logIn(final SocketRequest request, final Scope scope) {
         limits.weights().use(Work.ACCOUNT, request.network(), LOG_IN_WEIGHT);
-        // A captured log-on would let another connection trade.
-        final boolean isSafe = !"session.logon".equals(request.method());
+        // A captured log-on would let another connection trade, and a captured session would let it cancel orders.
+        final boolean isSafe = !request.method().startsWith("session.");
         return services.authenticator().submit(request.address(), () -> logIn(request, scope, isSafe));
     }
 
@@ -209,7 +209,8 @@ public final class CompatibleApi {
         if (!isSafe) {
             SignedForms.limitToWindow(form);
         }
-        return endpoint.handler.handle(new Call(form, login.apiKey(), login.principal(), request.address()));
+        return endpoint.handler.handle(
+            new Call(form, login.apiKey(), login.principal(), request.address(), request.cancelOnDisconnect()));
     }
 
     private CompletableFuture<HttpAnswer> answer(

@@ -70,7 +70,7 @@ final class OrderEndpoints {
     private OrderForm form(final Call call) {
         call.form().required("type");
         call.form().required("side");
-        return OrderParameters.SINGLE.read(call.form(), instrument(call));
+        return call.inSession(OrderParameters.SINGLE.read(call.form(), instrument(call)));
     }
 
     /** Checks the filters of the market, as for an order; not the balance. */

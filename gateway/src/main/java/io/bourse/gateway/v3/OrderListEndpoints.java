@@ -114,7 +114,8 @@ final class OrderListEndpoints {
         OrderForm.checkClientOrderId(given);
         final String clientListId = given == null ? OrderParameters.generatedId() : given;
         return limits.counting(call.principal(), forms.size(), () -> {
-            final OrderEntry.EnteredList list = new OrderEntry(services, call.accountId()).list(type, clientListId, forms);
+            final OrderEntry.EnteredList list =
+                new OrderEntry(services, call.accountId()).list(type, clientListId, forms.stream().map(call::inSession).toList());
             RequestErrors.requireOk(list.outcome().code());
             return HttpAnswer.ok(
                 created(call.form().text("newOrderRespType"), type, list.clientListId(), list.forms(), list.outcome()));

@@ -7,6 +7,7 @@ final class SocketRequest {
     private final String method;
     private final Form form;
     private final CompatibleApi.Login login;
+    private final CancelOnDisconnect cancelOnDisconnect;
     private final String address;
     private final String network;
 
@@ -18,11 +19,12 @@ final class SocketRequest {
      * @param network  key of the client for limits
      */
     SocketRequest(
-        final String method, final Map<?, ?> params, final CompatibleApi.Login login, final String address,
-        final String network) {
+        final String method, final Map<?, ?> params, final CompatibleApi.Login login,
+        final CancelOnDisconnect cancelOnDisconnect, final String address, final String network) {
         this.method = method;
         this.form = Form.of(params);
         this.login = login;
+        this.cancelOnDisconnect = cancelOnDisconnect;
         this.address = address;
         this.network = network;
     }
@@ -42,6 +44,11 @@ final class SocketRequest {
 
     CompatibleApi.Login login() {
         return login;
+    }
+
+    /** The session whose end cancels the orders of the connection; null for none. */
+    CancelOnDisconnect cancelOnDisconnect() {
+        return cancelOnDisconnect;
     }
 
     String address() {

@@ -13,6 +13,7 @@ public abstract class SessionCommands {
     private final WebSocketSession session;
     private final ArrayDeque<String> waiting = new ArrayDeque<>();
     private boolean isBusy;
+    private boolean isClosed;
 
     /** Executes the messages of this connection. */
     protected SessionCommands(final WebSocketSession session) {
@@ -34,10 +35,26 @@ public abstract class SessionCommands {
         // The close code is enough by default.
     }
 
+    /** Called once, when the connection has ended and the last of its messages is complete. */
+    protected void onEnd() {
+        // Nothing to do by default.
+    }
+
     /** Executes one message and answers it, even if it is invalid. It may complete later, see {@link #await}. */
     protected abstract void execute(String text);
 
-    final void onMessage(final String text) {
+    final void onClosed() {
+        isClosed = true;
+        endIfIdle();
+    }
+
+    private void endIfIdle() {
+        if (isClosed && !isBusy) {
+            onEnd();
+        }
+    }
+
+    void onMessage(final String text) {
         if (isBusy) {
             waiting.add(text);
             // Messages that were already read are kept, at most those of a socket buffer. No more are read from the client.
@@ -57,6 +74,7 @@ public abstract class SessionCommands {
                 execute(waiting.poll());
             }
             readMoreIf(waiting.size() < WebSocketLimits.MESSAGES_WAITING_MAX);
+            endIfIdle();
         }, session.channel().eventLoop());
     }
 

@@ -61,6 +61,7 @@ public final class WebSocketSession {
 
     void onOpen(final SessionCommands newCommands) {
         commands = newCommands;
+        channel.closeFuture().addListener(closed -> commands.onClosed());
         schedulePing();
         commands.onOpen();
     }
@@ -118,6 +119,11 @@ public final class WebSocketSession {
     /** Closes the connection, because events were lost. Called on any thread. */
     public void onMissedEvents() {
         channel.eventLoop().execute(() -> close(StreamFanout.RESTART, "events were lost: reconnect and resynchronise"));
+    }
+
+    /** Closes the connection. Called on any thread. */
+    public void disconnect(final WebSocketCloseStatus status, final String reason) {
+        channel.eventLoop().execute(() -> close(status, reason));
     }
 
     /** Closes the connection if it waits for events of a user. Called on any thread. */

@@ -123,7 +123,7 @@ public final class HttpFuzzTest {
         final PolledStreams polled = new PolledStreams(hub, null);
         final WebSocketServer sockets = new WebSocketServer(new SocketServices(hub, CATALOGUE, AUTHENTICATOR,
             List.of(new NativeStreams(SERVICES, polled, null), new CompatibleStreams(SERVICES, hub, polled, null)),
-            (session, client) -> new ApiCommands(session, client, API, null, AUTHENTICATOR)), ORIGINS);
+            (session, client) -> new ApiCommands(session, client, API, null, AUTHENTICATOR, null)), ORIGINS);
         channel.pipeline().addLast(new HttpServer.Connections(
             router, ORIGINS, sockets, RequestDeadlines.Timing.DEFAULT, new ConnectionLimiter(1), Proxies.NONE, null));
         channel.writeInbound(Unpooled.copiedBuffer(upgrade, StandardCharsets.US_ASCII));
