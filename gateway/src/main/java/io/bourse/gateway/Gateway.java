@@ -235,7 +235,7 @@ public final class Gateway implements AutoCloseable {
         List.of(new UserChanges(authenticator), catalogue).forEach(cluster::addEventListener);
         final EventLoops loops = openLoops(backends.loops().get());
         clients = open(new ClientSessions(cluster, backends.cluster(), loops, options.reportMemory()));
-        final PrivateStreams privateStreams = new PrivateStreams(catalogue, cluster.requests());
+        final PrivateStreams privateStreams = new PrivateStreams(catalogue, cluster.requests(), clients.recordings());
         final AccountEvents accountEvents = new AccountEvents(services);
         List.of(privateStreams, accountEvents, freshness).forEach(cluster::addEventListener);
         cluster.wantMarketSnapshot(catalogue::wantsMarketSnapshot);

@@ -4,6 +4,7 @@ import io.bourse.client.rest.RestClient;
 import io.bourse.gateway.testing.PolledClient;
 import io.bourse.gateway.testing.RawFixClient;
 import io.bourse.gateway.testing.TestExchange;
+import io.bourse.gateway.testing.WebSocketClient;
 import io.bourse.marketdata.RebuildRequest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -15,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import static io.bourse.gateway.testing.TestExchange.ok;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/** Market data and FIX reports after the members have removed their first events. */
+/** Market data and reports after the members have removed their first events. */
 @Tag("slow")
 class RetentionTest {
     private static final List<String> PATHS = List.of("tickers", "trades?symbol=OLD_QUO", "trades?symbol=BIN_QUO",
@@ -43,6 +44,12 @@ class RetentionTest {
                 trader.exchangeOrders(18, 500);
             }
             TestExchange.await(exchange::hasRemovedEvents);
+            try (WebSocketClient socket = new WebSocketClient(exchange.port())) {
+                socket.send("{\"method\":\"AUTH\",\"params\":{\"user_id\":\"" + maker.userId() + "\"},\"id\":1}");
+                socket.awaitReply();
+                socket.send("{\"method\":\"SUBSCRIBE\",\"params\":[\"user\"],\"next_report\":1,\"id\":2}");
+                assertEquals("REPORTS_GONE", socket.awaitReply().at("/error/code").asText());
+            }
             assertReportsOrdersWhoseEntryIsGone(exchange, gateway, maker);
             exchange.trade("BIN", "QUO", "6");
             final RestClient anybody = TestExchange.client(exchange.port());

@@ -225,6 +225,11 @@ public final class ClientSessions implements AutoCloseable {
         recordings.close();
     }
 
+    /** The members' recordings of the events. */
+    public Recordings recordings() {
+        return recordings;
+    }
+
     /** Time of the oldest event from which reports can be rebuilt, ns since the epoch. */
     public long retainedSinceNs() {
         return recordings.retainedSinceNs();

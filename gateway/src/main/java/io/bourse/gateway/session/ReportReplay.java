@@ -12,7 +12,7 @@ import java.util.concurrent.locks.LockSupport;
  * Rebuilds the reports of one account from the {@link Recordings}, up to those that are in memory. Its thread hands them to one
  * connection through a bounded queue.
  */
-final class ReportReplay implements ReportAdapter.Listener {
+final class ReportReplay implements Replay, ReportAdapter.Listener {
     /** A frame of {@code length} bytes, and the text behind it. */
     record Report(byte[] bytes, int length) {
     }
@@ -52,8 +52,8 @@ final class ReportReplay implements ReportAdapter.Listener {
         return queue.poll();
     }
 
-    /** Whether no more reports will be queued. */
-    boolean isEnded() {
+    @Override
+    public boolean isEnded() {
         return isEnded;
     }
 
@@ -67,12 +67,13 @@ final class ReportReplay implements ReportAdapter.Listener {
         return firstSeen <= nextNumber ? endNumber : Math.min(firstSeen, endNumber);
     }
 
-    void cancel() {
+    @Override
+    public void cancel() {
         isEnded = true;
     }
 
-    /** Runs the replay to its end. */
-    void run() {
+    @Override
+    public void run() {
         final long firstInMemory = log.oldestNumber(accountId);
         endNumber = firstInMemory;
         final long lastEvent = recordings.newestEvent();

@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 
 /** The client order ids of an account's open orders, because the event of a trade has none. For any thread. */
 final class ClientOrderIds {
@@ -17,8 +18,8 @@ final class ClientOrderIds {
     private Set<Long> ended = new HashSet<>();
 
     /** Reads the orders that are open already. If the cluster does not answer, their ids stay unknown. */
-    void load(final ClusterRequests cluster, final long accountId) {
-        OpenOrders.all(cluster, accountId, 0).whenComplete((orders, failure) -> onLoaded(failure == null ? orders : List.of()));
+    CompletableFuture<Void> load(final ClusterRequests cluster, final long accountId) {
+        return OpenOrders.all(cluster, accountId, 0).exceptionally(failure -> List.of()).thenAccept(this::onLoaded);
     }
 
     private synchronized void onLoaded(final List<ClusterRequests.OpenOrder> orders) {

@@ -68,9 +68,12 @@ public final class NativeStreams implements Streams {
         }
         final WebSocketSession session = subscriber.session();
         final long accountId = subscriber.principal().accountId();
-        privateStreams.subscribe(accountId, session);
-        session.subscribe(USER_STREAM, () -> privateStreams.unsubscribe(accountId, session), subscriber.renewal());
-        return CompletableFuture.completedFuture(null);
+        final boolean isResuming = subscriber.nextReport() != Subscriber.NEW_REPORTS;
+        final UserReader reader = new UserReader(session, isResuming);
+        privateStreams.subscribe(accountId, reader);
+        session.subscribe(USER_STREAM, () -> privateStreams.unsubscribe(accountId, reader), subscriber.renewal());
+        return isResuming ?
+            privateStreams.resume(accountId, reader, subscriber.nextReport()) : CompletableFuture.completedFuture(null);
     }
 
     private static String kind(final String name) {

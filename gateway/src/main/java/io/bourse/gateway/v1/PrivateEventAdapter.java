@@ -29,14 +29,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
+import static io.bourse.gateway.core.ReportDecoder.UNNUMBERED;
+
 /** Writes the reports of accounts that have a reader to the stream {@code user}. */
 final class PrivateEventAdapter implements ReportListener, ReportDecoder.Readers {
     /** Removes the ids of filled orders at the end of the command: an order by amount has no remaining quantity all along. */
     private final List<Runnable> filled = new ArrayList<>();
     private final Catalogue catalogue;
-    private final PrivateStreams streams;
+    private final UserReports streams;
 
-    PrivateEventAdapter(final Catalogue catalogue, final PrivateStreams streams) {
+    PrivateEventAdapter(final Catalogue catalogue, final UserReports streams) {
         this.catalogue = catalogue;
         this.streams = streams;
     }
@@ -182,14 +184,15 @@ final class PrivateEventAdapter implements ReportListener, ReportDecoder.Readers
     public void onTransfer(final TransferAppliedDecoder event, final boolean isIncoming) {
         final Asset asset = catalogue.asset(event.assetId());
         if (asset != null) {
-            streams.publish(isIncoming ? event.toAccountId() : event.accountId(), report("transfer", event.header(),
+            streams.publish(isIncoming ? event.toAccountId() : event.accountId(), UNNUMBERED,
+                report("transfer", event.header(),
                 "asset", asset.symbol(), "direction", isIncoming ? "IN" : "OUT", "quantity", asset.amountText(event.amount())));
         }
     }
 
     @Override
     public void onCountdown(final DeadManTimerSetDecoder event) {
-        streams.publish(event.accountId(), report("countdown", event.header(),
+        streams.publish(event.accountId(), UNNUMBERED, report("countdown", event.header(),
             "cancel_time", event.deadlineNs() == 0 ? null : TimeUnit.NANOSECONDS.toMillis(event.deadlineNs())));
     }
 
@@ -210,7 +213,7 @@ final class PrivateEventAdapter implements ReportListener, ReportDecoder.Readers
         if (asset == null) {
             return;
         }
-        streams.publish(event.accountId(), report("balance", event.header(),
+        streams.publish(event.accountId(), UNNUMBERED, report("balance", event.header(),
             "asset", asset.symbol(),
             "available", asset.amountText(event.available()),
             "locked", asset.amountText(event.locked()),

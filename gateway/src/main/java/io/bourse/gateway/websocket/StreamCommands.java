@@ -30,6 +30,7 @@ final class StreamCommands extends SessionCommands {
         "Valid streams are depth, depth_100ms, depth_1s, trade, ticker, bookTicker, market and kline_<interval> of a market, " +
             "and user after AUTH.";
     private static final String COMBINED = "combined";
+    private static final String NEXT_REPORT = "next_report";
     /** Method and path in the signed content of AUTH; the body is empty. */
     private static final String AUTH_METHOD = "GET";
     private static final String AUTH_TARGET = "/ws";
@@ -84,7 +85,13 @@ final class StreamCommands extends SessionCommands {
             throw RequestError.badRequest("MISSING_FIELD", "The field method must be a string.");
         }
         switch (method) {
-            case "SUBSCRIBE" -> subscribe(names(message), id);
+            case "SUBSCRIBE" -> {
+                if (message.containsKey(NEXT_REPORT)) {
+                    resume(names(message), text(message.get(NEXT_REPORT)), id);
+                } else {
+                    subscribe(names(message), id);
+                }
+            }
             case "UNSUBSCRIBE" -> {
                 session().unsubscribe(names(message).stream().map(this::canonical).toList());
                 succeed(null, id);
@@ -126,6 +133,32 @@ final class StreamCommands extends SessionCommands {
         }));
     }
 
+    /** Subscribes to the reports of the user from a number on. */
+    private void resume(final List<String> names, final String nextReport, final Object id) {
+        if (!names.equals(List.of(WebSocketSession.USER_STREAM))) {
+            throw RequestError.badRequest(
+                "UNEXPECTED_FIELD", "With next_report, the field params must name only the stream user.");
+        }
+        if (nextReport == null || !nextReport.matches("[1-9][0-9]{0,17}")) {
+            throw RequestError.badRequest("BAD_NUMBER", "The field next_report must be a report number, from 1.");
+        }
+        if (principal == null) {
+            throw RequestError.notAuthenticated();
+        }
+        if (session().subscriptions().contains(WebSocketSession.USER_STREAM)) {
+            throw RequestError.badRequest("ALREADY_SUBSCRIBED", "Unsubscribe from the stream user before you resume it.");
+        }
+        await(catalogueOf(names), (nothing, failure) -> answering(id, failure, () ->
+            await(subscribe(WebSocketSession.USER_STREAM, Long.parseLong(nextReport)), (begun, missing) -> {
+                if (missing == null) {
+                    succeed(null, id);
+                } else {
+                    session().unsubscribe(names);
+                    fail(RequestErrors.of(missing), id);
+                }
+            })));
+    }
+
     /** Refreshes the catalogue if a name is unknown: the market may be new, or the gateway may have just started. */
     private CompletableFuture<Void> catalogueOf(final List<String> names) {
         if (names.contains(WebSocketSession.USER_STREAM)) {
@@ -160,8 +193,12 @@ final class StreamCommands extends SessionCommands {
     }
 
     private CompletableFuture<Void> subscribe(final String stream) {
+        return subscribe(stream, Streams.Subscriber.NEW_REPORTS);
+    }
+
+    private CompletableFuture<Void> subscribe(final String stream, final long nextReport) {
         return streamsOf(stream).orElseThrow()
-            .subscribe(stream, new Streams.Subscriber(session(), client, principal, principalRenewal));
+            .subscribe(stream, new Streams.Subscriber(session(), client, principal, principalRenewal, nextReport));
     }
 
     /** The streams among which a text has the form of a name. */

@@ -21,8 +21,12 @@ public interface Streams {
      *
      * @param principal of its AUTH; null without one
      * @param renewal   authenticates that principal again
+     * @param nextReport number of the first report that the stream {@code user} is to send
      */
     record Subscriber(
-        WebSocketSession session, SocketClient client, Principal principal, Supplier<CompletableFuture<Principal>> renewal) {
+        WebSocketSession session, SocketClient client, Principal principal, Supplier<CompletableFuture<Principal>> renewal,
+        long nextReport) {
+        /** In place of a report number: only reports that happen from now on. */
+        public static final long NEW_REPORTS = 0;
     }
 }

@@ -108,12 +108,15 @@ public final class WebSocketSession {
 
     /** Called for events of the cluster, on any thread. */
     public void onPrivate(final Update update) {
-        channel.eventLoop().execute(() -> {
-            if (subscriptions.contains(update.stream())) {
-                onUpdate(update);
-                channel.flush();
-            }
-        });
+        channel.eventLoop().execute(() -> sendPrivate(update));
+    }
+
+    /** The same on the event loop. */
+    public void sendPrivate(final Update update) {
+        if (subscriptions.contains(update.stream())) {
+            onUpdate(update);
+            channel.flush();
+        }
     }
 
     /** Closes the connection, because events were lost. Called on any thread. */
