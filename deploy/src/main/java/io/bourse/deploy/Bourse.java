@@ -26,14 +26,13 @@ import picocli.CommandLine.Spec;
 /** The commands behind {@code ./bourse}. Exit codes: 0 success, 1 failure with a message, 2 invalid command line. */
 @Command(
     name = "bourse",
-    description = "Bourse, an exchange on this machine.",
+    description = "Runs and manages a Bourse exchange.",
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {UpCommand.class, DownCommand.class, StatusCommand.class, TopCommand.class, ClusterCommand.class,
         LoadCommand.class, SnapshotCommand.class, SqlCommand.class, ReconcileCommand.class, RebuildCommand.class,
         ExportCommand.class, ImportCommand.class, BookCommand.class, RunCommand.class, OperatorCommand.class, ApiCommand.class,
         DemoCommand.class, ArchiveCommand.class, WalletCommand.class, ReservesCommand.class, DoctorCommand.class,
-        HelpCommand.class},
-    footer = "%nIn the script: ./bourse test builds and tests everything.")
+        HelpCommand.class})
 public final class Bourse implements Runnable {
     /** System property that selects the Logback configuration; must be set before the first log statement. */
     static final String LOG_CONFIGURATION_PROPERTY = "logback.configurationFile";

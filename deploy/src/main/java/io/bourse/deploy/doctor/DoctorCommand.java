@@ -13,7 +13,7 @@ import java.util.concurrent.Callable;
 @Command(name = "doctor", mixinStandardHelpOptions = true,
     description = "Checks this host of an installation and says what to do: options, names, ports and MTU to the members, "
         + "disk, shared memory, PostgreSQL, the clock, Redis, certificates and the nodes of the wallet. It changes nothing.",
-    footer = "%nExit codes: 0 without failures, 1 with.")
+    footer = "%nThe exit code is 1 if a check fails, and otherwise 0.")
 public final class DoctorCommand implements Callable<Integer> {
     @Mixin
     private ConfigOption config;

@@ -29,6 +29,16 @@ final class ErrorPage {
         "RequestError.notFound", "404", "RequestError.conflict", "409", "RequestError.tooMany", "429",
         "RequestError.unavailable", "503", "unknown", "400");
 
+    /** Errors whose code or reason is not a literal in the call that creates them. */
+    private static final List<GatewayError> COMPUTED = List.of(
+        new GatewayError("BAD_JSON", "400", "The body is not valid JSON, or exceeds a limit of JSON."),
+        new GatewayError("BAD_TIMESTAMP", "401", "The timestamp is malformed or too far from the server's time."),
+        new GatewayError("BANNED", "418", "The address has kept sending requests above its rate limit."),
+        new GatewayError("FIELD_TOO_LONG", "400", "The field … is longer than … characters."),
+        new GatewayError("OVERFLOW", "400", "The exchange cannot hold more of this asset."),
+        new GatewayError("UNHEALTHY", "503", "The cluster or a store is unavailable or behind."),
+        new GatewayError("UNKNOWN_STREAM", "400", "There is no such stream or market."));
+
     private record GatewayError(String code, String status, String reason) {
     }
 
@@ -81,7 +91,7 @@ final class ErrorPage {
             folders = packages.filter(folder -> !OTHER_PROTOCOLS.contains(folder.getFileName().toString())).sorted().toList();
         }
         final Map<String, List<GatewayError>> byCode =
-            Sources.calls(folders, "Error").stream().flatMap(ErrorPage::error)
+            Stream.concat(Sources.calls(folders, "Error").stream().flatMap(ErrorPage::error), COMPUTED.stream())
                 .filter(error -> error.code().matches(CODE))
                 .collect(Collectors.groupingBy(GatewayError::code, TreeMap::new, Collectors.toList()));
         return byCode.entrySet().stream().map(errors -> List.of(Page.code(errors.getKey()),

@@ -38,7 +38,8 @@ final class FillCommand implements Callable<Integer> {
     @Option(names = "--accounts", paramLabel = "N", required = true, description = "An exchange holds a million in all.")
     private int accounts;
 
-    @Option(names = "--market", paramLabel = "SYMBOL", defaultValue = "SOL_USDC", description = "Default: ${DEFAULT-VALUE}")
+    @Option(names = "--market", paramLabel = "SYMBOL", defaultValue = "SOL_USDC",
+        description = "Market that gets the orders. Default: ${DEFAULT-VALUE}")
     private String market;
 
     @Option(names = "--data", paramLabel = "DIR", defaultValue = "bourse-data",

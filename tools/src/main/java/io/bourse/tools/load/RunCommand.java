@@ -59,7 +59,8 @@ final class RunCommand implements Callable<Integer> {
             + "REST has a connection for each.")
     private int pending;
 
-    @Option(names = "--duration", paramLabel = "SECONDS", defaultValue = "30", description = "Default: ${DEFAULT-VALUE}")
+    @Option(names = "--duration", paramLabel = "SECONDS", defaultValue = "30",
+        description = "Length of the measurement. Default: ${DEFAULT-VALUE}")
     private int durationSeconds;
 
     @Option(names = "--warm-up", paramLabel = "SECONDS", defaultValue = "10",
@@ -70,7 +71,8 @@ final class RunCommand implements Callable<Integer> {
         description = "Number of new accounts, used in rotation, 1 to " + ACCOUNTS_MAX + ". Default: ${DEFAULT-VALUE}")
     private int accounts;
 
-    @Option(names = "--market", paramLabel = "SYMBOL", defaultValue = "SOL_USDC", description = "Default: ${DEFAULT-VALUE}")
+    @Option(names = "--market", paramLabel = "SYMBOL", defaultValue = "SOL_USDC",
+        description = "Market that gets the orders. Default: ${DEFAULT-VALUE}")
     private String market;
 
     @Option(names = "--mix", split = ",", paramLabel = "KIND=PERCENT", defaultValue = "rest=50,take=10",
