@@ -60,7 +60,8 @@ final class ChaosDefectsTest {
     void shouldFindASnapshotWithoutTheSequencesOfGateways() throws IOException, InterruptedException {
         plant("engine", "io/bourse/engine/EngineState.java",
             "visitor.field(\"lastInSequence\", gateways.lastInSequence(i));", "visitor.field(\"lastInSequence\", 0);");
-        assertFound(run("defect-lost-sequence", MEMBERS, "--faults", "6", "--kinds", "kill-after-snapshot"), "");
+        assertFound(run("defect-lost-sequence", MEMBERS, "--faults", "6", "--kinds", "kill-after-snapshot"),
+            "hash to \\p{XDigit}+ on member");
     }
 
     /**
@@ -80,7 +81,8 @@ final class ChaosDefectsTest {
     void shouldFindThatALogThatIsNotSyncedIsLostWithThePower() throws IOException, InterruptedException {
         final ChaosRun run = run("power-loss-process", List.of(), "--faults", "1", "--kinds", "power-loss",
             "--durability", "process");
-        assertFound(run, "");
+        // A violation has only the beginning of a log line.
+        assertFound(run, "archive .* is damaged|no member can continue after|the cluster executed up to inSequence");
         final StringBuilder said = new StringBuilder();
         try (Stream<Path> logs = Files.list(ChaosRun.folder("power-loss-process").resolve("log"))) {
             for (final Path log : logs.filter(path -> path.toString().endsWith(".log")).toList()) {
@@ -112,9 +114,9 @@ final class ChaosDefectsTest {
         return ChaosRun.of(name, 8, all.toArray(String[]::new));
     }
 
-    private static void assertFound(final ChaosRun run, final String text) {
+    private static void assertFound(final ChaosRun run, final String pattern) {
         assertEquals(1, run.exitCode(), () -> "the campaign sees nothing wrong: " + run.progress());
-        assertTrue(run.violations().stream().anyMatch(violation -> violation.contains(text)),
-            () -> text + " is not in " + run.violations());
+        assertTrue(run.violations().stream().anyMatch(Pattern.compile(pattern).asPredicate()),
+            () -> pattern + " is not in " + run.violations());
     }
 }
