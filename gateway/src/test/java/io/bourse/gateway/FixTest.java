@@ -570,6 +570,21 @@ class FixTest {
         assertEquals(1, ok(user.get("/api/v1/orders?status=all")).json().size());
     }
 
+    @Test
+    void shouldCancelTheNewestOrderWithAClOrdIdThatIsUsedAgain() throws Exception {
+        final RestClient user = exchange.trader("QUO");
+        try (RawFixClient desk = new RawFixClient(first.fixPort(), user, 1)) {
+            desk.logOn("");
+            for (int i = 1; i <= 20; i++) {
+                desk.send("D", limit("reused", 1, Integer.toString(i), "0.5"));
+                desk.send("F", "11=end-" + i + " 41=reused 55=FIX_QUO 54=1");
+            }
+            for (int i = 1; i <= 20; i++) {
+                desk.await("150=4 41=reused 11=end-" + i + " 38=" + i);
+            }
+        }
+    }
+
     /** The first cancel ends both orders, so the second comes too late. */
     @Test
     void shouldAnswerTheCancelsOfBothOrdersOfAList() throws Exception {

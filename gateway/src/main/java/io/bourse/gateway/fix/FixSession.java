@@ -417,6 +417,11 @@ final class FixSession extends ApplicationAdapter implements Responder {
         return logon.requestTimeoutMs();
     }
 
+    /** Whether the reports have passed those that were sent, or were due, before the last Logon or repetition. */
+    boolean hasReportedUpToLogon() {
+        return reports.isPastResent();
+    }
+
     /** How often the client has restarted its sequence numbers. */
     int numbering() {
         return numbering;

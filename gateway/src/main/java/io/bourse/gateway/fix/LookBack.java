@@ -5,8 +5,9 @@ import io.bourse.gateway.core.Catalogue;
 import io.bourse.gateway.session.ReportReader;
 import io.bourse.trading.SessionCode;
 
-import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -57,9 +58,9 @@ final class LookBack {
         return report;
     }
 
-    /** The orders that were entered in the range and were open before the report. */
-    Collection<FixOrder> openOrders() {
-        return open.values();
+    /** The orders that were entered in the range and were open before the report. Its own is last, so a cache keeps it. */
+    List<FixOrder> openOrders() {
+        return open.values().stream().sorted(Comparator.comparing(order -> order.orderId == orderId)).toList();
     }
 
     /** The entries of orders with a lower id are not among the reports any more; 0 if the search has not shown that. */

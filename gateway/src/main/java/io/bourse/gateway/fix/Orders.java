@@ -29,11 +29,13 @@ import java.util.concurrent.TimeUnit;
 final class Orders {
     /** Maximum number of cached orders; dropped ones are looked up again. */
     private static final int KNOWN_MAX = 10_000;
+    /** The same for open orders, which need a {@link LookBack} once they are dropped: an account's default limit. */
+    private static final int OPEN_MAX = 100_000;
     /** How long the reject of a cancel waits for its order, and how long rejects do not wait after that was in vain. */
     private static final long REJECT_WAIT_MS = 1_000;
     private static final long REJECT_PAUSE_NS = TimeUnit.SECONDS.toNanos(30);
 
-    private final Map<Long, FixOrder> known = new Newest<>();
+    private final Map<Long, FixOrder> known = new Newest<>(OPEN_MAX);
     private final Map<Long, FixOrder> ended = new Newest<>();
     /** The newest order that has had a ClOrdID. */
     private final Map<String, Long> entered = new Newest<>();
@@ -239,9 +241,19 @@ final class Orders {
     private static final class Newest<K, V> extends LinkedHashMap<K, V> {
         private static final long serialVersionUID = 1L;
 
+        private final int sizeMax;
+
+        private Newest() {
+            this(KNOWN_MAX);
+        }
+
+        private Newest(final int sizeMax) {
+            this.sizeMax = sizeMax;
+        }
+
         @Override
         protected boolean removeEldestEntry(final Map.Entry<K, V> eldest) {
-            return size() > KNOWN_MAX;
+            return size() > sizeMax;
         }
     }
 }

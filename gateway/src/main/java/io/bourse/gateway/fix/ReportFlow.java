@@ -109,6 +109,11 @@ final class ReportFlow {
         return testedReport;
     }
 
+    /** Whether all reports are converted that may have been received before. */
+    boolean isPastResent() {
+        return nextReport() > resentReport;
+    }
+
     /** The first report that has not been converted. */
     long nextReport() {
         return lookBack != null ? lookBack.report() : reader.nextNumber() - (hasFrame ? 1 : 0);

@@ -360,11 +360,17 @@ final class Requests {
             OrderTerms.checkCancel(message, fields.instrument(message), order);
             onSent(publisher.cancelOrder(remember(message, order.orderId, null), order.orderId));
         };
-        if (reported != null && !reported.hasEnded()) {
+        if (reported != null && !reported.hasEnded() && (orderId != 0 || isUnambiguous(clientOrderId))) {
             cancel.onFound(reported);
         } else {
             search(message, findOpen(orderId, clientOrderId), cancel);
         }
+    }
+
+    /** Whether no newer order can have this ClOrdID than the one that was last reported with it. */
+    private boolean isUnambiguous(final String clientOrderId) {
+        return session.hasReportedUpToLogon() && unanswered.stream().noneMatch(each -> each.message.isSetField(ListExecInst.FIELD)
+            || clientOrderId.equals(each.message.getOptionalString(ClOrdID.FIELD).orElse(null)));
     }
 
     /** Replaces an order, which keeps its id. It also keeps its place in the queue if only its quantity is reduced. */
