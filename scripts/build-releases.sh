@@ -9,7 +9,7 @@ mkdir -p target/releases
 exec 8> target/releases/lock
 flock 8
 
-for release in 0.4.0=449f5015 0.8.0=ba5921f4 "clone=$(git rev-parse HEAD)"; do
+for release in 0.4.0=449f5015 0.8.0=ba5921f4 0.9.0=0c8e2484 "clone=$(git rev-parse HEAD)"; do
   folder="target/releases/${release%=*}"
   commit="${release#*=}"
   git cat-file -e "$commit" 2> /dev/null || continue

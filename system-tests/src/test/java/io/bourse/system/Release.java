@@ -7,7 +7,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 /** The earlier releases, built from the history of this repository. */
 enum Release {
     V0_4_0("0.4.0", "449f5015"),
-    V0_8_0("0.8.0", "ba5921f4");
+    V0_8_0("0.8.0", "ba5921f4"),
+    V0_9_0("0.9.0", "0c8e2484");
 
     /** Also has a clone of HEAD, in the folder {@code clone}. */
     static final Build BUILD = new Build("target/releases", "bash scripts/build-releases.sh");

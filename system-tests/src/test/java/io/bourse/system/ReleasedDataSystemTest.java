@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -105,6 +106,52 @@ final class ReleasedDataSystemTest {
             stored.assertTradesOn(running);
             present(running, "cluster", "audit").ok();
         }
+    }
+
+    /** The release has snapshot records 11, and users and custody in its log. */
+    @Test
+    void shouldOpenRelease09AndServeUnderItsLeader() throws IOException {
+        release = Release.V0_9_0;
+        try (ExchangeProcess running = exchange("running"); ExchangeProcess killed = exchange("killed");
+            ExchangeProcess restored = exchange("restored")) {
+            fill(running);
+            stored.trade(running);
+            final State atKill = stored.read(running);
+            backUp(running);
+            running.killAll();
+            copy(running, killed);
+
+            assertOpens(killed, atKill);
+            killed.down();
+            present(restored, "cluster", "restore", "--from", backup(running).toString()).ok();
+            assertOpens(restored, atKill);
+            restored.down();
+
+            startEarlier(running);
+            // Persistence comes first, because it migrates the tables that the gateway reads.
+            for (final String role : List.of("persistence", "gateway")) {
+                present(running, "cluster", "kill", role).ok();
+                present(running, "cluster", "start", role).ok();
+            }
+            running.awaitReady();
+            assertEquals(Version.TEXT, RestClient.anonymous(running.url()).get("/api/v1/health").text("version"));
+            stored.assertWhole(running, atKill);
+            assertEquals(List.of("NO_LEADER", "NO_LEADER", ""), codesOfNewRequests(running));
+
+            present(running, "cluster", "restart", "--all").ok();
+            running.awaitReady();
+            assertEquals(List.of("", "DEADLINE_EXCEEDED", ""), codesOfNewRequests(running));
+            stored.assertTradesOn(running);
+            present(running, "cluster", "audit").ok();
+        }
+    }
+
+    /** Sends what a leader of 0.9.0 does not know: a default mode, a deadline, and an order that overrides the default. */
+    private static List<String> codesOfNewRequests(final ExchangeProcess exchange) {
+        final RestClient user = exchange.client(exchange.credentials().path("bob"));
+        final String order = "/api/v1/order?market=SOL_USDC&side=BUY&price=100&quantity=1&time_in_force=IOC";
+        return List.of(user.post("/api/v1/user/self-trade-prevention", Map.of("stp_mode", "NONE")).text("code"),
+            user.post(order, Map.of("deadline", 1)).text("code"), user.post(order, Map.of("stp_mode", "NONE")).text("code"));
     }
 
     private ExchangeProcess exchange(final String name) {

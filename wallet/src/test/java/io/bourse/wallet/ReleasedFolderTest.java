@@ -1,0 +1,62 @@
+package io.bourse.wallet;
+
+import io.bourse.wallet.chain.Chain;
+import io.bourse.wallet.chain.ChainSettings;
+import io.bourse.wallet.chain.EvmChain;
+import io.bourse.wallet.store.Holdings;
+import io.bourse.wallet.store.Payment;
+import io.bourse.wallet.store.Payments;
+import io.bourse.wallet.store.Sql;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/**
+ * The folders that the wallets of earlier releases wrote open in this one. Each archive was written by the classes of its release
+ * and is never changed. It has the keys of a well-known test phrase, one block with a deposit, and a signed withdrawal.
+ */
+class ReleasedFolderTest {
+    @ParameterizedTest
+    @ValueSource(strings = "0.9.0")
+    void shouldKeepKeysSettingsAndRecords(final String release, @TempDir final Path path) throws IOException {
+        try (FileSystem archive = FileSystems.newFileSystem(Path.of("src/test/resources/releases", release + ".zip"))) {
+            for (final String file : List.of("keys.json", "chains.json", "ETH.sqlite")) {
+                Files.copy(archive.getPath(file), path.resolve(file));
+            }
+        }
+        final WalletFolder folder =
+            new WalletFolder(path, Files.writeString(Files.createTempFile(path, "passphrase", ""), "the passphrase of a test"));
+        assertEquals("abandon ".repeat(23) + "art", folder.words());
+        assertEquals(Set.of("ETH", "LTC"), folder.chains().keySet());
+
+        final ChainSettings settings = folder.chains().get("ETH");
+        try (Sql sql = new Sql(folder.records("ETH"))) {
+            final Holdings holdings = new Holdings(sql, settings.confirmations(), settings.firstBlock());
+            final Payments payments = new Payments(sql);
+            final Chain chain = new EvmChain(settings, holdings, payments, folder.words());
+            assertEquals("0xb2bef32a8b6944de772914cfeae824188916376e", holdings.address(1));
+            assertTrue(chain.owns(1, holdings.address(1)), "the same phrase gives the same address");
+            assertEquals("0xb1", holdings.hash(holdings.tip()));
+            assertEquals(new BigDecimal("1.5"), holdings.balance(1, "ETH"));
+
+            final Payment payment = payments.ofWithdrawal("7");
+            assertEquals(List.of(payment), payments.unmined());
+            assertEquals(new BigDecimal("0.25"), payment.order().quantity());
+            assertEquals(List.of(new Payment.Version("0xa1", "f86c", new BigDecimal("0.0004"), false, holdings.tip(), true)),
+                payment.versions());
+            assertTrue(payments.isReserved(payment.slot()));
+        }
+    }
+}
