@@ -585,6 +585,22 @@ class FixTest {
         }
     }
 
+    @Test
+    void shouldGiveAReplacedOrderItsOrderQtyAfterSelfTradePrevention() throws Exception {
+        exchange.defineAssets("LESS");
+        exchange.defineMarket("LESS", "QUO");
+        try (RawFixClient desk = new RawFixClient(first.fixPort(), exchange.trader("LESS", "QUO"), 1)) {
+            desk.logOn("");
+            desk.send("D", "11=a 55=LESS_QUO 54=1 38=10 40=2 44=5");
+            desk.send("D", "11=own 55=LESS_QUO 54=2 38=3 40=2 44=5 20004=DECREMENT");
+            desk.await("150=D 11=a 38=7 151=7");
+
+            desk.send("G", "11=b 41=a 55=LESS_QUO 54=1 38=6 40=2 44=5");
+
+            desk.await("150=5 11=b 38=6 151=6 14=0");
+        }
+    }
+
     /** The first cancel ends both orders, so the second comes too late. */
     @Test
     void shouldAnswerTheCancelsOfBothOrdersOfAList() throws Exception {

@@ -31,6 +31,8 @@ final class FixOrder {
     long priceTicks;
     /** Without the quantity removed by self-trade prevention; 0 for an order by amount. */
     long quantityLots;
+    /** Removed by self-trade prevention. The engine counts it as a part of the total quantity. */
+    long preventedLots;
     long executedLots;
     /** Terms that a replace cannot change; 0 for none. */
     long displayLots;
@@ -80,6 +82,7 @@ final class FixOrder {
         final FixOrder order = new FixOrder(open.orderId(), instrument, open.terms().clientOrderId(), open.side(),
             open.terms().type(), open.terms().timeInForce(), open.terms().priceTicks(), open.terms().stopPriceTicks(),
             open.terms().quantityLots() - open.preventedLots(), newestReport);
+        order.preventedLots = open.preventedLots();
         order.executedLots = open.executedLots();
         order.executedQuote = open.executedQuote();
         order.displayLots = open.terms().displayLots();
@@ -97,6 +100,7 @@ final class FixOrder {
         final FixOrder order = new FixOrder(row.orderId(), instrument, row.clientOrderId(), Side.valueOf(row.side()),
             OrderType.valueOf(row.orderType()), TimeInForce.valueOf(row.timeInForce()), row.priceTicks(),
             row.terms().stopPriceTicks(), row.quantityLots() - row.terms().preventedLots(), Long.MAX_VALUE);
+        order.preventedLots = row.terms().preventedLots();
         order.executedLots = row.executedLots();
         order.executedQuote = row.executedQuote();
         order.labels = row.terms().labels();
@@ -131,6 +135,7 @@ final class FixOrder {
     void onPrevented(final long report, final long lots) {
         if (report > newestReport) {
             quantityLots -= lots;
+            preventedLots += lots;
         }
     }
 

@@ -381,7 +381,9 @@ final class Requests {
         search(message, findOpen(orderId, clientOrderId), order -> {
             OrderTerms.checkReplace(message, fields.instrument(message), order);
             final long priceTicks = order.instrument.parsePrice(RequestFields.decimal(message, Price.FIELD));
-            final long quantityLots = order.instrument.parseQuantity(RequestFields.decimal(message, OrderQty.FIELD));
+            final long orderLots = order.instrument.parseQuantity(RequestFields.decimal(message, OrderQty.FIELD));
+            // An OrderQty of 0 stays invalid.
+            final long quantityLots = orderLots == 0 ? 0 : orderLots + order.preventedLots;
             final Request request = remember(message, order.orderId, null);
             orders.onReplace(clientOrderId, order.orderId);
             orders.onReplace(message.getString(ClOrdID.FIELD), order.orderId);
