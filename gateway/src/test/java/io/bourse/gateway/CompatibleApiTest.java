@@ -28,6 +28,7 @@ import java.util.concurrent.Executors;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -386,6 +387,22 @@ class CompatibleApiTest {
             assertEquals("CANCELED 5.00000000", closed.path("status").asText() + ' ' + closed.path("qty").asText());
         } finally {
             user = shared;
+        }
+    }
+
+    @Test
+    void shouldAnswerACancelWithTheAmendThatCameBeforeIt() throws Exception {
+        for (int round = 0; round < 20; round++) {
+            final String name = "symbol=CCCQQQ&orderId=" +
+                signed("POST", "/api/v3/order", LIMIT + "6&newClientOrderId=first").ok().text("orderId");
+            final String rename = name + "&newQty=0.5&newClientOrderId=second";
+            final CompletableFuture<Answer> amend = CompletableFuture.supplyAsync(
+                () -> assertDoesNotThrow(() -> signed("PUT", "/api/v3/order/amend/keepPriority", rename)));
+
+            final Answer cancelled = signed("DELETE", "/api/v3/order", name).ok();
+
+            assertEquals(amend.get().isOk() ? "second 0.50000000" : "first 1.00000000",
+                cancelled.text("origClientOrderId") + ' ' + cancelled.text("origQty"));
         }
     }
 

@@ -85,10 +85,22 @@ public record Outcome(
      * @param quantityLots its total quantity
      * @param executedLots the executed part of it
      * @param isCancelled  false if it was amended
+     * @param clientOrderId its present one; empty for none
      */
     public record Change(
         long orderId, long accountId, int instrumentId, long priceTicks, long quantityLots, long executedLots,
-        boolean isCancelled) {
+        boolean isCancelled, String clientOrderId) {
+        /**
+         * Creates a change of an order without a client order id.
+         *
+         * @deprecated pass the client order id too
+         */
+        @Deprecated
+        public Change(
+            final long orderId, final long accountId, final int instrumentId, final long priceTicks, final long quantityLots,
+            final long executedLots, final boolean isCancelled) {
+            this(orderId, accountId, instrumentId, priceTicks, quantityLots, executedLots, isCancelled, "");
+        }
     }
 
     /**

@@ -7,10 +7,12 @@ import io.bourse.schema.OrderAcceptedDecoder;
 import io.bourse.schema.OrderAmendedDecoder;
 import io.bourse.schema.OrderCancelledDecoder;
 import io.bourse.schema.OrderStatus;
+import io.bourse.schema.Packed4Decoder;
 import io.bourse.schema.QuoteRejectedDecoder;
 import io.bourse.schema.SelfTradePrevention;
 import io.bourse.schema.TradeDecoder;
 import io.bourse.wire.EventFrame;
+import io.bourse.wire.PackedAscii;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.LongArrayList;
 
@@ -44,7 +46,7 @@ final class ResultAdapter {
 
     private static final int FRAME_LENGTH_MIN = MessageHeaderDecoder.ENCODED_LENGTH + EventFrame.TRAILER_LENGTH;
     private static final int FILL_WORDS = 7;
-    private static final int CHANGE_WORDS = 7;
+    private static final int CHANGE_WORDS = 11;
     private static final int INITIAL_FILLS = 64;
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -109,13 +111,13 @@ final class ResultAdapter {
             case OrderAmendedDecoder.TEMPLATE_ID -> {
                 begin(amended.wrapAndApplyHeader(buffer, offset, header).header().logPosition());
                 addChange(amended.orderId(), amended.accountId(), amended.instrumentId(), amended.priceTicks(),
-                    amended.quantityLots(), amended.executedLots(), false);
+                    amended.quantityLots(), amended.executedLots(), false, amended.clientOrderId());
             }
             case OrderCancelledDecoder.TEMPLATE_ID -> {
                 begin(cancelled.wrapAndApplyHeader(buffer, offset, header).header().logPosition());
                 addChange(cancelled.orderId(), cancelled.accountId(), cancelled.instrumentId(), cancelled.priceTicks(),
                     cancelled.executedLots() + cancelled.preventedLots() + cancelled.remainingLots(), cancelled.executedLots(),
-                    true);
+                    true, cancelled.clientOrderId());
             }
             case QuoteRejectedDecoder.TEMPLATE_ID -> {
                 begin(quoteRejected.wrapAndApplyHeader(buffer, offset, header).header().logPosition());
@@ -147,7 +149,7 @@ final class ResultAdapter {
 
     private void addChange(
         final long orderId, final long accountId, final int instrumentId, final long priceTicks, final long quantityLots,
-        final long executedLots, final boolean isCancelled) {
+        final long executedLots, final boolean isCancelled, final Packed4Decoder clientOrderId) {
         changes.addLong(orderId);
         changes.addLong(accountId);
         changes.addLong(instrumentId);
@@ -155,13 +157,19 @@ final class ResultAdapter {
         changes.addLong(quantityLots);
         changes.addLong(executedLots);
         changes.addLong(isCancelled ? 1 : 0);
+        changes.addLong(clientOrderId.word0());
+        changes.addLong(clientOrderId.word1());
+        changes.addLong(clientOrderId.word2());
+        changes.addLong(clientOrderId.word3());
     }
 
     private List<Outcome.Change> changes() {
         final List<Outcome.Change> list = new ArrayList<>(changes.size() / CHANGE_WORDS);
         for (int word = 0; word < changes.size(); word += CHANGE_WORDS) {
             list.add(new Outcome.Change(changes.getLong(word), changes.getLong(word + 1), (int) changes.getLong(word + 2),
-                changes.getLong(word + 3), changes.getLong(word + 4), changes.getLong(word + 5), changes.getLong(word + 6) == 1));
+                changes.getLong(word + 3), changes.getLong(word + 4), changes.getLong(word + 5), changes.getLong(word + 6) == 1,
+                PackedAscii.unpack(changes.getLong(word + 7), changes.getLong(word + 8), changes.getLong(word + 9),
+                    changes.getLong(word + 10))));
         }
         return List.copyOf(list);
     }

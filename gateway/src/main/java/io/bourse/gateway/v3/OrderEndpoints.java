@@ -133,8 +133,15 @@ final class OrderEndpoints {
             cancelIds.onRefused(List.of(order));
         }
         RequestErrors.requireOk(outcome.code());
-        return HttpAnswer.ok(
-            OrderTexts.named(OrderTexts.cancelled(instrument, order, outcome.executedLots(), outcome.executedQuote()), cancelId));
+        return cancelled(instrument, order, outcome, outcome.executedQuote(), cancelId);
+    }
+
+    private static HttpAnswer cancelled(
+        final Instrument instrument, final OpenOrder read, final Outcome outcome, final long executedQuote,
+        final String cancelId) {
+        final Outcome.Change change = outcome.changes().stream()
+            .filter(each -> each.orderId() == read.orderId() && each.isCancelled()).findFirst().orElseThrow();
+        return HttpAnswer.ok(OrderTexts.named(OrderTexts.cancelled(instrument, read, change, executedQuote), cancelId));
     }
 
     private static String restriction(final Call call) {
@@ -207,8 +214,7 @@ final class OrderEndpoints {
             cancelIds.onRefused(List.of(order));
             return Replacement.answer(created, Replacement.NOT_ATTEMPTED);
         }
-        return Replacement.answer(Replacement.attempt(() ->
-            HttpAnswer.ok(OrderTexts.named(OrderTexts.cancelled(form.instrument(), order, 0, 0), cancelId))), created);
+        return Replacement.answer(Replacement.attempt(() -> cancelled(form.instrument(), order, outcome, 0, cancelId)), created);
     }
 
     static RequestError restricted() {
@@ -236,7 +242,7 @@ final class OrderEndpoints {
         RequestErrors.requireOk(outcome.code());
         // An amend that ends the order does not rename it.
         final boolean isRenamed = !newId.isEmpty() && !outcome.change().orElseThrow().isCancelled();
-        return HttpAnswer.ok(OrderTexts.amended(instrument, order, isRenamed ? newId : null, outcome));
+        return HttpAnswer.ok(OrderTexts.amended(instrument, order, isRenamed, outcome));
     }
 
     private HttpAnswer open(final Call call) {
@@ -256,7 +262,7 @@ final class OrderEndpoints {
         return HttpAnswer.ok(cancelled(services, call, instrument, orders, outcome));
     }
 
-    /** The orders that a command has cancelled. Those that changed after they were read are read again from PostgreSQL. */
+    /** The orders that a command has cancelled. Those that were entered or traded after the read come from PostgreSQL. */
     static List<Map<String, Object>> cancelled(
         final Services services, final Call call, final Instrument instrument, final List<OpenOrder> read,
         final Outcome outcome) {
@@ -268,9 +274,8 @@ final class OrderEndpoints {
                 change.instrumentId() != instrument.instrumentId()) {
                 continue;
             }
-            if (order != null && order.executedLots() == change.executedLots() &&
-                order.terms().priceTicks() == change.priceTicks() && order.terms().quantityLots() == change.quantityLots()) {
-                texts.add(OrderTexts.cancelled(instrument, order, order.executedLots(), order.executedQuote()));
+            if (order != null && order.executedLots() == change.executedLots()) {
+                texts.add(OrderTexts.cancelled(instrument, order, change, order.executedQuote()));
             } else {
                 ReadYourWrites.await(services.orders(), outcome.eventSequence());
                 texts.add(OrderTexts.cancelled(

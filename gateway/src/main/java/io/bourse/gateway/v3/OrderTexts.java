@@ -53,21 +53,23 @@ final class OrderTexts {
         return answer;
     }
 
-    /** An order whose quantity was lowered. {@code newId} is null if it has kept its client order id. */
+    /** An order whose quantity was lowered. */
     static Map<String, Object> amended(
-        final Instrument instrument, final OpenOrder order, final String newId, final Outcome outcome) {
+        final Instrument instrument, final OpenOrder order, final boolean isRenamed, final Outcome outcome) {
         final NewOrder terms = order.terms();
-        final String clientOrderId = Spelling.clientOrderId(terms.clientOrderId(), order.orderId());
+        final Outcome.Change change = outcome.change().orElseThrow();
+        final String clientOrderId = Spelling.clientOrderId(change.clientOrderId(), order.orderId());
+        final long preventedLots = change.quantityLots() - change.executedLots() - outcome.remainingLots();
         return Json.object("transactTime", TimeUnit.NANOSECONDS.toMillis(outcome.timestampNs()),
             "executionId", outcome.eventSequence(),
             "amendedOrder", Json.object(
                 "symbol", MarketEndpoints.symbol(instrument), "orderId", order.orderId(),
-                "orderListId", listId(order.orderListId()), "origClientOrderId", clientOrderId,
-                "clientOrderId", newId == null ? clientOrderId : newId,
-                "price", Spelling.price(instrument, outcome.change().orElseThrow().priceTicks()), "qty",
-                    Spelling.quantity(instrument, outcome.change().orElseThrow().quantityLots()),
+                "orderListId", listId(order.orderListId()), "origClientOrderId",
+                isRenamed ? Spelling.clientOrderId(terms.clientOrderId(), order.orderId()) : clientOrderId,
+                "clientOrderId", clientOrderId, "price", Spelling.price(instrument, change.priceTicks()),
+                "qty", Spelling.quantity(instrument, change.quantityLots()),
                 "executedQty", Spelling.quantity(instrument, outcome.executedLots()),
-                "preventedQty", Spelling.quantity(instrument, order.preventedLots()), "quoteOrderQty", Spelling.ZERO,
+                "preventedQty", Spelling.quantity(instrument, preventedLots), "quoteOrderQty", Spelling.ZERO,
                 "cumulativeQuoteQty", Spelling.quote(instrument, outcome.executedQuote()),
                 "status", status(outcome.status().name()),
                 "timeInForce", Spelling.timeInForce(terms.timeInForce().name()), "type", terms.type().name(),
@@ -75,12 +77,13 @@ final class OrderTexts {
                 "selfTradePreventionMode", terms.selfTradePrevention().name()));
     }
 
-    /** An order that was just cancelled. */
+    /** An order that was just cancelled. It may have been amended since it was read, so the change has the last word. */
     static Map<String, Object> cancelled(
-        final Instrument instrument, final OpenOrder order, final long executedLots, final long executedQuote) {
-        return cancelled(instrument, row(new OpenOrder(order.orderId(), order.instrumentId(), order.side(), order.terms(),
-            executedLots, executedQuote, order.preventedLots(), 0, order.timestampNs(), order.orderListId(), false),
-                "CANCELLED"));
+        final Instrument instrument, final OpenOrder read, final Outcome.Change change, final long executedQuote) {
+        final OrderRow row = row(read, "CANCELLED");
+        return cancelled(instrument, new OrderRow(row.orderId(), change.clientOrderId(), row.accountId(), row.instrumentId(),
+            row.side(), row.orderType(), row.timeInForce(), change.priceTicks(), change.quantityLots(), row.quoteAmount(),
+            change.executedLots(), executedQuote, row.status(), null, row.timestampNs(), row.updatedNs(), row.terms()));
     }
 
     static Map<String, Object> cancelled(final Instrument instrument, final OrderRow row) {
