@@ -140,6 +140,7 @@ public final class HistoryQueries {
         queries.put("selfTradePrevention", () -> history.selfTradePrevention(account()));
         queries.put("accountSettings", () -> history.accountSettings(account()));
         queries.put("appliedEventSequence", history::appliedEventSequence);
+        queries.put("orders.appliedEventSequence", () -> history.orders().appliedEventSequence());
     }
 
     private void addBars() {
