@@ -148,7 +148,13 @@ final class StandbySystemTest {
         for (final JsonNode gateway : status.path("gateways")) {
             assertTrue(gateway.path("serving").asBoolean(), gateway::toString);
         }
-        assertTrue(exchange.command("status").ok().output().contains("snapshot at"));
+        final String text = exchange.command("status").ok().output();
+        assertTrue(text.contains("snapshot at"), text);
+        for (final String field : List.of("binaryAddress", "fixAddress")) {
+            final List<String> addresses = status.path("gateways").findValuesAsText(field).stream().distinct().toList();
+            assertEquals(2, addresses.size(), field);
+            assertTrue(text.contains(String.join(", ", addresses)), text);
+        }
         final String top = exchange.command("top", "--count", "1", "--interval", "1").ok().output();
         assertTrue(top.matches("(?s).*\n\\d +LEADER +\\d+ +[\\d,]{3,} .*") && top.split("serves +\\d").length == 3, top);
         Await.until("all members to show one state hash", PATIENCE, () -> members(exchange, "stateHash").size() == 1
