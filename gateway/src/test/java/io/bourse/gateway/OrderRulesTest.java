@@ -294,6 +294,17 @@ class OrderRulesTest {
     }
 
     @Test
+    void shouldShowTheQuantityThatAnOrderKeepsWhenAnAmendClosesIt() throws Exception {
+        final String market = market();
+        final RestClient user = anybody.newUser();
+        ok(order(user, market, "BUY", "price", "10", "quantity", "3", "client_order_id", "a-1"));
+        ok(order(anybody.newUser(), market, "SELL", "price", "10", "quantity", "2"));
+        final Answer amended = ok(user.send("PUT", "/api/v1/order", "{\"client_order_id\":\"a-1\",\"quantity\":\"1\"}"));
+        assertEquals("CANCELLED", amended.text("order_status"));
+        assertEquals("3", amended.text("quantity"));
+    }
+
+    @Test
     void shouldAmendAndReplace() throws Exception {
         final String market = market();
         final RestClient user = anybody.newUser();

@@ -113,8 +113,7 @@ final class OrderResource {
             final Outcome.Change change = outcome.change().orElseThrow();
             // A quantity that is already executed closes the order, which keeps its terms.
             return new Amended(State.of("Amended Order", call, instrument, side, outcome),
-                instrument.priceText(change.priceTicks()),
-                instrument.quantityText(quantityLots == ClusterRequests.UNCHANGED ? change.quantityLots() : quantityLots));
+                instrument.priceText(change.priceTicks()), instrument.quantityText(change.quantityLots()));
         };
     }
 
