@@ -1,12 +1,13 @@
 package io.bourse.simulator.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.bourse.client.rest.RestClient;
 import io.bourse.gateway.request.Json;
 import io.bourse.simulator.client.WebClient.Outcome;
 import io.bourse.simulator.client.WebClient.Reply;
 import io.bourse.simulator.truth.Attempts;
 import org.agrona.CloseHelper;
+import org.apache.commons.codec.digest.HmacAlgorithms;
+import org.apache.commons.codec.digest.HmacUtils;
 
 import java.io.IOException;
 import java.util.HashMap;
@@ -26,11 +27,13 @@ final class Line implements AutoCloseable {
         -1104, "UNKNOWN_FIELD", -1106, "UNEXPECTED_FIELD");
 
     private final ModelClient client;
+    private final HmacUtils hmac;
     private HttpConnection http;
     private HttpConnection socket;
 
     Line(final ModelClient client) {
         this.client = client;
+        hmac = new HmacUtils(HmacAlgorithms.HMAC_SHA_256, client.customer.apiSecret());
     }
 
     Reply unsigned(final String target) {
@@ -81,7 +84,7 @@ final class Line implements AutoCloseable {
     }
 
     String sign(final String text) {
-        return RestClient.sign(client.customer.apiSecret(), text);
+        return hmac.hmacHex(text);
     }
 
     @Override

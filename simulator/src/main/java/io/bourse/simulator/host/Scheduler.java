@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
 /**
@@ -14,6 +15,8 @@ public final class Scheduler {
     /** The wall clock at the start of every run, in ns since 1970. It is two minutes before a midnight. */
     public static final long EPOCH_NS = Instant.parse("2027-03-01T23:58:00Z").toEpochMilli() * 1_000_000;
 
+    private static final int TASKS_PER_SECOND_MAX = 50_000;
+
     private final PriorityQueue<Task> queue = new PriorityQueue<>();
     private final RandomGenerator random;
     private final Trace trace = new Trace(this);
@@ -22,6 +25,7 @@ public final class Scheduler {
     private Host running = outside;
     private long nowNs;
     private long taskCount;
+    private long checkedNs;
 
     /** Creates a scheduler that belongs to the calling thread. */
     public Scheduler(final long seed) {
@@ -101,9 +105,21 @@ public final class Scheduler {
             return new Task(host, nowNs, 0, action);
         }
         taskCount++;
+        checkProgress();
         final Task task = new Task(host, nowNs + Math.clamp(delayNs, 0, Long.MAX_VALUE / 2), taskCount, action);
         queue.add(task);
         return task;
+    }
+
+    /** A thread that polls without sleeping would keep a run from ending. */
+    private void checkProgress() {
+        if (taskCount % TASKS_PER_SECOND_MAX != 0) {
+            return;
+        }
+        if (nowNs - checkedNs < TimeUnit.SECONDS.toNanos(1)) {
+            trace.onFailure(new IllegalStateException("a thread does not sleep while it waits"));
+        }
+        checkedNs = nowNs;
     }
 
     /** An action that is due at a virtual time. */
