@@ -13,6 +13,7 @@ import io.bourse.gateway.users.Users;
 import io.bourse.media.Core;
 import io.bourse.schema.ExchangeKind;
 import io.bourse.schema.InstrumentState;
+import io.bourse.schema.SelfTradePrevention;
 import io.bourse.simulator.client.Customer;
 import io.bourse.simulator.client.Market;
 import io.bourse.simulator.client.Workload;
@@ -41,6 +42,8 @@ final class Exchange {
     /** The operator has a session of its own, as another gateway would. */
     private static final int OPERATOR_GATEWAY_ID = GATEWAY_COUNT + 1;
     private static final long DEPOSIT = 1_000_000_000_000L;
+    private static final List<SelfTradePrevention> DEFAULT_PREVENTIONS = List.of(
+        SelfTradePrevention.NONE, SelfTradePrevention.NONE, SelfTradePrevention.EXPIRE_TAKER, SelfTradePrevention.EXPIRE_MAKER);
 
     final Scheduler scheduler;
     final Network network;
@@ -112,7 +115,9 @@ final class Exchange {
         for (int assetId = 1; assetId <= Market.ASSETS.size(); assetId++) {
             done(operator.deposit(accountId, assetId, DEPOSIT, JdkCalls.randomUUID()));
         }
-        return new Customer(accountId, key.apiKey(), key.apiSecret(), DEPOSIT);
+        final SelfTradePrevention prevention = scheduler.pick(DEFAULT_PREVENTIONS);
+        done(operator.setSelfTradePrevention(accountId, prevention));
+        return new Customer(accountId, key.apiKey(), key.apiSecret(), DEPOSIT, prevention);
     }
 
     private static void done(final CompletableFuture<Outcome> command) {

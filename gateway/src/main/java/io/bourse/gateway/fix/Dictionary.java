@@ -13,12 +13,17 @@ public final class Dictionary {
     public static final String PATH = "/fix/FIX44.xml";
 
     private static final String PREVENTION_MODE = "SelfTradePreventionMode";
+    private static final byte[] XML = extendStandard();
 
     private Dictionary() {
     }
 
     /** The dictionary as XML. */
     public static byte[] xml() {
+        return XML.clone();
+    }
+
+    private static byte[] extendStandard() {
         try (InputStream standard = Message.class.getResourceAsStream("/FIX44.xml")) {
             String xml = new String(standard.readAllBytes(), StandardCharsets.UTF_8);
             xml = add(xml, Logon.GRACE_MS, "DisconnectGraceMs", "INT", "Logon");

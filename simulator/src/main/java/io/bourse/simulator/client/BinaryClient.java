@@ -99,7 +99,7 @@ public final class BinaryClient extends ModelClient {
             isQuerying = true;
             return;
         }
-        final long deadlineMs = scheduler.chance(0.5) ? newDeadlineMs() : Attempts.NO_DEADLINE;
+        final long deadlineMs = optionalDeadlineMs();
         BinaryRequests.prepare(client, request, deadlineMs == Attempts.NO_DEADLINE ? 0 :
             TimeUnit.MILLISECONDS.toNanos(deadlineMs));
         final long number = client.send();
@@ -112,13 +112,19 @@ public final class BinaryClient extends ModelClient {
             case Request.EnterList it ->
                 expect(number, it, it.orders().stream().map(each -> entry(each, deadlineMs)).toList(), null);
             case Request.Cancel it -> expect(number, it, List.of(cancellation(it.order(), deadlineMs)), it.order());
-            case Request.Amend it -> expect(number, it, List.of(amendment(it.order(), it.terms(), deadlineMs)), it.order());
+            case Request.Amend it -> expect(number, it, deadlineMs);
+            case Request.AmendBatch it ->
+                IntStream.range(0, it.amends().size()).forEach(i -> expect(number + i, it.amends().get(i), deadlineMs));
             case Request.EnterBatch it -> IntStream.range(0, it.orders().size())
                 .forEach(i -> expect(number + i, it, List.of(entry(it.orders().get(i), deadlineMs)), null));
             case Request.CancelBatch it -> IntStream.range(0, it.orders().size())
                 .forEach(i -> expect(number + i, it, List.of(cancellation(it.orders().get(i), deadlineMs)), it.orders().get(i)));
             default -> expect(number, request, List.of(), null);
         }
+    }
+
+    private void expect(final long number, final Request.Amend amend, final long deadlineMs) {
+        expect(number, amend, List.of(amendment(amend.order(), amend.terms(), deadlineMs)), amend.order());
     }
 
     private void expect(final long number, final Request request, final List<Attempts.Attempt> attempts, final Facts target) {

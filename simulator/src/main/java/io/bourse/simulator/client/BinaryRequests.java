@@ -3,6 +3,7 @@ package io.bourse.simulator.client;
 import io.bourse.client.trading.TradingClient;
 import io.bourse.simulator.truth.Fact;
 import io.bourse.simulator.truth.Facts;
+import io.bourse.trading.AmendOrderBatchEncoder;
 import io.bourse.trading.CancelOrderBatchEncoder;
 import io.bourse.trading.NewOrderBatchEncoder;
 import io.bourse.trading.NewOrderListEncoder;
@@ -47,6 +48,12 @@ final class BinaryRequests {
             case Request.CancelAll it -> client.massCancel().instrumentId(it.market().id());
             case Request.Amend it -> client.amendOrder().orderId(it.order().number(Fact.ORDER_ID)).price(it.price())
                 .quantity(it.quantity()).deadlineNs(deadlineNs);
+            case Request.AmendBatch it -> {
+                final AmendOrderBatchEncoder.AmendsEncoder amends =
+                    client.amendOrderBatch().deadlineNs(deadlineNs).amendsCount(it.amends().size());
+                it.amends().forEach(amend ->
+                    amends.next().orderId(amend.order().number(Fact.ORDER_ID)).price(amend.price()).quantity(amend.quantity()));
+            }
             case Request.Replace(Facts original, Terms it) -> client.replaceOrder().clientOrderId(id(it)).price(it.price)
                 .originalOrderId(original.number(Fact.ORDER_ID)).quantity(it.quantity).selfTradePrevention(prevention(it))
                 .deadlineNs(deadlineNs);
@@ -92,7 +99,12 @@ final class BinaryRequests {
         return TimeInForce.valueOf(order.timeInForce.name());
     }
 
+    /** In this protocol NONE means the default of the account. */
     private static SelfTradePrevention prevention(final Terms order) {
-        return SelfTradePrevention.valueOf(order.selfTradePrevention.name());
+        return switch (order.selfTradePrevention) {
+            case null -> SelfTradePrevention.NONE;
+            case NONE -> SelfTradePrevention.ALLOW;
+            default -> SelfTradePrevention.valueOf(order.selfTradePrevention.name());
+        };
     }
 }

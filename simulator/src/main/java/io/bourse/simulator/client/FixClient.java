@@ -124,14 +124,14 @@ public final class FixClient extends ModelClient {
                 enter(FixRequests.order(it.order()).with(TransactTime.FIELD, now()), id, List.of(it.order()));
             case Request.EnterBatch it -> enter(FixRequests.list(id, null, it.orders()), id, it.orders());
             case Request.EnterList it -> enter(FixRequests.list(id, it.type().name(), it.orders()), id, it.orders());
-            case Request.Cancel it -> send(FixRequests.about(MsgType.ORDER_CANCEL_REQUEST, id, it.order())
-                .with(TransactTime.FIELD, now()), id, cancellation(it.order(), Attempts.NO_DEADLINE), it.order());
+            case Request.Cancel it -> cancel(it.order(), id);
             case Request.CancelBatch it -> it.orders().forEach(order -> send(new Request.Cancel(order)));
             case Request.CancelList it -> send(new Request.Cancel(it.order()));
             case Request.CancelAll it -> send(new FixMessage(MsgType.ORDER_MASS_CANCEL_REQUEST).with(ClOrdID.FIELD, id)
                 .with(MassCancelRequestType.FIELD, 1).with(Symbol.FIELD, it.market()).with(TransactTime.FIELD, now()), id, null,
                 null);
             case Request.Amend it -> amend(it);
+            case Request.AmendBatch it -> it.amends().forEach(this::amend);
             case Request.Replace it -> amend(new Request.Amend(it.original(), it.order().price, it.order().quantity, id));
             case Request.Protect it -> send(FixRequests.protection(id, it.maxFills()), id, null, null);
             case Request.Quote it -> send(FixRequests.quote(id, it), id, null, null);
@@ -139,22 +139,32 @@ public final class FixClient extends ModelClient {
         }
     }
 
+    private void cancel(final Facts order, final String id) {
+        final long deadlineMs = optionalDeadlineMs();
+        final FixMessage message = FixRequests.about(MsgType.ORDER_CANCEL_REQUEST, id, order).with(TransactTime.FIELD, now());
+        send(FixRequests.withDeadline(message, deadlineMs), id, cancellation(order, deadlineMs), order);
+    }
+
     /** A quote has no ClOrdID in the engine, so it is changed by the next quote only. */
     private void amend(final Request.Amend amend) {
         if (!amend.order().clientOrderId().isEmpty()) {
             final Facts terms = new Facts().with(Fact.PRICE, amend.price()).with(Fact.NET_QUANTITY, amend.quantity());
-            send(FixRequests.about(MsgType.ORDER_CANCEL_REPLACE_REQUEST, amend.newClientOrderId(), amend.order())
+            final long deadlineMs = optionalDeadlineMs();
+            final FixMessage message =
+                FixRequests.about(MsgType.ORDER_CANCEL_REPLACE_REQUEST, amend.newClientOrderId(), amend.order());
+            send(FixRequests.withDeadline(message, deadlineMs)
                 .with(OrdType.FIELD, OrdType.LIMIT).with(Price.FIELD, Market.price(amend.price()))
                 .with(OrderQty.FIELD, Market.quantity(amend.quantity())).with(TransactTime.FIELD, now()),
-                amend.newClientOrderId(), amendment(amend.order(), terms, Attempts.NO_DEADLINE), amend.order());
+                amend.newClientOrderId(), amendment(amend.order(), terms, deadlineMs), amend.order());
         }
     }
 
     private void enter(final FixMessage message, final String listId, final List<Terms> orders) {
         final List<String> ids = orders.stream().map(order -> order.clientOrderId).toList();
-        orders.forEach(order -> expect(order.clientOrderId, entry(order, Attempts.NO_DEADLINE), null));
+        final long deadlineMs = optionalDeadlineMs();
+        orders.forEach(order -> expect(order.clientOrderId, entry(order, deadlineMs), null));
         requestIds.put(listId, ids);
-        requestIds.put(session.send(message), ids);
+        requestIds.put(session.send(FixRequests.withDeadline(message, deadlineMs)), ids);
     }
 
     private void send(final FixMessage message, final String id, final Attempts.Attempt attempt, final Facts target) {

@@ -23,6 +23,7 @@ import quickfix.field.Username;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -42,6 +43,7 @@ final class FixInitiator {
         void onMessage(FixMessage message);
     }
 
+    private static final int DISCONNECT_GRACE_MS = 20_005;
     private static final int HEARTBEAT_S = 3;
     private static final long HEARTBEAT_NS = TimeUnit.SECONDS.toNanos(HEARTBEAT_S);
     private static final long LOGON_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
@@ -148,6 +150,7 @@ final class FixInitiator {
         sendNext(new FixMessage(MsgType.LOGON).with(EncryptMethod.FIELD, 0).with(HeartBtInt.FIELD, HEARTBEAT_S)
             .with(ResetSeqNumFlag.FIELD, isReset ? "Y" : null)
             .with(NextExpectedMsgSeqNum.FIELD, sendsNextExpected ? (Object) (isReset ? 1 : nextIn) : null)
+            .with(DISCONNECT_GRACE_MS, client.scheduler.pick(List.of(0, 5_000)))
             .with(Username.FIELD, client.customer.apiKey()).with(Password.FIELD, client.customer.apiSecret()));
     }
 

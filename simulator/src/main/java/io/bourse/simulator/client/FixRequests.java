@@ -1,7 +1,7 @@
 package io.bourse.simulator.client;
 
 import io.bourse.schema.Pricing;
-import io.bourse.schema.SelfTradePrevention;
+import io.bourse.simulator.truth.Attempts;
 import io.bourse.simulator.truth.Fact;
 import io.bourse.simulator.truth.Facts;
 import quickfix.field.BidPx;
@@ -56,8 +56,17 @@ final class FixRequests {
     private static final int PROTECTION_WINDOW_MS = 20_001;
     private static final int PROTECTION_FILLS = 20_003;
     private static final int SELF_TRADE_PREVENTION = 20_004;
+    private static final int DEADLINE = 20_006;
 
     private FixRequests() {
+    }
+
+    /** Puts the deadline before the other fields, where it is in no repeating group. */
+    static FixMessage withDeadline(final FixMessage message, final long deadlineMs) {
+        if (deadlineMs != Attempts.NO_DEADLINE) {
+            message.fields().addFirst(new FixMessage.Entry(DEADLINE, FixMessage.time(deadlineMs)));
+        }
+        return message;
     }
 
     static FixMessage order(final Terms order) {
@@ -121,8 +130,7 @@ final class FixRequests {
             .with(PegOffsetValue.FIELD, order.trailingDelta == 0 ? null : order.trailingDelta)
             .with(PegOffsetType.FIELD, order.trailingDelta == 0 ? null : PegOffsetType.BASIS_POINTS)
             .with(TargetStrategyParameters.FIELD, order.strategyId == 0 ? null : "strategy_id:" + order.strategyId)
-            .with(SELF_TRADE_PREVENTION, order.selfTradePrevention == SelfTradePrevention.NONE ? null :
-            order.selfTradePrevention);
+            .with(SELF_TRADE_PREVENTION, order.selfTradePrevention);
     }
 
     private static String instructions(final Terms order, final boolean isBuy) {

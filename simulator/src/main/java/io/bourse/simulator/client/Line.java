@@ -59,7 +59,9 @@ final class Line implements AutoCloseable {
         }
         final long sentNs = client.scheduler.nowNs();
         try {
-            socket = socket == null ? HttpConnection.webSocket(client.world, client.witness, V3Client.SOCKET_API) : socket;
+            if (socket == null) {
+                openSocket();
+            }
             return checked(call(socket, socketMethod, parameters, message -> { }));
         } catch (final IOException lost) {
             return checked(Reply.lost(sentNs));
@@ -97,6 +99,16 @@ final class Line implements AutoCloseable {
     static String v3Code(final JsonNode error) {
         final int code = error.path("code").asInt();
         return V3_CODES.getOrDefault(code, Integer.toString(code));
+    }
+
+    /** The orders of some connections are cancelled when these end. */
+    private void openSocket() throws IOException {
+        socket = HttpConnection.webSocket(client.world, client.witness, V3Client.SOCKET_API);
+        if (client.scheduler.chance(0.2)) {
+            call(socket, "session.logon", new Fields().with("timestamp", client.host.timeMs()), message -> { });
+            socket.call(new Fields().with("id", 1).with("method", "session.cancelOnDisconnect")
+                .with("params", new Fields().with("sessionId", 1).with("gracePeriod", 1_000)), message -> { });
+        }
     }
 
     private Reply exchange(

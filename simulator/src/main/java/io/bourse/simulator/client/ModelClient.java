@@ -3,6 +3,7 @@ package io.bourse.simulator.client;
 import io.bourse.simulator.host.Host;
 import io.bourse.simulator.host.Scheduler;
 import io.bourse.simulator.truth.Attempts;
+import io.bourse.simulator.truth.Fact;
 import io.bourse.simulator.truth.Facts;
 import io.bourse.simulator.truth.Witness;
 
@@ -77,8 +78,14 @@ public abstract class ModelClient {
         return host.timeMs() + TimeUnit.NANOSECONDS.toMillis(scheduler.durationNs(200, 10_000));
     }
 
+    /** The same for half of the requests, and {@link Attempts#NO_DEADLINE} for the others. */
+    long optionalDeadlineMs() {
+        return scheduler.chance(0.5) ? newDeadlineMs() : Attempts.NO_DEADLINE;
+    }
+
     Attempts.Attempt entry(final Terms order, final long deadlineMs) {
-        return witness.attempt(Attempts.Effect.ENTRY, order.facts(), order.facts(), deadlineMs);
+        final Facts terms = new Facts().with(Fact.SELF_TRADE_PREVENTION, customer.defaultPrevention()).plus(order.facts());
+        return witness.attempt(Attempts.Effect.ENTRY, terms, terms, deadlineMs);
     }
 
     Attempts.Attempt cancellation(final Facts order, final long deadlineMs) {

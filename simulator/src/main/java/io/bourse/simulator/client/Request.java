@@ -38,6 +38,9 @@ sealed interface Request {
         }
     }
 
+    record AmendBatch(List<Amend> amends) implements Request {
+    }
+
     record Replace(Facts original, Terms order) implements Request {
     }
 

@@ -15,7 +15,8 @@ final class Terms {
     final Side side;
     OrderType type = OrderType.LIMIT;
     TimeInForce timeInForce = TimeInForce.GTC;
-    SelfTradePrevention selfTradePrevention = SelfTradePrevention.NONE;
+    /** Null for the default of the account. */
+    SelfTradePrevention selfTradePrevention;
     Pricing pricing = Pricing.FIXED;
     long price;
     long quantity;

@@ -20,6 +20,9 @@ import java.util.stream.IntStream;
 
 /** A program that uses {@code /api/v1} and its WebSocket. */
 public final class V1Client extends WebClient {
+    /** The newest report that the open orders include. */
+    private long appliedReport;
+
     /** Creates the client. */
     public V1Client(final String name, final Customer customer, final Surroundings world) {
         super(name, customer, world);
@@ -35,7 +38,8 @@ public final class V1Client extends WebClient {
             case Request.CancelBatch it -> cancelBatch(it.orders(), line);
             case Request.CancelList it -> line.v1("DELETE", "/order/list?order_list_id=" + it.order().get(Fact.LIST_ID), null);
             case Request.CancelAll it -> line.v1("DELETE", "/orders?market=" + it.market(), null);
-            case Request.Amend it -> amend(it, line);
+            case Request.Amend it -> amend(List.of(it), line);
+            case Request.AmendBatch it -> amend(it.amends(), line);
             case Request.Replace it -> replace(it, line);
             case Request.Protect it ->
                 line.v1("POST", "/quotes/protection", new Fields().with("window_ms", 10_000).with("max_fills", it.maxFills()));
@@ -81,11 +85,22 @@ public final class V1Client extends WebClient {
     @Override
     Consumer<JsonNode> subscribe(final HttpConnection socket, final Line line, final List<JsonNode> early) throws IOException {
         final long nowMs = host.timeMs();
-        call(socket, "AUTH", new Fields().with("api_key", customer.apiKey()).with("timestamp", nowMs)
-            .with("signature", line.sign(nowMs + "\nGET\n/ws\n")), early);
-        call(socket, "SUBSCRIBE", List.of("user"), early);
-        witness.skipReports();
+        call(socket, new Fields().with("method", "AUTH").with("params", new Fields().with("api_key", customer.apiKey())
+            .with("timestamp", nowMs).with("signature", line.sign(nowMs + "\nGET\n/ws\n"))), early);
+        final boolean resumes = appliedReport > 0 && scheduler.chance(0.5);
+        call(socket, new Fields().with("method", "SUBSCRIBE").with("params", List.of("user"))
+            .with("next_report", resumes ? appliedReport + 1 : null), early);
+        if (resumes) {
+            witness.skipReportsThrough(appliedReport);
+        } else {
+            witness.skipReports();
+            readOrders(line);
+        }
         readBalances(line);
+        return message -> onMessage(message.path("data"));
+    }
+
+    private void readOrders(final Line line) throws IOException {
         final Reply open = line.v1("GET", "/orders", null);
         final JsonNode orders = bodyOf(open);
         view.forgetOrders();
@@ -93,15 +108,14 @@ public final class V1Client extends WebClient {
             onOrder(open, order);
             view.onOrder(facts(order));
         }
-        final long included = Long.parseLong(open.headers().get("x-report-number"));
-        return message -> onMessage(message.path("data"), included);
+        appliedReport = Long.parseLong(open.headers().get("x-report-number"));
     }
 
     @Override
     HttpConnection subscribeDepth(final Market market) throws IOException {
         final HttpConnection socket = HttpConnection.webSocket(world, witness, "/ws");
         try {
-            call(socket, "SUBSCRIBE", List.of("depth." + market), new ArrayList<>());
+            call(socket, new Fields().with("method", "SUBSCRIBE").with("params", List.of("depth." + market)), new ArrayList<>());
             return socket;
         } catch (final IOException failure) {
             socket.close();
@@ -114,25 +128,24 @@ public final class V1Client extends WebClient {
         return "/api/v1/depth?limit=1000&symbol=" + market;
     }
 
-    private void call(final HttpConnection socket, final String method, final Object parameters, final List<JsonNode> early)
-        throws IOException {
-        final JsonNode response =
-            socket.call(new Fields().with("method", method).with("params", parameters).with("id", 1), early::add);
+    private void call(final HttpConnection socket, final Fields request, final List<JsonNode> early) throws IOException {
+        final JsonNode response = socket.call(request.with("id", 1), early::add);
         if (response.has("error")) {
             witness.onRejected(text(response.get("error"), "code"));
-            throw new IOException(method + " is rejected: " + response);
+            throw new IOException(request.get("method") + " is rejected: " + response);
         }
     }
 
-    private void onMessage(final JsonNode data, final long includedReport) {
+    private void onMessage(final JsonNode data) {
         if ("balance".equals(text(data, "e"))) {
             view.onBalance(text(data, "asset"), text(data, "available"), text(data, "locked"));
         } else if (data.has("report_number")) {
             final Facts told = report(data);
             witness.onReport(number(data, "report_number"), told);
-            if (number(data, "report_number") > includedReport && told.has(Fact.ORDER_ID)) {
+            if (number(data, "report_number") > appliedReport && told.has(Fact.ORDER_ID)) {
                 view.onOrder(withDerived(told));
             }
+            appliedReport = Math.max(appliedReport, number(data, "report_number"));
         }
     }
 
@@ -212,14 +225,20 @@ public final class V1Client extends WebClient {
         settleEntry(attempt, order, reply, deadlineMs, line);
     }
 
-    private void amend(final Request.Amend amend, final Line line) {
+    private void amend(final List<Request.Amend> amends, final Line line) {
         final long deadlineMs = newDeadlineMs();
-        final Attempts.Attempt attempt = amendment(amend.order(), amend.terms(), deadlineMs);
-        final Reply reply = line.v1("PUT", "/order", new Fields().with("order_id", amend.order().get(Fact.ORDER_ID).toString())
-            .with("price", amend.price(), Market::price).with("quantity", amend.quantity(), Market::quantity)
-            .with("deadline", deadlineMs));
-        onOrder(reply, reply.body());
-        settle(attempt, amend.order(), reply);
+        final List<Attempts.Attempt> attempts = amends.stream().map(it -> amendment(it.order(), it.terms(), deadlineMs)).toList();
+        final List<Fields> entries = amends.stream().map(it -> new Fields().with("price", it.price(), Market::price)
+            .with("order_id", it.order().get(Fact.ORDER_ID).toString()).with("quantity", it.quantity(), Market::quantity))
+            .toList();
+        final boolean isBatch = amends.size() > 1;
+        final Fields body = isBatch ? new Fields().with("orders", entries) : entries.getFirst();
+        final Reply reply = line.v1("PUT", isBatch ? "/orders" : "/order", body.with("deadline", deadlineMs));
+        for (int i = 0; i < amends.size(); i++) {
+            final Reply part = isBatch ? part(reply, i) : reply;
+            onOrder(part, part.body());
+            settle(attempts.get(i), amends.get(i).order(), part);
+        }
     }
 
     private void cancel(final Facts order, final Line line) {

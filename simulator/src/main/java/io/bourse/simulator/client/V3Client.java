@@ -46,6 +46,7 @@ public final class V3Client extends WebClient {
                 reply.body().valueStream().filter(each -> each.has("orderId")).forEach(order -> onOrder(reply, order));
             }
             case Request.Amend it -> amend(it, line);
+            case Request.AmendBatch it -> it.amends().forEach(amend -> amend(amend, line));
             case Request.Replace it -> replace(it, line);
             case Request.Status it -> {
                 final Reply reply = line.v3("GET", "/order", "order.status", about(it.order()));
@@ -194,7 +195,13 @@ public final class V3Client extends WebClient {
             .with("newClientOrderId", amend.newClientOrderId());
         final Attempts.Attempt attempt =
             amendment(amend.order(), new Facts().with(Fact.QUANTITY, amend.quantity()), deadlineMs(fields));
-        settle(attempt, amend.order(), line.v3("PUT", "/order/amend/keepPriority", "order.amend.keepPriority", fields));
+        final Reply reply = line.v3("PUT", "/order/amend/keepPriority", "order.amend.keepPriority", fields);
+        if (reply.outcome() == Outcome.SUCCESS) {
+            final JsonNode order = reply.body().get("amendedOrder");
+            witness.onOrder(facts(order).with(Fact.CLIENT_ORDER_ID, text(order, "clientOrderId"))
+                .with(Fact.QUANTITY, Market.lots(text(order, "qty"))), reply.sentNs());
+        }
+        settle(attempt, amend.order(), reply);
     }
 
     private void cancel(final Facts order, final Line line) {

@@ -24,8 +24,9 @@ public final class Workload {
     /** A client with more open orders mostly cancels. */
     private static final int OPEN_ORDERS_MAX = 25;
     private static final List<Side> SIDES = List.of(Side.BUY, Side.SELL);
-    private static final List<SelfTradePrevention> PREVENTIONS = List.of(SelfTradePrevention.EXPIRE_TAKER,
-        SelfTradePrevention.EXPIRE_MAKER, SelfTradePrevention.EXPIRE_BOTH, SelfTradePrevention.DECREMENT);
+    private static final List<SelfTradePrevention> PREVENTIONS = List.of(SelfTradePrevention.NONE,
+        SelfTradePrevention.EXPIRE_TAKER, SelfTradePrevention.EXPIRE_MAKER, SelfTradePrevention.EXPIRE_BOTH,
+        SelfTradePrevention.DECREMENT);
 
     private final Scheduler scheduler;
     private final RandomGenerator random;
@@ -68,12 +69,15 @@ public final class Workload {
             return new Request.CancelList(order);
         }
         final boolean hasLimit = order.number(Fact.PRICE) != 0;
-        return switch (random.nextInt(hasLimit ? 10 : 5)) {
+        return switch (random.nextInt(hasLimit ? 11 : 5)) {
             case 0 -> new Request.Status(order);
             case 1 -> new Request.CancelBatch(open.subList(0, Math.min(open.size(), random.nextInt(1, 5))));
             case 2, 3, 4 -> new Request.Cancel(order);
             case 5, 6 -> new Request.Amend(order, order.number(Fact.PRICE), quantity(), nextId());
             case 7 -> new Request.Amend(order, nearPrice(), quantity(), nextId());
+            case 8 -> new Request.AmendBatch(Stream.concat(Stream.of(order), open.stream().limit(3))
+                .filter(each -> each.number(Fact.PRICE) != 0)
+                .map(each -> new Request.Amend(each, nearPrice(), quantity(), nextId())).toList());
             default -> new Request.Replace(order, limit(Market.of(order), order.isBuy() ? Side.BUY : Side.SELL));
         };
     }
@@ -139,7 +143,7 @@ public final class Workload {
         final Terms order = new Terms(nextId(), market, side);
         order.price = scheduler.chance(0.5) ? passivePrice(side) : nearPrice();
         order.quantity = quantity();
-        order.selfTradePrevention = scheduler.chance(0.3) ? scheduler.pick(PREVENTIONS) : SelfTradePrevention.NONE;
+        order.selfTradePrevention = scheduler.chance(0.3) ? scheduler.pick(PREVENTIONS) : null;
         return order;
     }
 

@@ -8,6 +8,7 @@ import io.netty.channel.ChannelMetadata;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.EventLoop;
+import io.netty.util.concurrent.SingleThreadEventExecutor;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -23,6 +24,7 @@ final class NettySocket extends AbstractChannel {
     private static final InetSocketAddress CLIENT = new InetSocketAddress(InetAddress.getLoopbackAddress(), 50_000);
 
     private final ChannelConfig config = new NettyOptions(this);
+    private final Runnable closer = () -> unsafe().close(voidPromise());
     private final Socket socket;
     private boolean isClosed;
     private boolean isReadWanted;
@@ -30,6 +32,13 @@ final class NettySocket extends AbstractChannel {
     NettySocket(final NettyPort port, final Socket socket) {
         super(port);
         this.socket = socket;
+    }
+
+    /** A loop that stops closes its connections, as it does with those of the operating system. */
+    @Override
+    protected void doRegister(final ChannelPromise promise) {
+        ((SingleThreadEventExecutor) eventLoop()).addShutdownHook(closer);
+        promise.setSuccess();
     }
 
     @Override
@@ -81,6 +90,7 @@ final class NettySocket extends AbstractChannel {
     protected void doClose() {
         isClosed = true;
         socket.close();
+        ((SingleThreadEventExecutor) eventLoop()).removeShutdownHook(closer);
     }
 
     @Override

@@ -47,7 +47,12 @@ public final class Witness {
 
     /** The client has subscribed anew, and has read the state instead of the reports so far. */
     public void skipReports() {
-        newestReport = account.newestReport();
+        skipReportsThrough(account.newestReport());
+    }
+
+    /** The client has asked for the reports after this one. */
+    public void skipReportsThrough(final long number) {
+        newestReport = number;
     }
 
     /** The client has received a report with a number. No report may be left out before it. */
