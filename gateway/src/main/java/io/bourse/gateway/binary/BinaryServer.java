@@ -8,8 +8,6 @@ import io.bourse.gateway.tcp.EventLoops;
 import io.bourse.gateway.tcp.ListeningPort;
 import io.netty.handler.ssl.SslContext;
 import io.netty.util.concurrent.FastThreadLocal;
-import org.agrona.concurrent.EpochNanoClock;
-import org.agrona.concurrent.OffsetEpochNanoClock;
 
 import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
@@ -17,7 +15,6 @@ import java.util.concurrent.TimeUnit;
 /** Listens for clients of the binary protocol and holds the shared state of their connections. */
 public final class BinaryServer implements AutoCloseable {
     private static final long TIMESTAMP_REACH_NS = TimeUnit.SECONDS.toNanos(5);
-    private static final EpochNanoClock CLOCK = new OffsetEpochNanoClock();
 
     private final FastThreadLocal<RequestAdapter> adapters;
     private final ClientSessions clients;
@@ -88,11 +85,7 @@ public final class BinaryServer implements AutoCloseable {
 
     /** Whether a client's timestamp is close enough to the gateway's clock. */
     static boolean isNow(final long timestampNs) {
-        return timestampNs > 0 && Math.abs(timestampNs - nowNs()) <= TIMESTAMP_REACH_NS;
-    }
-
-    /** Time of day, ns since the epoch. */
-    static long nowNs() {
-        return CLOCK.nanoTime();
+        final long nowNs = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
+        return timestampNs > 0 && Math.abs(timestampNs - nowNs) <= TIMESTAMP_REACH_NS;
     }
 }

@@ -4,6 +4,8 @@ import io.bourse.gateway.limits.RequestBudget;
 import io.bourse.gateway.session.Frame;
 import io.bourse.trading.RequestDoneDecoder;
 import io.bourse.trading.SessionCode;
+import org.agrona.concurrent.EpochNanoClock;
+import org.agrona.concurrent.OffsetEpochNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.nio.ByteOrder;
@@ -20,6 +22,7 @@ final class RequestGate {
     private static final int SESSION = Frame.BODY + 8 + RequestDoneDecoder.sessionIdEncodingOffset();
     private static final int TIMES = Frame.BODY + 8 + RequestDoneDecoder.sendTimeNsEncodingOffset();
 
+    private final EpochNanoClock clock = new OffsetEpochNanoClock();
     private final AnswerPublisher answers;
     private final int sessionId;
     private final boolean mayTrade;
@@ -66,7 +69,7 @@ final class RequestGate {
         if (times == null) {
             times = new RequestTimes();
         }
-        times.put(request, sendTimeNs, BinaryServer.nowNs());
+        times.put(request, sendTimeNs, clock.nanoTime());
         return true;
     }
 
@@ -91,7 +94,7 @@ final class RequestGate {
                 frame.putLong(TIMES, times.sendTimeNs(request), ByteOrder.LITTLE_ENDIAN);
                 frame.putLong(TIMES + 8, times.receivedTimeNs(request), ByteOrder.LITTLE_ENDIAN);
             }
-            frame.putLong(TIMES + 16, BinaryServer.nowNs(), ByteOrder.LITTLE_ENDIAN);
+            frame.putLong(TIMES + 16, clock.nanoTime(), ByteOrder.LITTLE_ENDIAN);
         }
     }
 

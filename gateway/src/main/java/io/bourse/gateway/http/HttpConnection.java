@@ -19,6 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Date;
 import java.util.Map;
@@ -202,7 +203,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
             .set(HttpHeaderNames.CONTENT_TYPE, answer.contentType())
             .set("X-Content-Type-Options", "nosniff")
             .set("Referrer-Policy", "no-referrer")
-            .set(HttpHeaderNames.DATE, DateFormatter.format(new Date()));
+            .set(HttpHeaderNames.DATE, DateFormatter.format(Date.from(Instant.now())));
         if (answer.status() != 204) {
             response.headers().set(HttpHeaderNames.CONTENT_LENGTH, answer.body().length);
         }

@@ -4,7 +4,7 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.util.concurrent.EventExecutor;
 
-import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** Distributes public updates to the event loops that have readers of their stream. */
@@ -13,7 +13,7 @@ public final class StreamHub {
     private static final String RECONNECT = "reconnect";
     private static final String DEPTH = "depth.";
 
-    private final Map<EventExecutor, StreamFanout> fanouts = new IdentityHashMap<>();
+    private final Map<EventExecutor, StreamFanout> fanouts = new LinkedHashMap<>();
     private final DepthInterval tenths = new DepthInterval(100, this::offer);
     private final DepthInterval seconds = new DepthInterval(1_000, this::offer);
 

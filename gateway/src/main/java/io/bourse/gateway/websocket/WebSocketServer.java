@@ -22,11 +22,12 @@ import io.netty.handler.codec.http.websocketx.WebSocketDecoderConfig;
 import io.netty.handler.codec.http.websocketx.WebSocketServerHandshaker13;
 
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -49,7 +50,7 @@ public final class WebSocketServer implements WebSocketUpgrade, AutoCloseable {
         .withUTF8Validator(false)
         .build();
 
-    private final Set<WebSocketSession> sessions = ConcurrentHashMap.newKeySet();
+    private final Set<WebSocketSession> sessions = Collections.synchronizedSet(new LinkedHashSet<>());
     private final SocketServices services;
     private final Origins origins;
     private int cutOffSeconds;
@@ -66,7 +67,7 @@ public final class WebSocketServer implements WebSocketUpgrade, AutoCloseable {
             cutOffSeconds = isConnected.getAsBoolean() ? 0 : cutOffSeconds + 1;
             if (cutOffSeconds == WebSocketLimits.CUT_OFF_SECONDS) {
                 cutOffSeconds = 0;
-                sessions.forEach(WebSocketSession::onCutOff);
+                List.copyOf(sessions).forEach(WebSocketSession::onCutOff);
             }
         }, 1, 1, TimeUnit.SECONDS);
     }
@@ -150,7 +151,7 @@ public final class WebSocketServer implements WebSocketUpgrade, AutoCloseable {
     @Override
     public void close() {
         final long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(WebSocketLimits.CLOSE_MS);
-        sessions.stream().map(session -> session.channel().eventLoop().submit(session::onShutdown)).toList()
+        List.copyOf(sessions).stream().map(session -> session.channel().eventLoop().submit(session::onShutdown)).toList()
             .forEach(told -> told.awaitUninterruptibly(deadlineNs - System.nanoTime(), TimeUnit.NANOSECONDS));
     }
 
