@@ -51,6 +51,13 @@
   <build>
     <plugins>
       <plugin>
+        <!-- The exchange of the tests, for the contracts of the simulator. -->
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution><id>test-exchange</id><goals><goal>test-jar</goal></goals></execution>
+        </executions>
+      </plugin>
+      <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>

@@ -79,15 +79,24 @@ public final class Host {
             throw new IllegalStateException("a task of " + name + " blocks outside of a thread");
         }
         final Scheduler.Task timeout = after(durationNs, () -> LockSupport.unpark(thread));
+        if (thread.isInterrupted()) {
+            // Its park returns at once, and time must pass all the same.
+            Thread.yield();
+        }
         LockSupport.park();
         timeout.cancel();
     }
 
-    /** Blocks the calling thread of this process for a virtual time. */
+    /** Blocks the calling thread of this process for a virtual time. An interrupt does not end the sleep, and stays set. */
     public void sleep(final long durationNs) {
         final long endNs = scheduler.nowNs() + durationNs;
+        boolean wasInterrupted = false;
         while (scheduler.nowNs() < endNs) {
+            wasInterrupted |= Thread.interrupted();
             park(endNs - scheduler.nowNs());
+        }
+        if (wasInterrupted) {
+            Thread.currentThread().interrupt();
         }
     }
 

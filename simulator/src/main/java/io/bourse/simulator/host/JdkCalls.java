@@ -1,5 +1,6 @@
 package io.bourse.simulator.host;
 
+import io.bourse.gateway.tcp.EventLoops;
 import io.bourse.simulator.loader.Replaces;
 import io.netty.channel.ChannelFuture;
 import io.netty.util.concurrent.Future;
@@ -144,8 +145,11 @@ public final class JdkCalls {
     }
 
     @Replaces(Thread.class)
-    public static void sleep(final long durationMs) {
+    public static void sleep(final long durationMs) throws InterruptedException {
         caller().sleep(TimeUnit.MILLISECONDS.toNanos(durationMs));
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
+        }
     }
 
     @Replaces(Thread.class)
@@ -201,6 +205,13 @@ public final class JdkCalls {
     @Replaces(Future.class)
     public static boolean awaitUninterruptibly(final Future<?> future, final long timeout, final TimeUnit unit) {
         return poll(future::isDone, unit.toNanos(timeout));
+    }
+
+    /** A real thread completes the future of the group, so this returns the future of its only loop. */
+    @Replaces(EventLoops.class)
+    public static Future<?> shutdownGracefully(
+        final EventLoops loops, final long quietPeriod, final long timeout, final TimeUnit unit) {
+        return loops.next().shutdownGracefully(quietPeriod, timeout, unit);
     }
 
     private static boolean poll(final BooleanSupplier condition, final long timeoutNs) {

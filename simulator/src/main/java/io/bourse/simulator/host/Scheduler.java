@@ -117,7 +117,7 @@ public final class Scheduler {
             return;
         }
         if (nowNs - checkedNs < TimeUnit.SECONDS.toNanos(1)) {
-            trace.onFailure(new IllegalStateException("a thread does not sleep while it waits"));
+            throw new IllegalStateException("a thread does not sleep while it waits");
         }
         checkedNs = nowNs;
     }

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  * replacement. Netty, Agrona and QuickFIX/J read the clock too and cannot be given another one, which is why this is done in the
  * byte code and not by passing a clock to every class.
  */
-final class RedirectingLoader extends ClassLoader {
+public final class RedirectingLoader extends ClassLoader {
     private static final List<String> REDIRECTED = List.of("io.bourse.", "io.netty.", "org.agrona.concurrent.", "quickfix.");
     /** Aeron names types of Agrona in its interfaces, and each copy needs its own loggers. Other libraries are shared. */
     private static final List<String> LOADED_AGAIN =
@@ -50,7 +50,8 @@ final class RedirectingLoader extends ClassLoader {
     private final Map<String, DirectMethodHandleDesc> replacements = new HashMap<>();
     private final Map<String, byte[]> replaced;
 
-    RedirectingLoader(final Map<String, byte[]> replaced) throws ReflectiveOperationException {
+    /** Creates a loader in which some class files, by class name, take the place of those on the class path. */
+    public RedirectingLoader(final Map<String, byte[]> replaced) throws ReflectiveOperationException {
         super("simulated", RedirectingLoader.class.getClassLoader());
         this.replaced = replaced;
         for (final String name : REPLACEMENTS) {

@@ -5,9 +5,11 @@ import io.bourse.simulator.host.Trace;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -22,6 +24,7 @@ public final class Attempts {
     public enum Effect { ENTRY, AMENDMENT, CANCELLATION }
 
     private final Map<Key, Wish> wishes = new HashMap<>();
+    private final Set<Long> watchedAccountIds = new HashSet<>();
     private final Trace trace;
 
     /** The subject is that of {@link TrueOrder#subject}. Client order ids are unique in a run. */
@@ -56,7 +59,15 @@ public final class Attempts {
         return attempt;
     }
 
+    /** From now on, the engine may execute only what the client of this account has asked for. */
+    void watch(final long accountId) {
+        watchedAccountIds.add(accountId);
+    }
+
     void onExecuted(final Effect effect, final TrueOrder order, final long timeNs) {
+        if (!watchedAccountIds.contains(order.accountId())) {
+            return;
+        }
         final Key key = new Key(effect, order.subject());
         final Wish wish = wish(key);
         final long timeMs = TimeUnit.NANOSECONDS.toMillis(timeNs);

@@ -38,6 +38,7 @@ public final class Witness {
         this.calm = calm;
         this.trace = trace;
         this.client = client;
+        truth.attempts().watch(accountId);
     }
 
     /** Records a request before it is sent, see {@link Attempts#add}. */

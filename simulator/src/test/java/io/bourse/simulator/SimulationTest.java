@@ -1,0 +1,81 @@
+package io.bourse.simulator;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.bourse.Figures;
+import io.bourse.simulator.loader.Run;
+import io.bourse.simulator.loader.Simulator;
+import io.bourse.simulator.loader.Violation;
+import io.bourse.testing.Seeds;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
+
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.lang.ProcessBuilder.Redirect;
+import java.util.List;
+import java.util.Map;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** A short simulation with the seed of the commit, and the promises of {@code ./bourse simulate}. */
+final class SimulationTest {
+    private static final int FAULTS = 100;
+    private static final int SEEDS = 4;
+    private static final Simulator SIMULATOR = Simulator.load(Map.of());
+
+    @Test
+    void shouldFindNoViolation() {
+        final Campaign campaign = new Campaign(FAULTS);
+        for (int i = 0; i < SEEDS; i++) {
+            final Run run = SIMULATOR.run(Seeds.seed() + i, FAULTS, null);
+            campaign.add(run);
+            assertTrue(campaign.isClean(), campaign::text);
+            assertEquals(FAULTS, run.faults());
+            assertTrue(run.counts().get("report FILL") > FAULTS, () -> "the clients hardly traded: " + run.counts());
+        }
+        Figures.note("simulation: " + campaign.text().lines().findFirst().orElseThrow());
+    }
+
+    /** The other process has other identity hashes and another order of immutable maps, and has run no other seed. */
+    @Test
+    void shouldRepeatARunInAnotherProcess() throws Exception {
+        final Process other = new ProcessBuilder(ProcessHandle.current().info().command().orElseThrow(), "@../jvm.options",
+            "@jvm.options", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Duser.timezone=Asia/Tokyo", "-Duser.language=de",
+            "-cp", System.getProperty("java.class.path"), SimulateCommand.class.getName(),
+            "--seed", Long.toString(Seeds.seed()), "--faults", "30", "--json").redirectError(Redirect.DISCARD).start();
+        final String otherSeedsHash = SIMULATOR.run(Seeds.seed() + 1, 30, null).traceHash();
+        final Run run = SIMULATOR.run(Seeds.seed(), 30, null);
+        final JsonNode printed = new ObjectMapper().readTree(other.getInputStream());
+
+        assertEquals(0, other.waitFor(), printed::toString);
+        assertEquals("[]", printed.get("violations").toString());
+        assertEquals(run.traceHash(), printed.get("trace_hash").asText());
+        assertNotEquals(otherSeedsHash, run.traceHash());
+    }
+
+    @Test
+    void shouldPrintTheCommandAndTheStepsOfAViolation() {
+        final Campaign campaign = new Campaign(200);
+        campaign.add(new Run(7, 12, 30_000, 0, "00", List.of(new Violation("It broke.", 29_500, List.of("a step"))), Map.of()));
+
+        assertFalse(campaign.isClean());
+        assertTrue(campaign.text().contains("a step\n\nViolation at 29.500 s: It broke."), campaign::text);
+        assertTrue(campaign.text().contains("./bourse simulate --seed 7 --faults 200"), campaign::text);
+        assertEquals(1, ((List<?>) campaign.json().get("violations")).size());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--faults=-1", "--faults=20001", "--minutes=-1", "--minutes=NaN", "--seed=x"})
+    void shouldRejectAnInvalidOption(final String option) {
+        final StringWriter errors = new StringWriter();
+
+        assertEquals(2, new CommandLine(new SimulateCommand()).setErr(new PrintWriter(errors)).execute(option));
+        assertTrue(errors.toString().lines().findFirst().orElseThrow().contains(option.split("=")[0]), errors::toString);
+    }
+}
