@@ -379,7 +379,8 @@
   <profiles>
     <profile>
       <id>slow</id>
-      <properties><test.excluded.tags>none</test.excluded.tags></properties>
+      <!-- The tests with the tag alone measure gaps in the service, so .ci/release gives them the whole machine. -->
+      <properties><test.excluded.tags>alone</test.excluded.tags></properties>
     </profile>
     <profile>
       <!-- Sources and Javadoc of the libraries, for ./bourse package. -->

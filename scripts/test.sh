@@ -17,6 +17,12 @@ show_errors() { # Maven log: in the list of failed tests, only the first line of
   awk '/^\[/ { whole = /^\[ERROR\]   [^ ]/ } (whole || /^\[ERROR\]/) && ++lines <= 150' "$1"
 }
 
+unexpected_skips() { # prints the skipped tests that .ci/skipped.txt does not name
+  { cat ./*/target/surefire-reports/TEST-*.xml 2> /dev/null || true; } \
+    | awk -F'"' '/^ *<testcase / { test = $4 "#" $2 } /^ *<skipped/ { print test }' \
+    | { grep -vFf <(grep -v '^#' .ci/skipped.txt) || true; }
+}
+
 # Uses the processor while the tests of the first modules wait for timeouts. If it fails, the test that needs it says why.
 prepare_slow_tests() {
   set -m
@@ -68,6 +74,11 @@ run_test() {
   echo
   if [ "$result" -ne 0 ] && [ "$failed" -eq 0 ]; then
     echo "the build failed outside the tests: see $log"
+  fi
+  if [ "${CI:-}" = true ] && [ -n "$(unexpected_skips)" ]; then
+    echo "These tests were skipped, which is a failure in CI. Install what they need; their reports say what that is."
+    unexpected_skips
+    result=1
   fi
   echo "$((total - failed - skipped)) passed, $failed failed, $skipped skipped"
   return "$result"

@@ -15,28 +15,15 @@ import java.util.concurrent.TimeUnit;
 
 /** A run of {@code ./bourse chaos --json}: its exit code, report and progress output. */
 record ChaosRun(int exitCode, JsonNode report, String progress) {
-    /**
-     * Environment variable that adds a long campaign with all kinds of fault. If it is set, a campaign that
-     * cannot run is a failure.
-     */
-    static final String REQUIRED = "BOURSE_CHAOS_REQUIRED";
-
     private static final Path ROOT = Path.of(System.getProperty("bourse.root", "..")).toAbsolutePath().normalize();
     private static final Path TARGET = Path.of(System.getProperty("bourse.target", "target")).toAbsolutePath().normalize();
-
-    /** Skips the test with a message unless all campaigns are required. */
-    static void onlyWhenRequired(final String name) {
-        if (System.getenv(REQUIRED) == null) {
-            skip("SKIPPED chaos " + name + ": set " + REQUIRED + "=1, or use ./bourse chaos");
-        }
-    }
 
     /** Folder for the logs and the report of a run. */
     static Path folder(final String name) {
         return TARGET.resolve("chaos").resolve(name);
     }
 
-    /** Executes a run. If that is not possible here, the test is skipped with a message, or fails if campaigns are required. */
+    /** Executes a run. If that is not possible here, the test is skipped with a message. */
     static ChaosRun of(final String name, final int minutesLimit, final String... options)
         throws IOException, InterruptedException {
         final Path folder = Files.createDirectories(TARGET.resolve("chaos"));
@@ -58,9 +45,6 @@ record ChaosRun(int exitCode, JsonNode report, String progress) {
         }
         final String said = Files.readString(output, StandardCharsets.UTF_8);
         if (said.startsWith("SKIPPED")) {
-            if (System.getenv(REQUIRED) != null) {
-                throw new AssertionError(REQUIRED + " is set, and: " + said);
-            }
             skip(said);
         }
         final ChaosRun run =

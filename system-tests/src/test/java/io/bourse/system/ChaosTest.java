@@ -13,10 +13,7 @@ import java.util.concurrent.TimeUnit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/**
- * The campaigns that the slow tier runs if possible (root, iproute2): a few short faults that need no additional packages. If
- * campaigns are required, twelve faults of all kinds follow. {@code ./bourse chaos --seed N --faults K} runs more.
- */
+/** Short campaigns on real processes. They need root, iproute2 and nftables. {@code ./bourse chaos} runs longer ones. */
 @Timeout(value = 900, unit = TimeUnit.SECONDS)
 @Tag("slow")
 @Order(ExchangeProcess.MANY_PROCESSES)
@@ -44,9 +41,15 @@ final class ChaosTest {
         check("power-loss", POWER_SEED, POWER_LOSSES, "--durability", "power", "--kinds", "power-loss");
     }
 
+    /** The campaign of {@code .ci/run}. A campaign draws every one of its kinds before it repeats one. */
+    @Test
+    void shouldKeepEveryPromiseUnderKillsAPartitionAndAPause() throws IOException, InterruptedException {
+        final List<String> kinds = List.of("kill-leader", "kill-gateway", "kill-persistence", "isolate-leader", "pause-gateway");
+        check("gate", Seeds.seed(), kinds.size(), "--kinds", String.join(",", kinds));
+    }
+
     @Test
     void shouldKeepEveryPromiseUnderFaultsOfAllKinds() throws IOException, InterruptedException {
-        ChaosRun.onlyWhenRequired("all-kinds");
         check("all-kinds", Seeds.seed(), 12);
     }
 

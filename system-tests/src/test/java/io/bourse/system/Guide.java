@@ -15,7 +15,6 @@ import static io.bourse.system.Hosts.ROOT;
 import static io.bourse.system.Hosts.TARGET;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** Executes the commands of a page of the manual on simulated hosts. */
 final class Guide {
@@ -35,10 +34,6 @@ final class Guide {
     /** A page of a source tree. */
     Guide(final Path tree, final String page) throws IOException {
         text = Files.readString(tree.resolve(page));
-    }
-
-    static void assumeRunbooksAreWanted() {
-        assumeTrue(System.getenv("BOURSE_TEST_RUNBOOKS") != null, "SKIPPED runbooks: .ci/release runs them");
     }
 
     /** The script for all steps of the page. */

@@ -31,7 +31,7 @@ final class Hosts {
                 + "mount -t tmpfs t $d; mkdir $d/u $d/w $d/r; mount -t overlay o -o lowerdir=/,upperdir=$d/u,workdir=$d/w $d/r");
         if (possible.exitCode() != 0) {
             final String why = "SKIPPED a test on simulated hosts: needs root, namespaces, overlay file systems, and the "
-                + "packages that .ci/run installs: " + possible.output();
+                + "packages that .ci/release installs: " + possible.output();
             Figures.note(why);
             Assumptions.abort(why);
         }

@@ -18,8 +18,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 final class HostsUpgradeSystemTest {
     @Test
     @ResourceLock(Hosts.MACHINE)
+    @Tag("alone")
     void shouldUpgradeAnInstallationOfTheLastReleaseAndLoseNothing() throws IOException, InterruptedException {
-        Guide.assumeRunbooksAreWanted();
         Hosts.requireHosts("curl", "jq", "nft", "haproxy");
         final Path tree = Release.V0_8_0.tree();
         final Path earlier = Packages.file(Packages.of(tree), ".deb");

@@ -91,6 +91,7 @@ final class InstallationSystemTest {
     @Test
     @Timeout(value = Hosts.MINUTES_MAX + 1, unit = TimeUnit.MINUTES)
     @ResourceLock(Hosts.MACHINE)
+    @Tag("alone")
     void shouldRunInContainers() throws IOException, InterruptedException {
         final String debian = System.getenv("BOURSE_TEST_DEBIAN");
         Assumptions.assumeTrue(debian != null, "SKIPPED containers: .ci/release runs them");

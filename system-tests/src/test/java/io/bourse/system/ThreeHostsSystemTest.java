@@ -51,8 +51,8 @@ final class ThreeHostsSystemTest {
 
     @Test
     @ResourceLock(Hosts.MACHINE)
+    @Tag("alone")
     void shouldDoWhatTheRunbooksSay() throws IOException, InterruptedException {
-        Guide.assumeRunbooksAreWanted();
         final Guide guide = new Guide(ROOT, Guide.RUNBOOKS);
         final Path folder = TARGET.resolve("runbooks");
         final String said = Guide.follow(folder, Packages.file(".deb"), "",
@@ -67,8 +67,8 @@ final class ThreeHostsSystemTest {
 
     @Test
     @ResourceLock(Hosts.MACHINE)
+    @Tag("alone")
     void shouldTakeOverAtASecondSite() throws IOException, InterruptedException {
-        Guide.assumeRunbooksAreWanted();
         final Guide guide = new Guide(ROOT, Guide.RUNBOOKS);
         final String said = Guide.follow(TARGET.resolve("second-site"), Packages.file(".deb"), "",
             installation() + guide.stepsFrom(SECOND_SITE));

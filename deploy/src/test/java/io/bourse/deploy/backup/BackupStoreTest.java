@@ -35,7 +35,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-/** The store in a folder and on SeaweedFS, an S3 server that {@code .ci/run} installs. */
+/** The store in a folder and on SeaweedFS, an S3 server that {@code .ci/release} installs. */
 @Timeout(180)
 class BackupStoreTest {
     private static final Instant MONDAY = Instant.parse("2030-01-07T00:00:00Z");
@@ -101,7 +101,7 @@ class BackupStoreTest {
     @Tag("slow")
     void shouldKeepBackupsInABucket() throws Exception {
         final String program = System.getenv("BOURSE_TEST_S3");
-        assumeTrue(program != null, "SKIPPED backups in S3: BOURSE_TEST_S3 is not set, see .ci/run");
+        assumeTrue(program != null, "SKIPPED backups in S3: BOURSE_TEST_S3 is not set, see .ci/release");
         final Map<String, String> environment = new HashMap<>(Map.of("AWS_ACCESS_KEY_ID", "key", "AWS_SECRET_ACCESS_KEY", "s/+"));
         final Process server = startServer(program, environment);
         try {

@@ -1,0 +1,33 @@
+# shellcheck shell=bash
+# For .ci/run and .ci/release: installs the programs without which tests would be skipped.
+
+# A missing linter and a skipped test are then failures.
+export CI=true
+CACHE="${XDG_CACHE_HOME:-$HOME/.cache}/bourse"
+
+install_debian() { # names of packages
+  if [ "$(id -u)" = 0 ] && command -v apt-get > /dev/null && ! dpkg -s "$@" > /dev/null 2>&1; then
+    apt-get update -qq
+    DEBIAN_FRONTEND=noninteractive apt-get install -qq -y --no-install-recommends "$@"
+  fi
+}
+
+install_conda() { # the folder in the cache, a program that it gets, and names of packages
+  [ -x "$CACHE/$1/bin/$2" ] || micromamba create -qy -p "$CACHE/$1" -c conda-forge "${@:3}"
+}
+
+install_common_tools() {
+  # A proxy for the smuggling test, tools for simulated hosts, promtool, and a linter.
+  install_debian nginx-light iproute2 nftables curl jq prometheus shellcheck &
+  local installing=$! server
+  export BOURSE_TEST_REDIS="$CACHE/test-redis"
+  for server in redis-server=7.2 redis-server=8.8 valkey-server=9.1; do
+    install_conda "test-redis/${server/=/-}" "${server%=*}" "$server"
+  done
+  wait "$installing"
+  scripts/lint.sh --install
+  # Earlier releases are built from the history.
+  if [ "$(git rev-parse --is-shallow-repository)" = true ]; then
+    git fetch --unshallow
+  fi
+}
