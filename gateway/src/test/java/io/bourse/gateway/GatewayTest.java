@@ -544,7 +544,8 @@ class GatewayTest {
             client.send("{\"method\":\"SUBSCRIBE\",\"params\":[\"depth." + market + "\"],\"id\":1}");
             assertEquals("{\"result\":null,\"id\":1}", client.awaitReply().toString());
             client.send("{\"method\":\"SUBSCRIBE\",\"params\":[\"trade." + market + "\",\"depth.NO_SUCH\"],\"id\":2}");
-            assertEquals("UNKNOWN_STREAM", client.awaitReply().path("error").path("code").asText());
+            // This gateway has never reached the cluster, so it cannot know that Redis has every market.
+            assertEquals("MARKET_DATA_UNAVAILABLE", client.awaitReply().path("error").path("code").asText());
             client.send("{\"method\":\"LIST\",\"id\":3}");
             assertEquals("{\"result\":[\"depth." + market + "\"],\"id\":3}", client.awaitReply().toString());
         }
