@@ -382,6 +382,34 @@ class FixTest {
         }
     }
 
+    /** Each of these fills is held back for a moment, and together they fill the connection's buffer several times. */
+    @Test
+    void shouldSendABacklogOfFillsByAmountOnceAndInOrder() throws Exception {
+        final int fills = 900;
+        exchange.defineAssets("LAG");
+        exchange.defineMarket("LAG", "QUO");
+        final RestClient user = exchange.trader("QUO");
+        ok(exchange.trader("LAG").post("/api/v1/order",
+            Map.of("market", "LAG_QUO", "side", "SELL", "price", "10", "quantity", Integer.toString(fills))));
+        try (RawFixClient desk = new RawFixClient(first.fixPort(), user, 1)) {
+            desk.logOn("");
+            desk.send("D", "11=first 55=LAG_QUO 54=1 40=1 152=10");
+            desk.await("150=F 11=first");
+        }
+        for (int i = 1; i < fills; i++) {
+            ok(user.post("/api/v1/order", Map.of("market", "LAG_QUO", "side", "BUY", "type", "MARKET", "quote_quantity", "10",
+                "client_order_id", "lag-" + i)));
+        }
+
+        try (RawFixClient desk = new RawFixClient(first.fixPort(), user, 1)) {
+            desk.logOn("141=Y");
+            desk.await("150=F 39=2 11=lag-1");
+            for (int i = 2; i < fills; i++) {
+                assertFields("39=2 11=lag-" + i, desk.await("150=F"));
+            }
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({"FIX.4.1", "FIXT.1.1"})
     void shouldLogOutAClientThatChangesItsVersion(final String version) throws Exception {

@@ -13,6 +13,8 @@ import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.DecoderException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import quickfix.Message;
 import quickfix.MessageUtils;
 import quickfix.field.BeginString;
@@ -23,6 +25,7 @@ import quickfix.field.SendingTime;
 import quickfix.field.TargetCompID;
 import quickfix.field.Text;
 
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDateTime;
@@ -41,6 +44,7 @@ import java.util.concurrent.TimeUnit;
  * connection, except for the methods of {@link ClientConnection}.
  */
 final class FixConnection extends SimpleChannelInboundHandler<String> implements ClientConnection {
+    private static final Logger LOG = LoggerFactory.getLogger(FixConnection.class);
     private static final int LOGON_TIMEOUT_MS = 5_000;
     private static final String CUT_OFF = "NO_LEADER: this gateway has lost the cluster; log on at another one";
 
@@ -102,7 +106,8 @@ final class FixConnection extends SimpleChannelInboundHandler<String> implements
     @Override
     public void channelWritabilityChanged(final ChannelHandlerContext ctx) {
         if (session != null) {
-            session.pump();
+            // Netty calls this in the middle of a write, during which no other report may be converted.
+            session.wake();
         }
     }
 
@@ -111,9 +116,13 @@ final class FixConnection extends SimpleChannelInboundHandler<String> implements
         if (session != null && cause instanceof DecoderException) {
             session.end("Malformed message: " + cause.getMessage());
             session.disconnect();
-        } else {
-            ctx.close();
+            return;
         }
+        // Failures of the socket and of TLS are the client's. All others are defects.
+        if (!(cause instanceof IOException || cause instanceof DecoderException)) {
+            LOG.error("the FIX connection of account {} has failed", accountId, cause);
+        }
+        ctx.close();
     }
 
     @Override

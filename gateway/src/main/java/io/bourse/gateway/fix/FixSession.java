@@ -384,12 +384,16 @@ final class FixSession extends ApplicationAdapter implements Responder {
 
     /** Runs an action on the event loop when a future is complete, unless the connection is closed by then. */
     <T> void whenComplete(final CompletableFuture<T> future, final BiConsumer<T, Throwable> action) {
-        future.whenCompleteAsync((result, failure) -> {
-            if (!isClosed) {
-                action.accept(result, failure);
-                context.flush();
+        future.whenComplete((result, failure) -> context.executor().execute(() -> {
+            try {
+                if (!isClosed) {
+                    action.accept(result, failure);
+                    context.flush();
+                }
+            } catch (final RuntimeException defect) {
+                context.pipeline().fireExceptionCaught(defect);
             }
-        }, context.executor());
+        }));
     }
 
     /** Runs an action on the event loop after a delay. */
