@@ -22,6 +22,8 @@ final class GatewayConnection {
     private static final long STABLE_NS = TimeUnit.SECONDS.toNanos(5);
     /** How long after a logon was given up its gateway may still open the session, for example after a pause. */
     private static final long LATE_LOGON_NS = TimeUnit.MINUTES.toNanos(1);
+    /** If the response to a logon takes longer, its timestamp may have expired on the way, for example in a paused gateway. */
+    private static final long PROMPT_NS = TimeUnit.SECONDS.toNanos(1);
     private static final int RETRY_MS_MIN = 10;
     private static final int RETRY_DOUBLINGS_MAX = 7;
 
@@ -234,7 +236,10 @@ final class GatewayConnection {
     }
 
     /** Whether the same gateway would refuse another attempt as well. */
-    private static boolean isLasting(final int code) {
+    private boolean isLasting(final int code) {
+        if (code == SessionCode.BAD_TIMESTAMP.value()) {
+            return heardNs - sinceNs < PROMPT_NS;
+        }
         return code != SessionCode.BUSY.value() && code != SessionCode.LOGON_TIMEOUT.value() &&
             code != SessionCode.NO_LEADER.value() && code != SessionCode.GATEWAY_STOPS.value();
     }

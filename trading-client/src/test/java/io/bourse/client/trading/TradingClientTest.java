@@ -310,6 +310,31 @@ class TradingClientTest {
     }
 
     @Test
+    void shouldGiveUpWhenEveryGatewayRejectsItsClockAtOnce() {
+        await(() -> first.poll() == LogonDecoder.TEMPLATE_ID);
+        first.sendLogonReject(SessionCode.BAD_TIMESTAMP);
+        await(() -> second.poll() == LogonDecoder.TEMPLATE_ID);
+        second.sendLogonReject(SessionCode.BAD_TIMESTAMP);
+        await(client::isClosed);
+
+        assertEquals(2, told.size());
+    }
+
+    @Test
+    void shouldLogOnAgainWhenItsTimestampHasExpiredInPausedGateways() throws InterruptedException {
+        for (final ScriptedGateway paused : List.of(first, second)) {
+            await(() -> paused.poll() == LogonDecoder.TEMPLATE_ID);
+            Thread.sleep(1_100);
+            paused.sendLogonReject(SessionCode.BAD_TIMESTAMP);
+            paused.disconnect();
+        }
+
+        logOn(first, 1, 0);
+
+        assertTrue(client.isLoggedOn());
+    }
+
+    @Test
     void shouldLeaveTheSessionToTheProgramThatHasTakenIt() {
         logOn(first, 1, 0);
         first.sendLogout(SessionCode.SESSION_MOVED);
