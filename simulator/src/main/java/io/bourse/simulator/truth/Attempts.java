@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /**
  * The requests that clients have sent, by the effect that they ask for. Every effect must have a request that was not called a
@@ -50,9 +51,11 @@ public final class Attempts {
      *
      * @param terms      what the order must look like when the request has been executed
      * @param deadlineMs the last time of the log at which it may be executed, or {@link #NO_DEADLINE}
+     * @param crossed    the quantity that self-trade prevention has removed from the order in reports that the client did not
+     *                   have when it sent the request. A requested net quantity may be lower by that much
      */
-    public Attempt add(final Effect effect, final String subject, final Facts terms, final long deadlineMs) {
-        final Attempt attempt = new Attempt(new Key(effect, subject), terms, deadlineMs);
+    Attempt add(final Effect effect, final String subject, final Facts terms, final long deadlineMs, final LongSupplier crossed) {
+        final Attempt attempt = new Attempt(new Key(effect, subject), terms, deadlineMs, crossed);
         wish(attempt.key).possible.add(attempt);
         trace.note(subject, () -> "requests the " + attempt.key + (deadlineMs == NO_DEADLINE ? "" : " by " +
             (deadlineMs - Scheduler.EPOCH_NS / 1_000_000) / 1e3 + " s") + ": " + terms);
@@ -80,7 +83,7 @@ public final class Attempts {
         } else if (wish.possible.stream().allMatch(attempt -> attempt.deadlineMs < timeMs)) {
             trace.violation(key.subject, "The " + key + " was executed " + (timeMs - wish.possible.getLast().deadlineMs) +
                 " ms after its deadline.");
-        } else if (wish.possible.stream().noneMatch(attempt -> attempt.terms.contradictions(order.now()).isEmpty())) {
+        } else if (wish.possible.stream().noneMatch(attempt -> attempt.allows(order.now()))) {
             trace.violation(key.subject, "The " + key + " does not have the requested terms: " +
                 wish.possible.getLast().terms.contradictions(order.now()) + ".");
         }
@@ -95,11 +98,22 @@ public final class Attempts {
         private final Key key;
         private final Facts terms;
         private final long deadlineMs;
+        private final LongSupplier crossed;
 
-        private Attempt(final Key key, final Facts terms, final long deadlineMs) {
+        private Attempt(final Key key, final Facts terms, final long deadlineMs, final LongSupplier crossed) {
             this.key = key;
             this.terms = terms;
             this.deadlineMs = deadlineMs;
+            this.crossed = crossed;
+        }
+
+        private boolean allows(final Facts order) {
+            if (!terms.has(Fact.NET_QUANTITY)) {
+                return terms.contradictions(order).isEmpty();
+            }
+            final long requested = terms.number(Fact.NET_QUANTITY);
+            final long net = Math.clamp(order.number(Fact.NET_QUANTITY), requested - crossed.getAsLong(), requested);
+            return terms.plus(new Facts().with(Fact.NET_QUANTITY, net)).contradictions(order).isEmpty();
         }
 
         /** What it asks for. */

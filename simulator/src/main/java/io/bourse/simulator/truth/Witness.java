@@ -43,7 +43,15 @@ public final class Witness {
 
     /** Records a request before it is sent, see {@link Attempts#add}. */
     public Attempts.Attempt attempt(final Attempts.Effect effect, final Facts order, final Facts terms, final long deadlineMs) {
-        return truth.attempts().add(effect, subject(order), terms, deadlineMs);
+        final long knownReport = newestReport;
+        return truth.attempts().add(effect, subject(order), terms, deadlineMs, () -> preventedAfter(knownReport, order));
+    }
+
+    private long preventedAfter(final long number, final Facts order) {
+        return LongStream.rangeClosed(number + 1, account.newestReport()).mapToObj(each -> account.report(each).facts())
+            .filter(report -> report.get(Fact.REPORT) == ReportKind.PREVENTED)
+            .filter(report -> report.number(Fact.ORDER_ID) == order.number(Fact.ORDER_ID))
+            .mapToLong(report -> report.number(Fact.LAST_QUANTITY)).sum();
     }
 
     /** The client has subscribed anew, and has read the state instead of the reports so far. */
