@@ -92,6 +92,11 @@ class StartingGatewayTest {
                 assertEquals("-1001", anybody.get("/api/v3/depth?symbol=NEWQ").text("code"));
                 socket.send("{\"method\":\"SUBSCRIBE\",\"params\":[\"depth.NEW_Q\"],\"id\":1}");
                 assertEquals("MARKET_DATA_UNAVAILABLE", socket.awaitReply().at("/error/code").asText());
+                for (final String target : List.of("/stream?streams=oldq@depth/newq@depth", "/ws/depth.NEW_Q")) {
+                    try (WebSocketClient byUrl = new WebSocketClient(gateway.port(), target)) {
+                        assertEquals(1012, byUrl.awaitClose(), target);
+                    }
+                }
             } finally {
                 exchange.startMember();
             }

@@ -60,6 +60,11 @@ final class StreamCommands extends SessionCommands {
         }
         // Some clients put a connection number into the URL: texts that do not look like stream names are ignored.
         await(catalogueOf(firstNames), (nothing, failure) -> {
+            if (firstNames.stream().anyMatch(this::mayExistUnread)) {
+                // A client that subscribes by the URL expects no response, and would wait for updates for ever.
+                session().close(StreamFanout.RESTART, "this gateway has not read the markets yet: reconnect");
+                return;
+            }
             if (firstNames.stream().anyMatch(name -> name.contains("@") && canonical(name) == null)) {
                 fail(services.catalogue().unknown("UNKNOWN_STREAM", "The URL names an unknown stream or market."), null);
             }
@@ -199,6 +204,11 @@ final class StreamCommands extends SessionCommands {
     private CompletableFuture<Void> subscribe(final String stream, final long nextReport) {
         return streamsOf(stream).orElseThrow()
             .subscribe(stream, new Streams.Subscriber(session(), client, principal, principalRenewal, nextReport));
+    }
+
+    /** Whether a text may name a stream of a market that this gateway has not read yet. */
+    private boolean mayExistUnread(final String name) {
+        return !services.catalogue().isRead() && streamsOf(name).isPresent() && canonical(name) == null;
     }
 
     /** The streams among which a text has the form of a name. */
