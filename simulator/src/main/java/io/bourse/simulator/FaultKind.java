@@ -15,6 +15,8 @@ enum FaultKind {
     SNAPSHOT(false),
     GATEWAY_KILLED(true),
     GATEWAY_STOPPED(true),
+    /** All gateways start again at once while Redis does not respond, so clients meet gateways that are still starting. */
+    COLD_START(true),
     GATEWAY_PAUSED(true),
     GATEWAY_CUT_OFF(true),
     /** A connection breaks after a random byte, and both ends are told. */

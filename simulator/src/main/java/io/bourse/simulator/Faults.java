@@ -93,6 +93,7 @@ final class Faults {
             case SNAPSHOT -> exchange.log.leader().flatMap(leader -> once("all members", exchange.log::requestSnapshot));
             case GATEWAY_KILLED -> gateway().flatMap(this::kill);
             case GATEWAY_STOPPED -> gateway().filter(GatewayProcess::isListening).flatMap(this::stop);
+            case COLD_START -> startCold();
             case GATEWAY_PAUSED -> gateway().flatMap(it -> pause(it.host()));
             case GATEWAY_CUT_OFF -> gateway().flatMap(it -> Active.until(it.host().name(), it.transport().cut()));
             case CONNECTION_RESET -> connection().flatMap(socket -> cut(socket, 0));
@@ -131,6 +132,16 @@ final class Faults {
     private Optional<Active> stop(final GatewayProcess gateway) {
         final CompletableFuture<Void> stopped = gateway.stop();
         return Optional.of(new Active(gateway.host().name(), afterwards -> stopped.thenRun(gateway::start).thenRun(afterwards)));
+    }
+
+    private Optional<Active> startCold() {
+        for (final GatewayProcess gateway : exchange.gateways) {
+            if (gateway.isRunning()) {
+                gateway.kill();
+                gateway.start();
+            }
+        }
+        return Active.until("all gateways", exchange.markets.fail());
     }
 
     private static Optional<Active> pause(final Host host) {
