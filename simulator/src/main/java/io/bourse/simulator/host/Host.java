@@ -1,10 +1,7 @@
 package io.bourse.simulator.host;
 
-import java.lang.reflect.Constructor;
-import java.lang.reflect.InaccessibleObjectException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
@@ -13,12 +10,12 @@ import java.util.concurrent.locks.LockSupport;
  * time, each after a random delay, so they interleave differently for every seed. A thread runs until it blocks.
  */
 public final class Host {
-    private static final Constructor<?> THREAD_BUILDER = threadBuilder();
     private static final int WAKE_DELAY_NS_MAX = 40_000;
     /** The share of wake-ups that come milliseconds late, as on a busy machine. */
     private static final double LATE_WAKE_SHARE = 0.01;
 
     private final List<Scheduler.Task> held = new ArrayList<>();
+    private final VirtualThreads threads = new VirtualThreads(task -> after(wakeDelayNs(), task));
     private final Scheduler scheduler;
     private final String name;
     private long clockOffsetNs;
@@ -63,13 +60,7 @@ public final class Host {
 
     /** Returns a builder of threads of this process. An exception that ends one of them is a violation. */
     public Thread.Builder.OfVirtual threads() {
-        final Executor resumer = continuation -> after(wakeDelayNs(), continuation);
-        try {
-            return ((Thread.Builder.OfVirtual) THREAD_BUILDER.newInstance(resumer))
-                .uncaughtExceptionHandler((thread, failure) -> scheduler.trace().onFailure(failure));
-        } catch (final ReflectiveOperationException impossible) {
-            throw new IllegalStateException(impossible);
-        }
+        return threads.builder().uncaughtExceptionHandler((thread, failure) -> scheduler.trace().onFailure(failure));
     }
 
     /** Blocks the calling thread of this process until it is unparked or the virtual time has passed. */
@@ -138,18 +129,5 @@ public final class Host {
 
     private long wakeDelayNs() {
         return scheduler.chance(LATE_WAKE_SHARE) ? scheduler.durationNs(0.1, 5) : scheduler.random().nextInt(WAKE_DELAY_NS_MAX);
-    }
-
-    /** The JDK has no public way to choose the scheduler of a virtual thread. */
-    private static Constructor<?> threadBuilder() {
-        try {
-            final Constructor<?> constructor =
-                Class.forName("java.lang.ThreadBuilders$VirtualThreadBuilder").getDeclaredConstructor(Executor.class);
-            constructor.setAccessible(true);
-            return constructor;
-        } catch (final ReflectiveOperationException | InaccessibleObjectException closed) {
-            throw new IllegalStateException("The simulator cannot schedule virtual threads. Start the JVM with the options " +
-                "in simulator/jvm.options.", closed);
-        }
     }
 }
