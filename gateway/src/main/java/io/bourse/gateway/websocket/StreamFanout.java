@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 
@@ -67,7 +68,12 @@ final class StreamFanout {
 
     private void schedule() {
         if (isScheduled.compareAndSet(false, true)) {
-            loop.execute(this::publish);
+            try {
+                loop.execute(this::publish);
+            } catch (final RejectedExecutionException stopped) {
+                // The gateway is stopping, and has closed the connections of this event loop.
+                isScheduled.set(false);
+            }
         }
     }
 
