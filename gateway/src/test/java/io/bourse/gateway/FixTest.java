@@ -382,6 +382,24 @@ class FixTest {
         }
     }
 
+    @Test
+    void shouldCallAnOrderByAmountFilledIfItEndsWithAPreventedTrade() throws Exception {
+        exchange.defineAssets("END");
+        exchange.defineMarket("END", "QUO");
+        final RestClient seller = exchange.trader("END");
+        for (final String price : List.of("10", "30")) {
+            ok(seller.post("/api/v1/order", Map.of("market", "END_QUO", "side", "SELL", "price", price, "quantity", "1")));
+        }
+        try (RawFixClient desk = new RawFixClient(first.fixPort(), exchange.trader("END", "QUO"), 1)) {
+            desk.logOn("");
+            desk.send("D", "11=own 55=END_QUO 54=2 40=2 44=20 38=1");
+            desk.send("D", "11=sum 55=END_QUO 54=1 40=1 152=10.001 20004=EXPIRE_MAKER");
+
+            desk.await("150=F 39=1 11=sum");
+            desk.await("150=D 39=2 11=sum");
+        }
+    }
+
     /** Each of these fills is held back for a moment, and together they fill the connection's buffer several times. */
     @Test
     void shouldSendABacklogOfFillsByAmountOnceAndInOrder() throws Exception {

@@ -67,7 +67,7 @@ final class Reports {
     private record Claim(Requests.Request request, Message report, String original, long timeNs) {
     }
 
-    /** A fill of an order by amount. It has filled the order if its command has no further report about that order. */
+    /** A fill or prevented trade of an order by amount. The order is filled if its command has no further report about it. */
     private record AmountFill(FixOrder order, Message report, long timeNs) {
     }
 
@@ -209,11 +209,11 @@ final class Reports {
         }
         switch (frame.templateId()) {
             case FillDecoder.TEMPLATE_ID -> onFill(order, frame.fill);
-            case MatchPreventedDecoder.TEMPLATE_ID -> sendRestated(
-                order, frame.prevented.remaining(), ExecRestatementReason.PARTIAL_DECLINE_OF_ORDERQTY, "SELF_TRADE_PREVENTION");
+            case MatchPreventedDecoder.TEMPLATE_ID -> sendMatch(order, restated(
+                order, frame.prevented.remaining(), ExecRestatementReason.PARTIAL_DECLINE_OF_ORDERQTY, "SELF_TRADE_PREVENTION"));
             case OrderAmendedDecoder.TEMPLATE_ID -> onAmended(order, original, request);
             case OrderClosedDecoder.TEMPLATE_ID -> onClosed(order, request);
-            default -> sendRestated(order, order.quantityLots, ExecRestatementReason.OTHER, "TRIGGERED");
+            default -> send(restated(order, order.quantityLots, ExecRestatementReason.OTHER, "TRIGGERED"));
         }
         if (order.list != null && order.list.hasEnded()) {
             flow.send(Answers.status(order.list, false), 0);
@@ -245,6 +245,11 @@ final class Reports {
         report.setInt(LastLiquidityInd.FIELD,
             fill.isMaker() == 1 ? LastLiquidityInd.ADDED_LIQUIDITY : LastLiquidityInd.REMOVED_LIQUIDITY);
         Answers.setFee(report, order.instrument.feeAsset(fill.feeAssetId(), order.side == Side.BUY), fill.fee());
+        sendMatch(order, report);
+    }
+
+    /** Sends the report of a fill or a prevented trade. Either may be the last report of an order by amount. */
+    private void sendMatch(final FixOrder order, final Message report) {
         if (order.isByAmount) {
             amountFill = new AmountFill(order, report, frame.timeNs());
             commandEnd = 0;
@@ -254,11 +259,11 @@ final class Reports {
         }
     }
 
-    private void sendRestated(final FixOrder order, final long remainingLots, final int reason, final String text) {
+    private Message restated(final FixOrder order, final long remainingLots, final int reason, final String text) {
         final Message report = Answers.report(order, execId(), ExecType.RESTATED, order.openStatus(remainingLots), remainingLots);
         report.setInt(ExecRestatementReason.FIELD, reason);
         report.setString(Text.FIELD, text);
-        send(report);
+        return report;
     }
 
     private void onAmended(final FixOrder order, final String original, final Requests.Request request) {
