@@ -43,6 +43,7 @@ public final class Accounts {
     private final Withdrawals withdrawals;
     private final Payments payments;
     private final Networks networks;
+    private final Wallets wallets;
     private final Levels levels;
     private final Notices notices;
     private final Mailboxes mailboxes;
@@ -65,6 +66,7 @@ public final class Accounts {
         withdrawals = new Withdrawals(rows, owners, register, addresses, assets, notices);
         payments = new Payments(rows, owners, assets, notices);
         networks = new Networks(rows, owners, payments);
+        wallets = new Wallets(rows);
     }
 
     /**
@@ -141,7 +143,7 @@ public final class Accounts {
 
     /** Members of an earlier release cannot decode a later command, so all refuse it until the rules are raised. */
     private boolean isInForce(final Command command) {
-        return !(command instanceof Command.ExtendListenKeys) || engine.ruleLevel().code() >= RuleLevel.V0_10.code();
+        return Codec.isOfRelease09(command) || owners.hasRules(RuleLevel.V0_10);
     }
 
     private void begin() {
@@ -195,9 +197,14 @@ public final class Accounts {
             case final Command.SetNetwork it -> networks.set(it);
             case final Command.SupplyAddresses it -> networks.supply(it);
             case final Command.TakeAddress it -> result.subjectId = networks.take(it);
-            case final Command.NoteDeposit it -> result.subjectId = Command.NoteDeposit.RESULTS.indexOf(networks.note(it, funds));
+            case final Command.NoteDeposit it -> result.subjectId = networks.note(it, funds).ordinal();
             case final Command.NoteTransaction it -> withdrawals.noteTransaction(it, funds);
             case final Command.NoteStatement it -> networks.note(it.statement());
+            case final Command.SetWithdrawalMax it -> networks.set(it.max());
+            case final Command.NoteWalletReport it -> wallets.note(it.report());
+            case final Command.PauseNetwork it -> wallets.pause(it);
+            case final Command.RescanNetwork it -> wallets.rescan(it);
+            case final Command.PassBlock it -> wallets.pass(it);
             case final Command.SetLevel it -> levels.define(it.level());
             case final Command.SetLevelLimit it -> levels.setLimit(it);
             case final Command.Verify it -> levels.verify(it);

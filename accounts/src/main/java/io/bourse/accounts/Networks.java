@@ -2,6 +2,7 @@ package io.bourse.accounts;
 
 import io.bourse.accounts.data.Codec;
 import io.bourse.accounts.data.Command;
+import io.bourse.accounts.data.DepositState;
 import io.bourse.accounts.data.Index;
 import io.bourse.accounts.data.Refusal;
 import io.bourse.accounts.data.Row;
@@ -11,6 +12,7 @@ import io.bourse.accounts.data.Row.Network;
 import io.bourse.accounts.data.Row.Statement;
 import io.bourse.engine.Funds;
 import io.bourse.engine.RejectReason;
+import io.bourse.engine.RuleLevel;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -35,6 +37,10 @@ final class Networks {
         return Refused.found(rows.get(Network.class, Index.NETWORK.path(network, asset)), Refusal.UNKNOWN_NETWORK);
     }
 
+    static void requireKnown(final Rows rows, final String network) {
+        Refused.require(rows.from(Index.NETWORK.path(network), null).findAny().isPresent(), Refusal.UNKNOWN_NETWORK);
+    }
+
     /** Counts a deposit, or with a negative amount a withdrawal. */
     static void add(final Rows rows, final Network network, final long amount) {
         rows.put(network.withNetDeposits(network.netDeposits() + amount));
@@ -56,8 +62,18 @@ final class Networks {
         rows.put(terms.withNetDeposits(was == null ? 0 : was.netDeposits()));
     }
 
+    /** Nobody counts the coins of a delisted asset any more, so its last statement would only grow stale. */
+    void set(final Row.WithdrawalMax max) {
+        of(rows, max.network(), max.asset());
+        Refused.require(max.amount() >= 0, RejectReason.INVALID_AMOUNT);
+        rows.put(max);
+        if (max.amount() == 0) {
+            rows.list(Statement.class, Index.STATEMENT.path(max.network(), max.asset())).forEach(rows::remove);
+        }
+    }
+
     void supply(final Command.SupplyAddresses it) {
-        Refused.require(rows.from(Index.NETWORK.path(it.network()), null).findAny().isPresent(), Refusal.UNKNOWN_NETWORK);
+        requireKnown(rows, it.network());
         requireShort(it.addresses().stream());
         Refused.require(it.firstNumber() >= 0 && it.firstNumber() <= Integer.MAX_VALUE &&
             it.addresses().stream().distinct().count() == it.addresses().size(), RejectReason.MALFORMED);
@@ -97,31 +113,34 @@ final class Networks {
     }
 
     /** Whether it was credited is known here, even if the wallet has not seen the answer. */
-    String note(final Command.NoteDeposit it, final Funds funds) {
+    DepositState note(final Command.NoteDeposit it, final Funds funds) {
         final Command.Pay pay = it.pay();
         requireShort(Stream.of(it.network(), it.address(), it.transactionId()));
-        Refused.require(!pay.isOfFees() && pay.amount() > 0 &&
-            List.of(Deposit.PENDING, Deposit.CREDITED, Deposit.BELOW_MINIMUM, Deposit.DROPPED).contains(it.status()),
-            RejectReason.MALFORMED);
+        Refused.require(!pay.isOfFees(), RejectReason.MALFORMED);
+        Refused.require(pay.amount() > 0, RejectReason.MALFORMED);
+        Refused.require(it.status().isReportable(), RejectReason.MALFORMED);
         final Network network = of(rows, it.network(), owners.symbol(pay.assetId()));
         final long accountId = owners.trader(pay.userId()).accountId();
         final UUID id = pay.idempotencyId();
         final boolean wasCredited = funds.isUsed(accountId, id.getMostSignificantBits(), id.getLeastSignificantBits());
-        final String status;
-        if (it.status().equals(Deposit.CREDITED)) {
-            status = payments.pay(pay, funds) == 0 ? Deposit.CREDITED : Deposit.HELD;
-        } else {
-            status = !wasCredited ? it.status() : it.status().equals(Deposit.DROPPED) ? Deposit.REVERSED : Deposit.CREDITED;
+        final boolean wasHeld = rows.get(Deposit.class, Index.DEPOSIT.path(id)) != null;
+        DepositState state = DepositState.after(it.status(), wasCredited);
+        if (it.status() == DepositState.CREDITED) {
+            final int operatorsNeeded = payments.pay(pay, funds);
+            state = operatorsNeeded == 0 ? DepositState.CREDITED : DepositState.HELD;
         }
-        // The second operator has credited a held one.
-        final boolean isNew = wasCredited ? rows.get(Deposit.class, Index.DEPOSIT.path(id)) != null
-            : status.equals(Deposit.CREDITED);
-        if (isNew) {
+        final boolean isCreditedNow = !wasCredited && state == DepositState.CREDITED;
+        final boolean wasCreditedByOperator = wasCredited && wasHeld;
+        if (isCreditedNow || wasCreditedByOperator) {
             add(rows, network, pay.amount());
         }
+        if (wasHeld && state != DepositState.HELD && !state.wasCredited() && owners.hasRules(RuleLevel.V0_10)) {
+            // The wallet's approval said that the deposit was final.
+            rows.list(Row.DepositApproval.class, Index.DEPOSIT_APPROVAL.path(id)).forEach(rows::remove);
+        }
         rows.put(new Deposit(id, accountId, it.network(), network.asset(), pay.amount(), it.address(), it.transactionId(),
-            pay.reference(), it.confirmations(), status, it.seen()));
-        return status;
+            pay.reference(), it.confirmations(), state, it.seen()));
+        return state;
     }
 
     void note(final Statement it) {

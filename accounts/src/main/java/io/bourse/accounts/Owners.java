@@ -12,6 +12,7 @@ import io.bourse.engine.Engine;
 import io.bourse.engine.ExchangeKind;
 import io.bourse.engine.Limit;
 import io.bourse.engine.RejectReason;
+import io.bourse.engine.RuleLevel;
 
 import java.math.BigDecimal;
 import java.util.List;
@@ -93,6 +94,11 @@ final class Owners {
 
     boolean isDemo() {
         return engine.exchangeKind() == ExchangeKind.DEMO;
+    }
+
+    /** Whether all members follow the rules of a release. Until then, each executes the log as the earlier release did. */
+    boolean hasRules(final RuleLevel level) {
+        return engine.ruleLevel().code() >= level.code();
     }
 
     boolean isCrowded() {

@@ -33,7 +33,8 @@ final class Register {
     void take(final Command.Import command) {
         Refused.require(command.rows().stream().noneMatch(row -> row instanceof Status || row instanceof Counters ||
             row instanceof Row.Level || row instanceof Row.Verification || row instanceof Row.MailCode ||
-            row instanceof Row.Notice || row instanceof Row.Listening),
+            row instanceof Row.Notice || row instanceof Row.Listening || row instanceof Row.WithdrawalMax ||
+            row instanceof Row.WalletReport || row instanceof Row.WalletInstructions),
             RejectReason.MALFORMED);
         for (final Row row : command.rows()) {
             rows.put(row);

@@ -2,6 +2,8 @@ package io.bourse.accounts;
 
 import io.bourse.accounts.data.Command;
 import io.bourse.accounts.data.Index;
+import io.bourse.accounts.data.PaymentState;
+import io.bourse.accounts.data.PaymentStep;
 import io.bourse.accounts.data.Refusal;
 import io.bourse.accounts.data.Row;
 import io.bourse.accounts.data.Row.Approval;
@@ -12,6 +14,7 @@ import io.bourse.engine.Account;
 import io.bourse.engine.AccountBlock;
 import io.bourse.engine.Funds;
 import io.bourse.engine.RejectReason;
+import io.bourse.engine.RuleLevel;
 import io.bourse.engine.WithdrawalOutcome;
 
 import java.time.Duration;
@@ -63,9 +66,8 @@ final class Withdrawals {
         final boolean hasAddress = it.addressId() != 0;
         final Row.Address address = hasAddress ? addresses.external(user.userId(), it.addressId(), asset) : null;
         final Row.Network network = hasAddress && address.network() != null ? Networks.of(rows, address.network(), asset) : null;
-        Refused.require(network == null || it.amount() >= network.minWithdrawal() && it.amount() % network.step() == 0,
-            Refusal.OFF_NETWORK_TERMS);
         if (hasAddress) {
+            requirePayable(network, asset, it.amount());
             requireWithinLimit(id, user, asset, it.amount());
         }
         final boolean needsApproval = hasAddress && needsApproval(asset, it.amount());
@@ -75,13 +77,14 @@ final class Withdrawals {
         funds.result().count = isSettled ? 1 : 0;
         if (hasAddress) {
             rows.put(new Target(id, user.userId(), it.addressId(), asset, it.amount(), rows.now(), needsApproval, 0,
-                network == null ? rows.now() : null, funds.result().subjectId, isSettled ? Target.SETTLED : Target.PENDING));
+                network == null ? rows.now() : null, funds.result().subjectId,
+                isSettled ? Target.State.SETTLED : Target.State.PENDING));
             notices.tell(user, Row.Notice.Kind.WITHDRAWAL, owners.coins(it.assetId(), it.amount()), asset, address.address());
         }
         if (network != null) {
             rows.put(new Payout(funds.result().subjectId, user.accountId(), network.network(), asset, it.amount(),
                 network.withdrawalFee(), address.address(), address.memo(), rows.now(),
-                needsApproval ? Payout.HELD : Payout.WAITING, null, List.of(), null));
+                needsApproval ? PaymentState.HELD : PaymentState.WAITING, null, List.of(), null));
         }
     }
 
@@ -103,7 +106,7 @@ final class Withdrawals {
         if (isLimited) {
             rows.put(
                 new Target(it.idempotencyId(), user.userId(), addressId, asset, it.amount(), rows.now(), false, 0, null, null,
-                Target.SETTLED));
+                Target.State.SETTLED));
             notices.tell(user, Row.Notice.Kind.WITHDRAWAL, owners.coins(it.assetId(), it.amount()), asset,
                 Row.Address.OF_USER + payee.userId());
         }
@@ -124,7 +127,7 @@ final class Withdrawals {
             change(target, false, target.reportAttempts(), target.nextReport(), target.status());
             final Payout payout = payout(it.withdrawalId());
             if (payout != null) {
-                rows.put(payout.with(Payout.WAITING, null, List.of(), null));
+                rows.put(payout.with(PaymentStep.APPROVE.target(), null, List.of(), null));
             }
         }
     }
@@ -135,16 +138,17 @@ final class Withdrawals {
         Refused.require(account != null, RejectReason.UNKNOWN_WITHDRAWAL);
         final Target target = target(it.withdrawalId());
         final Payout payout = payout(it.withdrawalId());
-        final boolean isSigned = payout != null && payout.slot() != null;
         Networks.requireShort(Stream.ofNullable(it.transactionId()));
-        if (isSigned && !it.isSettled() && it.transactionId() == null) {
-            rows.put(payout.with(Payout.CANCELLING, payout.slot(), payout.transactionIds(), payout.transactionId()));
+        final PaymentStep step = PaymentStep.ofOutcome(payout == null ? PaymentState.WAITING : payout.status(), it.isSettled(),
+            it.transactionId() != null);
+        if (step == PaymentStep.CANCEL) {
+            rows.put(payout.with(step.target(), payout.slot(), payout.transactionIds(), payout.transactionId()));
             funds.result().count = 1;
             return;
         }
-        if (it.isSettled()) {
-            // What is signed leaves, whatever has happened to the account since.
-            Refused.require(isSigned || account.block() != AccountBlock.FROZEN, Refusal.FROZEN);
+        // What is signed leaves, whatever has happened to the account since.
+        if (step == PaymentStep.SETTLE_UNSIGNED) {
+            Refused.require(account.block() != AccountBlock.FROZEN, Refusal.FROZEN);
             Refused.require(target != null || it.isPlay() && owners.isDemo(), Refusal.NO_ADDRESS);
             Refused.require(target == null || !target.needsApproval(), Refusal.APPROVAL_NEEDED);
         }
@@ -152,11 +156,11 @@ final class Withdrawals {
             funds.finishWithdrawal(it.withdrawalId(), it.isSettled() ? WithdrawalOutcome.SETTLED : WithdrawalOutcome.REJECTED));
         if (target != null) {
             change(target, target.needsApproval(), target.reportAttempts(), target.nextReport(),
-                it.isSettled() ? Target.SETTLED : Target.REJECTED);
+                it.isSettled() ? Target.State.SETTLED : Target.State.REJECTED);
         }
         if (payout != null) {
             funds.result().count = 0;
-            rows.put(payout.with(it.isSettled() ? Target.SETTLED : Target.REJECTED, payout.slot(), payout.transactionIds(),
+            rows.put(payout.with(step.target(), payout.slot(), payout.transactionIds(),
                 it.transactionId() == null ? payout.transactionId() : it.transactionId()));
             Networks.add(rows, Networks.of(rows, payout.network(), payout.asset()), it.isSettled() ? -payout.amount() : 0);
         }
@@ -170,23 +174,32 @@ final class Withdrawals {
         if (payout.transactionIds().contains(it.transactionId())) {
             return;
         }
-        final boolean isFirst = payout.slot() == null;
-        Refused.require(Objects.equals(it.replaces(), payout.transactionId()) && (isFirst || payout.slot().equals(it.slot())),
-            Refusal.OTHER_TRANSACTION);
-        Refused.require(payout.transactionIds().size() < Payout.TRANSACTIONS_MAX, Refusal.TOO_MANY);
-        Refused.require(!isFirst || payout.status().equals(Payout.WAITING) && !register.areWithdrawalsPaused() &&
-            funds.accountOfPending(it.withdrawalId()).block() != AccountBlock.FROZEN, Refusal.NOT_DUE);
-        rows.put(payout.with(isFirst ? Payout.PAYING : payout.status(), it.slot(),
-            Stream.concat(payout.transactionIds().stream(), Stream.of(it.transactionId())).toList(), it.transactionId()));
+        Refused.require(Objects.equals(it.replaces(), payout.transactionId()), Refusal.OTHER_TRANSACTION);
+        final List<String> ids = Stream.concat(payout.transactionIds().stream(), Stream.of(it.transactionId())).toList();
+        if (payout.status().isSigned()) {
+            Refused.require(payout.slot().equals(it.slot()), Refusal.OTHER_TRANSACTION);
+            Refused.require(ids.size() <= Payout.TRANSACTIONS_MAX, Refusal.TOO_MANY);
+            rows.put(payout.with(payout.status(), it.slot(), ids, it.transactionId()));
+            return;
+        }
+        Refused.require(PaymentStep.SIGN.leaves(payout.status()), Refusal.NOT_DUE);
+        Refused.require(!register.areWithdrawalsPaused(), Refusal.NOT_DUE);
+        Refused.require(!Wallets.instructions(rows, payout.network()).isPaused(), Refusal.NOT_DUE);
+        Refused.require(funds.accountOfPending(it.withdrawalId()).block() != AccountBlock.FROZEN, Refusal.NOT_DUE);
+        rows.put(payout.with(PaymentStep.SIGN.target(), it.slot(), ids, it.transactionId()));
     }
 
     /** The history proposes reports, and it may be behind: only here it is known that a withdrawal is still to be paid. */
     int beginReport(final Command.BeginReport it, final Funds funds) {
         final Account account = funds.accountOfPending(it.withdrawalId());
         final Target target = target(it.withdrawalId());
-        Refused.require(account != null && account.block() != AccountBlock.FROZEN && target != null && !target.needsApproval() &&
-            !register.areWithdrawalsPaused() && target.nextReport() != null && !target.nextReport().isAfter(rows.now()),
-            Refusal.NOT_DUE);
+        Refused.require(account != null, Refusal.NOT_DUE);
+        Refused.require(account.block() != AccountBlock.FROZEN, Refusal.NOT_DUE);
+        Refused.require(target != null, Refusal.NOT_DUE);
+        Refused.require(!target.needsApproval(), Refusal.NOT_DUE);
+        Refused.require(!register.areWithdrawalsPaused(), Refusal.NOT_DUE);
+        Refused.require(target.nextReport() != null, Refusal.NOT_DUE);
+        Refused.require(!target.nextReport().isAfter(rows.now()), Refusal.NOT_DUE);
         change(target, false, target.reportAttempts() + 1, rows.now().plus(SENDING), target.status());
         return target.reportAttempts() + 1;
     }
@@ -197,6 +210,20 @@ final class Withdrawals {
             change(target, target.needsApproval(), target.reportAttempts(),
                 it.pauseMs() == null ? null : Addresses.after(rows.now(), it.pauseMs()), target.status());
         }
+    }
+
+    /** @param network null if the address has none */
+    private void requirePayable(final Row.Network network, final String asset, final long amount) {
+        if (network == null) {
+            final boolean hasNetwork =
+                rows.list(Row.Network.class, Index.NETWORK.path()).stream().anyMatch(each -> each.asset().equals(asset));
+            Refused.require(!hasNetwork || !owners.hasRules(RuleLevel.V0_10), Refusal.ADDRESS_WITHOUT_NETWORK);
+            return;
+        }
+        Refused.require(amount >= network.minWithdrawal(), Refusal.OFF_NETWORK_TERMS);
+        Refused.require(amount % network.step() == 0, Refusal.OFF_NETWORK_TERMS);
+        final Row.WithdrawalMax max = rows.get(Row.WithdrawalMax.class, Index.WITHDRAWAL_MAX.path(network.network(), asset));
+        Refused.require(max == null || amount <= max.amount(), Refusal.ABOVE_NETWORK_MAX);
     }
 
     private void requireWithinLimit(final UUID id, final User user, final String asset, final long amount) {
@@ -212,7 +239,7 @@ final class Withdrawals {
         if (perDay != null) {
             long left = perDay - amount;
             for (final Target other : rows.list(Target.class, Index.TARGET_OF_USER.path(user.userId(), asset))) {
-                final boolean counts = !other.idempotencyId().equals(id) && !other.status().equals(Target.REJECTED) &&
+                final boolean counts = !other.idempotencyId().equals(id) && other.status() != Target.State.REJECTED &&
                     other.requested().plus(Target.COUNTED).isAfter(rows.now());
                 left -= counts && left >= 0 ? other.amount() : 0;
             }
@@ -239,7 +266,7 @@ final class Withdrawals {
     }
 
     private void change(
-        final Target was, final boolean needsApproval, final int attempts, final Instant nextReport, final String status) {
+        final Target was, final boolean needsApproval, final int attempts, final Instant nextReport, final Target.State status) {
         rows.put(new Target(was.idempotencyId(), was.userId(), was.addressId(), was.asset(), was.amount(), was.requested(),
             needsApproval, attempts, nextReport, was.withdrawalId(), status));
     }

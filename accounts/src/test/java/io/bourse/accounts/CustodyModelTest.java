@@ -32,12 +32,12 @@ class CustodyModelTest {
     @Tag("slow")
     @ParameterizedTest
     @CsvSource(delimiter = '#', textBlock = """
-        Withdrawals # !other.status().equals(Target.REJECTED) # true
+        Withdrawals # other.status() != Target.State.REJECTED # true
         Withdrawals # Refused.require(left >= 0 # Refused.require(left > 0
         Withdrawals # other.requested().plus(Target.COUNTED).isAfter(rows.now()) # true
         Withdrawals # before.size() + 1 >= Approval.NEEDED # true
         Withdrawals # each.userId().equals(it.operatorId()) # false
-        Withdrawals # account != null && account.block() != AccountBlock.FROZEN # account != null
+        Withdrawals # account.block() != AccountBlock.FROZEN, Refusal.NOT_DUE # true, Refusal.NOT_DUE
         Withdrawals # !(it.isPlay() && owners.isDemo()) # !it.isPlay()
         Addresses # !address.usable().isAfter(rows.now()) # true
         Addresses # each.usable().isBefore(usable) # true

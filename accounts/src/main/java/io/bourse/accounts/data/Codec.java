@@ -20,8 +20,8 @@ import java.util.stream.IntStream;
 
 /**
  * The bytes of a {@link Message}: the code of its type, the number of components, and the components. Numbers, lengths and times
- * (microseconds) are zigzag LEB128, texts are UTF-8, and a nullable component begins with a flag. A message may lack nullable
- * components at its end, so these can be added later.
+ * (microseconds) are zigzag LEB128, texts and the names of enum constants are UTF-8, and a nullable component begins with a
+ * flag. A message may lack nullable components at its end, so these can be added later.
  */
 public final class Codec {
     /** The position is the code, so types are only added at the end. */
@@ -49,7 +49,10 @@ public final class Codec {
         Row.Mailbox.class, Row.MailCode.class, Row.Notice.class,
         Command.OfferMailbox.class, Command.ConfirmMailbox.class, Command.RemoveMailbox.class, Command.OfferReset.class,
         Command.ResetByMail.class, Command.BeginNotice.class, Command.EndNotice.class,
-        Row.Listening.class, Command.ExtendListenKeys.class);
+        Row.Listening.class, Command.ExtendListenKeys.class,
+        Row.WithdrawalMax.class, Row.WalletReport.class, Row.WalletInstructions.class, Message.Wait.class,
+        Command.SetWithdrawalMax.class, Command.NoteWalletReport.class, Command.PauseNetwork.class, Command.RescanNetwork.class,
+        Command.PassBlock.class);
 
     /** The end of the year 9999, so that sums of times do not overflow. */
     private static final long MICROS_MAX = 253_402_300_800_000_000L;
@@ -90,6 +93,11 @@ public final class Codec {
         return TYPES.get((int) readUpTo(TYPES.size() - 1, ByteBuffer.wrap(bytes)));
     }
 
+    /** Whether members of release 0.9.0 know its type. */
+    public static boolean isOfRelease09(final Message message) {
+        return BY_TYPE.get(message.getClass()).code < BY_TYPE.get(Row.Listening.class).code;
+    }
+
     /** The components of a message, in their order. */
     public static List<Object> components(final Message message) {
         try {
@@ -112,6 +120,16 @@ public final class Codec {
         }
     }
 
+    /**
+     * The constant of an enum with a name.
+     *
+     * @throws IllegalArgumentException if it has none
+     */
+    public static Object constant(final Class<?> type, final String name) {
+        return Arrays.stream(type.getEnumConstants()).filter(each -> ((Enum<?>) each).name().equals(name)).findFirst()
+            .orElseThrow(() -> new IllegalArgumentException(name + " is no " + type.getSimpleName()));
+    }
+
     /** Microseconds since 1970. */
     public static long micros(final Instant time) {
         return time.getEpochSecond() * 1_000_000 + time.getNano() / 1_000;
@@ -123,6 +141,7 @@ public final class Codec {
             case final Number number -> writeNumber(number.longValue(), out);
             case final Instant time -> writeNumber(micros(time), out);
             case final String text -> write(text.getBytes(StandardCharsets.UTF_8), out);
+            case final Enum<?> constant -> write(constant.name(), out);
             case final UUID id -> out.writeBytes(ByteBuffer.allocate(2 * Long.BYTES)
                 .putLong(id.getMostSignificantBits()).putLong(id.getLeastSignificantBits()).array());
             case final byte[] bytes -> {
@@ -182,6 +201,8 @@ public final class Codec {
             final byte[] bytes = new byte[(int) readUpTo(in.remaining(), in)];
             in.get(bytes);
             return type == String.class ? new String(bytes, StandardCharsets.UTF_8) : bytes;
+        } else if (((Class<?>) type).isEnum()) {
+            return constant((Class<?>) type, (String) read(String.class, in));
         }
         return readMessage((Class<?>) type, in);
     }

@@ -240,16 +240,11 @@ public sealed interface Command extends Message {
 
     /**
      * Records what a wallet sees of a payment, and credits it if that is its status. The subject is the position of the
-     * resulting status in {@link #RESULTS}.
-     *
-     * @param status PENDING, CREDITED, BELOW_MINIMUM or DROPPED
+     * resulting {@link DepositState}.
      */
     record NoteDeposit(
-        Pay pay, String network, String address, String transactionId, int confirmations, String status, Instant seen)
+        Pay pay, String network, String address, String transactionId, int confirmations, DepositState status, Instant seen)
         implements Command {
-        /** The statuses of a {@link Row.Deposit}. */
-        public static final List<String> RESULTS = List.of(Row.Deposit.PENDING, Row.Deposit.CREDITED, Row.Deposit.BELOW_MINIMUM,
-            Row.Deposit.DROPPED, Row.Deposit.HELD, Row.Deposit.REVERSED);
     }
 
     /** Records a signed transaction of a payout. A wallet may broadcast it only after this. */
@@ -258,6 +253,26 @@ public sealed interface Command extends Message {
 
     /** Records what a wallet has counted; its sum of deposits and its time are not read. */
     record NoteStatement(Row.Statement statement) implements Command {
+    }
+
+    /** Sets the largest withdrawal of an asset on a network. */
+    record SetWithdrawalMax(Row.WithdrawalMax max) implements Command {
+    }
+
+    /** Records the report of a wallet; its time is not read. */
+    record NoteWalletReport(Row.WalletReport report) implements Command {
+    }
+
+    /** Pauses or resumes the deposits and withdrawals of a network. */
+    record PauseNetwork(String network, boolean isPaused) implements Command {
+    }
+
+    /** Asks the wallet of a network to read the blocks from a height on again. */
+    record RescanNetwork(String network, long fromHeight) implements Command {
+    }
+
+    /** Tells the wallet of a network to do without the trace of a block. */
+    record PassBlock(String network, long height) implements Command {
     }
 
     /** Defines or changes a verification level. */

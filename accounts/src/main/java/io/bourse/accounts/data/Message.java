@@ -7,7 +7,7 @@ import java.lang.annotation.Target;
 import java.util.List;
 
 /** A record that {@link Codec} writes. Logs keep it for ever, so a component is only ever added, at the end. */
-public sealed interface Message permits Row, Command, Message.Find, Message.Page, Message.Standing {
+public sealed interface Message permits Row, Command, Message.Find, Message.Page, Message.Standing, Message.Wait {
     /** Longest encoded command or page, in bytes. With its headers it fits into one message of the cluster. */
     int LENGTH_MAX = 7_000;
 
@@ -45,5 +45,9 @@ public sealed interface Message permits Row, Command, Message.Find, Message.Page
      */
     record Standing(boolean isFrozen, boolean isTradingBlocked, long masterAccountId,
         @Nullable Row.Level level) implements Message {
+    }
+
+    /** Why a withdrawal is still open. */
+    record Wait(long withdrawalId, WaitReason reason) implements Message {
     }
 }

@@ -53,5 +53,9 @@ public enum Refusal {
     OTHER_TRANSACTION,
     UNKNOWN_LEVEL,
     /** The verification level of the user does not allow it. */
-    LEVEL_TOO_LOW
+    LEVEL_TOO_LOW,
+    /** The amount is above {@link Row.WithdrawalMax}. */
+    ABOVE_NETWORK_MAX,
+    /** The address was saved before its asset had a network, so no wallet would pay to it. */
+    ADDRESS_WITHOUT_NETWORK
 }

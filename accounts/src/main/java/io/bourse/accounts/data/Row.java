@@ -261,18 +261,17 @@ public sealed interface Row extends Message {
      *
      * @param nextReport   from when on the wallet service is told again; null when it has confirmed
      * @param withdrawalId null for a transfer
-     * @param status       {@link #PENDING}, {@link #SETTLED} or {@link #REJECTED}
      */
     record Target(
         UUID idempotencyId, UUID userId, long addressId, String asset, long amount, Instant requested, boolean needsApproval,
-        int reportAttempts, @Nullable Instant nextReport, @Nullable Long withdrawalId, String status) implements Row {
-        public static final String PENDING = "PENDING";
-        public static final String SETTLED = "SETTLED";
-        public static final String REJECTED = "REJECTED";
+        int reportAttempts, @Nullable Instant nextReport, @Nullable Long withdrawalId, State status) implements Row {
         /** Time for which it counts towards the daily limit. */
         public static final Duration COUNTED = Duration.ofDays(1);
         /** Maximum number that members hold for a user. */
         public static final int PER_USER_MAX = 2_000;
+
+        /** The state in the engine. */
+        public enum State { PENDING, SETTLED, REJECTED }
 
         @Override
         public List<byte[]> paths() {
@@ -284,7 +283,7 @@ public sealed interface Row extends Message {
 
         @Override
         public Instant expires() {
-            return status.equals(PENDING) ? null : requested.plus(COUNTED);
+            return status == State.PENDING ? null : requested.plus(COUNTED);
         }
     }
 
@@ -405,6 +404,12 @@ public sealed interface Row extends Message {
         /** Maximum number, over all assets. */
         public static final int COUNT_MAX = 1_000;
 
+        /** The same while its wallet does not work. */
+        public Network closed() {
+            return new Network(network, asset, addressFormat, hasMemo, confirmations, minDeposit, minWithdrawal, withdrawalFee,
+                step, false, netDeposits);
+        }
+
         /** The same with another sum. */
         public Network withNetDeposits(final long amount) {
             return new Network(network, asset, addressFormat, hasMemo, confirmations, minDeposit, minWithdrawal, withdrawalFee,
@@ -437,17 +442,7 @@ public sealed interface Row extends Message {
     /** A payment that a wallet has seen at the address of a user. Members hold it only while it waits for an operator. */
     record Deposit(
         UUID idempotencyId, long accountId, String network, String asset, long amount, String address, String transactionId,
-        String reference, int confirmations, String status, Instant seen) implements Row {
-        public static final String PENDING = "PENDING";
-        /** It needs a second operator. */
-        public static final String HELD = "HELD";
-        public static final String CREDITED = "CREDITED";
-        public static final String BELOW_MINIMUM = "BELOW_MINIMUM";
-        /** It has left the chain before it was credited. */
-        public static final String DROPPED = "DROPPED";
-        /** It has left the chain after it was credited. */
-        public static final String REVERSED = "REVERSED";
-
+        String reference, int confirmations, DepositState status, Instant seen) implements Row {
         @Override
         public List<byte[]> paths() {
             return List.of(Index.DEPOSIT.path(idempotencyId));
@@ -455,7 +450,7 @@ public sealed interface Row extends Message {
 
         @Override
         public boolean isHeld() {
-            return status.equals(HELD);
+            return status == DepositState.HELD;
         }
     }
 
@@ -469,20 +464,13 @@ public sealed interface Row extends Message {
      */
     record Payout(
         long withdrawalId, long accountId, String network, String asset, long amount, long fee, String address,
-        @Nullable String memo, Instant requested, String status, @Nullable String slot, List<String> transactionIds,
+        @Nullable String memo, Instant requested, PaymentState status, @Nullable String slot, List<String> transactionIds,
         @Nullable String transactionId) implements Row {
-        /** It needs approvals. */
-        public static final String HELD = "HELD";
-        public static final String WAITING = "WAITING";
-        /** A transaction is signed. */
-        public static final String PAYING = "PAYING";
-        /** An operator has rejected it after that, and the wallet tries to replace the transaction. */
-        public static final String CANCELLING = "CANCELLING";
         /** Maximum number of transactions of one payout. */
         public static final int TRANSACTIONS_MAX = 20;
 
         /** The same in another state. */
-        public Payout with(final String newStatus, final String newSlot, final List<String> ids, final String id) {
+        public Payout with(final PaymentState newStatus, final String newSlot, final List<String> ids, final String id) {
             return new Payout(
                 withdrawalId, accountId, network, asset, amount, fee, address, memo, requested, newStatus, newSlot, ids, id);
         }
@@ -494,7 +482,7 @@ public sealed interface Row extends Message {
 
         @Override
         public boolean isHeld() {
-            return !status.equals(Target.SETTLED) && !status.equals(Target.REJECTED);
+            return !status.hasEnded();
         }
     }
 
@@ -515,6 +503,59 @@ public sealed interface Row extends Message {
         @Override
         public List<byte[]> paths() {
             return List.of(Index.STATEMENT.path(network, asset));
+        }
+    }
+
+    /** The largest withdrawal that the wallet of a network can pay, with its fee; 0 if it has delisted the asset. */
+    record WithdrawalMax(String network, String asset, long amount) implements Row {
+        @Override
+        public List<byte[]> paths() {
+            return List.of(Index.WITHDRAWAL_MAX.path(network, asset));
+        }
+    }
+
+    /**
+     * What the wallet of a network has reported after its last round. PostgreSQL has no copy of this row.
+     *
+     * @param statementSeconds the pause between its statements
+     * @param waits            of the oldest open withdrawals
+     */
+    record WalletReport(String network, long height, int statementSeconds, List<String> problems, List<Wait> waits, Instant time)
+        implements Row {
+        /** The longest pause between two reports of a wallet that runs. */
+        public static final Duration INTERVAL = Duration.ofSeconds(20);
+        /** The age at which a report is stale. */
+        public static final Duration LIFE = INTERVAL.multipliedBy(3);
+        /** Maximum number of problems. */
+        public static final int PROBLEMS_MAX = 10;
+        /** Maximum number of waits. */
+        public static final int WAITS_MAX = 100;
+
+        @Override
+        public List<byte[]> paths() {
+            return List.of(Index.WALLET_REPORT.path(network));
+        }
+    }
+
+    /**
+     * What operators have asked of the wallet of a network. PostgreSQL has no copy of this row.
+     *
+     * @param rescanId     changes with each request for a rescan; 0 before the first
+     * @param passedBlocks the heights of the blocks whose traces the wallet is to do without
+     */
+    record WalletInstructions(String network, boolean isPaused, long rescanId, long rescanFrom, List<Long> passedBlocks)
+        implements Row {
+        /** Maximum number of passed blocks; another one replaces the oldest. */
+        public static final int PASSED_BLOCKS_MAX = 100;
+
+        /** Those of a network without a row. */
+        public static WalletInstructions none(final String network) {
+            return new WalletInstructions(network, false, 0, 0, List.of());
+        }
+
+        @Override
+        public List<byte[]> paths() {
+            return List.of(Index.WALLET_INSTRUCTIONS.path(network));
         }
     }
 

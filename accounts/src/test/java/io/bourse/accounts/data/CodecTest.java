@@ -31,7 +31,7 @@ class CodecTest {
 
     private final Random random = new Random(Seeds.seed());
 
-    /** A line is only ever added to the file, or made longer by a nullable component. */
+    /** A line is only ever added to the file, or made longer by a nullable component or an enum constant. */
     @Test
     void shouldKeepTheLayoutOfEveryMessage() throws Exception {
         final List<String> layouts = Stream.concat(
@@ -88,13 +88,19 @@ class CodecTest {
     }
 
     private static String text(final RecordComponent component) {
-        return component.getGenericType().getTypeName().replaceAll("[\\w.]*[.$]", "") +
+        final Object[] constants = component.getType().getEnumConstants();
+        return (constants != null ? "String" + Arrays.toString(constants)
+            : component.getGenericType().getTypeName().replaceAll("[\\w.]*[.$]", "")) +
             (component.isAnnotationPresent(Message.Nullable.class) ? "? " : " ") + component.getName();
     }
 
     private Object value(final Type type) {
         if (type instanceof final ParameterizedType list) {
             return Stream.generate(() -> value(list.getActualTypeArguments()[0])).limit(random.nextInt(3)).toList();
+        }
+        final Object[] constants = ((Class<?>) type).getEnumConstants();
+        if (constants != null) {
+            return constants[random.nextInt(constants.length)];
         }
         final long number = NUMBERS[random.nextInt(NUMBERS.length)];
         return switch (((Class<?>) type).getSimpleName()) {

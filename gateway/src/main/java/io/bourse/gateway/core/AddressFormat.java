@@ -22,6 +22,7 @@ public final class AddressFormat {
     /** Lengths in groups of five bits, without the version. */
     private static final int KEY_HASH_LENGTH = 32;
     private static final int SCRIPT_HASH_LENGTH = 52;
+    private static final int GROUP_BITS = 5;
     private static final int BASE58_LENGTH = 21;
 
     private AddressFormat() {
@@ -75,9 +76,15 @@ public final class AddressFormat {
             final boolean isKnown = decoded.encoding == Bech32.Encoding.BECH32
                 ? (length == KEY_HASH_LENGTH || length == SCRIPT_HASH_LENGTH) && data[0] == 0
                 : length == SCRIPT_HASH_LENGTH && data[0] == 1;
-            return isKnown && decoded.hrp.equals(prefix) ? lower : null;
+            return isKnown && hasZeroPadding(data) && decoded.hrp.equals(prefix) ? lower : null;
         } catch (final AddressFormatException malformed) {
             return null;
         }
+    }
+
+    /** The bits of the last group that belong to no byte must be zero (BIP 173). The checksum does not ensure that. */
+    private static boolean hasZeroPadding(final byte[] data) {
+        final int paddingBits = (data.length - 1) * GROUP_BITS % Byte.SIZE;
+        return (data[data.length - 1] & (1 << paddingBits) - 1) == 0;
     }
 }

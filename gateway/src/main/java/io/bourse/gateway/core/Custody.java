@@ -21,11 +21,6 @@ import java.util.stream.Collectors;
 public record Custody(Services services) {
     private static final long YEAR_9999_MS = 253_370_764_800_000L;
 
-    /** The networks of all assets. */
-    public List<Row.Network> networks() {
-        return services.registry().list(Row.Network.class, Index.NETWORK.path());
-    }
-
     /**
      * A network of an asset.
      *
@@ -33,7 +28,8 @@ public record Custody(Services services) {
      * @return null if the name is null and the asset has none
      */
     public Row.Network network(final Asset asset, final String name) {
-        final List<Row.Network> all = networks().stream().filter(each -> each.asset().equals(asset.symbol())).toList();
+        final List<Row.Network> all = services.registry().list(Row.Network.class, Index.NETWORK.path()).stream()
+            .filter(each -> each.asset().equals(asset.symbol())).toList();
         if (name == null && all.size() > 1) {
             throw RequestError.badRequest("MISSING_FIELD", "Give the network: " + asset.symbol() + " is on " +
                 all.stream().map(Row.Network::network).collect(Collectors.joining(", ")) + ".");
@@ -70,17 +66,27 @@ public record Custody(Services services) {
                 throw RequestError.of(422, "DAILY_LIMIT",
                     "The quantity would exceed the user's limit of " + terms.coins(perDay) + " in 24 hours.");
             }
-            if (refused.refusal() == Refusal.OFF_NETWORK_TERMS && command instanceof final Command.Withdraw withdrawal) {
-                final Row.Network network = network(asset, services.registry()
-                    .get(Row.Address.class, Index.ADDRESS.path(withdrawal.userId(), withdrawal.addressId()))
-                    .orElseThrow(() -> refused).network());
+            if (refused.refusal() == Refusal.OFF_NETWORK_TERMS) {
+                final Row.Network network = networkOf((Command.Withdraw) command, asset, refused);
                 throw RequestError.badRequest("INVALID_AMOUNT", "On " + network.network() + " the quantity must be at least " +
                     terms.coins(network.minWithdrawal()) + ", and a multiple of " + terms.coins(network.step()) + ".");
+            }
+            if (refused.refusal() == Refusal.ABOVE_NETWORK_MAX) {
+                final Row.Network network = networkOf((Command.Withdraw) command, asset, refused);
+                final long max = NetworkTerms.read(services.registry()).withdrawalMax(network).orElseThrow(() -> refused);
+                throw RequestError.badRequest("INVALID_AMOUNT", max == 0
+                    ? asset.symbol() + " is no longer listed on " + network.network() + "."
+                    : "On " + network.network() + " the quantity must be at most " + terms.coins(max) + ".");
             }
             throw refused.refusal() != Refusal.TOO_MANY ? refused : RequestError.of(422, "LIMIT_REACHED",
                 "A user can have at most " + Row.Target.PER_USER_MAX +
                 " withdrawals and transfers to others that are pending or less than 24 hours old.");
         }
+    }
+
+    private Row.Network networkOf(final Command.Withdraw withdrawal, final Asset asset, final RefusedException refused) {
+        final byte[] address = Index.ADDRESS.path(withdrawal.userId(), withdrawal.addressId());
+        return network(asset, services.registry().get(Row.Address.class, address).orElseThrow(() -> refused).network());
     }
 
     /** The history, once it has all that happened before this call. */

@@ -132,6 +132,11 @@ public final class Parameters {
         return objects.get(name);
     }
 
+    /** Like {@link #objects}, but empty if it is missing. */
+    public List<Parameters> optionalObjects(final String name) {
+        return objects.getOrDefault(name, List.of());
+    }
+
     /** The number of orders or quotes in the request: those of its list, else 1. */
     public int orderCount() {
         return objects.isEmpty() ? 1 : objects.values().stream().mapToInt(List::size).sum();

@@ -50,6 +50,9 @@ public final class Refusals {
                 RequestError.unavailable("NO_FREE_ADDRESS", "The wallet has no unused address at present; try again later.");
             case OWN_ADDRESS -> RequestError.badRequest("BAD_ADDRESS", "This is an address of the exchange: use a transfer.");
             case OFF_NETWORK_TERMS -> RequestError.badRequest("INVALID_AMOUNT", "The quantity is not possible on this network.");
+            case ABOVE_NETWORK_MAX -> RequestError.badRequest("INVALID_AMOUNT", "The quantity is too large for this network.");
+            case ADDRESS_WITHOUT_NETWORK -> RequestError.badRequest("BAD_ADDRESS",
+                "This address was saved before its asset had a network. Save it again, so that it is checked for that network.");
             case OTHER_TRANSACTION ->
                 RequestError.conflict("OTHER_TRANSACTION", "The withdrawal has another transaction or slot: do not broadcast.");
             case UNKNOWN_LEVEL -> RequestError.notFound("UNKNOWN_LEVEL", "There is no such level; /api/v1/levels has all.");

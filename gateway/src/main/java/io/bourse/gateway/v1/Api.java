@@ -81,11 +81,17 @@ public final class Api {
         routes.addAll(new AdminResource(services).routes());
         routes.addAll(new LimitResource(services).routes());
         routes.addAll(new AdminUserResource(services).routes());
+        routes.addAll(new WalletCareResource(services.registry()).routes());
         routes.addAll(new AuditResource(services).routes());
         routes.addAll(new OpenApi(List.copyOf(routes)).routes());
-        return routes.stream().map(route -> "GET".equals(route.method()) || route.access() == Access.PUBLIC ? route :
+        return routes.stream().map(route -> isNeverAudited(route) ? route :
             route.with(call -> route.isAudited() || call.principal().isOperator() ?
                 audited(services, route, call) : route.handler().handle(call))).toList();
+    }
+
+    /** The report of a wallet changes nothing that matters later, and would fill the audit log. */
+    private static boolean isNeverAudited(final Route route) {
+        return "GET".equals(route.method()) || route.access() == Access.PUBLIC || route.path().equals(WalletCareResource.REPORT);
     }
 
     private static HttpAnswer audited(final Services services, final Route route, final HttpCall call) {

@@ -3,6 +3,7 @@ package io.bourse.gateway.v1;
 import io.bourse.accounts.data.Row;
 import io.bourse.client.Asset;
 import io.bourse.gateway.core.Custody;
+import io.bourse.gateway.core.NetworkTerms;
 import io.bourse.gateway.core.Services;
 import io.bourse.gateway.http.HttpCall;
 import io.bourse.gateway.http.Route;
@@ -38,13 +39,17 @@ final class NetworkResource {
         final Field asset = Field.text("asset");
         final Field[] page = {asset, Field.integer("before_time"), Field.integer("offset"), Field.integer("limit")};
         return List.of(
-            Route.get("/api/v1/networks", PUBLIC, many(Network.class, call ->
-                custody.networks().stream().map(row -> Network.of(asset(row.asset()), row)).toList())),
+            Route.get("/api/v1/networks", PUBLIC, many(Network.class, call -> networks())),
             Route.get("/api/v1/user/deposit-address", READ, one(Address.class, this::address), asset, Field.text("network")),
             Route.get("/api/v1/user/deposits", READ, many(Deposit.class, call ->
                 custody.history().deposits(query(call)).stream().map(row -> Deposit.of(asset(row.asset()), row)).toList()), page),
             Route.get("/api/v1/user/withdrawals", READ, many(Payout.class, call ->
                 custody.history().payouts(query(call)).stream().map(row -> Payout.of(asset(row.asset()), row)).toList()), page));
+    }
+
+    private List<Network> networks() {
+        final NetworkTerms terms = NetworkTerms.read(services.registry());
+        return terms.all().stream().map(row -> Network.of(asset(row.asset()), row, terms.withdrawalMax(row))).toList();
     }
 
     private Address address(final HttpCall call) {

@@ -5,6 +5,8 @@ import io.bourse.client.Asset;
 import io.bourse.gateway.request.OrMissing;
 import io.bourse.gateway.request.OrNull;
 
+import java.util.OptionalLong;
+
 /** Networks, deposits and payouts in answers and on the private stream. */
 final class WalletAnswers {
     private WalletAnswers() {
@@ -12,11 +14,12 @@ final class WalletAnswers {
 
     record Network(
         String network, String asset, String addressFormat, boolean hasMemo, int confirmations, String minDeposit,
-        String minWithdrawal, String withdrawalFee, String withdrawalStep, boolean isOpen) {
+        String minWithdrawal, @OrNull String maxWithdrawal, String withdrawalFee, String withdrawalStep, boolean isOpen) {
 
-        static Network of(final Asset asset, final Row.Network row) {
+        static Network of(final Asset asset, final Row.Network row, final OptionalLong max) {
             return new Network(row.network(), row.asset(), row.addressFormat(), row.hasMemo(), row.confirmations(),
-                asset.amountText(row.minDeposit()), asset.amountText(row.minWithdrawal()), asset.amountText(row.withdrawalFee()),
+                asset.amountText(row.minDeposit()), asset.amountText(row.minWithdrawal()),
+                max.isPresent() ? asset.amountText(max.getAsLong()) : null, asset.amountText(row.withdrawalFee()),
                 asset.amountText(row.step()), row.isOpen());
         }
     }
@@ -27,7 +30,7 @@ final class WalletAnswers {
 
         static Deposit of(final Asset asset, final Row.Deposit row) {
             return new Deposit(row.network(), row.asset(), asset.amountText(row.amount()), row.address(), row.transactionId(),
-                row.reference(), row.confirmations(), row.status(), row.seen().toEpochMilli());
+                row.reference(), row.confirmations(), row.status().name(), row.seen().toEpochMilli());
         }
     }
 
@@ -37,7 +40,7 @@ final class WalletAnswers {
 
         static Payout of(final Asset asset, final Row.Payout row) {
             return new Payout(Long.toString(row.withdrawalId()), row.network(), row.asset(), asset.amountText(row.amount()),
-                asset.amountText(row.fee()), row.address(), row.memo(), row.status(), row.transactionId(),
+                asset.amountText(row.fee()), row.address(), row.memo(), row.status().name(), row.transactionId(),
                 row.requested().toEpochMilli());
         }
     }

@@ -2,15 +2,19 @@ package io.bourse.gateway.v1;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.bourse.accounts.data.Command;
+import io.bourse.accounts.data.DepositState;
 import io.bourse.accounts.data.Index;
 import io.bourse.accounts.data.Refusal;
 import io.bourse.accounts.data.Row;
 import io.bourse.client.Asset;
 import io.bourse.client.cluster.OperatorRequests.Block;
+import io.bourse.client.cluster.Outcome;
 import io.bourse.gateway.core.AddressFormat;
 import io.bourse.gateway.core.AssetTerms;
 import io.bourse.gateway.core.Custody;
+import io.bourse.gateway.core.NetworkTerms;
 import io.bourse.gateway.core.Services;
+import io.bourse.gateway.core.WalletHealth;
 import io.bourse.gateway.http.HttpCall;
 import io.bourse.gateway.http.Route;
 import io.bourse.gateway.request.Field;
@@ -27,6 +31,7 @@ import io.bourse.gateway.v1.WalletAnswers.Payout;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 import static io.bourse.gateway.http.Answering.many;
 import static io.bourse.gateway.http.Answering.one;
@@ -35,7 +40,8 @@ import static io.bourse.gateway.identity.Access.INSPECT;
 
 /** What the wallet of a network tells the exchange, and asks it. An outside custodian can use the same routes. */
 final class WalletResource {
-    private static final String PATH = "/api/v1/admin/networks/{network}";
+    static final String PATH = "/api/v1/admin/networks/{network}";
+
     private static final int ADDRESSES_MAX = 50;
     private static final int ROWS_MAX = 1_000;
 
@@ -55,6 +61,7 @@ final class WalletResource {
             Route.post(PATH, CUSTODY, one(Network.class, this::set), asset, Field.text("address_format"), Field.flag("has_memo"),
                 Field.integer("confirmations"), Field.decimal("min_deposit"), Field.decimal("min_withdrawal"),
                 Field.decimal("withdrawal_fee"), Field.decimal("withdrawal_step"), Field.flag("is_open")),
+            Route.post(PATH + "/withdrawal-limit", CUSTODY, one(Done.class, this::limit), asset, Field.decimal("max_withdrawal")),
             Route.post(PATH + "/addresses", CUSTODY, one(Done.class, this::supply), Field.integer("number"),
                 Field.objects("supplied", Field.text("address"))),
             Route.get(PATH + "/addresses", CUSTODY, many(Address.class, this::addresses), after),
@@ -67,8 +74,7 @@ final class WalletResource {
             Route.post(PATH + "/statements", CUSTODY, one(Statement.class, this::state), asset, Field.integer("height"),
                 Field.decimal("on_chain"), Field.decimal("operator_float"), Field.decimal("uncredited"),
                 Field.decimal("network_fees"), Field.decimal("unsettled")),
-            Route.get("/api/v1/admin/wallet-statements", INSPECT, many(Statement.class, call ->
-                registry.list(Row.Statement.class, Index.STATEMENT.path()).stream().map(this::statement).toList())));
+            Route.get("/api/v1/admin/wallet-statements", INSPECT, many(Statement.class, call -> statements())));
     }
 
     private Network set(final HttpCall call) {
@@ -90,7 +96,14 @@ final class WalletResource {
                 "The withdrawal_fee must be below min_withdrawal, and a multiple of a withdrawal_step above zero.");
         }
         registry.execute(new Command.SetNetwork(asset.assetId(), terms));
-        return Network.of(asset, terms);
+        return Network.of(asset, terms, NetworkTerms.read(registry).withdrawalMax(terms));
+    }
+
+    private Done limit(final HttpCall call) {
+        final Asset asset = asset(call);
+        registry.execute(new Command.SetWithdrawalMax(
+            new Row.WithdrawalMax(network(call), asset.symbol(), amount(call, asset, "max_withdrawal"))));
+        return new Done("Set Withdrawal Limit");
     }
 
     private Done supply(final HttpCall call) {
@@ -117,23 +130,22 @@ final class WalletResource {
     private Noted deposit(final HttpCall call) {
         final Parameters it = call.parameters();
         final Asset asset = asset(call);
-        final String status = it.required("deposit_status");
-        if (!status.matches("PENDING|CREDITED|BELOW_MINIMUM|DROPPED")) {
-            throw RequestError.badRequest("INVALID_STATUS",
-                "The deposit_status must be PENDING, CREDITED, BELOW_MINIMUM or DROPPED.");
-        }
+        final String name = it.required("deposit_status");
+        final DepositState status = Stream.of(DepositState.values()).filter(DepositState::isReportable)
+            .filter(each -> each.name().equals(name)).findFirst().orElseThrow(() -> RequestError.badRequest("INVALID_STATUS",
+                "The deposit_status must be PENDING, CREDITED, BELOW_MINIMUM or DROPPED."));
         final Users.User user = UserLookup.byId(services, UserLookup.id(it.required("to_user_id")));
         final Command command = new Command.NoteDeposit(CustodyResource.pay(call, asset, user, false), network(call),
             it.required("address"), it.required("transaction_id"),
             (int) Math.min(it.number("confirmations", 0), Integer.MAX_VALUE), status,
             Custody.time(it.number("timestamp", System.currentTimeMillis())));
-        final String result = Command.NoteDeposit.RESULTS
-            .get((int) new AssetTerms(services, asset).credit(() -> registry.execute(command)).subjectId());
-        if (result.equals(Row.Deposit.REVERSED)) {
+        final Outcome outcome = new AssetTerms(services, asset).credit(() -> registry.execute(command));
+        final DepositState result = DepositState.values()[(int) outcome.subjectId()];
+        if (result == DepositState.REVERSED) {
             RequestErrors.awaitOk(services.cluster().operator().blockAccount(user.accountId(), Block.FROZEN));
             services.authenticator().forgetFamily(user);
         }
-        return new Noted(result);
+        return new Noted(result.name());
     }
 
     /** The open withdrawals are the members'. Only the search for a transaction needs the history. */
@@ -143,7 +155,10 @@ final class WalletResource {
             transactionId != null ? new Custody(services).history().payoutsOf(network(call), transactionId)
             : registry.list(Row.Payout.class, Index.PAYOUT_OF_NETWORK.path(network(call)),
                 Index.PAYOUT_OF_NETWORK.path(network(call), OrdersResource.id(call, "after", 0)), ROWS_MAX);
-        return new Work(registry.get(Row.Status.class, Index.STATUS.path()).orElseThrow().withdrawalsPaused() != null,
+        final Row.WalletInstructions asked = WalletHealth.instructions(registry, network(call));
+        final boolean isRestored = registry.get(Row.Status.class, Index.STATUS.path()).orElseThrow().withdrawalsPaused() != null;
+        return new Work(isRestored || asked.isPaused(), asked.isPaused(), Long.toString(asked.rescanId()), asked.rescanFrom(),
+            asked.passedBlocks(),
             Long.toString(registry.list(Row.Restore.class, Index.RESTORE.path()).stream().mapToLong(Row.Restore::skippedId).max()
                 .orElse(0)),
             rows.stream().map(row ->
@@ -163,14 +178,20 @@ final class WalletResource {
             it.required("on_chain"), it.required("operator_float"), it.required("uncredited"), it.required("network_fees"),
             it.required("unsettled"), 0, Instant.EPOCH);
         registry.execute(new Command.NoteStatement(sent));
-        return statement(registry.get(Row.Statement.class, sent.paths().getFirst()).orElseThrow());
+        return statement(registry.get(Row.Statement.class, sent.paths().getFirst()).orElseThrow(), false);
     }
 
-    private Statement statement(final Row.Statement row) {
+    private List<Statement> statements() {
+        final List<WalletHealth> wallets = WalletHealth.read(registry);
+        return registry.list(Row.Statement.class, Index.STATEMENT.path()).stream()
+            .map(row -> statement(row, wallets.stream().anyMatch(wallet -> wallet.isOverdue(row)))).toList();
+    }
+
+    private Statement statement(final Row.Statement row, final boolean isStale) {
         final Asset asset = services.catalogue().asset(row.asset());
         return new Statement(row.network(), row.asset(), row.height(), row.onChain(), asset.amountText(row.netDeposits()),
             row.operatorFloat(), row.uncredited(), row.networkFees(), row.unsettled(),
-            row.difference(asset.decimals()).toPlainString(), row.time().toEpochMilli());
+            row.difference(asset.decimals()).toPlainString(), row.time().toEpochMilli(), isStale);
     }
 
     private static long amount(final HttpCall call, final Asset asset, final String name) {
@@ -182,7 +203,7 @@ final class WalletResource {
         return services.catalogue().asset(call.parameters().required("asset"));
     }
 
-    private static String network(final HttpCall call) {
+    static String network(final HttpCall call) {
         return call.parameters().required("network");
     }
 
@@ -192,7 +213,9 @@ final class WalletResource {
     record Noted(String depositStatus) {
     }
 
-    record Work(boolean isPaused, String restoreId, List<Open> withdrawals) {
+    record Work(
+        boolean isPaused, boolean isNetworkPaused, String rescanId, long rescanFrom, List<Long> passedBlocks, String restoreId,
+        List<Open> withdrawals) {
     }
 
     record Open(@JsonUnwrapped Payout payout, @OrNull String slot, List<String> transactionIds) {
@@ -200,6 +223,6 @@ final class WalletResource {
 
     record Statement(
         String network, String asset, long height, String onChain, String netDeposits, String operatorFloat, String uncredited,
-        String networkFees, String unsettled, String difference, long timestamp) {
+        String networkFees, String unsettled, String difference, long timestamp, boolean isStale) {
     }
 }

@@ -5,7 +5,7 @@ import io.bourse.client.Asset;
 import io.bourse.client.Instrument;
 import io.bourse.client.cluster.ClusterRequests.Balance;
 import io.bourse.client.cluster.ClusterRequests.Balances;
-import io.bourse.gateway.core.Custody;
+import io.bourse.gateway.core.NetworkTerms;
 import io.bourse.gateway.core.ReadYourWrites;
 import io.bourse.gateway.core.Services;
 import io.bourse.gateway.http.HttpAnswer;
@@ -127,10 +127,10 @@ final class AccountEndpoints {
     /** The format has room for one network: it is the first. */
     private HttpAnswer assetDetail(final Call call) {
         final Map<String, Object> details = new LinkedHashMap<>();
-        final List<Row.Network> networks = new Custody(services).networks();
+        final NetworkTerms networks = NetworkTerms.read(services.registry());
         final String wanted = call.form().text("asset");
         for (final Asset asset : wanted == null ? services.catalogue().assets() : List.of(services.catalogue().asset(wanted))) {
-            final Optional<Row.Network> first = networks.stream().filter(each -> each.asset().equals(asset.symbol())).findFirst();
+            final Optional<Row.Network> first = networks.of(asset).stream().findFirst();
             final boolean isOpen = first.map(Row.Network::isOpen).orElse(true);
             details.put(asset.symbol(), Json.object("depositStatus", isOpen, "withdrawStatus", isOpen,
                 "minWithdrawAmount", Spelling.amount(asset, first.map(Row.Network::minWithdrawal).orElse(1L)),
@@ -171,7 +171,7 @@ final class AccountEndpoints {
 
     private HttpAnswer assets(final Call call) {
         final Balances balances = balances(call);
-        final List<Row.Network> networks = new Custody(services).networks();
+        final NetworkTerms networks = NetworkTerms.read(services.registry());
         return HttpAnswer.ok(services.catalogue().assets().stream().map(asset -> {
             final Balance balance = balances.of(asset.assetId());
             return Json.object("coin", asset.symbol(), "name", asset.symbol(), "depositAllEnable", true,

@@ -1,7 +1,9 @@
 package io.bourse.gateway.v3;
 
 import io.bourse.accounts.data.Command;
+import io.bourse.accounts.data.DepositState;
 import io.bourse.accounts.data.Index;
+import io.bourse.accounts.data.PaymentState;
 import io.bourse.accounts.data.Refusal;
 import io.bourse.accounts.data.Row;
 import io.bourse.client.Asset;
@@ -9,6 +11,7 @@ import io.bourse.gateway.core.AddressFormat;
 import io.bourse.gateway.core.AssetTerms;
 import io.bourse.gateway.core.Custody;
 import io.bourse.gateway.core.IdempotencyIds;
+import io.bourse.gateway.core.NetworkTerms;
 import io.bourse.gateway.core.Services;
 import io.bourse.gateway.http.HttpAnswer;
 import io.bourse.gateway.identity.Access;
@@ -32,10 +35,10 @@ import java.util.UUID;
 final class CapitalEndpoints {
     private static final int ROWS_MAX = 1_000;
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss").withZone(ZoneOffset.UTC);
-    private static final Map<String, Integer> DEPOSIT_CODES = Map.of(Row.Deposit.PENDING, 0, Row.Deposit.HELD, 0,
-        Row.Deposit.CREDITED, 1, Row.Deposit.DROPPED, 2, Row.Deposit.REVERSED, 2, Row.Deposit.BELOW_MINIMUM, 7);
-    private static final Map<String, Integer> PAYOUT_CODES = Map.of(Row.Payout.HELD, 2, Row.Payout.WAITING, 4,
-        Row.Payout.PAYING, 4, Row.Payout.CANCELLING, 4, Row.Target.SETTLED, 6, Row.Target.REJECTED, 3);
+    private static final Map<DepositState, Integer> DEPOSIT_CODES = Map.of(DepositState.PENDING, 0, DepositState.HELD, 0,
+        DepositState.CREDITED, 1, DepositState.DROPPED, 2, DepositState.REVERSED, 2, DepositState.BELOW_MINIMUM, 7);
+    private static final Map<PaymentState, Integer> PAYOUT_CODES = Map.of(PaymentState.HELD, 2, PaymentState.WAITING, 4,
+        PaymentState.PAYING, 4, PaymentState.CANCELLING, 4, PaymentState.SETTLED, 6, PaymentState.REJECTED, 3);
     private static final Set<String> WITHDRAWAL = Set.of("coin", "network", "address", "addressTag", "amount", "withdrawOrderId");
     private static final Set<String> HISTORY = Set.of("coin", "status", "startTime", "endTime", "offset", "limit");
 
@@ -55,12 +58,12 @@ final class CapitalEndpoints {
     }
 
     /** The networks of an asset, of those of all. */
-    static List<Map<String, Object>> networkList(final Asset asset, final List<Row.Network> all) {
-        final List<Row.Network> own = all.stream().filter(each -> each.asset().equals(asset.symbol())).toList();
+    static List<Map<String, Object>> networkList(final Asset asset, final NetworkTerms terms) {
+        final List<Row.Network> own = terms.of(asset);
         return own.stream().map(it -> Json.object("network", it.network(), "coin", it.asset(), "name", it.network(),
             "isDefault", own.size() == 1, "depositEnable", it.isOpen(), "withdrawEnable", it.isOpen(),
             "withdrawFee", Spelling.amount(asset, it.withdrawalFee()), "withdrawMin", Spelling.amount(asset, it.minWithdrawal()),
-            "withdrawMax", Spelling.amount(asset, AssetTerms.EXCHANGE_HOLDING_MAX),
+            "withdrawMax", Spelling.amount(asset, terms.withdrawalMax(it).orElse(AssetTerms.EXCHANGE_HOLDING_MAX)),
             "withdrawIntegerMultiple", Spelling.amount(asset, it.step()), "depositDust", Spelling.amount(asset, it.minDeposit()),
             "minConfirm", it.confirmations(), "unLockConfirm", it.confirmations(), "withdrawTag", it.hasMemo(),
             "busy", false)).toList();
@@ -121,13 +124,13 @@ final class CapitalEndpoints {
         }
     }
 
-    private WalletHistory.Query query(final Call call, final Map<String, Integer> codes) {
+    private WalletHistory.Query query(final Call call, final Map<? extends Enum<?>, Integer> codes) {
         final Form form = call.form();
         form.allowOnly(HISTORY);
         final String code = form.choice("status", codes.values().stream().distinct().sorted().map(String::valueOf)
             .toArray(String[]::new));
         return new WalletHistory.Query(call.accountId(), form.text("coin") == null ? null : asset(form.text("coin")).symbol(),
-            codes.keySet().stream().filter(status -> codes.get(status).toString().equals(code)).toList(),
+            codes.keySet().stream().filter(status -> codes.get(status).toString().equals(code)).map(Enum::name).toList(),
             Custody.time(form.timeMs("startTime", 0)), Custody.time(form.timeMs("endTime", Long.MAX_VALUE)).plusMillis(1),
             (int) Math.min(form.number("offset", 0), Integer.MAX_VALUE), form.limit(ROWS_MAX, ROWS_MAX));
     }

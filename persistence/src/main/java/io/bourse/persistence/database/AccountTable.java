@@ -54,12 +54,14 @@ public record AccountTable<R extends Row>(Class<R> type, Table<?> table, List<Fi
     }
 
     public R row(final Record stored) {
-        return Codec.create(type, columns.stream().map(column -> switch (stored.get(column)) {
+        final RecordComponent[] components = type.getRecordComponents();
+        return Codec.create(type, IntStream.range(0, columns.size()).mapToObj(i -> switch (stored.get(columns.get(i))) {
+            case final String name when components[i].getType().isEnum() -> Codec.constant(components[i].getType(), name);
             case final OffsetDateTime time -> time.toInstant();
             case final String[] texts -> List.of(texts);
             case final JSONB json -> json.data();
             case final UserRole value -> value.getLiteral();
-            case null, default -> stored.get(column);
+            case null, default -> stored.get(columns.get(i));
         }).toArray());
     }
 
@@ -73,6 +75,7 @@ public record AccountTable<R extends Row>(Class<R> type, Table<?> table, List<Fi
                 JSONB.valueOf(json.replace("\\u0000", "\\ufffd"));
             case final String role when columns.get(i).getType() == UserRole.class -> UserRole.valueOf(role);
             case final String text -> storable(text);
+            case final Enum<?> constant -> constant.name();
             case null, default -> components.get(i);
         }).toArray();
     }

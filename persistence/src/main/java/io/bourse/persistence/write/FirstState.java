@@ -128,7 +128,7 @@ public final class FirstState {
     /** Takes an encoded row of users or custody. */
     public void onRow(final byte[] encoded) {
         final Row row = Codec.decode(encoded, Row.class);
-        if (row instanceof final Row.Target target && target.status().equals(Row.Target.PENDING)) {
+        if (row instanceof final Row.Target target && target.status() == Row.Target.State.PENDING) {
             pendingTargets.put(target.withdrawalId(), target);
         }
         accountRows.onRow(row, false);

@@ -105,7 +105,8 @@ class MigrationsTest {
         assertEquals(3, rows.size(), rows::toString);
         assertEquals(1, ((Row.Session) rows.get(1)).sessionEpoch(), "the other session had ended");
         final Row.Target target = (Row.Target) rows.getLast();
-        assertEquals(List.of(9L, "PENDING", true), List.of(target.withdrawalId(), target.status(), target.needsApproval()));
+        assertEquals(List.of(9L, "PENDING", true), List.of(target.withdrawalId(), target.status().name(),
+            target.needsApproval()));
         for (final String change : List.of("update api_keys set revoked = now()", "delete from audit_outcomes",
             "truncate audit_log", "insert into recovery_codes table recovery_codes")) {
             assertTrue(assertThrows(SQLException.class, () -> TestPostgres.execute(database, change)).getMessage()
