@@ -217,16 +217,38 @@ final class FixConnection extends SimpleChannelInboundHandler<String> implements
         if (code != ResultCode.OK.value()) {
             refuse(RequestErrors.of(ResultCode.get(code)).getMessage());
         } else if (!logon.needsSentNumbers()) {
-            start(savedReport, newestReport, null);
+            start(savedReport, newestReport, Math.max(1, logon.nextExpected()), null);
         } else {
             open(logon.numbersSessionId(), (numbersCode, sentNumbers, newest) -> {
                 if (numbersCode == ResultCode.OK.value()) {
-                    start(savedReport, newest, sentNumbers);
+                    reserveNumbers(savedReport, newest, sentNumbers);
                 } else {
                     refuse("The account has too many sessions: send NextExpectedMsgSeqNum (789), or ResetSeqNumFlag (141)");
                 }
             });
         }
+    }
+
+    /** The Logon is answered only when the members have a bound above its number. Otherwise the next one could be lower. */
+    private void reserveNumbers(final long savedReport, final long newestReport, final long lastBound) {
+        final SentNumbers numbers = new SentNumbers(lastBound, logon.numbering(lastRequest), !logon.isNumber(),
+            bound -> server.services().cluster().skip(accountId, logon.numbersSessionId(), bound));
+        final int first = logon.msgSeqNum() == 1 ? 1 : numbers.first();
+        if (!numbers.onSent(first)) {
+            refuse("The gateway is busy");
+            return;
+        }
+        if (numbers.isCoveredBy(lastBound)) {
+            start(savedReport, newestReport, first, numbers);
+            return;
+        }
+        open(logon.numbersSessionId(), (code, bound, newest) -> {
+            if (code == ResultCode.OK.value() && numbers.isCoveredBy(bound)) {
+                start(savedReport, newest, first, numbers);
+            } else {
+                refuse("The exchange is not responding");
+            }
+        });
     }
 
     private void open(final int storedId, final Opened opened) {
@@ -277,14 +299,14 @@ final class FixConnection extends SimpleChannelInboundHandler<String> implements
         }
     }
 
-    private void start(final long savedReport, final long newestReport, final Long sentNumbers) {
+    private void start(final long savedReport, final long newestReport, final int firstNumber, final SentNumbers numbers) {
         final long nextReport = savedReport == 0 ? reportAtOpen + 1 : savedReport;
         if (!RequestNumber.hasNext(lastRequest)) {
             refuse(FixSession.RESET_TOO_OFTEN);
         } else {
             timeout.cancel(false);
             session = new FixSession(server, context, received, this, logon, lastRequest, nextReport, newestReport);
-            session.start(savedReport == 0, sentNumbers);
+            session.start(savedReport == 0, firstNumber, numbers);
         }
     }
 

@@ -36,7 +36,7 @@ public final class FixServer implements AutoCloseable {
         isEncrypted = tls != null;
         // Takes half a second, which the first client should not have to wait for.
         services.workers().submit(() -> {
-            FixSession.readDictionary();
+            QuickFixSessions.readDictionary();
             return null;
         });
         port = clients.listen(loops, address, "--fix-port", connectionsPerAddressMax, tls, this::addHandlers);

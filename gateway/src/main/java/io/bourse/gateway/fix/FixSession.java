@@ -9,11 +9,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import quickfix.Application;
 import quickfix.ApplicationAdapter;
-import quickfix.ConfigError;
-import quickfix.DefaultMessageFactory;
-import quickfix.DefaultSessionFactory;
 import quickfix.FieldException;
 import quickfix.FieldNotFound;
 import quickfix.IncorrectDataFormat;
@@ -25,7 +21,6 @@ import quickfix.RejectLogon;
 import quickfix.Responder;
 import quickfix.Session;
 import quickfix.SessionID;
-import quickfix.SessionSettings;
 import quickfix.UnsupportedMessageType;
 import quickfix.field.BeginSeqNo;
 import quickfix.field.EndSeqNo;
@@ -37,7 +32,6 @@ import quickfix.field.PossDupFlag;
 import quickfix.field.SendingTime;
 import quickfix.field.TestReqID;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -64,15 +58,6 @@ final class FixSession extends ApplicationAdapter implements Responder {
 
     private static final Logger LOG = LoggerFactory.getLogger(FixSession.class);
     private static final String MESSAGE_BEGIN = "8=" + BEGIN_STRING + '\u0001';
-    private static final String SETTINGS = """
-        [default]
-        ConnectionType=acceptor
-        NonStopSession=Y
-        CheckLatency=N
-        RejectMessageOnUnhandledException=Y
-        ValidateUnorderedGroupFields=N
-        ValidateUserDefinedFields=N
-        """;
     /** How far the SendingTime of a message may be from the gateway's time. */
     private static final Duration LATENCY_MAX = Duration.ofSeconds(120);
     /** Requests that a ResendRequest counts as. */
@@ -80,12 +65,11 @@ final class FixSession extends ApplicationAdapter implements Responder {
     private static final int TICK_MS = 1_000;
     /** Ticks between two updates of the confirmed reports at the exchange. */
     private static final int SAVE_TICKS = 5;
-    /** Maximum number of messages received ahead of a missing one. */
-    private static final int EARLY_MESSAGES_MAX = 1_000;
     /** Bytes that may wait for a client beyond the socket's buffer. Reports pause much earlier, but answers cannot. */
     private static final int UNREAD_BYTES_MAX = 1024 * 1024;
 
     private final AtomicBoolean isWoken = new AtomicBoolean();
+    private final EarlyMessages early = new EarlyMessages();
     private final SentMessages sent;
     private final Deque<String> received;
     private final ChannelHandlerContext context;
@@ -105,10 +89,6 @@ final class FixSession extends ApplicationAdapter implements Responder {
     private int firstSentNumber;
     private Future<?> ticks;
     private int tickCount;
-    private int earlyMessageCount;
-    /** Early messages that may stay in the queue of QuickFIX/J. */
-    private int skippedMessageCount;
-    private int highestEarlyNumber;
     /** Orders or quotes of the last message. The next message waits until the budget has room for them. */
     private int weight = 1;
     private boolean isHandling;
@@ -142,10 +122,8 @@ final class FixSession extends ApplicationAdapter implements Responder {
         this.received = received;
         this.logon = logon;
         final int expected = RequestNumber.nextMsgSeqNum(lastRequest);
-        // A client that has lost its store restarts with 1. That Logon may have been lost, so a number below the expected one
-        // is a restart, too.
-        isAnew = logon.msgSeqNum() == 1 || logon.msgSeqNum() < expected;
-        numbering = RequestNumber.numbering(lastRequest) + (isAnew ? 1 : 0);
+        isAnew = logon.restartsAfter(lastRequest);
+        numbering = logon.numbering(lastRequest);
         budget = new RequestBudget(server.requestsPerSecond(), System.nanoTime());
         publisher = new OrderPublisher(server.services().cluster(), accountId, logon.sessionId());
         final Orders orders = new Orders(server.services(), accountId, context.executor());
@@ -157,7 +135,7 @@ final class FixSession extends ApplicationAdapter implements Responder {
             logon.msgSeqNum() == 1 ? ReportFlow.Start.RESET : isAnew ? ReportFlow.Start.OLDER_STORE : ReportFlow.Start.RESUMED,
             requests, orders, slowAnswers, server.services().catalogue());
         savedReport = nextReport;
-        session = newSession(this, logon.compId(), context.channel().id().asLongText(),
+        session = QuickFixSessions.create(this, logon.compId(), context.channel().id().asLongText(),
             logon.nextExpected() != 0 || logon.msgSeqNum() == 1);
         sent = (SentMessages) session.getStore();
         session.setResponder(this);
@@ -174,37 +152,16 @@ final class FixSession extends ApplicationAdapter implements Responder {
         return Logon.SESSION_ID_MAX + 1 + sessionId;
     }
 
-    /** Loads the data dictionary, so that the first session does not have to wait for it. */
-    static void readDictionary() throws IOException {
-        newSession(new ApplicationAdapter(), "0", "", false).close();
-    }
-
-    private static Session newSession(
-        final Application application, final String clientCompId, final String qualifier, final boolean sendsNextExpected) {
-        try {
-            final SessionSettings settings =
-                new SessionSettings(new ByteArrayInputStream(SETTINGS.getBytes(StandardCharsets.US_ASCII)));
-            final SentMessages store = new SentMessages();
-            settings.setBool(Session.SETTING_ENABLE_NEXT_EXPECTED_MSG_SEQ_NUM, sendsNextExpected);
-            return new DefaultSessionFactory(application, id -> store, null, new DefaultMessageFactory()).create(
-                new SessionID(BEGIN_STRING, COMP_ID, "", "", clientCompId, "", "", qualifier), settings);
-        } catch (final ConfigError | IOException impossible) {
-            throw new IllegalStateException(impossible);
-        }
-    }
-
     /**
      * Answers the Logon.
      *
-     * @param isFirst       the exchange has no position in the reports for this client yet
-     * @param storedNumbers see {@link SentNumbers}; null if they are not kept
+     * @param isFirst     the exchange has no position in the reports for this client yet
+     * @param firstNumber MsgSeqNum of the answer
+     * @param numbers     null if they are not kept
      */
-    void start(final boolean isFirst, final Long storedNumbers) {
-        if (storedNumbers != null) {
-            sentNumbers = new SentNumbers(storedNumbers, numbering, !logon.isNumber(),
-                number -> publisher.skip(logon.numbersSessionId(), number));
-        }
-        firstSentNumber = sentNumbers == null || logon.msgSeqNum() == 1 ? Math.max(1, logon.nextExpected()) : sentNumbers.first();
+    void start(final boolean isFirst, final int firstNumber, final SentNumbers numbers) {
+        sentNumbers = numbers;
+        firstSentNumber = firstNumber;
         try {
             session.setNextSenderMsgSeqNum(firstSentNumber);
         } catch (final IOException impossible) {
@@ -348,9 +305,9 @@ final class FixSession extends ApplicationAdapter implements Responder {
                 return;
             }
             if (message.getHeader().isSetField(MsgSeqNum.FIELD)) {
-                countIfEarly(message.getHeader().getInt(MsgSeqNum.FIELD));
+                early.onReceived(message.getHeader().getInt(MsgSeqNum.FIELD), session.getExpectedTargetNum());
             }
-            if (earlyMessageCount + skippedMessageCount > EARLY_MESSAGES_MAX) {
+            if (early.areTooMany()) {
                 end("Messages from " + session.getExpectedTargetNum() + " on are missing");
             } else if (context.channel().bytesBeforeWritable() > UNREAD_BYTES_MAX) {
                 end("The client does not read its answers");
@@ -368,17 +325,6 @@ final class FixSession extends ApplicationAdapter implements Responder {
             end("Malformed message: field " + unfit.getField() + " is not a number, or is too large");
         } catch (final IOException impossible) {
             throw new IllegalStateException(impossible);
-        }
-    }
-
-    /** QuickFIX/J keeps an early message until all messages before it have arrived. */
-    private void countIfEarly(final int msgSeqNum) {
-        if (session.getExpectedTargetNum() > highestEarlyNumber) {
-            earlyMessageCount = 0;
-        }
-        if (msgSeqNum > session.getExpectedTargetNum()) {
-            earlyMessageCount++;
-            highestEarlyNumber = Math.max(highestEarlyNumber, msgSeqNum);
         }
     }
 
@@ -517,7 +463,7 @@ final class FixSession extends ApplicationAdapter implements Responder {
         } catch (final RequestError wrong) {
             throw new RejectLogon(wrong.getMessage());
         }
-        if (skippedMessageCount > 0 || highestEarlyNumber >= session.getExpectedTargetNum()) {
+        if (early.areKept(session.getExpectedTargetNum())) {
             // QuickFIX/J would keep the early messages, and execute them when the new numbers reach theirs.
             throw new RejectLogon("Messages are missing: reset the sequence numbers on a new connection");
         }
@@ -528,7 +474,7 @@ final class FixSession extends ApplicationAdapter implements Responder {
         needsMark = true;
         firstSentNumber = 1;
         confirmingNumber = 0;
-        highestEarlyNumber = 0;
+        early.onNumbersRestarted();
         requests.onNumbersRestarted();
         session.setHeartBeatInterval(logon.heartbeatSeconds());
         // The client may discard the messages that were on their way under the old numbers.
@@ -538,8 +484,7 @@ final class FixSession extends ApplicationAdapter implements Responder {
 
     /** QuickFIX/J would count from 1 to the number to drop early messages, which can block the event loop for a minute. */
     private void skipTo(final int msgSeqNum) {
-        skippedMessageCount += earlyMessageCount;
-        earlyMessageCount = 0;
+        early.onSkipped();
         try {
             session.setNextTargetMsgSeqNum(msgSeqNum);
         } catch (final IOException impossible) {

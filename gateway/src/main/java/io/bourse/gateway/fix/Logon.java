@@ -126,6 +126,19 @@ record Logon(
         return ClientSessions.sessionId(sessionName + " numbers");
     }
 
+    /**
+     * Whether the client has restarted its sequence numbers since its last request. A client that has lost its store restarts
+     * with 1. That Logon may have been lost, so a number below the expected one is a restart, too.
+     */
+    boolean restartsAfter(final long lastRequest) {
+        return msgSeqNum == 1 || msgSeqNum < RequestNumber.nextMsgSeqNum(lastRequest);
+    }
+
+    /** How often the client has restarted its sequence numbers. */
+    int numbering(final long lastRequest) {
+        return RequestNumber.numbering(lastRequest) + (restartsAfter(lastRequest) ? 1 : 0);
+    }
+
     /** A client with a number takes that client session only when it resumes, so that an account can have eight of them. */
     boolean needsSentNumbers() {
         return nextExpected == 0 && (msgSeqNum != 1 || !isNumber());

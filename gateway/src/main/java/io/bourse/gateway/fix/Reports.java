@@ -315,18 +315,22 @@ final class Reports {
             if (request.refusal() == Requests.REPEATED) {
                 sendStatus(request.orderId());
             } else if (request.refusal() != null || code != ResultCode.OK) {
-                onRefused(request, request.refusal() != null ? request.refusal() : RequestErrors.of(code), report);
+                onRefused(request, request.refusal() != null ? request.refusal() : reason(code), report);
             } else {
                 onExecuted(request, report);
             }
         }
         if (!isKnown && code != ResultCode.OK) {
-            // The engine rejects a skipped number as malformed.
-            final RequestError reason = code == ResultCode.MALFORMED ? SKIPPED : RequestErrors.of(code);
-            flow.send(Answers.refusal(number, session.numbering(), frame.clientOrderId(done.clientOrderId()), reason), report);
+            flow.send(Answers.refusal(number, session.numbering(), frame.clientOrderId(done.clientOrderId()), reason(code)),
+                report);
         }
         entered.clear();
         requests.sendWaiting();
+    }
+
+    /** The engine rejects a skipped number as malformed. The gateway of an earlier connection may have skipped it. */
+    private static RequestError reason(final ResultCode code) {
+        return code == ResultCode.MALFORMED ? SKIPPED : RequestErrors.of(code);
     }
 
     /** The reject of a cancel or replace has the state of the order, unless that cannot be found. */

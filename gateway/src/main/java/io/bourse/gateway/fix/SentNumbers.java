@@ -17,6 +17,7 @@ final class SentNumbers {
 
     private final LongPredicate store;
     private long stored;
+    private long lastRaised;
 
     /**
      * Continues from the stored value.
@@ -37,14 +38,23 @@ final class SentNumbers {
         return bound(stored) + 1;
     }
 
-    /** Called for each message that is sent. */
-    void onSent(final int msgSeqNum) {
-        if (msgSeqNum > bound(stored) - AHEAD / 2) {
-            final long raised = stored - bound(stored) + Math.min((long) msgSeqNum + AHEAD, Integer.MAX_VALUE - 1);
-            if (raised > stored && store.test(raised)) {
-                stored = raised;
-            }
+    /** Whether a value that the members have includes every bound that was stored. */
+    boolean isCoveredBy(final long committed) {
+        return committed >= lastRaised;
+    }
+
+    /** Called for each message that is sent, and once before the first. Returns false if the bound could not be raised. */
+    boolean onSent(final int msgSeqNum) {
+        final long raised = stored - bound(stored) + Math.min((long) msgSeqNum + AHEAD, Integer.MAX_VALUE - 1);
+        if (msgSeqNum <= bound(stored) - AHEAD / 2 || raised <= stored) {
+            return true;
         }
+        if (!store.test(raised)) {
+            return false;
+        }
+        stored = raised;
+        lastRaised = raised;
+        return true;
     }
 
     private static int bound(final long number) {

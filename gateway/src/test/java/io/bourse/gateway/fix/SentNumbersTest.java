@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class SentNumbersTest {
@@ -20,6 +21,17 @@ class SentNumbersTest {
             assertTrue(new SentNumbers(stored.getLast(), 2, false, stored::add).first() > sent + 1_000);
         }
         assertEquals(6, stored.size());
+    }
+
+    @Test
+    void shouldNotTakeTheBoundOfTheLastConnectionForItsOwn() {
+        final long last = 1L << 31 | 10_190_038;
+        final SentNumbers numbers = new SentNumbers(last, 1, false, stored::add);
+        assertTrue(numbers.onSent(numbers.first()));
+
+        assertFalse(numbers.isCoveredBy(last));
+        assertTrue(numbers.isCoveredBy(stored.getLast()));
+        assertFalse(new SentNumbers(last, 1, false, bound -> false).onSent(numbers.first()));
     }
 
     @Test

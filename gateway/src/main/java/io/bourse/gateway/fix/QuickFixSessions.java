@@ -1,0 +1,50 @@
+package io.bourse.gateway.fix;
+
+import quickfix.Application;
+import quickfix.ApplicationAdapter;
+import quickfix.ConfigError;
+import quickfix.DefaultMessageFactory;
+import quickfix.DefaultSessionFactory;
+import quickfix.Session;
+import quickfix.SessionID;
+import quickfix.SessionSettings;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+
+/** Configures the session layer of QuickFIX/J for one connection. */
+final class QuickFixSessions {
+    private static final String SETTINGS = """
+        [default]
+        ConnectionType=acceptor
+        NonStopSession=Y
+        CheckLatency=N
+        RejectMessageOnUnhandledException=Y
+        ValidateUnorderedGroupFields=N
+        ValidateUserDefinedFields=N
+        """;
+
+    private QuickFixSessions() {
+    }
+
+    /** Loads the data dictionary, so that the first session does not have to wait for it. */
+    static void readDictionary() throws IOException {
+        create(new ApplicationAdapter(), "0", "", false).close();
+    }
+
+    /** Its store is a {@link SentMessages}. */
+    static Session create(
+        final Application application, final String clientCompId, final String qualifier, final boolean sendsNextExpected) {
+        try {
+            final SessionSettings settings =
+                new SessionSettings(new ByteArrayInputStream(SETTINGS.getBytes(StandardCharsets.US_ASCII)));
+            final SentMessages store = new SentMessages();
+            settings.setBool(Session.SETTING_ENABLE_NEXT_EXPECTED_MSG_SEQ_NUM, sendsNextExpected);
+            return new DefaultSessionFactory(application, id -> store, null, new DefaultMessageFactory()).create(
+                new SessionID(FixSession.BEGIN_STRING, FixSession.COMP_ID, "", "", clientCompId, "", "", qualifier), settings);
+        } catch (final ConfigError | IOException impossible) {
+            throw new IllegalStateException(impossible);
+        }
+    }
+}
