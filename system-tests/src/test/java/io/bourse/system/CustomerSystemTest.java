@@ -31,7 +31,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Mail, verification levels, the proof of liabilities and a payment, on a real exchange with a mail server on loopback. */
+/** Mail, verification levels and the proof of liabilities, on a real exchange with a mail server on loopback. */
 final class CustomerSystemTest {
     private static final Duration LIMIT = Duration.ofSeconds(90);
     private static final int MAIL_PORT = FreePorts.tcp();
@@ -61,41 +61,6 @@ final class CustomerSystemTest {
     @AfterAll
     static void stop() {
         CloseHelper.closeAll(server::stop, exchange);
-    }
-
-    /** {@link WalletSystemTest} has the cases that need real nodes. */
-    @Test
-    void shouldCreditADepositAndPayAWithdrawalOnceWhereverTheWalletIsKilled() throws IOException {
-        final WalletRig rig = WalletRig.of(exchange, "depositor", "bystander");
-        final Customer customer = rig.alice().loggedIn();
-        final String outside = "0x" + "2".repeat(40);
-        try (EtherNode node = new EtherNode(); TestWallet wallet = new TestWallet(rig, "PLAIN", """
-            {"kind": "evm", "url": "%s", "chain": "%d", "first_block": 1, "max_fee_rate": "0.000001", "traces": false,
-             "assets": {"ETHER": {"decimals": 18, "min_deposit": "0.01", "min_withdrawal": "0.2", "withdrawal_fee": "0.1",
-                                  "per_day": "9"}}}
-            """.formatted(node.url(), EtherNode.CHAIN_ID), node::mine)) {
-            wallet.work();
-            node.fund(customer.depositAddress("ETHER"), "5");
-            wallet.blocks(2);
-            assertEquals(List.of("5 PENDING"), WalletRig.deposits(customer, "ETHER"));
-            wallet.until("the sweep", () -> node.balance(wallet.hot()).signum() > 0);
-            wallet.blocks(2);
-            assertEquals(List.of("5 CREDITED"), WalletRig.deposits(customer, "ETHER"));
-
-            final String id = WalletRig.withdraw(customer, "ETHER", outside, "2");
-            int stepCount = 0;
-            while (wallet.killAfter(stepCount)) {
-                stepCount++;
-            }
-            wallet.blocks(2);
-            assertEquals("PAYING", WalletRig.status(customer, id), "two confirmations are not enough");
-            wallet.blocks(1);
-
-            assertEquals("SETTLED", WalletRig.status(customer, id));
-            WalletRig.assertCoins("1.9", node.balance(outside));
-            WalletRig.assertCoins("3", customer.balance("ETHER"));
-            wallet.assertBooksAgree();
-        }
     }
 
     @Test
