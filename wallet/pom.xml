@@ -9,6 +9,8 @@
 
   <dependencies>
     <dependency><groupId>io.bourse</groupId><artifactId>bourse-client</artifactId></dependency>
+    <!-- Only for the states of payments and deposits. -->
+    <dependency><groupId>io.bourse</groupId><artifactId>bourse-accounts</artifactId></dependency>
     <dependency><groupId>org.web3j</groupId><artifactId>crypto</artifactId></dependency>
     <dependency><groupId>org.xerial</groupId><artifactId>sqlite-jdbc</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>

@@ -131,7 +131,9 @@ final class ArchitectureTest {
     @Test
     void shouldLetTheWalletReachTheExchangeOnlyAsACustodian() {
         check(noClasses().that().resideInAPackage(WALLET).should().dependOnClassesThat().resideInAnyPackage(
-            ENGINE, ACCOUNTS, SERVICE, NODE, GATEWAY, MARKET_DATA, PERSISTENCE, TOOLS, DEPLOY, "io.bourse.client.cluster.."));
+            ENGINE, "io.bourse.accounts", SERVICE, NODE, GATEWAY, MARKET_DATA, PERSISTENCE, TOOLS, DEPLOY,
+            "io.bourse.client.cluster..")
+            .because("it shares only the types of io.bourse.accounts.data with the members"));
         check(noClasses().that().resideOutsideOfPackages(WALLET, DEPLOY).should().dependOnClassesThat().resideInAPackage(WALLET));
     }
 

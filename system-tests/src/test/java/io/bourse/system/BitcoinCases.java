@@ -1,7 +1,8 @@
 package io.bourse.system;
 
+import io.bourse.accounts.data.WaitReason;
 import io.bourse.deploy.coins.Customer;
-import io.bourse.testing.FreePorts;
+import io.bourse.simulator.chain.LitecoinAddresses;
 import io.bourse.wallet.WalletFolder;
 import io.bourse.wallet.chain.JsonRpc;
 import org.agrona.CloseHelper;
@@ -10,12 +11,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 import static io.bourse.system.WalletRig.assertCoins;
 import static io.bourse.system.WalletRig.deposits;
@@ -23,52 +24,40 @@ import static io.bourse.system.WalletRig.status;
 import static io.bourse.system.WalletRig.withdraw;
 import static io.bourse.system.WalletRig.withdrawal;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** With a litecoind on a chain of its own, in which one wallet plays the outside. */
+/** With a litecoind of its own for each test. */
 abstract class BitcoinCases {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
-
     private final WalletRig rig = WalletSystemTest.rig();
     private final Customer alice = rig.alice().loggedIn();
     private final Customer bob = rig.bob().loggedIn();
     private final String coin = "LTC" + WalletRig.nextNumber();
-    private Process process;
+    private final Path backup = rig.folder().resolve(coin + "-backup.dat");
+    private Litecoind node;
     private JsonRpc outside;
     private TestWallet wallet;
 
     @BeforeEach
     void start() throws IOException {
         WalletSystemTest.assumeOnPath("litecoind");
-        final Path data = Files.createDirectories(rig.folder().resolve(coin + "-node"));
-        final int port = FreePorts.tcp();
-        process = new ProcessBuilder("litecoind", "-regtest", "-datadir=" + data, "-listen=0", "-connect=0", "-dnsseed=0",
-            "-rpcport=" + port, "-fallbackfee=0.0002", "-keypool=10", "-walletrbf=1", "-mempoolreplacement=1",
-            "-vbparams=mweb:-2:0", "-noprinttoconsole").redirectErrorStream(true).redirectOutput(data.resolve("out").toFile())
-            .start();
-        final Path cookie = data.resolve("regtest/.cookie");
-        final URI url = URI.create("http://127.0.0.1:" + port);
-        final JsonRpc node = new JsonRpc(url, cookie);
-        Await.until("the node", PATIENCE, () -> node.call("getblockcount").isNumber());
-        node.call("createwallet", "outside");
-        node.call("createwallet", "bourse", false, false, WalletFolder.secret(rig.passphraseFile()));
-        outside = new JsonRpc(url.resolve("/wallet/outside"), cookie);
-        mine(105);
+        node = new Litecoind(rig.folder().resolve(coin + "-node"), WalletFolder.secret(rig.passphraseFile()));
+        outside = node.outside;
+        node.own.call("backupwallet", backup.toString());
         wallet = new TestWallet(rig, coin, """
-            {"kind": "bitcoin", "url": "%s/wallet/bourse", "cookie_file": "%s", "chain": "regtest", "first_block": 105,
-             "address_format": "bitcoin:rltc:111,58", "max_fee_rate": "0.00001", "dust": "0.0000546", "assets": {"%s": {
+            {"kind": "bitcoin", "url": "%s", "cookie_file": "%s", "chain": "regtest", "first_block": 105,
+             "address_format": "bitcoin:rltc:111,58,196", "max_fee_rate": "0.00001", "dust": "0.0000546", "assets": {"%s": {
               "decimals": 8, "min_deposit": "0.01", "min_withdrawal": "0.01", "withdrawal_fee": "0.001", "per_day": "100"}}}"""
-            .formatted(url, cookie, coin), () -> mine(1));
+            .formatted(node.walletUrl, node.cookie, coin), () -> mine(1));
         wallet.work();
     }
 
     @AfterEach
     void stop() {
-        CloseHelper.close(wallet);
-        if (process != null) {
-            process.destroyForcibly().onExit().join();
-        }
+        CloseHelper.closeAll(wallet, node);
+        // Otherwise it would count as stale.
+        rig.operator().post("/api/v1/admin/networks/" + coin + "/pause", Map.of());
     }
 
     @Test
@@ -141,12 +130,82 @@ abstract class BitcoinCases {
         wallet.assertBooksAgree();
     }
 
+    @Test
+    void shouldSettleAPaymentToAnOlderSpellingOnceAndRejectOneThatIsTooLarge() {
+        outside.call("sendtoaddress", alice.depositAddress(coin), "10");
+        wallet.blocks(3);
+        final String older = LitecoinAddresses.olderScriptHash("ab".repeat(32));
+        final String addressId = alice.save(coin, older);
+        alice.session()
+            .post("/api/v1/user/addresses", Map.of("asset", coin, "address", LitecoinAddresses.badlyPadded("ab".repeat(32))))
+            .refused(400);
+        assertTrue(alice.withdraw(coin, addressId, "150").refused(400).text("reason").contains("at most 100.001"));
+        final String id = alice.withdraw(coin, addressId, "10").ok().text("withdrawal_id");
+        wallet.until("the payment", () -> status(alice, id).equals("SETTLED"));
+        assertEquals("INSUFFICIENT_BALANCE", alice.withdraw(coin, addressId, "10").text("code"));
+        assertCoins("9.999", outside.call("scantxoutset", "start", List.of("addr(" + older + ")")).get("total_amount")
+            .decimalValue());
+        wallet.assertBooksAgree();
+    }
+
+    @Test
+    void shouldBatchPaymentsAndLeaveOutOneThatIsCancelled() {
+        outside.call("sendtoaddress", alice.depositAddress(coin), "100");
+        wallet.blocks(3);
+        final List<String> ids =
+            Stream.generate(() -> withdraw(alice, coin, outside.call("getnewaddress").asText(), "1")).limit(5).toList();
+        wallet.work();
+        rig.operator().post("/api/v1/admin/withdrawals/" + ids.getLast(), Map.of("outcome", "reject")).ok();
+        wallet.work();
+        assertEquals(1, outside.call("getrawmempool").size());
+        wallet.blocks(3);
+        assertEquals(List.of("SETTLED", "SETTLED", "SETTLED", "SETTLED", "REJECTED"), ids.stream().map(id -> status(alice, id))
+            .toList());
+        assertCoins("96", alice.balance(coin));
+        wallet.assertBooksAgree();
+    }
+
+    @Test
+    void shouldConsolidateSmallCoinsForALargePayment() {
+        final String address = alice.depositAddress(coin);
+        for (int i = 0; i < 140; i++) {
+            outside.call("sendtoaddress", address, "0.1");
+        }
+        mine(3);
+        wallet.work();
+        final String id = withdraw(alice, coin, outside.call("getnewaddress").asText(), "12");
+        assertEquals(WaitReason.MOVING_COINS, wallet.round().waits().get(id));
+        wallet.blocks(6);
+        assertEquals("SETTLED", status(alice, id));
+        wallet.assertBooksAgree();
+    }
+
+    /** The runbook for a lost host: the node's wallet comes from the backup that was made before its first address. */
+    @Test
+    void shouldOpenOnlyWithItsPassphraseAndSpendFromAnOldBackupOfTheNodesWallet() throws IOException {
+        outside.call("sendtoaddress", alice.depositAddress(coin), "2");
+        wallet.blocks(3);
+        node.own.call("unloadwallet");
+        Files.copy(backup, node.walletFile(), StandardCopyOption.REPLACE_EXISTING);
+        outside.call("loadwallet", "bourse");
+        final String passphrase = WalletFolder.secret(rig.passphraseFile());
+        node.own.call("walletpassphrasechange", passphrase, "another passphrase");
+        wallet.restoreRecords(new byte[0]);
+        wallet.assertProblem("the passphrase does not unlock");
+        assertFalse(wallet.isOpen());
+        node.own.call("walletpassphrasechange", "another passphrase", passphrase);
+        final String id = withdraw(alice, coin, outside.call("getnewaddress").asText(), "1");
+        wallet.until("the payment", () -> status(alice, id).equals("SETTLED"));
+        assertNotEquals(alice.depositAddress(coin), bob.depositAddress(coin));
+        wallet.assertBooksAgree();
+    }
+
     private void work() {
         outside.call("syncwithvalidationinterfacequeue");
         wallet.work();
     }
 
     private String mine(final int blocks) {
-        return outside.call("generatetoaddress", blocks, outside.call("getnewaddress").asText()).get(0).asText();
+        return node.mine(blocks);
     }
 }

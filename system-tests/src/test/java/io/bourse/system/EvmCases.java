@@ -4,6 +4,7 @@ import io.bourse.deploy.coins.Customer;
 import org.junit.jupiter.api.AfterEach;
 
 import java.io.IOException;
+import java.util.Map;
 
 /** Gives each test a new network on the shared EVM chain. */
 abstract class EvmCases {
@@ -24,6 +25,14 @@ abstract class EvmCases {
         anvil.mine();
     }
 
+    /** The same with a contract that causes a problem. */
+    void open(final String contract, final String problem) throws IOException {
+        wallet = new TestWallet(rig, network, anvil.settings(ether, gold, contract), anvil::mine);
+        wallet.assertProblem(problem);
+        anvil.send(null, wallet.hot(), "1");
+        anvil.mine();
+    }
+
     /** Alice gets 100 tokens and 5 ether, and they are final in the hot wallet. */
     void openWithCoins(final String contract) throws IOException {
         open(contract);
@@ -39,6 +48,8 @@ abstract class EvmCases {
     @AfterEach
     void close() {
         wallet.close();
+        // Otherwise it would count as stale.
+        rig.operator().post("/api/v1/admin/networks/" + network + "/pause", Map.of()).ok();
         anvil.call("anvil_dropAllTransactions");
     }
 }

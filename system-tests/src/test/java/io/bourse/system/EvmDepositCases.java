@@ -133,7 +133,10 @@ abstract class EvmDepositCases extends EvmCases {
         assertCoins("-20", wallet.round().differences().get(gold));
         wallet.settings().putArray("accepted").add(id);
         wallet.restart();
-        wallet.work();
+        wallet.assertProblem("20 " + gold + " are missing");
+        wallet.settings().withObject("/assets/" + gold).put("adjustment", "-20");
+        wallet.restart();
+        wallet.assertBooksAgree();
         assertCoins("30", alice.balance(gold));
         assertEquals(List.of("20 REVERSED"), rig.exchange().database()
             .texts("select amount / 100000000 || ' ' || status from deposits where transaction_id = '" + id + "'"));

@@ -5,6 +5,8 @@ import io.bourse.client.rest.RestClient;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
+import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -17,6 +19,7 @@ import static io.bourse.system.WalletRig.withdrawal;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 abstract class EvmWithdrawalCases extends EvmCases {
     private static final String BLOCKED = "0x000000000000000000000000000000000000b10c";
@@ -71,9 +74,13 @@ abstract class EvmWithdrawalCases extends EvmCases {
         for (int arrival = 0; arrival < 2; arrival++) {
             wallet.assertProblem("the exchange");
             assertEquals("WAITING", status(alice, id));
-            assertEquals(1, wallet.slots().size());
+            assertEquals(0, wallet.slots().size());
         }
         wallet.exchange().lose(null);
+        wallet.exchange().loseAnswers("/transactions");
+        wallet.assertProblem("the exchange");
+        assertEquals("PAYING", status(alice, id));
+        wallet.exchange().loseAnswers(null);
         wallet.until("the payment", () -> status(alice, id).equals("SETTLED"));
         assertEquals(1, wallet.slots().size());
         assertCoins("9", anvil.chain.balance(anvil.token, outside));
@@ -152,6 +159,7 @@ abstract class EvmWithdrawalCases extends EvmCases {
         wallet.restoreRecords(new byte[0]);
         wallet.assertProblem("would exceed per_day");
         assertEquals("WAITING", status(alice, tooMuch));
+        assertTrue(alice.withdraw(gold, alice.save(gold, outside), "52").refused(400).text("reason").contains("at most 51"));
     }
 
     @Test
@@ -190,6 +198,21 @@ abstract class EvmWithdrawalCases extends EvmCases {
         rig.operator().post("/api/v1/admin/withdrawals/" + id, Map.of("outcome", "settle", "transaction_id", forgotten)).ok();
         wallet.assertBooksAgree();
         assertCoins("9", anvil.chain.balance(anvil.token, outside));
+    }
+
+    @Test
+    void shouldRecoverWhenTheHistoryAndTheRecordsAreLost() throws IOException, SQLException {
+        openWithCoins(anvil.token);
+        final String first = withdraw(alice, gold, outside, "10");
+        wallet.until("the first payment", () -> status(alice, first).equals("SETTLED"));
+        LostDatabase.rebuild(rig.exchange());
+        Await.until("the new history", Duration.ofSeconds(60), () -> alice.key().get("/api/v1/user/withdrawals").isOk());
+        assertEquals(0, alice.key().get("/api/v1/user/withdrawals?asset=" + gold).ok().json().size());
+        wallet.restoreRecords(new byte[0]);
+        final String second = withdraw(alice, gold, outside, "10");
+        wallet.until("the second payment", () -> status(alice, second).equals("SETTLED"));
+        assertCoins("18", anvil.chain.balance(anvil.token, outside));
+        wallet.assertBooksAgree();
     }
 
     @Test

@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
-import java.sql.ResultSet;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -149,21 +148,7 @@ class HistorySystemTest {
         final String order = user.post("/api/v1/order", Map.of("market", "SOL_USDC", "side", "BUY", "type", "STOP_LOSS",
             "stop_price", "200", "quantity", "1", "client_order_id", "kept")).ok().text("order_id");
         assertTrue(exchange.command("rebuild", "postgres", "--from-state").output().contains("provide an empty one"));
-        final String writer = "from pg_stat_activity where application_name = 'bourse-persistence'";
-        try (Connection holder = database.connect()) {
-            Await.until("the lock of persistence", PATIENCE, () -> {
-                final ResultSet locked = holder.createStatement().executeQuery(
-                    "select pg_try_advisory_lock(x'626F75727365'::bigint), (select count(pg_terminate_backend(pid, 1000)) " +
-                        writer + ")");
-                return locked.next() && locked.getBoolean(1);
-            });
-            Await.until("persistence to stand by", PATIENCE,
-                () -> database.number("select count(*) " + writer + " and query like '%advisory%'") == 1);
-            holder.createStatement()
-                .execute("drop schema public cascade; create schema public; grant usage on schema public to public");
-
-            exchange.command("rebuild", "postgres", "--from-state").ok();
-        }
+        LostDatabase.rebuild(exchange);
 
         Await.until("new trades", PATIENCE, () -> !database.trades().isEmpty());
         exchange.command("reconcile").ok();

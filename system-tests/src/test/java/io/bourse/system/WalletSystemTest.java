@@ -83,6 +83,11 @@ final class WalletSystemTest {
 
     @Nested
     @Execution(ExecutionMode.SAME_THREAD)
+    final class Nodes extends EvmNodeCases {
+    }
+
+    @Nested
+    @Execution(ExecutionMode.SAME_THREAD)
     final class Bitcoin extends BitcoinCases {
     }
 

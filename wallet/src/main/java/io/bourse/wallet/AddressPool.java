@@ -1,7 +1,9 @@
 package io.bourse.wallet;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.bourse.wallet.chain.Chain;
 import io.bourse.wallet.chain.Problem;
+import io.bourse.wallet.store.Records;
 import io.bourse.wallet.store.Transfer;
 
 import java.util.List;
@@ -12,33 +14,37 @@ final class AddressPool {
     private static final int FREE_MIN = 100;
     private static final int BATCH = 50;
 
-    private final Link link;
+    private final Records records;
+    private final Chain chain;
+    private final Custodian exchange;
 
-    AddressPool(final Link link) {
-        this.link = link;
+    AddressPool(final Records records, final Chain chain, final Custodian exchange) {
+        this.records = records;
+        this.chain = chain;
+        this.exchange = exchange;
     }
 
     /** An address is recorded when the exchange lists it, so it makes no difference whether the records were lost. */
     void refresh() {
         int free = learn();
-        if (link.holdings().address(Transfer.HOT) == null) {
-            link.exchange().supply(Transfer.HOT, List.of(link.chain().newAddress(Transfer.HOT)));
+        if (records.holdings().address(Transfer.HOT) == null) {
+            exchange.supply(Transfer.HOT, List.of(chain.newAddress(Transfer.HOT)));
             free = learn();
         }
         for (int i = 0; i < FREE_MIN / BATCH && free < FREE_MIN; i++) {
-            final long first = link.sql().number(0, "select max(number) from addresses") + 1;
-            link.exchange().supply(first, LongStream.range(first, first + BATCH).mapToObj(link.chain()::newAddress).toList());
+            final long first = records.holdings().lastNumber() + 1;
+            exchange.supply(first, LongStream.range(first, first + BATCH).mapToObj(chain::newAddress).toList());
             free = learn();
         }
     }
 
     /** Users get addresses in their order, so only those after the last given one can change. Returns how many are free. */
     private int learn() {
-        long after = link.sql().number(-1, "select max(number) from addresses where user_id is not null");
+        long after = records.sql().number(-1, "select max(number) from addresses where user_id is not null");
         int free = 0;
-        for (JsonNode page = link.exchange().addresses(after); !page.isEmpty(); page = link.exchange().addresses(after)) {
+        for (JsonNode page = exchange.addresses(after); !page.isEmpty(); page = exchange.addresses(after)) {
             final JsonNode addresses = page;
-            link.sql().atomically(() -> addresses.forEach(this::record));
+            records.sql().atomically(() -> addresses.forEach(this::record));
             free += (int) page.valueStream().filter(it -> it.get("number").asLong() > 0 && !it.hasNonNull("user_id")).count();
             after = page.get(page.size() - 1).get("number").asLong();
         }
@@ -48,12 +54,12 @@ final class AddressPool {
     private void record(final JsonNode listed) {
         final long number = listed.get("number").asLong();
         final String address = listed.get("address").asText();
-        final String known = link.holdings().address(number);
-        if (known == null ? !link.chain().owns(number, address) : !known.equals(address)) {
+        final String known = records.holdings().address(number);
+        if (known == null ? !chain.owns(number, address) : !known.equals(address)) {
             throw new Problem("the exchange has the address " + address + ", whose key this wallet lacks: restore the keys");
         }
         if (known == null || listed.hasNonNull("user_id")) {
-            link.sql().run("replace into addresses values (?, ?, ?)", number, address, listed.get("user_id").textValue());
+            records.sql().run("replace into addresses values (?, ?, ?)", number, address, listed.get("user_id").textValue());
         }
     }
 }

@@ -1,11 +1,9 @@
 package io.bourse.wallet;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.bourse.accounts.data.PaymentState;
 import io.bourse.client.rest.RestClient;
-import io.bourse.wallet.chain.ChainSettings;
 import io.bourse.wallet.chain.Problem;
-import io.bourse.wallet.store.Payment;
-import io.bourse.wallet.store.Transfer;
 
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
@@ -14,7 +12,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The exchange as the wallet of one network sees it. Each method throws {@link Problem} unless it has succeeded. */
 final class Custodian {
@@ -23,6 +24,7 @@ final class Custodian {
     private static final Set<Integer> REFUSALS = Set.of(400, 404, 409, 422);
 
     private final RestClient client;
+    private final String network;
     private final String path;
     private final Map<String, Integer> decimals = new HashMap<>();
 
@@ -32,39 +34,55 @@ final class Custodian {
      * @param newestId null before the first transaction
      */
     record Withdrawal(
-        String id, String asset, BigDecimal quantity, BigDecimal fee, String address, String status, String slot,
+        String id, String asset, BigDecimal quantity, BigDecimal fee, String address, PaymentState state, String slot,
         List<String> transactionIds, String newestId, long requestedMs) {
 
-        Payment.Order order() {
-            return new Payment.Order(Transfer.HOT, asset, address, quantity);
-        }
-
-        /** The same, paid by its newest transaction with a slot. */
-        Withdrawal withSlot(final String used) {
-            return new Withdrawal(id, asset, quantity, fee, address, status, used, List.of(newestId), newestId, requestedMs);
+        /** The same after the exchange has recorded a transaction. */
+        Withdrawal signed(final String usedSlot, final String transactionId) {
+            return new Withdrawal(id, asset, quantity, fee, address, state == PaymentState.WAITING ? PaymentState.PAYING : state,
+                usedSlot, Stream.concat(transactionIds.stream(), Stream.of(transactionId)).distinct().toList(), transactionId,
+                requestedMs);
         }
     }
 
-    /** @param withdrawals the open ones by id, oldest first */
-    record Work(boolean isPaused, String restoreId, Map<String, Withdrawal> withdrawals) {
+    /**
+     * @param arePaymentsPaused whether nothing new may be signed, as after a restore
+     * @param withdrawals       the open ones by id, oldest first. A round keeps them up to date
+     */
+    record Work(boolean arePaymentsPaused, String restoreId, Instructions instructions, Map<String, Withdrawal> withdrawals) {
+    }
+
+    /** What operators have asked for. The id of the rescan is "0" before the first. */
+    record Instructions(boolean isPaused, String rescanId, long rescanFrom, Set<Long> passedBlocks) {
     }
 
     Custodian(final RestClient client, final String network) {
         this.client = client;
+        this.network = network;
         path = "/api/v1/admin/networks/" + network;
+    }
+
+    String network() {
+        return network;
     }
 
     /** The decimals of an asset at the exchange. */
     int decimals(final String asset) {
-        return decimals.computeIfAbsent(asset, symbol ->
-            ask(() -> client.get("/api/v1/assets/" + symbol)).get("decimals").asInt());
+        if (!decimals.containsKey(asset)) {
+            decimals.put(asset, asset(asset).get("decimals").asInt());
+        }
+        return decimals.get(asset);
     }
 
-    void announce(final ChainSettings settings, final boolean isOpen) {
-        settings.assets().forEach((symbol, coin) -> post("", Map.of("asset", symbol, "address_format", settings.addressFormat(),
-            "confirmations", settings.confirmations(), "min_deposit", text(coin.minDeposit()),
-            "min_withdrawal", text(coin.minWithdrawal()), "withdrawal_fee", text(coin.withdrawalFee()), "is_open", isOpen,
-            "withdrawal_step", text(BigDecimal.ONE.movePointLeft(Math.min(coin.decimals(), decimals(symbol)))))));
+    /** Deposits are multiples of it. Operators can change it. */
+    BigDecimal transferStep(final String asset) {
+        return new BigDecimal(asset(asset).get("transfer_step").asText());
+    }
+
+    /** The terms of each asset that the exchange has on this network. */
+    List<JsonNode> terms() {
+        return ask(() -> client.get("/api/v1/networks")).valueStream()
+            .filter(terms -> terms.get("network").asText().equals(network)).toList();
     }
 
     /** A page of the addresses after a number, which is -1 for all. */
@@ -86,7 +104,7 @@ final class Custodian {
             final List<Withdrawal> withdrawals = withdrawals(page);
             withdrawals.forEach(each -> open.put(each.id(), each));
             if (withdrawals.size() < PAGE) {
-                return new Work(page.get("is_paused").asBoolean(), page.get("restore_id").asText(), open);
+                return new Work(page.get("is_paused").asBoolean(), page.get("restore_id").asText(), instructions(page), open);
             }
             after = withdrawals.getLast().id();
         }
@@ -98,25 +116,47 @@ final class Custodian {
         return withdrawals(ask(() -> client.get(path + "/withdrawals?transaction_id=" + transactionId)));
     }
 
-    void noteTransaction(final Withdrawal withdrawal, final String transactionId, final String slot) {
-        final Map<String, String> fields = new HashMap<>(Map.of("transaction_id", transactionId, "slot", slot));
+    /** Only after this may the transaction leave the wallet. */
+    void record(final Work work, final String withdrawalId, final String transactionId, final String slot) {
+        final Withdrawal withdrawal = work.withdrawals().get(withdrawalId);
+        final Map<String, String> fields = new TreeMap<>(Map.of("transaction_id", transactionId, "slot", slot));
         if (withdrawal.newestId() != null) {
             fields.put("replaces", withdrawal.newestId());
         }
-        ask(() -> client.post("/api/v1/admin/withdrawals/" + withdrawal.id() + "/transactions", fields));
+        ask(() -> client.post("/api/v1/admin/withdrawals/" + withdrawalId + "/transactions", fields));
+        if (!withdrawal.transactionIds().contains(transactionId)) {
+            work.withdrawals().put(withdrawalId, withdrawal.signed(slot, transactionId));
+        }
     }
 
-    void finish(final Withdrawal withdrawal, final boolean isPaid, final String transactionId) {
-        ask(() -> client.post("/api/v1/admin/withdrawals/" + withdrawal.id(),
-            Map.of("outcome", isPaid ? "settle" : "reject", "transaction_id", transactionId)));
+    /** @param transactionId null to reject a withdrawal that is not signed */
+    void end(final String withdrawalId, final PaymentState outcome, final String transactionId) {
+        final Map<String, String> fields =
+            new TreeMap<>(Map.of("outcome", outcome == PaymentState.SETTLED ? "settle" : "reject"));
+        if (transactionId != null) {
+            fields.put("transaction_id", transactionId);
+        }
+        ask(() -> client.post("/api/v1/admin/withdrawals/" + withdrawalId, fields));
     }
 
+    /** The fields are sorted, so that a simulated run can be repeated byte by byte. */
     JsonNode post(final String part, final Map<String, ?> fields) {
-        return ask(() -> client.post(path + part, fields));
+        return ask(() -> client.post(path + part, new TreeMap<>(fields)));
     }
 
     static String text(final BigDecimal quantity) {
         return quantity.stripTrailingZeros().toPlainString();
+    }
+
+    private JsonNode asset(final String symbol) {
+        return ask(() -> client.get("/api/v1/assets/" + symbol));
+    }
+
+    /** A gateway of release 0.9.0 has none. */
+    private static Instructions instructions(final JsonNode page) {
+        return new Instructions(page.path("is_network_paused").asBoolean(), page.path("rescan_id").asText("0"),
+            page.path("rescan_from").asLong(),
+            page.path("passed_blocks").valueStream().map(JsonNode::asLong).collect(Collectors.toSet()));
     }
 
     private static List<Withdrawal> withdrawals(final JsonNode page) {
@@ -124,7 +164,7 @@ final class Custodian {
             final BigDecimal fee = new BigDecimal(it.get("withdrawal_fee").asText());
             return new Withdrawal(it.get("withdrawal_id").asText(), it.get("asset").asText(),
                 new BigDecimal(it.get("quantity").asText()).subtract(fee), fee, it.get("address").asText(),
-                it.get("withdrawal_status").asText(), it.get("slot").textValue(),
+                PaymentState.valueOf(it.get("withdrawal_status").asText()), it.get("slot").textValue(),
                 it.get("transaction_ids").valueStream().map(JsonNode::asText).toList(), it.get("transaction_id").textValue(),
                 it.get("timestamp").asLong());
         }).toList();

@@ -1,111 +1,244 @@
 package io.bourse.wallet;
 
+import io.bourse.accounts.data.DepositState;
+import io.bourse.wallet.chain.Chain;
+import io.bourse.wallet.chain.ChainSettings;
 import io.bourse.wallet.chain.Problem;
+import io.bourse.wallet.store.Holdings;
+import io.bourse.wallet.store.Records;
+import io.bourse.wallet.store.Sql;
 import io.bourse.wallet.store.Transfer;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+
+import static io.bourse.accounts.data.DepositState.BELOW_MINIMUM;
+import static io.bourse.accounts.data.DepositState.CREDITED;
+import static io.bourse.accounts.data.DepositState.DROPPED;
+import static io.bourse.accounts.data.DepositState.HELD;
+import static io.bourse.accounts.data.DepositState.PENDING;
 
 /** Tells the exchange what has become of each deposit. It credits a reference once, so anything may be sent again. */
 final class Deposits {
     private static final int PAGE = 1_000;
-    private static final String CREDITED = "CREDITED";
-    private static final String PENDING = "PENDING";
-    private static final String DROPPED = "DROPPED";
-    private static final String REVERSED = "REVERSED";
-    private static final String BELOW_MINIMUM = "BELOW_MINIMUM";
 
-    private final Link link;
+    private final ChainSettings settings;
+    private final Sql sql;
+    private final Holdings holdings;
+    private final Chain chain;
+    private final Custodian exchange;
+    private final Findings findings;
+    /** The transfer steps that the present round has asked for. */
+    private final Map<String, BigDecimal> steps = new HashMap<>();
+    /** The results of {@link #unrecorded} in the present round, by asset and address. */
+    private final Map<String, BigDecimal> unrecorded = new HashMap<>();
 
-    /** The height is 0 in no block. Status and confirmations are those that the exchange has. */
+    /**
+     * State, confirmations and the reported quantity are those that the exchange is known to have.
+     *
+     * @param height 0 in no block
+     * @param state  null before the first report
+     */
     private record Deposit(
         long id, String asset, String transactionId, String position, long number, BigDecimal quantity, long seenMs, long height,
-        String status, long confirmations, String address, String userId) {
+        DepositState state, long confirmations, BigDecimal reported, String address, String userId) {
+
+        boolean wasCredited() {
+            return state != null && state.wasCredited();
+        }
     }
 
-    Deposits(final Link link) {
-        this.link = link;
+    Deposits(
+        final ChainSettings settings, final Records records, final Chain chain, final Custodian exchange,
+        final Findings findings) {
+        this.settings = settings;
+        this.chain = chain;
+        this.exchange = exchange;
+        this.findings = findings;
+        sql = records.sql();
+        holdings = records.holdings();
     }
 
     /** After a restore of the exchange. */
     void repeatAll() {
-        link.sql().run("update deposits set is_open = 1, confirmations = -1 where height is not null");
+        sql.run("update deposits set is_open = 1, confirmations = -1 where height is not null");
     }
 
-    /** @throws Problem if a credited deposit has left the chain; nothing more is credited then */
-    void report() {
-        final Set<String> unconfirmed = new HashSet<>();
-        for (final Transfer each : link.chain().unconfirmed()) {
-            link.holdings().see(each, null);
-            unconfirmed.add(each.transactionId());
+    /** Reports the deposits that are in no block. Returns why the network must stop, if a credited one has left the chain. */
+    Optional<String> reportMissing(final List<String> assets) {
+        steps.clear();
+        unrecorded.clear();
+        final Set<String> inMempool = new HashSet<>();
+        for (final Transfer each : chain.unconfirmed()) {
+            holdings.see(each, null);
+            inMempool.add(each.transactionId());
         }
-        forEachOpen("height is null", deposit -> report(deposit, unconfirmed.contains(deposit.transactionId())));
-        for (final String missing : link.sql().list(row -> row.getString(1),
-            "select transaction_id from deposits where height is null and status = 'REVERSED'")) {
-            if (!link.settings().accepted().contains(missing)) {
-                throw new Problem("the credited deposit in " + missing + " has left the chain, and its account is frozen: " +
-                    "correct the account, and add the transaction to \"accepted\"");
+        forEachOpen(assets, "height is null", deposit -> onMissing(deposit, inMempool.contains(deposit.transactionId())));
+        for (final String accepted : settings.accepted()) {
+            if (sql.text("select 1 from deposits where transaction_id = ? and height is not null", accepted) != null) {
+                findings.warn("the deposit in " + accepted + " is back on the chain: undo its correction and its adjustment, " +
+                    "and remove it from \"accepted\"");
             }
         }
-        forEachOpen("height is not null", deposit -> report(deposit, false));
+        return sql.list(row -> row.getString(1),
+            "select transaction_id from deposits where height is null and status = 'REVERSED'")
+            .stream().filter(id -> !settings.accepted().contains(id)).findFirst()
+            .map(id -> "the credited deposit in " + id + " has left the chain, and its account is frozen: " +
+                "correct the account, and add the transaction to \"accepted\"");
     }
 
-    private void forEachOpen(final String condition, final Consumer<Deposit> action) {
-        List<Deposit> page = open(condition, 0);
-        while (!page.isEmpty()) {
-            for (final Deposit deposit : page) {
-                try {
-                    action.accept(deposit);
-                } catch (final Problem.Refused refused) {
-                    link.warn("the deposit in " + deposit.transactionId() + " waits: " + refused.getMessage());
+    /** Reports the deposits that are in a block, which credits the final ones. */
+    void reportMined(final List<String> assets) {
+        forEachOpen(assets, "height is not null", this::onMined);
+    }
+
+    /** A block that has gone is only half the evidence, because the deposit may have returned unseen. The balance is the rest. */
+    private void onMissing(final Deposit it, final boolean isInMempool) {
+        if (isInMempool && !it.wasCredited()) {
+            final DepositState report = isSmall(it) ? BELOW_MINIMUM : PENDING;
+            if (report != it.state() || it.confirmations() != 0) {
+                report(it, report, 0);
+            }
+            return;
+        }
+        final BigDecimal surplus = unrecorded(it);
+        if (!chain.isAtTip()) {
+            return;
+        }
+        if (it.quantity().signum() > 0 && surplus.compareTo(it.quantity()) >= 0) {
+            findings.warn("the block of the deposit in " + it.transactionId() + " was replaced, but " + it.address() +
+                " still has the coins: rescan the newer blocks, with traces");
+            return;
+        }
+        report(it, DROPPED, 0);
+    }
+
+    private void onMined(final Deposit it) {
+        final long confirmations = holdings.tip() - it.height() + 1;
+        if (isSmall(it)) {
+            report(it, BELOW_MINIMUM, confirmations);
+            return;
+        }
+        final boolean isFinal = confirmations >= settings.confirmations();
+        final boolean isKnown = confirmations == it.confirmations() && it.state() == (isFinal ? HELD : PENDING);
+        if (isKnown) {
+            return;
+        }
+        if (isFinal && !it.wasCredited() && unrecorded(it).signum() < 0) {
+            if (chain.isAtTip()) {
+                findings.warn(it.address() + " has less " + it.asset() +
+                    " than its transfers say, so its deposit waits: a token " +
+                    "that takes a fee or changes balances by itself cannot be listed");
+            }
+            return;
+        }
+        report(it, isFinal ? CREDITED : PENDING, confirmations);
+    }
+
+    /** What the chain has at the address beyond the transfers of the records. */
+    private BigDecimal unrecorded(final Deposit it) {
+        return unrecorded.computeIfAbsent(it.asset() + " " + it.address(), key ->
+            chain.balance(List.of(it.number()), it.asset(), holdings.tip()).subtract(holdings.balance(it.number(), it.asset())));
+    }
+
+    private boolean isSmall(final Deposit it) {
+        final BigDecimal quantity = creditable(it);
+        return quantity.signum() == 0 || quantity.compareTo(settings.assets().get(it.asset()).minDeposit()) < 0;
+    }
+
+    private BigDecimal creditable(final Deposit it) {
+        if (it.wasCredited()) {
+            return credited(exchange, it.asset(), it.quantity(), it.reported());
+        }
+        if (!steps.containsKey(it.asset())) {
+            steps.put(it.asset(), exchange.transferStep(it.asset()));
+        }
+        return it.quantity().subtract(it.quantity().remainder(steps.get(it.asset())));
+    }
+
+    /** What a deposit was credited with. Release 0.9.0 did not record that, and rounded to the decimals of the asset. */
+    static BigDecimal credited(final Custodian exchange, final String asset, final BigDecimal quantity,
+        final BigDecimal reported) {
+        return reported != null ? reported : quantity.setScale(exchange.decimals(asset), RoundingMode.DOWN);
+    }
+
+    /** Lost records do not know the step with which a deposit was credited, so a mismatch leads to the other usual steps. */
+    private void report(final Deposit it, final DepositState report, final long confirmations) {
+        try {
+            report(it, report, confirmations, creditable(it));
+        } catch (final Problem.Refused refused) {
+            if (!isMismatch(refused) || !reportWithOtherStep(it, report, confirmations)) {
+                throw refused;
+            }
+        }
+    }
+
+    private boolean reportWithOtherStep(final Deposit it, final DepositState report, final long confirmations) {
+        for (int scale = exchange.decimals(it.asset()); scale >= 0; scale--) {
+            final BigDecimal quantity = it.quantity().setScale(scale, RoundingMode.DOWN);
+            try {
+                if (quantity.signum() > 0) {
+                    report(it, report, confirmations, quantity);
+                    return true;
+                }
+            } catch (final Problem.Refused refused) {
+                if (!isMismatch(refused)) {
+                    throw refused;
                 }
             }
-            page = open(condition, page.getLast().id());
+        }
+        return false;
+    }
+
+    private static boolean isMismatch(final Problem.Refused refused) {
+        return refused.code().equals("IDEMPOTENCY_MISMATCH");
+    }
+
+    private void report(final Deposit it, final DepositState report, final long confirmations, final BigDecimal quantity) {
+        final DepositState state = quantity.signum() == 0 ? report : DepositState.valueOf(exchange.post("/deposits", Map.of(
+            "to_user_id", it.userId(), "asset", it.asset(), "quantity", Custodian.text(quantity), "address", it.address(),
+            "reference", exchange.network() + ":" + it.transactionId() + ":" + it.position(), "transaction_id",
+            it.transactionId(),
+            "confirmations", confirmations, "deposit_status", report.name(), "timestamp", it.seenMs()))
+            .get("deposit_status").asText());
+        final boolean isOver = switch (state) {
+            case DROPPED, REVERSED -> true;
+            case BELOW_MINIMUM -> it.height() != 0;
+            // Only a report of CREDITED has the exchange confirm the quantity.
+            case CREDITED -> it.height() != 0 && report != PENDING;
+            case PENDING, HELD -> false;
+        };
+        sql.run("update deposits set status = ?, confirmations = ?, reported = ?, is_open = ? where id = ?",
+            state.name(), confirmations, quantity, !isOver, it.id());
+    }
+
+    private void forEachOpen(final List<String> assets, final String condition, final Consumer<Deposit> action) {
+        for (List<Deposit> page = open(condition, 0); !page.isEmpty(); page = open(condition, page.getLast().id())) {
+            for (final Deposit deposit : page) {
+                try {
+                    if (assets.contains(deposit.asset())) {
+                        action.accept(deposit);
+                    }
+                } catch (final Problem.Refused refused) {
+                    findings.warn("the deposit in " + deposit.transactionId() + " waits: " + refused.getMessage());
+                }
+            }
         }
     }
 
     private List<Deposit> open(final String condition, final long afterId) {
-        return link.sql().list(row -> new Deposit(row.getLong("id"), row.getString("asset"), row.getString("transaction_id"),
+        return sql.list(row -> new Deposit(row.getLong("id"), row.getString("asset"), row.getString("transaction_id"),
             row.getString("position"), row.getLong("number"), row.getBigDecimal("quantity"), row.getLong("seen_ms"),
-            row.getLong("height"), row.getString("status"), row.getLong("confirmations"), row.getString("address"),
-            row.getString("user_id")), "select * from deposits indexed by deposits_open join addresses using (number) " +
+            row.getLong("height"), row.getString("status").isEmpty() ? null : DepositState.valueOf(row.getString("status")),
+            row.getLong("confirmations"), row.getBigDecimal("reported"), row.getString("address"), row.getString("user_id")),
+            "select * from deposits indexed by deposits_open join addresses using (number) " +
             "where is_open and id > ? and user_id is not null and " + condition + " order by id limit " + PAGE, afterId);
-    }
-
-    private void report(final Deposit it, final boolean isInMempool) {
-        final BigDecimal quantity = creditable(link, it.asset(), it.quantity());
-        final long confirmations = it.height() == 0 ? 0 : link.holdings().tip() - it.height() + 1;
-        final boolean isGone = it.height() == 0 && (!isInMempool || it.status().equals(CREDITED) || it.status().equals(REVERSED));
-        final boolean isSmall =
-            quantity.signum() == 0 || quantity.compareTo(link.settings().assets().get(it.asset()).minDeposit()) < 0;
-        final String seen = isGone ? DROPPED : isSmall ? BELOW_MINIMUM
-            : confirmations < link.settings().confirmations() ? PENDING : CREDITED;
-        if (confirmations == it.confirmations() && (seen.equals(it.status()) || it.status().equals("HELD") && !isGone) &&
-            (it.height() == 0 ? !isGone : !isSmall && !it.status().equals(CREDITED))) {
-            return;
-        }
-        if (seen.equals(CREDITED) && !it.status().equals(CREDITED) && link.chain().balance(it.number(), it.asset())
-            .compareTo(link.holdings().balance(it.number(), it.asset())) < 0) {
-            link.warn(it.address() + " has less " + it.asset() + " than its transfers say, so its deposit waits: a token that " +
-                "takes a fee or changes balances by itself cannot be listed");
-            return;
-        }
-        final String status = quantity.signum() == 0 ? seen : link.exchange().post("/deposits", Map.of(
-            "to_user_id", it.userId(), "asset", it.asset(), "quantity", Custodian.text(quantity), "address", it.address(),
-            "reference", link.network() + ":" + it.transactionId() + ":" + it.position(), "transaction_id", it.transactionId(),
-            "confirmations", confirmations, "deposit_status", seen, "timestamp", it.seenMs())).get("deposit_status").asText();
-        final boolean isOver = isGone || it.height() != 0 && (isSmall || status.equals(CREDITED));
-        link.sql().run("update deposits set status = ?, confirmations = ?, is_open = ? where id = ?",
-            status, confirmations, !isOver, it.id());
-    }
-
-    /** The part of a quantity that the decimals of the exchange can show. */
-    static BigDecimal creditable(final Link link, final String asset, final BigDecimal quantity) {
-        return quantity.setScale(link.exchange().decimals(asset), RoundingMode.DOWN);
     }
 }

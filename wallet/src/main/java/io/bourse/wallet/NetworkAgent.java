@@ -1,42 +1,55 @@
 package io.bourse.wallet;
 
+import io.bourse.accounts.data.WaitReason;
 import io.bourse.client.rest.RestClient;
+import io.bourse.wallet.Custodian.Withdrawal;
+import io.bourse.wallet.Custodian.Work;
 import io.bourse.wallet.chain.BitcoinChain;
 import io.bourse.wallet.chain.Chain;
 import io.bourse.wallet.chain.ChainSettings;
 import io.bourse.wallet.chain.EvmChain;
 import io.bourse.wallet.chain.Problem;
-import io.bourse.wallet.store.Block;
-import io.bourse.wallet.store.Holdings;
-import io.bourse.wallet.store.Payments;
+import io.bourse.wallet.store.Records;
 import io.bourse.wallet.store.Sql;
+import io.bourse.wallet.store.Transfer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import java.math.BigDecimal;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** The wallet of one network. It works in rounds, and can be stopped at any point of one. Not thread-safe. */
 public final class NetworkAgent implements AutoCloseable {
-    private static final int BLOCKS_PER_ROUND = 500;
+    private static final Logger LOGGER = LoggerFactory.getLogger(NetworkAgent.class);
+    /** Somebody may replace the wallet of a node while this process runs. */
+    private static final Duration PROOF_LIFE = Duration.ofMinutes(5);
 
-    private final Link link;
+    private final Findings findings = new Findings();
+    private final Records records;
+    private final Chain chain;
+    private final Custodian exchange;
+    private final Announcer announcer;
+    private final Listing listing;
     private final AddressPool addresses;
+    private final Scanner scanner;
     private final Deposits deposits;
-    private final Matching matching;
-    private final Payer payer;
+    private final Attribution attribution;
+    private final Settlement settlement;
     private final Statements statements;
-    private final Map<String, BigDecimal> differences = new HashMap<>();
-    /** What the exchange was told; null if it has to be told. */
-    private Boolean isOpen;
-    private long nextStatementMs;
+    private final Audit audit;
+    private final Broadcaster broadcaster;
+    private final Payer payer;
+    private final Treasury treasury;
+    private Long signingProvedNs;
+    private boolean isTracingProved;
+    private boolean isCatchingUp;
+    private String lastDefect;
 
     /**
      * The result of a round.
@@ -44,145 +57,156 @@ public final class NetworkAgent implements AutoCloseable {
      * @param problems     for the operator; empty if all is well
      * @param isCatchingUp whether the node has more blocks
      * @param differences  of the newest statements, by asset
+     * @param waits        why each open withdrawal has not ended, by its id
      */
-    public record Round(List<String> problems, boolean isCatchingUp, long height, Map<String, BigDecimal> differences) {
+    public record Round(
+        List<String> problems, boolean isCatchingUp, long height, Map<String, BigDecimal> differences,
+        Map<String, WaitReason> waits) {
     }
 
     /** @param exchange signs with a key of the scope CUSTODY */
     public NetworkAgent(final WalletFolder folder, final String network, final ChainSettings settings,
         final RestClient exchange) {
-        final String words = settings.isEvm() ? folder.words() : null;
-        final Sql sql = new Sql(folder.records(network));
-        final Holdings holdings = new Holdings(sql, settings.confirmations(), settings.firstBlock());
-        final Payments payments = new Payments(sql);
-        final Chain chain = settings.isEvm() ? new EvmChain(settings, holdings, payments, words)
-            : new BitcoinChain(settings, holdings, folder.passphrase());
-        link = new Link(network, settings, sql, holdings, payments, chain, new Custodian(exchange, network),
-            new LinkedHashSet<>());
-        addresses = new AddressPool(link);
-        deposits = new Deposits(link);
-        matching = new Matching(link);
-        payer = new Payer(link);
-        statements = new Statements(link);
+        this(network, settings, settings.isEvm() ? folder.words() : folder.passphrase(), folder.records(network), exchange);
     }
 
-    /** Follows the chain, reports deposits, pays, and sends statements when they are due. */
+    /** @param secret the recovery phrase for an EVM chain, and the passphrase of the node's wallet for a Bitcoin chain */
+    public NetworkAgent(
+        final String network, final ChainSettings settings, final String secret, final Path file, final RestClient client) {
+        records = new Records(new Sql(file), settings.confirmations());
+        chain = settings.isEvm() ? new EvmChain(settings, records, secret) : new BitcoinChain(settings, records.holdings(),
+            secret);
+        exchange = new Custodian(client, network);
+        announcer = new Announcer(settings, exchange);
+        listing = new Listing(settings, records, chain, announcer, findings);
+        addresses = new AddressPool(records, chain, exchange);
+        scanner = new Scanner(settings, records, chain, findings);
+        deposits = new Deposits(settings, records, chain, exchange, findings);
+        attribution = new Attribution(settings, records, chain, exchange);
+        settlement = new Settlement(records, chain, exchange, scanner, attribution, findings);
+        statements = new Statements(settings, records, chain, exchange, findings);
+        audit = new Audit(settings, records, chain, scanner, statements, findings);
+        broadcaster = new Broadcaster(settings, records, chain, exchange, findings);
+        payer = new Payer(settings, records, chain, exchange, broadcaster, findings);
+        treasury = new Treasury(settings, records, chain, broadcaster, findings);
+    }
+
+    /** Follows the chain, credits deposits, reconciles and pays. Whatever fails closes the network until a round succeeds. */
     public Round round() {
-        link.warnings().clear();
         final List<String> problems = new ArrayList<>();
-        boolean isCatchingUp = false;
+        List<String> open = List.of();
+        findings.begin(List.of());
+        isCatchingUp = false;
         try {
-            isCatchingUp = !work();
-            announce(!isCatchingUp);
-        } catch (final Problem problem) {
-            problems.add(problem.getMessage());
-            try {
-                announce(false);
-            } catch (final Problem unheard) {
-                isOpen = null;
-            }
+            open = work();
+        } catch (final RuntimeException failure) {
+            problems.add(describe(failure));
+            signingProvedNs = null;
         }
-        problems.addAll(link.warnings());
-        return new Round(problems, isCatchingUp, link.holdings().tip(), Map.copyOf(differences));
+        problems.addAll(findings.warnings());
+        final Round round =
+            new Round(problems, isCatchingUp, records.holdings().tip(), statements.differences(), findings.waits());
+        try {
+            announcer.open(listing.listed(), open);
+            announcer.report(round);
+            return round;
+        } catch (final Problem unheard) {
+            return new Round(Stream.concat(problems.stream(), Stream.of(unheard.getMessage())).distinct().toList(), false,
+                round.height(), round.differences(), round.waits());
+        }
     }
 
-    private boolean work() {
-        requireSameChain();
-        final long height = link.chain().height();
-        final Custodian.Work work = link.exchange().work();
-        link.sql().whenChanged("restore", work.restoreId(), () -> {
+    /** Returns the assets that are open. */
+    private List<String> work() {
+        final Work work = exchange.work();
+        findings.begin(work.withdrawals().keySet());
+        records.sql().whenChanged("restore", work.restoreId(), () -> {
             deposits.repeatAll();
-            isOpen = null;
+            announcer.forget();
+            listing.usable().forEach(statements::hurry);
         });
-        if (isOpen == null) {
-            announce(false);
+        announcer.begin();
+        isCatchingUp = !readChain(work);
+        if (isCatchingUp) {
+            return List.of();
         }
+        if (work.instructions().isPaused()) {
+            work.withdrawals().keySet().forEach(id -> findings.waits(id, WaitReason.PAUSED));
+            return List.of();
+        }
+        final List<String> usable = listing.usable();
+        reconcile(work, usable);
+        final List<String> payable = usable.stream().filter(statements::isCovered).toList();
+        broadcaster.sendAll(work, listing.listed());
+        final List<Withdrawal> unfunded = payer.pay(work, payable);
+        treasury.move(work, payable, unfunded);
+        return payable;
+    }
+
+    /** Returns whether the records have reached the node's newest block. */
+    private boolean readChain(final Work work) {
+        final long height = chain.height();
+        listing.check();
         addresses.refresh();
-        if (!scan(height)) {
-            return false;
+        if (signingProvedNs == null || System.nanoTime() - signingProvedNs > PROOF_LIFE.toNanos()) {
+            chain.proveSigning();
+            signingProvedNs = System.nanoTime();
         }
-        try {
-            matching.match(work.withdrawals().values());
-            deposits.report();
-            payer.pay(work);
-        } catch (final Problem problem) {
-            // Without an answer the records may lack a credit or a settlement that the ledger has.
-            if (!(problem instanceof Problem.Unanswered)) {
-                state();
-            }
-            throw problem;
+        if (!isTracingProved) {
+            chain.proveTracing(height);
+            isTracingProved = true;
         }
-        state();
-        return true;
+        scanner.obey(work.instructions());
+        scanner.rescan(listing.listed());
+        scanner.retrace();
+        return scanner.follow(height);
     }
 
-    /** Blocks are scanned again for a new asset, but the records cannot serve another chain or contract. */
-    private void requireSameChain() {
-        final ChainSettings settings = link.settings();
-        final Map<String, String> facts = new TreeMap<>(Map.of("chain", settings.kind() + " " + settings.chain()));
-        settings.assets().forEach((symbol, coin) ->
-            facts.put("asset " + symbol, Objects.toString(coin.contract(), "no contract").toLowerCase(Locale.ROOT)));
-        link.sql().visit(row -> Map.entry(row.getString(1), row.getString(2)), known -> {
-            if (!known.getValue().equals(facts.get(known.getKey()))) {
-                throw new Problem(
-                    "the records have the " + known.getKey() + " with " + known.getValue() + ", chains.json has not");
-            }
-        }, "select name, value from marks where name = 'chain' or name like 'asset %'");
-        facts.put("scan", settings.firstBlock() + " " + settings.traces());
-        facts.forEach((name, value) -> link.sql().whenChanged(name, value, () -> link.holdings().rollBackTo(-1)));
-    }
-
-    /** Goes back to the newest block that the node still has, and then forward. Returns whether it has reached the height. */
-    private boolean scan(final long height) {
-        final Holdings holdings = link.holdings();
-        final long firstBlock = link.settings().firstBlock();
-        final long tip = holdings.tip();
-        long common = Math.min(tip, height);
-        while (common >= firstBlock && !link.chain().hash(common).equals(holdings.hash(common))) {
-            if (holdings.hash(common) == null) {
-                throw new Problem("the node has none of the last " + Holdings.BLOCKS_KEPT + " blocks of the records");
-            }
-            common--;
+    /** Brings the exchange up to the chain. It fails if coins have come or gone in a way that only an operator can explain. */
+    private void reconcile(final Work work, final List<String> assets) {
+        final Optional<String> reversal = deposits.reportMissing(assets);
+        if (reversal.isEmpty()) {
+            deposits.reportMined(assets);
         }
-        if (common == height && height < tip || height < firstBlock) {
-            throw new Problem("the node is behind: it is at block " + height + ", the wallet at " + Math.max(tip, firstBlock));
-        }
-        if (common < tip) {
-            holdings.rollBackTo(common);
-        }
-        for (long next = common + 1; next <= Math.min(height, common + BLOCKS_PER_ROUND); next++) {
-            final Block block = link.chain().block(next);
-            if (next > firstBlock && !block.parent().equals(holdings.hash(next - 1))) {
-                return false;
+        final List<Transfer> unexplained = new ArrayList<>(attribution.match(work.withdrawals().values()));
+        unexplained.removeIf(it -> !assets.contains(it.asset()));
+        settlement.settle(work, assets);
+        audit.step(assets);
+        for (final String asset : assets) {
+            final List<Transfer> own = unexplained.stream().filter(it -> it.asset().equals(asset)).toList();
+            final Optional<BigDecimal> difference = statements.sendIfDue(asset, !own.isEmpty());
+            if (!own.isEmpty() && difference.isPresent() && attribution.adoptFromLedger(own, difference.get())) {
+                unexplained.removeAll(own);
+                statements.hurry(asset);
+                statements.sendIfDue(asset, true);
             }
-            holdings.add(block);
         }
-        return holdings.tip() == height;
-    }
-
-    private void state() {
-        if (System.currentTimeMillis() >= nextStatementMs) {
-            boolean isWhole = true;
-            for (final String asset : link.settings().assets().keySet()) {
-                final Optional<BigDecimal> difference = statements.send(asset);
-                difference.ifPresent(each -> differences.put(asset, each));
-                isWhole &= difference.isPresent();
-            }
-            nextStatementMs =
-                isWhole ? System.currentTimeMillis() + TimeUnit.SECONDS.toMillis(link.settings().statementSeconds()) : 0;
+        statements.warnOfMissingCoins(assets);
+        if (reversal.isPresent()) {
+            throw new Problem(reversal.get());
+        }
+        if (!unexplained.isEmpty()) {
+            throw new Problem("the transaction " + unexplained.getFirst().transactionId() + " has paid " +
+                unexplained.getFirst().address() +
+                ", and no withdrawal has it: settle its withdrawal with this transaction_id, " +
+                "or add it to \"accepted\"");
         }
     }
 
-    private void announce(final boolean open) {
-        if (isOpen == null || isOpen != open) {
-            isOpen = null;
-            link.exchange().announce(link.settings(), open);
-            isOpen = open;
+    /** A response of a node that is not as specified, or a full disk, is a problem like the others. */
+    private String describe(final RuntimeException failure) {
+        if (failure instanceof Problem) {
+            return failure.getMessage();
         }
+        if (!failure.toString().equals(lastDefect)) {
+            LOGGER.error("a round has failed", failure);
+        }
+        lastDefect = failure.toString();
+        return lastDefect;
     }
 
     @Override
     public void close() {
-        link.sql().close();
+        records.close();
     }
 }

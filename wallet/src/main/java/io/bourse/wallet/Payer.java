@@ -1,190 +1,242 @@
 package io.bourse.wallet;
 
+import io.bourse.accounts.data.PaymentState;
+import io.bourse.accounts.data.PaymentStep;
+import io.bourse.accounts.data.WaitReason;
 import io.bourse.wallet.Custodian.Withdrawal;
 import io.bourse.wallet.Custodian.Work;
 import io.bourse.wallet.chain.Chain;
 import io.bourse.wallet.chain.ChainSettings;
 import io.bourse.wallet.chain.Problem;
+import io.bourse.wallet.chain.Signing;
+import io.bourse.wallet.store.Batch;
 import io.bourse.wallet.store.Holdings;
 import io.bourse.wallet.store.Payment;
 import io.bourse.wallet.store.Payments;
+import io.bourse.wallet.store.Records;
+import io.bourse.wallet.store.Sql;
 import io.bourse.wallet.store.Transfer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import java.math.BigDecimal;
 import java.time.Duration;
-import java.util.HashSet;
-import java.util.Objects;
-import java.util.Set;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 
-/**
- * Makes payments and follows them until they are final. A transaction is signed, stored, recorded by the exchange and only
- * then broadcast. Only the chain decides the outcome.
- */
+/** Signs the withdrawals that wait. A transaction is recorded by the exchange, then stored, and only then broadcast. */
 final class Payer {
     /** Nodes keep a limited number of transactions of one sender. */
     private static final int UNMINED_MAX = 64;
-    /** The exchange records 20; the others are left for a cancellation. */
-    private static final int RAISES_MAX = 14;
+    private static final Logger LOGGER = LoggerFactory.getLogger(Payer.class);
     private static final Duration DAY = Duration.ofDays(1);
-    /** The hot wallet may exceed its maximum by a tenth, so that not each deposit causes a payment. */
-    private static final BigDecimal SURPLUS_MIN = new BigDecimal("0.1");
 
-    private final Link link;
+    private final ChainSettings settings;
+    private final Sql sql;
+    private final Holdings holdings;
     private final Payments payments;
-    private final Set<String> sent = new HashSet<>();
-    private String sentAtBlock;
+    private final Chain chain;
+    private final Custodian exchange;
+    private final Broadcaster broadcaster;
+    private final Findings findings;
+    /** The withdrawals for which the hot wallet had too little in this round. */
+    private final List<Withdrawal> unfunded = new ArrayList<>();
 
-    Payer(final Link link) {
-        this.link = link;
-        payments = link.payments();
+    /** A withdrawal that may be signed. */
+    private record Due(Withdrawal withdrawal, Payment.Order order) {
     }
 
-    void pay(final Work work) {
-        final String newestBlock = link.holdings().hash(link.holdings().tip());
-        if (!Objects.equals(newestBlock, sentAtBlock)) {
-            sent.clear();
-            sentAtBlock = newestBlock;
-        }
-        for (final Payment each : payments.open()) {
-            follow(each, each.withdrawalId() == null ? null : work.withdrawals().get(each.withdrawalId()));
-        }
-        int room = UNMINED_MAX - payments.unmined().size();
-        final Set<String> wanted = new HashSet<>();
-        for (final Withdrawal each : work.withdrawals().values()) {
-            if (each.status().equals("WAITING") && payments.ofWithdrawal(each.id()) == null) {
-                wanted.add(each.asset());
-                room -= room > 0 && !work.isPaused() && isAllowed(each) && begin(each.order(), each) ? 1 : 0;
+    Payer(
+        final ChainSettings settings, final Records records, final Chain chain, final Custodian exchange,
+        final Broadcaster broadcaster, final Findings findings) {
+        this.settings = settings;
+        this.chain = chain;
+        this.exchange = exchange;
+        this.broadcaster = broadcaster;
+        this.findings = findings;
+        sql = records.sql();
+        holdings = records.holdings();
+        payments = records.payments();
+    }
+
+    /**
+     * Returns the withdrawals for which the hot wallet has too little.
+     *
+     * @param assets those that may be paid
+     */
+    List<Withdrawal> pay(final Work work, final List<String> assets) {
+        unfunded.clear();
+        final List<Withdrawal> queue = new ArrayList<>();
+        for (final Withdrawal each : List.copyOf(work.withdrawals().values())) {
+            if (payments.ofWithdrawal(each.id()) == null && isPayable(each, work, assets)) {
+                findings.waits(each.id(), WaitReason.QUEUE);
+                queue.add(each);
             }
         }
-        // Sweeps do not wait for room, because the withdrawals may be waiting for them.
-        if (room > -UNMINED_MAX) {
-            link.chain().chores().forEach(order -> begin(order, null));
-            link.settings().assets().keySet().stream().filter(asset -> !wanted.contains(asset)).forEach(this::moveSurplus);
+        long unmined = payments.unmined().stream().filter(Batch::hasWithdrawals).count();
+        while (!queue.isEmpty() && unmined < UNMINED_MAX) {
+            final List<Due> batch = takeBatch(queue, work);
+            if (!batch.isEmpty() && begin(batch, queue, work)) {
+                unmined++;
+            }
         }
+        return List.copyOf(unfunded);
     }
 
-    private boolean isAllowed(final Withdrawal withdrawal) {
-        final ChainSettings.Coin coin = link.settings().assets().get(withdrawal.asset());
+    /** Rejects those that can never be paid. */
+    private boolean isPayable(final Withdrawal it, final Work work, final List<String> assets) {
+        if (!PaymentStep.SIGN.leaves(it.state())) {
+            findings.waits(it.id(), WaitReason.APPROVAL);
+            return false;
+        }
+        if (work.arePaymentsPaused()) {
+            findings.waits(it.id(), WaitReason.PAUSED);
+            return false;
+        }
+        final ChainSettings.Coin coin = settings.assets().get(it.asset());
         if (coin == null) {
-            link.warn("withdrawals of " + withdrawal.asset() + " wait, because chains.json lacks this asset");
+            reject(it, "chains.json no longer lists " + it.asset());
             return false;
         }
-        final BigDecimal before = payments.withdrawnSince(withdrawal.asset(), System.currentTimeMillis() - DAY.toMillis());
-        if (before.add(withdrawal.quantity()).compareTo(coin.perDay()) > 0) {
-            link.warn("withdrawals of " + withdrawal.asset() + " wait, because they would exceed per_day");
+        if (!assets.contains(it.asset())) {
+            findings.waits(it.id(), WaitReason.ASSET_CLOSED);
+            return false;
+        }
+        if (it.quantity().compareTo(coin.perDay()) > 0) {
+            reject(it, "it is larger than per_day");
+            return false;
+        }
+        if (it.quantity().compareTo(settings.dust()) < 0) {
+            reject(it, "it is dust");
             return false;
         }
         return true;
     }
 
-    private void moveSurplus(final String asset) {
-        final BigDecimal most = link.settings().assets().get(asset).hotMax();
-        final BigDecimal surplus = most == null ? BigDecimal.ZERO : link.chain().spendable(asset).subtract(most);
-        if (surplus.compareTo(link.settings().dust()) > 0 && surplus.compareTo(most.multiply(SURPLUS_MIN)) > 0) {
-            begin(new Payment.Order(Transfer.HOT, asset, link.settings().coldAddress(), surplus), null);
+    /** Takes the oldest withdrawal from the queue, with those that fit into its transaction. */
+    private List<Due> takeBatch(final List<Withdrawal> queue, final Work work) {
+        final String asset = queue.getFirst().asset();
+        final BigDecimal allowed = settings.assets().get(asset).perDay()
+            .subtract(payments.withdrawnSince(asset, System.currentTimeMillis() - DAY.toMillis()));
+        final BigDecimal spendable = chain.spendable(asset);
+        final List<Due> batch = new ArrayList<>();
+        BigDecimal sum = BigDecimal.ZERO;
+        for (final Withdrawal each : List.copyOf(queue)) {
+            if (batch.size() == chain.batchSizeMax()) {
+                break;
+            }
+            if (!each.asset().equals(asset)) {
+                continue;
+            }
+            final BigDecimal next = sum.add(each.quantity());
+            queue.remove(each);
+            if (next.compareTo(allowed) > 0) {
+                findings.waits(each.id(), WaitReason.DAILY_LIMIT);
+                findings.warn("withdrawals of " + asset + " wait, because they would exceed per_day");
+            } else if (next.compareTo(spendable) > 0) {
+                unfunded.add(each);
+            } else if (join(each, batch, queue)) {
+                sum = next;
+            }
         }
+        return batch;
     }
 
-    /** @param withdrawal null for a payment of the wallet itself */
-    private boolean begin(final Payment.Order order, final Withdrawal withdrawal) {
-        final Chain.Signed signed = link.chain().sign(order);
-        if (signed == null) {
-            link.warn("the hot wallet is short of " + order.asset() + " or of coins for fees: send some to " +
-                link.holdings().address(Transfer.HOT));
+    /** A transaction cannot pay one address twice, so the second withdrawal goes back into the queue. */
+    private boolean join(final Withdrawal withdrawal, final List<Due> batch, final List<Withdrawal> queue) {
+        final Optional<String> address = chain.spelling(withdrawal.address());
+        if (address.isEmpty()) {
+            reject(withdrawal, "the node does not accept its address");
             return false;
         }
-        final long[] id = new long[1];
-        link.sql().atomically(() -> {
-            id[0] = payments.add(withdrawal == null ? null : withdrawal.id(),
-                withdrawal == null ? BigDecimal.ZERO : withdrawal.fee(),
-                order, signed.slots().getFirst(), System.currentTimeMillis());
-            payments.addVersion(id[0], version(signed, false, withdrawal == null), signed.slots());
-        });
-        return send(payments.withId(id[0]), withdrawal);
+        if (batch.stream().anyMatch(other -> other.order().address().equals(address.get()))) {
+            queue.add(withdrawal);
+            return false;
+        }
+        return batch.add(new Due(withdrawal, new Payment.Order(Transfer.HOT, withdrawal.asset(), address.get(),
+            withdrawal.quantity())));
     }
 
-    /** @param withdrawal null unless the exchange has it open */
-    private void follow(final Payment payment, final Withdrawal withdrawal) {
-        final Holdings.Spend spend = link.holdings().spend(payment.slot());
-        if (payment.isDraft() && (spend != null || withdrawal == null)) {
-            payments.discardDrafts(payment);
-        } else if (spend == null) {
-            replaceIfDue(payment, withdrawal);
-            send(payments.withId(payment.id()), withdrawal);
-        } else if (spend.height() <= link.holdings().finalHeight()) {
-            finish(payment, withdrawal, spend.transactionId());
-        } else if (withdrawal != null && withdrawal.slot() == null) {
-            send(payment, withdrawal);
+    /** Returns whether a batch has begun. If several payments cannot be signed together, the last one goes back. */
+    private boolean begin(final List<Due> batch, final List<Withdrawal> queue, final Work work) {
+        final Withdrawal last = batch.getLast().withdrawal();
+        final Signing signing;
+        try {
+            signing = chain.sign(batch.stream().map(Due::order).toList());
+        } catch (final Problem.Refused refused) {
+            if (batch.size() > 1 && !refused.isThrottled()) {
+                return beginWithoutLast(batch, queue, work);
+            }
+            batch.forEach(each -> findings.waits(each.withdrawal().id(), WaitReason.NODE));
+            findings.warn("withdrawal " + last.id() + " waits: " + refused.getMessage());
+            return false;
         }
-    }
-
-    private void replaceIfDue(final Payment payment, final Withdrawal withdrawal) {
-        final Payment.Version newest = payment.newest();
-        final boolean isCancel = withdrawal == null ? payment.withdrawalId() != null && !Payment.SETTLED.equals(payment.outcome())
-            : withdrawal.status().equals("CANCELLING");
-        final boolean isLate = link.holdings().tip() - newest.height() >= link.settings().replaceAfterBlocks();
-        final boolean isFirstCancel = isCancel && !newest.isCancel();
-        if (!newest.mayBeSent() || !isLate && !isFirstCancel) {
-            return;
+        if (signing instanceof final Signing.Signed signed) {
+            return store(batch, signed, queue, work);
         }
-        final Chain.Signed signed =
-            isFirstCancel || payment.versions().size() <= RAISES_MAX ? link.chain().replace(payment, isCancel) : null;
-        if (signed == null) {
-            link.warn("the transaction " + newest.transactionId() + " is not mined and its fee cannot be raised: " +
-                "see max_fee_rate and the coins for fees");
+        if (batch.size() > 1) {
+            return beginWithoutLast(batch, queue, work);
+        }
+        if (signing instanceof final Signing.Impossible impossible) {
+            reject(last, impossible.reason());
         } else {
-            // A payment that was adopted may share its slot with another.
-            payments.addVersion(payment.id(),
-                version(signed, isCancel, withdrawal == null || payment.has(signed.transactionId())),
-                signed.slots().subList(1, signed.slots().size()));
+            unfunded.add(last);
         }
+        return false;
     }
 
-    /** A restored exchange is told again of what it has forgotten, and its refusal does not take back what was sent. */
-    private boolean send(final Payment payment, final Withdrawal withdrawal) {
-        final Payment.Version newest = payment.newest();
-        try {
-            if (withdrawal != null && !withdrawal.transactionIds().contains(newest.transactionId())) {
-                link.exchange().noteTransaction(withdrawal, newest.transactionId(), payment.slot());
-                payments.allow(newest.transactionId());
-            } else if (!newest.mayBeSent()) {
-                payments.discardDrafts(payment);
-                return false;
+    private boolean beginWithoutLast(final List<Due> batch, final List<Withdrawal> queue, final Work work) {
+        queue.addFirst(batch.getLast().withdrawal());
+        return begin(batch.subList(0, batch.size() - 1), queue, work);
+    }
+
+    /**
+     * If the exchange rejects one withdrawal, the transaction must never be sent. Those that it has recorded are stored without
+     * its bytes, so that they get another version.
+     */
+    private boolean store(final List<Due> batch, final Signing.Signed signed, final List<Withdrawal> queue, final Work work) {
+        final String slot = signed.slots().getFirst();
+        final List<Due> recorded = new ArrayList<>();
+        for (final Due each : batch) {
+            if (!record(each.withdrawal(), signed, work)) {
+                queue.addAll(0, batch.stream().skip(recorded.size() + 1L).map(Due::withdrawal).toList());
+                break;
             }
-        } catch (final Problem.Refused refused) {
-            if (!refused.code().equals("INVALID_STATE")) {
-                link.warn("withdrawal " + withdrawal.id() + " waits: " + refused.getMessage());
-            }
-            payments.discardDrafts(payment);
+            recorded.add(each);
+        }
+        if (recorded.isEmpty()) {
             return false;
         }
-        try {
-            if (newest.bytes() != null && !sent.contains(newest.transactionId())) {
-                link.chain().broadcast(newest.bytes());
-                sent.add(newest.transactionId());
-            }
-        } catch (final Problem.Refused refused) {
-            link.warn("the transaction " + newest.transactionId() + " waits: " + refused.getMessage());
-        }
+        final boolean isWhole = recorded.size() == batch.size();
+        final Payment.Version version = new Payment.Version(signed.transactionId(), isWhole ? signed.bytes() : null, signed.fee(),
+            false, holdings.tip());
+        sql.atomically(() -> {
+            payments.reserve(slot, signed.slots());
+            recorded.forEach(each -> payments.add(each.withdrawal().id(), each.withdrawal().fee(), each.order(), slot,
+                System.currentTimeMillis(), version));
+        });
+        broadcaster.send(payments.batch(slot), work, false);
         return true;
     }
 
-    private void finish(final Payment payment, final Withdrawal withdrawal, final String transactionId) {
-        final Payment.Order order = payment.order();
-        final boolean isPaid =
-            payment.has(transactionId) && link.holdings().hasPaid(transactionId, order.asset(), order.address());
+    private boolean record(final Withdrawal withdrawal, final Signing.Signed signed, final Work work) {
         try {
-            if (withdrawal != null) {
-                link.exchange().finish(withdrawal, isPaid, transactionId);
-            }
-            payments.close(payment, isPaid ? Payment.SETTLED : Payment.REJECTED);
+            exchange.record(work, withdrawal.id(), signed.transactionId(), signed.slots().getFirst());
+            return true;
         } catch (final Problem.Refused refused) {
-            link.warn("withdrawal " + withdrawal.id() + " cannot be ended: " + refused.getMessage());
+            findings.waits(withdrawal.id(), refused.code().equals("INVALID_STATE") ? WaitReason.FROZEN : WaitReason.EXCHANGE);
+            return false;
         }
     }
 
-    private Payment.Version version(final Chain.Signed signed, final boolean isCancel, final boolean mayBeSent) {
-        return new Payment.Version(signed.transactionId(), signed.bytes(), signed.fee(), isCancel, link.holdings().tip(),
-            mayBeSent);
+    private void reject(final Withdrawal withdrawal, final String reason) {
+        try {
+            exchange.end(withdrawal.id(), PaymentState.REJECTED, null);
+            findings.ended(withdrawal.id());
+            LOGGER.warn("{}: withdrawal {} is rejected, because {}", exchange.network(), withdrawal.id(), reason);
+        } catch (final Problem.Refused refused) {
+            findings.waits(withdrawal.id(), WaitReason.EXCHANGE);
+        }
     }
 }

@@ -67,7 +67,7 @@ public final class Wallet implements AutoCloseable {
     }
 
     private static void run(final String network, final ChainSettings settings, final NetworkAgent agent) {
-        final AtomicReference<Round> last = new AtomicReference<>(new Round(List.of(), true, 0, Map.of()));
+        final AtomicReference<Round> last = new AtomicReference<>(new Round(List.of(), true, 0, Map.of(), Map.of()));
         Gauge.builder("bourse.wallet.problems", () -> last.get().problems().size()).tag("network", network)
             .description("Problems that stop deposits or withdrawals on a network").register(Metrics.globalRegistry);
         Gauge.builder("bourse.wallet.height", () -> last.get().height()).tag("network", network)
@@ -79,7 +79,7 @@ public final class Wallet implements AutoCloseable {
         LOGGER.info("{} starts", network);
         try (agent) {
             while (true) {
-                final Round round = round(agent, last.get());
+                final Round round = agent.round();
                 if (Thread.interrupted()) {
                     throw new InterruptedException();
                 }
@@ -88,19 +88,6 @@ public final class Wallet implements AutoCloseable {
             }
         } catch (final InterruptedException stop) {
             LOGGER.info("{} stops", network);
-        }
-    }
-
-    /** An answer of a node that is not as specified, or a full disk, is a problem like the others. */
-    private static Round round(final NetworkAgent agent, final Round before) {
-        try {
-            return agent.round();
-        } catch (final RuntimeException unexpected) {
-            final List<String> problems = List.of(unexpected.toString());
-            if (!problems.equals(before.problems())) {
-                LOGGER.error("a round has failed", unexpected);
-            }
-            return new Round(problems, false, before.height(), before.differences());
         }
     }
 

@@ -3,9 +3,11 @@ package io.bourse.wallet;
 import io.bourse.wallet.chain.Chain;
 import io.bourse.wallet.chain.ChainSettings;
 import io.bourse.wallet.chain.EvmChain;
+import io.bourse.wallet.store.Batch;
 import io.bourse.wallet.store.Holdings;
 import io.bourse.wallet.store.Payment;
 import io.bourse.wallet.store.Payments;
+import io.bourse.wallet.store.Records;
 import io.bourse.wallet.store.Sql;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,19 +44,19 @@ class ReleasedFolderTest {
         assertEquals(Set.of("ETH", "LTC"), folder.chains().keySet());
 
         final ChainSettings settings = folder.chains().get("ETH");
-        try (Sql sql = new Sql(folder.records("ETH"))) {
-            final Holdings holdings = new Holdings(sql, settings.confirmations(), settings.firstBlock());
-            final Payments payments = new Payments(sql);
-            final Chain chain = new EvmChain(settings, holdings, payments, folder.words());
+        try (Records records = new Records(new Sql(folder.records("ETH")), settings.confirmations())) {
+            final Holdings holdings = records.holdings();
+            final Payments payments = records.payments();
+            final Chain chain = new EvmChain(settings, records, folder.words());
             assertEquals("0xb2bef32a8b6944de772914cfeae824188916376e", holdings.address(1));
             assertTrue(chain.owns(1, holdings.address(1)), "the same phrase gives the same address");
             assertEquals("0xb1", holdings.hash(holdings.tip()));
             assertEquals(new BigDecimal("1.5"), holdings.balance(1, "ETH"));
 
             final Payment payment = payments.ofWithdrawal("7");
-            assertEquals(List.of(payment), payments.unmined());
+            assertEquals(List.of(new Batch(payment.slot(), List.of(payment))), payments.unmined());
             assertEquals(new BigDecimal("0.25"), payment.order().quantity());
-            assertEquals(List.of(new Payment.Version("0xa1", "f86c", new BigDecimal("0.0004"), false, holdings.tip(), true)),
+            assertEquals(List.of(new Payment.Version("0xa1", "f86c", new BigDecimal("0.0004"), false, holdings.tip())),
                 payment.versions());
             assertTrue(payments.isReserved(payment.slot()));
         }

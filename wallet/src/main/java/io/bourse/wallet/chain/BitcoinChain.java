@@ -1,45 +1,37 @@
 package io.bourse.wallet.chain;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.bourse.wallet.store.Batch;
 import io.bourse.wallet.store.Block;
 import io.bourse.wallet.store.Holdings;
 import io.bourse.wallet.store.Payment;
 import io.bourse.wallet.store.Transfer;
 
 import java.math.BigDecimal;
-import java.math.RoundingMode;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Bitcoin Core and its forks. The node's encrypted wallet has the keys and only signs; a slot is a coin. */
 public final class BitcoinChain implements Chain {
-    private static final int INPUTS_MAX = 100;
-    /** Sizes in virtual bytes: a transaction with two outputs of the longest kind, and an input of P2WPKH. */
-    private static final int BASE_SIZE = 97;
-    private static final int INPUT_SIZE = 68;
-    /** Allows replacements (BIP 125). */
-    private static final long SEQUENCE = 0xFFFF_FFFDL;
-    private static final int TARGET_BLOCKS = 3;
-    private static final int UNLOCK_SECONDS = 10;
-    private static final int SCALE = 8;
-    private static final String KEYPOOL_EMPTY = "-12";
+    private static final int CONFIRMATIONS_MAX = 9_999_999;
     private static final Pattern KNOWN = Pattern.compile("(?i)already|mempool-conflict|rejecting replacement|missingorspent");
 
     private final ChainSettings settings;
     private final Holdings holdings;
     private final JsonRpc node;
-    private final String passphrase;
+    private final BitcoinKeys keys;
+    private final BitcoinPayments payments;
     private final String asset;
 
     /** @param passphrase that of the node's wallet */
     public BitcoinChain(final ChainSettings settings, final Holdings holdings, final String passphrase) {
         this.settings = settings;
         this.holdings = holdings;
-        this.passphrase = passphrase;
         node = new JsonRpc(settings.url(), settings.cookieFile());
+        keys = new BitcoinKeys(node, holdings, passphrase);
+        payments = new BitcoinPayments(node, settings, holdings, keys);
         asset = settings.ownCoin();
     }
 
@@ -52,15 +44,30 @@ public final class BitcoinChain implements Chain {
         if (state.get("initialblockdownload").asBoolean()) {
             throw new Problem("the node is behind: it is catching up");
         }
-        if (!node.require("getwalletinfo").has("unlocked_until")) {
-            throw new Problem("the node's wallet is not encrypted: call encryptwallet with the passphrase of this wallet");
-        }
-        if (settings.coldAddress() != null &&
-            !node.require("validateaddress", settings.coldAddress()).get("isvalid").asBoolean()) {
-            throw new Problem("cold_address is no address of this chain, or has a typing error");
-        }
         settings.requireRecent(node.require("getblockheader", state.get("bestblockhash").asText()).get("time").asLong());
         return state.get("blocks").asLong();
+    }
+
+    @Override
+    public void proveSigning() {
+        keys.prove();
+    }
+
+    @Override
+    public void proveTracing(final long height) {
+        // A block shows everything that it moves.
+    }
+
+    @Override
+    public void watch(final String symbol) {
+        // The chain has only its own coin.
+    }
+
+    @Override
+    public void check(final String symbol) {
+        if (settings.coldAddress() != null && spelling(settings.coldAddress()).isEmpty()) {
+            throw new Problem.Refused("", "cold_address is no address of this chain, or has a typing error");
+        }
     }
 
     @Override
@@ -70,8 +77,11 @@ public final class BitcoinChain implements Chain {
 
     /** A block's reward cannot be spent for 100 blocks, and is not counted. */
     @Override
-    public Block block(final long height) {
+    public Block block(final long height, final boolean isTraced) {
         final JsonNode whole = node.require("getblock", hash(height), 2);
+        if (whole.get("tx").size() != whole.get("nTx").asInt()) {
+            throw new Problem("the node has left out transactions of block " + height);
+        }
         final Block block = new Block(whole.get("hash").asText(), whole.get("previousblockhash").asText());
         whole.get("tx").valueStream().skip(1).forEach(transaction -> add(block, transaction));
         return block;
@@ -121,101 +131,63 @@ public final class BitcoinChain implements Chain {
 
     @Override
     public String newAddress(final long number) {
-        try {
-            return node.require("getnewaddress", "", "bech32").asText();
-        } catch (final Problem.Refused refused) {
-            if (!refused.code().equals(KEYPOOL_EMPTY)) {
-                throw refused;
-            }
-            unlocked("keypoolrefill");
-            return node.require("getnewaddress", "", "bech32").asText();
-        }
+        return keys.newAddress();
     }
 
     @Override
     public boolean owns(final long number, final String address) {
-        return node.require("getaddressinfo", address).get("ismine").asBoolean();
+        return keys.owns(number, address);
+    }
+
+    /** The node decodes the address to its script and encodes that again. Litecoin has two spellings of P2SH. */
+    @Override
+    public Optional<String> spelling(final String address) {
+        final JsonNode result = node.require("validateaddress", address);
+        return result.get("isvalid").asBoolean() ? Optional.of(result.get("address").asText()) : Optional.empty();
+    }
+
+    /** The chain confirms the coins of the records, and the node's wallet adds those that the records lack. */
+    @Override
+    public BigDecimal balance(final List<Long> numbers, final String symbol, final long height) {
+        final Stream<BigDecimal> recorded = numbers.stream().flatMap(number -> holdings.coinsOf(number).stream())
+            .map(coin -> payments.unspent(coin, false).path("value").decimalValue());
+        final Stream<BigDecimal> others = node
+            .require("listunspent", 1, CONFIRMATIONS_MAX, numbers.stream().map(holdings::address).toList()).valueStream()
+            .filter(it -> holdings.coin(it.get("txid").asText() + ":" + it.get("vout").asText()) == null)
+            .map(it -> it.get("amount").decimalValue());
+        return Stream.concat(recorded, others).reduce(BigDecimal.ZERO, BigDecimal::add);
     }
 
     @Override
-    public BigDecimal balance(final long number, final String symbol) {
-        return holdings.coinsOf(number).stream().map(coin -> unspent(coin, false).path("value").decimalValue())
-            .reduce(BigDecimal.ZERO, BigDecimal::add);
+    public boolean isAtTip() {
+        return node.require("getbestblockhash").asText().equals(holdings.hash(holdings.tip()));
     }
 
     @Override
     public BigDecimal spendable(final String symbol) {
-        return holdings.freeCoins(INPUTS_MAX).stream().map(Block.Coin::quantity).reduce(BigDecimal.ZERO, BigDecimal::add);
+        return payments.spendable();
     }
 
     @Override
-    public Signed sign(final Payment.Order order) {
-        return signWith(order, List.of(), null);
+    public int batchSizeMax() {
+        return BitcoinPayments.OUTPUTS_MAX;
     }
 
     @Override
-    public Signed replace(final Payment payment, final boolean isCancel) {
-        final Block.Coin first = holdings.coin(payment.slot());
-        return first == null ? null : signWith(isCancel ? null : payment.order(),
-            Stream.concat(Stream.of(first), holdings.coinsReservedWith(payment.slot()).stream()).distinct().toList(),
-            payment.newest().fee());
+    public Signing sign(final List<Payment.Order> orders) {
+        return payments.sign(orders);
     }
 
-    /**
-     * @param order     null to pay only the fee
-     * @param feeBefore null for a first version
-     */
-    private Signed signWith(final Payment.Order order, final List<Block.Coin> own, final BigDecimal feeBefore) {
-        final BigDecimal relayRate = node.require("getnetworkinfo").get("incrementalfee").decimalValue();
-        final BigDecimal rate = node.require("estimatesmartfee", TARGET_BLOCKS).path("feerate").decimalValue()
-            .max(node.require("getmempoolinfo").get("mempoolminfee").decimalValue());
-        final List<Block.Coin> inputs = new ArrayList<>();
-        BigDecimal left = order == null ? settings.dust().negate() : order.quantity().negate();
-        for (final Block.Coin coin : Stream.concat(own.stream(), holdings.freeCoins(INPUTS_MAX).stream()).toList()) {
-            // The mempool covers transactions that lost records no longer have.
-            if (own.contains(coin) || !unspent(coin, true).isNull()) {
-                inputs.add(coin);
-                left = left.add(coin.quantity());
-                final BigDecimal size = BigDecimal.valueOf(BASE_SIZE + (long) INPUT_SIZE * inputs.size());
-                final BigDecimal most = settings.maxFeeRate().multiply(size);
-                final BigDecimal usual = rate.multiply(size).movePointLeft(3).min(most);
-                final BigDecimal fee = (feeBefore == null ? usual : usual.max((feeBefore.signum() == 0 ? usual : feeBefore)
-                    .multiply(FEE_STEP).add(relayRate.multiply(size).movePointLeft(3)))).setScale(SCALE, RoundingMode.UP);
-                if (left.compareTo(fee) >= 0) {
-                    return feeBefore != null && fee.compareTo(most) > 0 ? null : build(order, inputs, fee);
-                }
-            }
-        }
-        return null;
-    }
-
-    /** Change that would be dust is left to the fee. */
-    private Signed build(final Payment.Order order, final List<Block.Coin> inputs, final BigDecimal fee) {
-        final BigDecimal change = inputs.stream().map(Block.Coin::quantity).reduce(BigDecimal.ZERO, BigDecimal::add)
-            .subtract(fee).subtract(order == null ? BigDecimal.ZERO : order.quantity());
-        final boolean hasChange = change.compareTo(settings.dust()) >= 0 && change.signum() > 0;
-        final List<Map<String, String>> outputs = new ArrayList<>();
-        if (order != null) {
-            outputs.add(Map.of(order.address(), order.quantity().toPlainString()));
-        }
-        if (hasChange) {
-            outputs.add(Map.of(holdings.address(Transfer.HOT), change.toPlainString()));
-        }
-        final JsonNode signed = unlocked("signrawtransactionwithwallet", node.require("createrawtransaction", inputs.stream()
-            .map(coin -> Map.of("txid", transactionId(coin), "vout", position(coin), "sequence", SEQUENCE)).toList(), outputs));
-        if (!signed.get("complete").asBoolean()) {
-            throw new Problem("the node's wallet cannot sign: " + signed.path("errors").path(0).path("error").asText());
-        }
-        final String bytes = signed.get("hex").asText();
-        return new Signed(node.require("decoderawtransaction", bytes).get("txid").asText(), bytes,
-            hasChange ? fee : fee.add(change), inputs.stream().map(Block.Coin::slot).toList());
+    @Override
+    public Signing replace(final Batch batch, final List<Payment.Order> orders, final boolean isRaise) {
+        return payments.replace(batch, orders, isRaise);
     }
 
     /** The node's own limit of the fee rate is off, because the settings have one. */
     @Override
     public void broadcast(final String bytes) {
         try {
-            node.call("sendrawtransaction", bytes, 0);
+            node.require("sendrawtransaction", bytes, 0);
         } catch (final Problem.Refused refused) {
             if (!KNOWN.matcher(refused.getMessage()).find()) {
                 throw refused;
@@ -223,30 +195,15 @@ public final class BitcoinChain implements Chain {
         }
     }
 
+    /** Payments spend only final coins. */
+    @Override
+    public boolean waitsFor(final Batch later, final Batch earlier) {
+        return false;
+    }
+
     /** Payments use the coins of all addresses, so nothing is swept. */
     @Override
-    public List<Payment.Order> chores() {
-        return List.of();
-    }
-
-    private JsonNode unlocked(final String method, final Object... parameters) {
-        node.call("walletpassphrase", passphrase, UNLOCK_SECONDS);
-        try {
-            return node.call(method, parameters);
-        } finally {
-            node.call("walletlock");
-        }
-    }
-
-    private JsonNode unspent(final Block.Coin coin, final boolean withMempool) {
-        return node.call("gettxout", transactionId(coin), position(coin), withMempool);
-    }
-
-    private static String transactionId(final Block.Coin coin) {
-        return coin.slot().split(":")[0];
-    }
-
-    private static int position(final Block.Coin coin) {
-        return Integer.parseInt(coin.slot().split(":")[1]);
+    public List<Payment.Order> upkeep(final List<String> assets, final boolean isUrgent) {
+        return assets.isEmpty() ? List.of() : payments.upkeep(isUrgent);
     }
 }

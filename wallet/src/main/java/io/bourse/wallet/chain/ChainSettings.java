@@ -24,12 +24,13 @@ public record ChainSettings(
     /** An asset on the network. Quantities are in coins. */
     public record Coin(
         String contract, Integer decimals, BigDecimal minDeposit, BigDecimal minWithdrawal, BigDecimal withdrawalFee,
-        BigDecimal perDay, BigDecimal minSweep, BigDecimal hotMax, BigDecimal adjustment) {
+        BigDecimal perDay, BigDecimal minSweep, BigDecimal hotMax, BigDecimal adjustment, Long firstBlock) {
         /** @throws IllegalArgumentException if a field is missing or wrong */
         public Coin {
             require(decimals != null && decimals >= 0 && decimals <= DECIMALS_MAX, "decimals must be 0 to " + DECIMALS_MAX);
             require(Stream.of(minDeposit, minWithdrawal, withdrawalFee, perDay).allMatch(Objects::nonNull),
                 "min_deposit, min_withdrawal, withdrawal_fee and per_day are needed");
+            require(firstBlock == null || firstBlock >= 1, "first_block must be 1 or more");
             minSweep = Objects.requireNonNullElse(minSweep, minDeposit);
             adjustment = Objects.requireNonNullElse(adjustment, BigDecimal.ZERO);
             final int scale = decimals;
@@ -71,7 +72,7 @@ public record ChainSettings(
 
     private static void requireAssets(
         final Map<String, Coin> assets, final boolean isEvm, final BigDecimal dust, final String coldAddress) {
-        require(assets != null && !assets.containsValue(null) &&
+        require(assets != null && assets.values().stream().allMatch(Objects::nonNull) &&
             assets.values().stream().filter(coin -> coin.contract() == null).count() == 1 && (isEvm || assets.size() == 1),
             "assets needs the chain's own coin, which has no contract; only the kind evm can have others");
         require(assets.values().stream().map(coin -> String.valueOf(coin.contract()).toLowerCase(Locale.ROOT)).distinct()
@@ -98,6 +99,11 @@ public record ChainSettings(
     /** The asset in which network fees are paid. */
     public String ownCoin() {
         return assets.keySet().stream().filter(symbol -> assets.get(symbol).contract() == null).findFirst().orElseThrow();
+    }
+
+    /** The first block in which an asset may have been deposited. */
+    public long firstBlock(final String asset) {
+        return Objects.requireNonNullElse(assets.get(asset).firstBlock(), firstBlock);
     }
 
     /** Refuses a node whose newest block is too old. */

@@ -10,10 +10,11 @@ import org.web3j.crypto.Hash;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -27,21 +28,32 @@ final class EvmBlocks {
     private final JsonRpc node;
     private final ChainSettings settings;
     private final Holdings holdings;
-    private final Map<String, String> assetByContract = new HashMap<>();
+    private final EvmFees fees;
+    private final Map<String, String> assetByContract = new TreeMap<>();
 
-    EvmBlocks(final JsonRpc node, final ChainSettings settings, final Holdings holdings) {
+    EvmBlocks(final JsonRpc node, final ChainSettings settings, final Holdings holdings, final EvmFees fees) {
         this.node = node;
         this.settings = settings;
         this.holdings = holdings;
-        settings.assets().forEach((symbol, coin) -> {
-            if (coin.contract() != null) {
-                assetByContract.put(coin.contract().toLowerCase(Locale.ROOT), symbol);
-            }
-        });
+        this.fees = fees;
+    }
+
+    /** From now on, the transfers of this asset count. */
+    void watch(final String asset) {
+        Optional.ofNullable(settings.assets().get(asset).contract())
+            .ifPresent(contract -> assetByContract.put(contract.toLowerCase(Locale.ROOT), asset));
     }
 
     static BigInteger number(final JsonNode hex) {
         return hex.asText("").length() <= 2 ? BigInteger.ZERO : new BigInteger(hex.asText().substring(2), 16);
+    }
+
+    /** For a number that decides about money, where an empty response must not count as zero. */
+    static BigInteger amount(final JsonNode hex) {
+        if (hex.asText("").length() <= 2) {
+            throw new Problem.Refused("", "the node has responded with an empty value");
+        }
+        return number(hex);
     }
 
     static String hex(final long number) {
@@ -52,16 +64,18 @@ final class EvmBlocks {
         return address.toLowerCase(Locale.ROOT) + ":" + nonce;
     }
 
-    Block read(final long height) {
+    Block read(final long height, final boolean isTraced) {
         final JsonNode whole = node.require("eth_getBlockByNumber", hex(height), true);
         final Block block = new Block(whole.get("hash").asText(), whole.get("parentHash").asText());
         final JsonNode transactions = whole.get("transactions");
+        if (transactions.isEmpty() && number(whole.path("gasUsed")).signum() > 0) {
+            throw new Problem("the node has left out the transactions of block " + height);
+        }
         if (transactions.isEmpty()) {
             return block;
         }
         final Predicate<String> hasLogs = logged(block.hash());
-        final JsonNode traces =
-            settings.traces() ? traces(block.hash(), transactions.size()) : JsonNodeFactory.instance.arrayNode();
+        final JsonNode traces = isTraced ? traces(block.hash(), transactions.size()) : JsonNodeFactory.instance.arrayNode();
         for (int i = 0; i < transactions.size(); i++) {
             final JsonNode transaction = transactions.get(i);
             final String id = transaction.get("hash").asText();
@@ -69,7 +83,8 @@ final class EvmBlocks {
             addEther(moved, id, transaction);
             traces.path(i).path("result").path("calls").forEach(call -> addCall(moved, id, call));
             final long sender = holdings.number(transaction.get("from").asText());
-            if (!moved.isEmpty() || sender != Transfer.OUTSIDE || hasLogs.test(id)) {
+            // The receipt of a deposit that returns after a reorganisation does not depend on the node's index of logs.
+            if (!moved.isEmpty() || sender != Transfer.OUTSIDE || hasLogs.test(id) || holdings.hasDeposited(id)) {
                 addExecuted(block, transaction, sender, moved);
             }
         }
@@ -82,15 +97,12 @@ final class EvmBlocks {
         if (!receipt.get("blockHash").asText().equals(block.hash())) {
             throw new Problem("the node has replaced the block " + block.hash() + " while it was read");
         }
-        if (number(receipt.get("status")).signum() != 0) {
+        if (amount(receipt.path("status")).signum() != 0) {
             receipt.get("logs").forEach(log -> addLog(moved, id, log));
             block.transfers().addAll(moved);
         }
         if (sender != Transfer.OUTSIDE) {
-            // Rollups charge for their data in a field of its own.
-            final BigInteger fee = number(receipt.get("gasUsed")).multiply(number(receipt.get("effectiveGasPrice")))
-                .add(number(receipt.path("l1Fee")));
-            block.transfers().add(Transfer.fee(id, settings.ownCoin(), sender, coins(settings.ownCoin(), fee)));
+            block.transfers().add(Transfer.fee(id, settings.ownCoin(), sender, fees.paid(receipt)));
             block.spends().put(slot(transaction.get("from").asText(), number(transaction.get("nonce")).longValueExact()), id);
         }
     }
@@ -110,16 +122,18 @@ final class EvmBlocks {
         return moved.stream().map(Transfer::transactionId).collect(Collectors.toSet())::contains;
     }
 
-    private JsonNode traces(final String blockHash, final int count) {
+    /** @throws Problem.Untraced unless the node traces all transactions of the block */
+    JsonNode traces(final String blockHash, final int count) {
+        final JsonNode traces;
         try {
-            final JsonNode traces = node.require("debug_traceBlockByHash", blockHash, Map.of("tracer", "callTracer"));
-            if (traces.size() != count || !traces.valueStream().allMatch(trace -> trace.hasNonNull("result"))) {
-                throw new Problem("the node has not traced all transactions of the block " + blockHash);
-            }
-            return traces;
-        } catch (final Problem.Refused refused) {
-            throw new Problem(refused.getMessage() + "; with \"traces\": false, ether that contracts send is not seen");
+            traces = node.require("debug_traceBlockByHash", blockHash, Map.of("tracer", "callTracer"));
+        } catch (final Problem failure) {
+            throw new Problem.Untraced(failure.getMessage());
         }
+        if (traces.size() != count || !traces.valueStream().allMatch(trace -> trace.hasNonNull("result"))) {
+            throw new Problem.Untraced("the node has not traced all its transactions");
+        }
+        return traces;
     }
 
     /** A call that is reverted takes back all calls in it. The value of a DELEGATECALL or CALLCODE stays where it is. */

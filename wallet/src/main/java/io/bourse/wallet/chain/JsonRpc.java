@@ -1,5 +1,7 @@
 package io.bourse.wallet.chain;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -21,8 +23,11 @@ import java.util.Map;
 
 /** A client of a node. Its messages never show the URL, which may contain a key. */
 public final class JsonRpc {
-    private static final ObjectMapper JSON =
-        JsonMapper.builder().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS).build();
+    /** A trace has two levels for each of the 1,024 calls that the EVM can nest. */
+    private static final int DEPTH_MAX = 2_100;
+    private static final ObjectMapper JSON = JsonMapper.builder(JsonFactory.builder()
+        .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(DEPTH_MAX).build()).build())
+        .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS).build();
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int ANSWER_BYTES_MAX = 64 << 20;
     private static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -86,7 +91,12 @@ public final class JsonRpc {
     }
 
     private static Problem unexpected(final String method, final HttpResponse<?> response) {
-        return new Problem("the node responds to " + method + " with status " + response.statusCode() +
-            " and no result: check url and cookie_file");
+        final String advice = switch (response.statusCode()) {
+            case 401, 403, 404 -> ": check url and cookie_file";
+            case 429 -> ": its provider limits the rate of requests";
+            default -> "";
+        };
+        return new Problem("the node responds to " + method + " with status " + response.statusCode() + " and no result" +
+            advice);
     }
 }

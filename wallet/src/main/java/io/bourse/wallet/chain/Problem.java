@@ -1,5 +1,7 @@
 package io.bourse.wallet.chain;
 
+import java.util.regex.Pattern;
+
 /** Why the wallet cannot go on with a network at present. The message is for the operator and has no secret. */
 public class Problem extends RuntimeException {
     private static final long serialVersionUID = 1L;
@@ -18,9 +20,19 @@ public class Problem extends RuntimeException {
         }
     }
 
+    /** The node has given a block, but not its trace. */
+    public static final class Untraced extends Problem {
+        private static final long serialVersionUID = 1L;
+
+        public Untraced(final String message) {
+            super(message);
+        }
+    }
+
     /** A node or the exchange has answered, and has not done what was asked. */
     public static final class Refused extends Problem {
         private static final long serialVersionUID = 1L;
+        private static final Pattern THROTTLED = Pattern.compile("(?i)^(-32005|429) |rate.limit|too many requests");
 
         private final String code;
 
@@ -33,6 +45,11 @@ public class Problem extends RuntimeException {
         /** The code of the answer. */
         public String code() {
             return code;
+        }
+
+        /** Whether the node has only limited the rate of requests, which says nothing about this one. */
+        public boolean isThrottled() {
+            return THROTTLED.matcher(code + " " + getMessage()).find();
         }
     }
 }

@@ -1,7 +1,10 @@
 package io.bourse.wallet.store;
 
 import java.math.BigDecimal;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /** The addresses of the wallet, and what the scanned blocks say about them. */
 public final class Holdings {
@@ -12,17 +15,14 @@ public final class Holdings {
 
     private final Sql sql;
     private final int confirmations;
-    private final long firstBlock;
 
     /** The use of a slot. */
     public record Spend(String transactionId, long height) {
     }
 
-    /** Blocks before the first one are not scanned. */
-    public Holdings(final Sql sql, final int confirmations, final long firstBlock) {
+    Holdings(final Sql sql, final int confirmations) {
         this.sql = sql;
         this.confirmations = confirmations;
-        this.firstBlock = firstBlock;
     }
 
     /** The number of an address, or {@link Transfer#OUTSIDE}. */
@@ -35,9 +35,19 @@ public final class Holdings {
         return sql.text("select address from addresses where number = ?", number);
     }
 
+    /** The highest number of an address. */
+    public long lastNumber() {
+        return sql.number(Transfer.OUTSIDE, "select max(number) from addresses");
+    }
+
+    /** Height of the first block of the records. */
+    public long start() {
+        return sql.mark("start", 1);
+    }
+
     /** Height of the newest scanned block. */
     public long tip() {
-        return sql.number(firstBlock - 1, "select max(height) from blocks");
+        return sql.number(start() - 1, "select max(height) from blocks");
     }
 
     /** Height of the newest block that has enough confirmations. */
@@ -55,17 +65,34 @@ public final class Holdings {
         return sql.sum("select quantity from balances where asset = ? and number = ?", asset, number);
     }
 
+    /** What an address had after an earlier block. */
+    public BigDecimal balanceAt(final long number, final String asset, final long height) {
+        final String later = "select quantity from transfers where height > ? and asset = ? and ";
+        return balance(number, asset).subtract(sql.sum(later + "receiver = ?", height, asset, number))
+            .add(sql.sum(later + "sender = ?", height, asset, number));
+    }
+
+    /** What all addresses have at the tip. */
+    public BigDecimal total(final String asset) {
+        return sql.sum("select quantity from balances where asset = ? and about > 0", asset);
+    }
+
+    /** Whether a transfer is in a block that is not final. */
+    public boolean hasRecentTransfers() {
+        return sql.text("select 1 from transfers where height > ? limit 1", finalHeight()) != null;
+    }
+
     /** The balance without what has arrived and is not final. */
     public BigDecimal finalBalance(final long number, final String asset) {
         return balance(number, asset).subtract(sql.sum(
             "select quantity from transfers where height > ? and receiver = ? and asset = ?", finalHeight(), number, asset));
     }
 
-    /** A random choice of users' addresses that have about a quantity or more. */
-    public List<Long> holders(final String asset, final BigDecimal least, final int limit) {
+    /** Users' addresses that have about a quantity or more: those after a number, and then the others. */
+    public List<Long> holders(final String asset, final BigDecimal least, final long after, final int limit) {
         return sql.list(row -> row.getLong(1),
-            "select number from balances where asset = ? and about >= ? and number > 0 order by random() limit ?",
-            asset, least.doubleValue(), limit);
+            "select number from balances where asset = ? and about >= ? and number > 0 order by number <= ?, number limit ?",
+            asset, least.doubleValue(), after, limit);
     }
 
     /** The use of a slot; null if no block has one. */
@@ -80,6 +107,16 @@ public final class Holdings {
             transactionId, asset, address) != null;
     }
 
+    /** What a transaction has sent to others. */
+    public List<Transfer> outgoing(final String transactionId) {
+        return transfers("transaction_id = ? and sender >= 0 and receiver = -1", transactionId);
+    }
+
+    /** Whether a transaction is known to have made a deposit, in whichever block. */
+    public boolean hasDeposited(final String transactionId) {
+        return sql.text("select 1 from deposits where transaction_id = ?", transactionId) != null;
+    }
+
     /** A coin, spent or not; null if it is none of the wallet. */
     public Block.Coin coin(final String slot) {
         return coins(COINS + "slot = ?", slot).stream().findFirst().orElse(null);
@@ -90,16 +127,15 @@ public final class Holdings {
         return coins(COINS + "number = ? and not is_spent", number);
     }
 
-    /** The largest final coins that no payment uses. */
-    public List<Block.Coin> freeCoins(final int limit) {
-        return coins(COINS + "not is_spent and height <= ? and slot not in (select slot from reserved) " +
-            "order by about desc limit ?", finalHeight(), limit);
+    /** The largest final coins above about a quantity that no payment uses, largest first. */
+    public List<Block.Coin> freeCoins(final BigDecimal above, final int limit) {
+        return coins(COINS + "not is_spent and height <= ? and about > ? and slot not in (select slot from reserved) " +
+            "order by about desc, slot limit ?", finalHeight(), above.doubleValue(), limit);
     }
 
-    /** The unspent coins of the payment that has reserved a slot. */
-    public List<Block.Coin> coinsReservedWith(final String slot) {
-        return coins(COINS + "not is_spent and slot in " +
-            "(select slot from reserved where payment_id = (select payment_id from reserved where slot = ?))", slot);
+    /** The unspent coins that a batch has reserved. */
+    public List<Block.Coin> coinsReservedBy(final Batch batch) {
+        return coins(COINS + "not is_spent and slot in (select slot from reserved where batch_slot = ?)", batch.slot());
     }
 
     private List<Block.Coin> coins(final String query, final Object... values) {
@@ -112,18 +148,31 @@ public final class Holdings {
         sql.atomically(() -> {
             sql.run("insert into blocks values (?, ?)", height, block.hash());
             sql.run("delete from blocks where height <= ?", height - BLOCKS_KEPT);
-            for (final Transfer it : block.transfers()) {
-                sql.run("insert into transfers values (?, ?, ?, ?, ?, ?, ?, ?, 0)", it.transactionId(), it.position(), it.asset(),
-                    it.sender(), it.receiver(), it.address(), it.quantity(), height);
-                move(it.asset(), it.sender(), it.receiver(), it.quantity());
-                if (it.isDeposit()) {
-                    see(it, height);
+            merge(block, height);
+        });
+    }
+
+    /**
+     * Adds what a reading of a block has found and the records lack. A reading that finds less, as without a trace or after an
+     * empty response, takes nothing away. Only {@link #rollBackTo} does that.
+     */
+    public void merge(final Block block, final long height) {
+        final Map<List<String>, List<Transfer>> byTransactionAndAsset = block.transfers().stream()
+            .collect(Collectors.groupingBy(it -> List.of(it.transactionId(), it.asset()), LinkedHashMap::new,
+                Collectors.toList()));
+        sql.atomically(() -> {
+            byTransactionAndAsset.forEach((key, found) -> {
+                final List<Transfer> known = transfers("transaction_id = ? and asset = ?", key.toArray());
+                if (found.size() > known.size()) {
+                    known.forEach(this::undo);
+                    sql.run("delete from transfers where transaction_id = ? and asset = ?", key.toArray());
+                    found.forEach(it -> insert(it, height));
                 }
-            }
-            block.coins().forEach(coin -> sql.run("insert into coins values (?, ?, ?, ?, ?, 0)",
+            });
+            block.coins().forEach(coin -> sql.run("insert or ignore into coins values (?, ?, ?, ?, ?, 0)",
                 coin.slot(), coin.number(), coin.quantity(), coin.quantity().doubleValue(), height));
             block.spends().forEach((slot, transactionId) -> {
-                sql.run("insert into spends values (?, ?, ?)", slot, transactionId, height);
+                sql.run("insert or ignore into spends values (?, ?, ?)", slot, transactionId, height);
                 sql.run("update coins set is_spent = 1 where slot = ?", slot);
             });
         });
@@ -146,23 +195,38 @@ public final class Holdings {
     /** Forgets the blocks after a height. Their deposits and payments are open again. */
     public void rollBackTo(final long height) {
         sql.atomically(() -> {
-            sql.visit(row -> new Transfer("", "", row.getString(1), row.getLong(2), row.getLong(3), "", row.getBigDecimal(4)),
-                it -> move(it.asset(), it.receiver(), it.sender(), it.quantity()),
-                "select asset, sender, receiver, quantity from transfers where height > ?", height);
+            transfers("height > ?", height).forEach(this::undo);
             final String undone = "slot in (select slot from spends where height > ?)";
             sql.run("update coins set is_spent = 0 where " + undone, height);
             sql.run("update payments set is_open = 1 where " + undone, height);
-            sql.run("insert or ignore into reserved select slot, id from payments where " + undone, height);
+            sql.run("replace into reserved select slot, slot from payments where " + undone, height);
+            sql.run("update rescans set next = min(next, ? + 1)", height);
             sql.run("update deposits set height = null, is_open = 1 where height > ?", height);
-            for (final String table : List.of("blocks", "transfers", "coins", "spends")) {
+            for (final String table : List.of("blocks", "transfers", "coins", "spends", "untraced")) {
                 sql.run("delete from " + table + " where height > ?", height);
             }
         });
     }
 
-    private void move(final String asset, final long sender, final long receiver, final BigDecimal quantity) {
-        change(asset, sender, quantity.negate());
-        change(asset, receiver, quantity);
+    private List<Transfer> transfers(final String condition, final Object... values) {
+        return sql.list(row -> new Transfer(row.getString("transaction_id"), row.getString("position"), row.getString("asset"),
+            row.getLong("sender"), row.getLong("receiver"), row.getString("address"), row.getBigDecimal("quantity")),
+            "select * from transfers where " + condition, values);
+    }
+
+    private void insert(final Transfer it, final long height) {
+        sql.run("insert into transfers values (?, ?, ?, ?, ?, ?, ?, ?, 0)", it.transactionId(), it.position(), it.asset(),
+            it.sender(), it.receiver(), it.address(), it.quantity(), height);
+        change(it.asset(), it.sender(), it.quantity().negate());
+        change(it.asset(), it.receiver(), it.quantity());
+        if (it.isDeposit()) {
+            see(it, height);
+        }
+    }
+
+    private void undo(final Transfer it) {
+        change(it.asset(), it.sender(), it.quantity());
+        change(it.asset(), it.receiver(), it.quantity().negate());
     }
 
     private void change(final String asset, final long number, final BigDecimal quantity) {

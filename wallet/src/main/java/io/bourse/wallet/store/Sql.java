@@ -20,6 +20,8 @@ import java.util.function.Consumer;
 
 /** An SQLite file that this process has locked. A change is on the disk when its call returns. Not thread-safe. */
 public final class Sql implements AutoCloseable {
+    private static final int SCHEMA_VERSION = 2;
+
     private final Path file;
     private final Connection connection;
     private final Map<String, PreparedStatement> prepared = new HashMap<>();
@@ -46,13 +48,27 @@ public final class Sql implements AutoCloseable {
         } catch (final SQLException ex) {
             throw failure(ex);
         }
-        try (InputStream schema = Sql.class.getResourceAsStream("schema.sql");
-            Statement statement = connection.createStatement()) {
-            statement.executeUpdate("pragma journal_mode = wal; begin exclusive; " +
-                new String(schema.readAllBytes(), StandardCharsets.UTF_8) + " commit");
+        try (Statement statement = connection.createStatement()) {
+            statement.executeUpdate("pragma journal_mode = wal; begin exclusive");
+            migrate(statement);
+            statement.executeUpdate("commit");
         } catch (final SQLException | IOException ex) {
             close();
             throw failure(ex);
+        }
+    }
+
+    /** The first script also fits the files of release 0.9.0, which have its tables and no version. */
+    private void migrate(final Statement statement) throws SQLException, IOException {
+        final long stored = number(0, "pragma user_version");
+        if (stored > SCHEMA_VERSION) {
+            throw new IOException("a later release has written them");
+        }
+        for (long version = stored + 1; version <= SCHEMA_VERSION; version++) {
+            try (InputStream script = Sql.class.getResourceAsStream("schema-" + version + ".sql")) {
+                statement.executeUpdate(
+                    new String(script.readAllBytes(), StandardCharsets.UTF_8) + "pragma user_version = " + version);
+            }
         }
     }
 
@@ -118,12 +134,27 @@ public final class Sql implements AutoCloseable {
         }
     }
 
+    /** The value of a mark; null if it has none. */
+    public String mark(final String name) {
+        return text("select value from marks where name = ?", name);
+    }
+
+    /** The value of a numeric mark, or {@code missing}. */
+    public long mark(final String name, final long missing) {
+        return number(missing, "select value from marks where name = ?", name);
+    }
+
+    /** Gives a mark a value. */
+    public void setMark(final String name, final Object value) {
+        run("replace into marks values (?, ?)", name, value);
+    }
+
     /** Makes changes if a mark does not have this value, and then gives it the value. */
     public void whenChanged(final String mark, final String value, final Runnable changes) {
-        if (!value.equals(text("select value from marks where name = ?", mark))) {
+        if (!value.equals(mark(mark))) {
             atomically(() -> {
                 changes.run();
-                run("replace into marks values (?, ?)", mark, value);
+                setMark(mark, value);
             });
         }
     }
