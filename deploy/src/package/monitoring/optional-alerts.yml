@@ -8,7 +8,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: 'Deposits or withdrawals on {{ $labels.network }} have stopped'
-          description: 'The log of the wallet has the reason.'
+          description: 'The command bourse wallet status shows the reason.'
       - alert: BourseWalletDifference
         # Longer than two statements: one may be counted while an operator approves a deposit.
         expr: bourse_wallet_difference != 0

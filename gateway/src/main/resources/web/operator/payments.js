@@ -11,8 +11,25 @@ import { inWords, say } from './say.js';
 
 /** A payment that has not ended after this time is called stuck. */
 const STUCK_MS = 3_600_000;
-/** Three times the default pause between the statements of a wallet. */
-const SILENT_MS = 900_000;
+
+/** @type {Record<string, string>} Why a withdrawal is still open. */
+const WAITS = {
+  APPROVAL: say`It needs the approval of two operators.`,
+  PAUSED: say`The network is paused, or withdrawals are paused after a restore.`,
+  NETWORK_CLOSED: say`The network is closed.`,
+  ASSET_CLOSED: say`Its asset is closed on this network.`,
+  FROZEN: say`The user is blocked.`,
+  DAILY_LIMIT: say`It would exceed the wallet's limit per_day.`,
+  FUNDS: say`The hot wallet is short of the asset or of coins for fees.`,
+  MOVING_COINS: say`The wallet has the coins, but they are being swept, consolidated or confirmed.`,
+  QUEUE: say`Too many earlier payments are not mined yet.`,
+  NODE: say`The node has rejected it.`,
+  EXCHANGE: say`The exchange has rejected the wallet's request for it.`,
+  MINING: say`Its transaction is not mined yet.`,
+  FEE_LIMIT: say`Its transaction is not mined, and its fee cannot be raised.`,
+  CONFIRMATIONS: say`Its transaction needs more confirmations.`,
+  EVIDENCE: say`The chain does not show yet whether it was paid.`,
+};
 
 /** @type {import('./panel.js').Columns} */
 const PAYMENT = { Time: (row) => moment(row.timestamp), User: (row) => userLink(row.user), Amount: amount('quantity', 'asset') };
@@ -26,31 +43,50 @@ function waiting(state, row) {
 }
 
 /** @type {(row: Row) => unknown} */
-function walletState({ is_open: isOpen, timestamp, difference }) {
-  const problem = !isOpen ? say`stopped: see the log of the wallet` : Number(difference) ? say`differs from the ledger`
-    : Date.now() - timestamp > SILENT_MS ? say`silent since ${moment(timestamp)}` : '';
+function assetState({ is_open: isOpen, is_stale: isStale, timestamp, difference }) {
+  const problem = isStale ? say`silent since ${moment(timestamp)}` : Number(difference) ? say`differs from the ledger` : isOpen ? '' : say`closed`;
   return status(!problem, problem || say`open`);
+}
+
+/** @type {(row: Row) => unknown} */
+function networkState({ network_state: state }) {
+  const problem = { DEGRADED: say`works with problems`, CLOSED: say`closed`, PAUSED: say`paused`, STALE: say`the wallet is silent` }[String(state)];
+  return status(!problem, problem ?? say`open`);
+}
+
+/** @type {(row: Row) => unknown} */
+function networkActions({ network, network_state: state }) {
+  const path = `admin/networks/${network}`;
+  return buttons(state === 'PAUSED'
+    ? { label: say`End the pause`, method: 'DELETE', path: `${path}/pause`, effect: say`The wallet credits and pays on ${network} again.` }
+    : { label: say`Pause`, path: `${path}/pause`, effect: say`The wallet credits and pays nothing on ${network} until the pause ends.` },
+  { label: say`Rescan`, path: `${path}/rescan`, effect: say`The wallet reads all blocks of ${network} again, and credits what it has missed.` });
 }
 
 const approval = (/** @type {Row} */ row) => ({ label: say`Approve`, scope: 'CUSTODY', path: `admin/users/${row.user.user_id}/deposit`,
   title: say`Approve ${number(row.quantity)} ${row.asset} for ${nameOf(row.user)}`, effect: say`The user can use the money at once. This cannot be undone.`,
   body: { asset: row.asset, quantity: row.quantity, reference: row.reference }, result: (/** @type {any} */ answer) => depositResult(answer, row.user) });
 
-/** @type {import('./panel.js').View<[Row, Row[], Row[], Row]>} */
+/** @type {import('./panel.js').View<[Row, Row[], Row[], Row, Row[]]>} */
 export const payments = {
   title: say`Payments`,
-  read: () => Promise.all([get('/overview/payments'), get('networks'), get('admin/wallet-statements'), get('admin/withdrawal-pause')]),
-  draw: ([lists, networks, statements, pause]) => [
+  read: () => Promise.all([get('/overview/payments'), get('networks'), get('admin/wallet-statements'), get('admin/withdrawal-pause'),
+    get('admin/wallets')]),
+  draw: ([lists, networks, statements, pause, wallets]) => [
     pause.paused_since ? panel(say`Withdrawals are paused`, [pause], { Since: (row) => moment(row.paused_since) }, buttons({
       label: say`End the pause`, method: 'DELETE', path: 'admin/withdrawal-pause',
       effect: say`Confirm only after you have compared the withdrawals since the restore with the wallets.` })) : nothing,
+    panel(say`Wallet status`, wallets, { Network: (row) => row.network, State: networkState, 'Block height': amount('height'),
+      'Last report': (row) => (row.last_round ? moment(row.last_round) : null), Problems: (row) => row.problems.join('; '),
+      Actions: networkActions }),
     panel(say`Wallets`, networks.map((row) => ({ ...row, ...statements.find((each) => each.network === row.network && each.asset === row.asset) })),
-      { Network: (row) => row.network, Asset: (row) => row.asset, State: walletState, 'Block height': amount('height'), 'On the chain': amount('on_chain'),
+      { Network: (row) => row.network, Asset: (row) => row.asset, State: assetState, 'Block height': amount('height'), 'On the chain': amount('on_chain'),
         'Net deposits': amount('net_deposits'), "Operator's coins": amount('operator_float'), Difference: amount('difference') }),
     panel(say`Pending deposits`, lists.open_deposits, { ...ON_CHAIN, Confirmations: amount('confirmations'),
       Status: (row) => waiting(row.deposit_status, row), Actions: (row) => (row.deposit_status === 'HELD' ? buttons(approval(row)) : null) },
     cut(lists.open_deposits, 'oldest'), (row) => `${row.asset} ${row.reference}`),
     panel(say`Pending withdrawals`, lists.open_payouts, { ...ON_CHAIN, Status: (row) => waiting(row.withdrawal_status, row),
+      Reason: (row) => WAITS[wallets.flatMap((wallet) => wallet.waits).find((wait) => wait.withdrawal_id === row.withdrawal_id)?.wait_reason],
       Actions: (row) => (row.withdrawal_status === 'HELD' ? link(say`Approvals`, 'withdrawals', {})
         : buttons({ ...ofWithdrawal({ ...row, ...row.user }, false)[1], effect: say`A payment that is signed is replaced first, and may still be made.` })) },
     cut(lists.open_payouts, 'oldest'), (row) => row.withdrawal_id),

@@ -228,7 +228,33 @@ export const TEXTS = {
   Wallets: ['Wallets', '钱包'], 'Block height': ['Blockhöhe', '区块高度'], 'On the chain': ['Auf der Chain', '链上余额'],
   'Net deposits': ['Nettoeinzahlungen', '净充值'], "Operator's coins": ['Coins des Betreibers', '运营方资金'],
   Difference: ['Differenz', '差额'],
-  'stopped: see the log of the wallet': ['angehalten: siehe Log der Wallet', '已停止：请查看钱包日志'],
+  'Wallet status': ['Zustand der Wallets', '钱包状态'], 'Last report': ['Letzter Bericht', '最近报告'], Problems: ['Probleme', '问题'],
+  closed: ['geschlossen', '已关闭'], paused: ['pausiert', '已暂停'], 'works with problems': ['arbeitet mit Problemen', '运行中，但有问题'],
+  'the wallet is silent': ['die Wallet meldet sich nicht', '钱包无响应'], Pause: ['Pausieren', '暂停'], Rescan: ['Neu einlesen', '重新扫描'],
+  'The wallet credits and pays on {0} again.': ['Die Wallet schreibt auf {0} wieder gut und zahlt wieder.', '钱包将恢复 {0} 上的入账和付款。'],
+  'The wallet credits and pays nothing on {0} until the pause ends.': [
+    'Bis zum Ende der Pause schreibt die Wallet auf {0} nichts gut und zahlt nichts.', '暂停结束前，钱包不会在 {0} 上入账或付款。'],
+  'The wallet reads all blocks of {0} again, and credits what it has missed.': [
+    'Die Wallet liest alle Blöcke von {0} erneut und schreibt gut, was sie übersehen hat.', '钱包将重新读取 {0} 的所有区块，并为遗漏的充值入账。'],
+  'It needs the approval of two operators.': ['Zwei Operatoren müssen sie freigeben.', '需要两名运营人员批准。'],
+  'The network is paused, or withdrawals are paused after a restore.': [
+    'Das Netzwerk ist pausiert, oder Auszahlungen sind nach einer Wiederherstellung pausiert.', '网络已暂停，或提现在恢复后处于暂停状态。'],
+  'The network is closed.': ['Das Netzwerk ist geschlossen.', '网络已关闭。'],
+  'Its asset is closed on this network.': ['Ihr Asset ist auf diesem Netzwerk geschlossen.', '该资产在此网络上已关闭。'],
+  'The user is blocked.': ['Der Nutzer ist gesperrt.', '该用户已被冻结。'],
+  "It would exceed the wallet's limit per_day.": ['Sie würde das Limit per_day der Wallet überschreiten.', '将超出钱包的 per_day 限额。'],
+  'The hot wallet is short of the asset or of coins for fees.': [
+    'Der Hot Wallet fehlt das Asset oder Guthaben für Gebühren.', '热钱包中的该资产或手续费余额不足。'],
+  'The wallet has the coins, but they are being swept, consolidated or confirmed.': [
+    'Die Wallet hat die Coins, aber sie werden gerade eingesammelt, zusammengelegt oder bestätigt.', '钱包余额充足，但正在归集、合并或等待确认。'],
+  'Too many earlier payments are not mined yet.': ['Zu viele frühere Zahlungen sind noch in keinem Block.', '尚未上链的先前付款过多。'],
+  'The node has rejected it.': ['Der Node hat sie abgelehnt.', '节点拒绝了该交易。'],
+  "The exchange has rejected the wallet's request for it.": ['Die Börse hat die Anfrage der Wallet dazu abgelehnt.', '交易所拒绝了钱包的相关请求。'],
+  'Its transaction is not mined yet.': ['Ihre Transaktion ist noch in keinem Block.', '交易尚未上链。'],
+  'Its transaction is not mined, and its fee cannot be raised.': [
+    'Ihre Transaktion ist in keinem Block, und ihre Gebühr kann nicht erhöht werden.', '交易尚未上链，且手续费无法再提高。'],
+  'Its transaction needs more confirmations.': ['Ihre Transaktion braucht weitere Bestätigungen.', '交易需要更多确认。'],
+  'The chain does not show yet whether it was paid.': ['Die Chain zeigt noch nicht, ob sie bezahlt wurde.', '链上尚无法确定是否已付款。'],
   'differs from the ledger': ['weicht von den Büchern ab', '与账本不符'],
   'silent since {0}': ['still seit {0}', '自 {0} 起无响应'], 'Pending deposits': ['Wartende Einzahlungen', '待处理的充值'],
   'Pending withdrawals': ['Wartende Auszahlungen', '待处理的提现'], Confirmations: ['Bestätigungen', '确认数'],

@@ -2,6 +2,7 @@ package io.bourse.deploy;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.bourse.client.ClusterOperator;
+import io.bourse.deploy.coins.WalletCommand;
 import io.bourse.deploy.config.HostRole;
 import io.bourse.deploy.config.TargetOption;
 import io.bourse.deploy.servers.RunFile;
@@ -35,7 +36,7 @@ final class CommandAudit implements IExecutionStrategy {
     public int execute(final ParseResult parsed) {
         final List<CommandLine> commands = parsed.asCommandLineList();
         final CommandLine command = commands.getLast();
-        if (!AUDITED.contains(command.getCommandName()) || command.isUsageHelpRequested() || command.isVersionHelpRequested()
+        if (command.isUsageHelpRequested() || command.isVersionHelpRequested() || !isAudited(command)
             || command.getCommandName().equals("promote") && command.getParseResult().hasMatchedOption("--dry-run")) {
             return new RunLast().execute(parsed);
         }
@@ -58,6 +59,11 @@ final class CommandAudit implements IExecutionStrategy {
                 command.getErr().flush();
             }
         }
+    }
+
+    private static boolean isAudited(final CommandLine command) {
+        return AUDITED.contains(command.getCommandName())
+            || command.getCommand() instanceof final WalletCommand wallet && wallet.isInstruction();
     }
 
     private static long end(final AuditLog log, final long entryId, final boolean isDone) {

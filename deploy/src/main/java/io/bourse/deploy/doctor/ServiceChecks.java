@@ -1,8 +1,11 @@
 package io.bourse.deploy.doctor;
 
+import io.bourse.deploy.config.ConfigOption;
 import io.bourse.deploy.config.HostFile;
 import io.bourse.deploy.config.HostRole;
 import io.bourse.deploy.servers.Stores;
+import io.bourse.deploy.status.WalletStatus;
+import io.bourse.gateway.core.WalletHealth;
 import io.bourse.marketdata.MarketDataException;
 import io.bourse.marketdata.MarketDataReader;
 import io.bourse.net.Authorities;
@@ -56,6 +59,7 @@ final class ServiceChecks {
         if (host.has(HostRole.WALLET)) {
             new WalletFolder(host.file(HostRole.WALLET, "wallet-dir"), host.file(HostRole.WALLET, "passphrase-file")).chains()
                 .forEach(this::checkNode);
+            checkWallets();
         }
     }
 
@@ -94,6 +98,16 @@ final class ServiceChecks {
                 "maxmemory-policy " + (policy.isEmpty() ? "cannot be read" : policy), "it must be noeviction");
         } catch (final MarketDataException e) {
             report.check(false, FAILURE, "Redis", "it does not respond", "check redis-url, its password and ca-file");
+        }
+    }
+
+    /** Before the exchange runs there is nothing to show. */
+    private void checkWallets() {
+        final List<WalletHealth> wallets = !host.has(HostRole.OPERATOR) ? List.of()
+            : WalletStatus.read(() -> ConfigOption.connect(ConfigOption.operator(host))).orElse(List.of());
+        for (final WalletHealth wallet : wallets) {
+            report.check(wallet.isWell(), WARNING, "wallet", WalletStatus.summary(WalletStatus.json(List.of(wallet)).get(0)),
+                wallet.problems().isEmpty() ? "see bourse wallet status" : String.join("; ", wallet.problems()));
         }
     }
 

@@ -6,7 +6,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.bourse.deploy.config.DataFolder;
 import io.bourse.deploy.config.TargetOption;
 import io.bourse.deploy.process.StartupException;
+import io.bourse.deploy.servers.RunFile;
 import io.bourse.deploy.servers.Stores;
+import io.bourse.deploy.status.WalletStatus;
+import io.bourse.gateway.core.WalletHealth;
 import io.bourse.marketdata.MarketDataException;
 import io.bourse.marketdata.MarketDataReader;
 import io.bourse.marketdata.StoredBooks;
@@ -56,7 +59,7 @@ public final class ReconcileCommand implements Callable<Integer> {
         final long databaseEvent = stored.consistency().eventSequence();
         final Reconciliation reconciliation = new Reconciliation();
         reconciliation.checkTables(stored.consistency());
-        reconciliation.checkChains(stored.statements());
+        reconciliation.checkChains(stored.statements(), stored.statements().isEmpty() ? List.of() : wallets());
         final List<Path> members = target.memberFolders();
         try {
             StateAtEvent.visit(members, Stream.of(databaseEvent, books.eventSequence()).distinct().sorted().toList(),
@@ -85,6 +88,11 @@ public final class ReconcileCommand implements Callable<Integer> {
             writeMetrics(reconciliation.checks().stream().mapToLong(Reconciliation.Check::differentCount).sum());
         }
         return reconciliation.isEqual() ? 0 : DIFFERENT;
+    }
+
+    private List<WalletHealth> wallets() {
+        return WalletStatus.read(() -> RunFile.connect(target))
+            .orElseThrow(() -> new StartupException("no leader responds, so it is not known whether the wallets still count"));
     }
 
     private void writeMetrics(final long differences) {

@@ -3,6 +3,7 @@ package io.bourse.deploy.history;
 import io.bourse.accounts.data.Row;
 import io.bourse.engine.Engine;
 import io.bourse.engine.RecordKind;
+import io.bourse.gateway.core.WalletHealth;
 import io.bourse.marketdata.StoredBooks;
 import io.bourse.persistence.admin.StoredState;
 import io.bourse.persistence.admin.StoredState.Columns;
@@ -93,14 +94,20 @@ final class Reconciliation {
         }
     }
 
-    /** Compares what each wallet has last counted on its chain with the ledger at that time. */
-    void checkChains(final Map<Row.Statement, Integer> statements) {
-        if (!statements.isEmpty()) {
-            final Check coins = add("coins: chains = ledger");
-            statements.forEach((it, decimals) -> compare(coins, it.difference(decimals).signum() == 0, () -> it.asset() + " on " +
-                it.network() + " at block " + it.height() + ", " + it.time() + ": the chain has " + it.onChain() +
-                ", which differs from the ledger by " + it.difference(decimals).toPlainString()));
+    /** Compares what each wallet has last counted on its chain with the ledger at that time. A stale count proves nothing. */
+    void checkChains(final Map<Row.Statement, Integer> statements, final List<WalletHealth> wallets) {
+        if (statements.isEmpty()) {
+            return;
         }
+        final Check coins = add("coins: chains = ledger");
+        statements.forEach((it, decimals) -> {
+            final String subject = it.asset() + " on " + it.network() + " at block " + it.height() + ", " + it.time();
+            final boolean isStale = wallets.stream().anyMatch(wallet -> wallet.isOverdue(it));
+            compare(coins, !isStale && it.difference(decimals).signum() == 0, () -> isStale
+                ? subject + ": this count is stale; see bourse wallet status"
+                : subject + ": the chain has " + it.onChain() + ", which differs from the ledger by " + it.difference(decimals)
+                .toPlainString());
+        });
     }
 
     /** Compares PostgreSQL with the engine at the same event. */

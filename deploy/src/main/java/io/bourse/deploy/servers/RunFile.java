@@ -74,10 +74,14 @@ public final class RunFile {
 
     /** Opens a connection to the members of the exchange that a command is for. The caller must close it. */
     public static ClusterOperator connect(final TargetOption target) {
-        return target.host().map(host -> ConfigOption.connect(ConfigOption.operator(host))).orElseGet(() -> {
-            final JsonNode run = require(target.folder());
-            return connect(target.folder(), new ClusterEndpoints(clusterHosts(run), run.path("clusterPortBase").asInt()));
-        });
+        return target.host().map(host -> ConfigOption.connect(ConfigOption.operator(host)))
+            .orElseGet(() -> connect(target.folder()));
+    }
+
+    /** The same for an exchange on this machine. */
+    public static ClusterOperator connect(final DataFolder folder) {
+        final JsonNode run = require(folder);
+        return connect(folder, new ClusterEndpoints(clusterHosts(run), run.path("clusterPortBase").asInt()));
     }
 
     /** The same for an exchange on this machine that may not be ready yet. */

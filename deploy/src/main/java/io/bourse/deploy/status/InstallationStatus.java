@@ -71,6 +71,8 @@ final class InstallationStatus implements AutoCloseable {
                 .set("health", health.json());
             isWell &= health.isServing();
         }
+        leader.flatMap(any -> WalletStatus.read(operator))
+            .ifPresent(wallets -> status.set("wallets", WalletStatus.json(wallets)));
         return status.put(StatusCommand.SERVING, isWell);
     }
 
@@ -88,6 +90,7 @@ final class InstallationStatus implements AutoCloseable {
             out.println(gateway.path("httpUrl").asText()
                 + (gateway.path(StatusCommand.SERVING).asBoolean() ? " serves: " : " does not serve: ") + gateway.path("health"));
         }
+        WalletStatus.print(status.path("wallets"), out);
     }
 
     @Override

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.aeron.cluster.service.Cluster;
+import io.bourse.client.rest.RestClient;
 import io.bourse.deploy.config.DataFolder;
 import io.bourse.deploy.config.HostFile;
 import io.bourse.deploy.config.Settings;
@@ -22,6 +23,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.util.Locale;
 import java.util.Optional;
@@ -33,7 +35,8 @@ import java.util.function.Supplier;
 /** Shows the processes of an exchange and their state. Exit code 0 if the exchange serves requests, 1 otherwise. */
 @Command(
     name = "status", mixinStandardHelpOptions = true,
-    description = "Shows processes, the leader and consumer lag. Exit code 1 unless the gateway is ready or, in a multi-host " +
+    description =
+    "Shows processes, the leader, consumer lag and wallets. Exit code 1 unless the gateway is ready or, in a multi-host " +
         "installation, every member and gateway is healthy.")
 public final class StatusCommand implements Callable<Integer> {
     /** JSON field that says whether everything is well. */
@@ -113,7 +116,21 @@ public final class StatusCommand implements Callable<Integer> {
         if (isReady) {
             addGateways(status, folder, run.get(), health);
         }
+        if (health.isServing() && hasNetworks(run.orElseThrow())) {
+            WalletStatus.read(() -> RunFile.connect(folder))
+                .ifPresent(wallets -> status.set("wallets", WalletStatus.json(wallets)));
+        }
         return status;
+    }
+
+    /** Asking the gateway first saves most exchanges the time to connect to the members. */
+    private static boolean hasNetworks(final JsonNode run) {
+        try {
+            final RestClient.Answer networks = RestClient.anonymous(run.path("httpUrl").asText()).get("/api/v1/networks");
+            return networks.isOk() && !networks.json().isEmpty();
+        } catch (final UncheckedIOException unanswered) {
+            return false;
+        }
     }
 
     private static void addProcess(
@@ -238,5 +255,6 @@ public final class StatusCommand implements Callable<Integer> {
         out.println("PostgreSQL   " + run.path("postgresUrl").asText());
         out.println("Redis        " + run.path("redisUrl").asText().replaceFirst("//.*@", "//"));
         out.println("cluster      UDP ports from " + run.path("clusterPortBase").asText() + " on " + Settings.HOST);
+        WalletStatus.print(status.path("wallets"), out);
     }
 }

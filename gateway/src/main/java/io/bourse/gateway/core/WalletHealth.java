@@ -66,6 +66,11 @@ public record WalletHealth(String network, List<Row.Network> assets, Row.WalletR
         return problems().isEmpty() ? State.OPEN : State.DEGRADED;
     }
 
+    /** Whether it needs nothing of an operator. */
+    public boolean isWell() {
+        return state() == State.OPEN || state() == State.PAUSED;
+    }
+
     public List<String> problems() {
         return report == null ? List.of() : report.problems();
     }
