@@ -15,6 +15,7 @@
   <dependencies>
     <dependency><groupId>io.bourse</groupId><artifactId>bourse-cluster-node</artifactId></dependency>
     <dependency><groupId>io.bourse</groupId><artifactId>bourse-gateway</artifactId></dependency>
+    <dependency><groupId>io.bourse</groupId><artifactId>bourse-wallet</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <!-- Only for the constants of FIX, which the compiler copies. -->
     <dependency><groupId>org.quickfixj</groupId><artifactId>quickfixj-messages-all</artifactId><scope>provided</scope></dependency>

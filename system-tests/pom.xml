@@ -20,6 +20,8 @@
     <dependency><groupId>io.bourse</groupId><artifactId>bourse-deploy</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId></dependency>
+    <!-- Its chains are compared with real nodes. -->
+    <dependency><groupId>io.bourse</groupId><artifactId>bourse-simulator</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <dependency><groupId>com.icegreen</groupId><artifactId>greenmail</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.quickfixj</groupId><artifactId>quickfixj-messages-all</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.apache.mina</groupId><artifactId>mina-core</artifactId><scope>test</scope></dependency>

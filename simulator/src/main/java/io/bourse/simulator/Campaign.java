@@ -2,6 +2,7 @@ package io.bourse.simulator;
 
 import io.bourse.gateway.request.Json;
 import io.bourse.simulator.loader.Run;
+import io.bourse.simulator.loader.Subject;
 import io.bourse.simulator.loader.Violation;
 
 import java.lang.management.ManagementFactory;
@@ -12,6 +13,7 @@ import java.util.TreeMap;
 /** The results of the runs of one command, as text or JSON. Real time is counted from the start of the process. */
 final class Campaign {
     private final Map<String, Long> counts = new TreeMap<>();
+    private final Subject subject;
     private final int faultsPerRun;
     private Run first;
     private Run last;
@@ -20,7 +22,8 @@ final class Campaign {
     private long simulatedMs;
     private long recoveryMs;
 
-    Campaign(final int faultsPerRun) {
+    Campaign(final Subject subject, final int faultsPerRun) {
+        this.subject = subject;
         this.faultsPerRun = faultsPerRun;
     }
 
@@ -71,8 +74,13 @@ final class Campaign {
         if (!isClean()) {
             return text + "\nTo repeat this run: " + repeatCommand() + "\nAdd --trace to see every step.";
         }
-        return String.format(Locale.ROOT, "No violation in %,d faults, %,d requests and %,d reports. The longest recovery took " +
-            "%.1f s.%n%,d simulated seconds took %.1f s, a ratio of %.0f.", faultCount, sum("request "), sum("report "),
+        final String work = switch (subject) {
+            case PROTOCOLS -> String.format(Locale.ROOT, "%,d requests and %,d reports", sum("request "), sum("report "));
+            case WALLET -> String.format(Locale.ROOT, "%,d credits and %,d payments", sum("deposit CREDITED"),
+                sum("payment SETTLED"));
+        };
+        return String.format(Locale.ROOT, "No violation in %,d faults, %s. The longest recovery took %.1f s.%n" +
+            "%,d simulated seconds took %.1f s, a ratio of %.0f.", faultCount, work,
             recoveryMs / 1e3, simulatedMs / 1_000, realSeconds(), simulatedMs / 1e3 / realSeconds());
     }
 
@@ -81,6 +89,7 @@ final class Campaign {
     }
 
     private String repeatCommand() {
-        return "./bourse simulate --seed " + last.seed() + " --faults " + faultsPerRun;
+        return "./bourse simulate" + (subject == Subject.WALLET ? " --wallet" : "") + " --seed " + last.seed() + " --faults " +
+            faultsPerRun;
     }
 }

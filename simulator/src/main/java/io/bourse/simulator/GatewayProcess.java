@@ -9,8 +9,11 @@ import io.bourse.simulator.client.Surroundings;
 import io.bourse.simulator.cluster.Transport;
 import io.bourse.simulator.host.Host;
 import io.bourse.simulator.net.NettyPort;
+import quickfix.Session;
 
+import java.lang.reflect.Field;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /** A gateway that can be killed and started again. */
@@ -31,7 +34,8 @@ final class GatewayProcess {
             "--binary-port", "" + (httpPort() + Surroundings.BINARY_OFFSET), "--fix-port",
             "" + (httpPort() + Surroundings.FIX_OFFSET),
             "--master-key-file", masterKeyFile.toString(), "--principal-key-file", "unused", "--postgres-url", "unused",
-            "--report-memory", "1", "--request-weight-per-minute", "1000000", "--connections-per-address", "1000"});
+            "--address-delay", "0", "--report-memory", "1", "--request-weight-per-minute", "1000000", "--connections-per-address",
+            "1000"});
     }
 
     int httpPort() {
@@ -66,6 +70,18 @@ final class GatewayProcess {
     void kill() {
         host.kill();
         exchange.network.onKilled(host);
+        forgetFixSessions();
+    }
+
+    /** QuickFIX/J lists all open sessions in a static field. The gateway never reads it, and it would keep killed ones alive. */
+    private static void forgetFixSessions() {
+        try {
+            final Field sessions = Session.class.getDeclaredField("sessions");
+            sessions.setAccessible(true);
+            ((Map<?, ?>) sessions.get(null)).clear();
+        } catch (final ReflectiveOperationException changed) {
+            throw new IllegalStateException(changed);
+        }
     }
 
     /** Stops it as SIGTERM does. Until that is complete it is not {@link #isRunning}, so no other fault chooses it. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.bourse.simulator.loader.Run;
 import io.bourse.simulator.loader.Simulator;
+import io.bourse.simulator.loader.Subject;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -35,6 +36,10 @@ public final class SimulateCommand implements Callable<Integer> {
         description = "Runs the following seeds too, until this many real minutes have passed or there is a violation.")
     private double minutes;
 
+    @Option(names = "--wallet",
+        description = "Tests deposits and withdrawals with the wallet on a simulated chain, instead of orders.")
+    private boolean isWallet;
+
     @Option(names = "--json", description = "Prints the result as one JSON object. Progress goes to the standard error.")
     private boolean isJson;
 
@@ -63,8 +68,9 @@ public final class SimulateCommand implements Callable<Integer> {
         }
         final PrintWriter out = spec.commandLine().getOut();
         final PrintWriter err = spec.commandLine().getErr();
-        final Simulator simulator = Simulator.load(Map.of());
-        final Campaign campaign = new Campaign(faultCount);
+        final Subject subject = isWallet ? Subject.WALLET : Subject.PROTOCOLS;
+        final Simulator simulator = Simulator.load(subject, Map.of());
+        final Campaign campaign = new Campaign(subject, faultCount);
         do {
             final Run run = simulator.run(seed + campaign.runCount(), faultCount, isTracing ? err::println : null);
             campaign.add(run);

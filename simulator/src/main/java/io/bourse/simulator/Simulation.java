@@ -1,6 +1,5 @@
 package io.bourse.simulator;
 
-import io.bourse.gateway.users.Users;
 import io.bourse.simulator.client.BinaryClient;
 import io.bourse.simulator.client.Customer;
 import io.bourse.simulator.client.FixClient;
@@ -10,39 +9,29 @@ import io.bourse.simulator.client.Surroundings;
 import io.bourse.simulator.client.V1Client;
 import io.bourse.simulator.client.V3Client;
 import io.bourse.simulator.client.Workload;
-import io.bourse.simulator.host.JdkCalls;
 import io.bourse.simulator.host.Scheduler;
 import io.bourse.simulator.host.Trace;
 import io.bourse.simulator.loader.Run;
-import io.bourse.simulator.loader.Simulator;
 import io.bourse.simulator.net.NioSocket;
 import io.bourse.simulator.truth.Calm;
 import io.bourse.trading.BookDepth;
-import org.agrona.IoUtil;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 
 /**
  * One run. It consists of rounds. Each round chooses a few kinds of faults and injects them while the clients trade. Then the
  * clients stop trading, and everything must recover within {@link #RECOVERY_NS_MAX}.
  */
-public final class Simulation {
+final class Simulation {
     /** How long after the end of the last fault every gateway is healthy and every client agrees with the engine. */
     static final long RECOVERY_NS_MAX = TimeUnit.SECONDS.toNanos(30);
 
-    private static final long CHECK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(250);
     /** The longest time that the faults of a round may take to end. */
     private static final long HEALING_NS_MAX = TimeUnit.SECONDS.toNanos(120);
     private static final int CUSTOMER_COUNT = 6;
@@ -57,38 +46,16 @@ public final class Simulation {
     private int faultCount;
     private long longestRecoveryNs;
 
-    /** The way in for {@link Simulator#load}. */
-    public static final class Entry implements Simulator {
-        @Override
-        public Run run(final long seed, final int faultCount, final Consumer<String> echo) {
-            final Scheduler scheduler = new Scheduler(seed);
-            scheduler.trace().echo(echo);
-            JdkCalls.use(scheduler);
-            TraceAppender.use(scheduler);
-            try {
-                final Path folder = Files.createTempDirectory("bourse-simulation");
-                try {
-                    Users.createMasterKey(folder.resolve("master-key"));
-                    return new Simulation(scheduler, folder.resolve("master-key")).run(seed, faultCount);
-                } finally {
-                    IoUtil.delete(folder.toFile(), true);
-                }
-            } catch (final IOException failure) {
-                throw new UncheckedIOException("cannot write the master key into a temporary folder", failure);
-            }
-        }
-    }
-
-    private Simulation(final Scheduler scheduler, final Path masterKeyFile) {
+    Simulation(final Scheduler scheduler, final Path folder) {
         this.scheduler = scheduler;
-        exchange = new Exchange(scheduler, masterKeyFile);
+        exchange = new Exchange(scheduler, folder);
         calm = new Calm(scheduler);
         world = new Surroundings(scheduler, exchange.network, exchange.truth, calm, new Workload(scheduler),
             exchange.gateways.stream().map(GatewayProcess::httpPort).toList());
         NioSocket.use(exchange.network);
     }
 
-    private Run run(final long seed, final int wantedFaults) {
+    Run run(final long seed, final int wantedFaults) {
         final Trace trace = scheduler.trace();
         start();
         final Faults faults = new Faults(exchange, calm, clients);
@@ -98,14 +65,13 @@ public final class Simulation {
         if (!trace.hasViolations()) {
             EngineCheck.compare(exchange);
         }
-        return new Run(seed, faultCount, TimeUnit.NANOSECONDS.toMillis(scheduler.nowNs()),
-            TimeUnit.NANOSECONDS.toMillis(longestRecoveryNs), HexFormat.of().toHexDigits(trace.hash()), trace.violations(),
-            trace.counts());
+        return scheduler.result(seed, faultCount, longestRecoveryNs);
     }
 
     private void start() {
         final CompletableFuture<List<Customer>> setUp = exchange.setUp(CUSTOMER_COUNT);
-        if (!runUntil(setUp::isDone, RECOVERY_NS_MAX, () -> scheduler.trace().violation("", "The exchange does not start."))) {
+        if (!scheduler.runUntil(setUp::isDone, RECOVERY_NS_MAX, () -> scheduler.trace()
+            .violation("", "The exchange does not start."))) {
             return;
         }
         final Iterator<Customer> customers = setUp.join().iterator();
@@ -136,7 +102,7 @@ public final class Simulation {
         }
         scheduler.runFor(scheduler.durationNs(500, 5_000));
         clients.forEach(client -> client.trade(false));
-        runUntil(faults::areAllOver, HEALING_NS_MAX,
+        scheduler.runUntil(faults::areAllOver, HEALING_NS_MAX,
             () -> scheduler.trace().violation("", "A gateway does not stop, or a command of the operator is never confirmed."));
         final long endNs = scheduler.nowNs();
         recover();
@@ -146,24 +112,12 @@ public final class Simulation {
     private void recover() {
         final String limit = TimeUnit.NANOSECONDS.toSeconds(RECOVERY_NS_MAX) + " s after the last fault, ";
         probe.ask();
-        runUntil(() -> probe.sickPort().isEmpty() && clients.stream().allMatch(client -> client.difference().isEmpty()),
+        scheduler.runUntil(() -> probe.sickPort().isEmpty() && clients.stream().allMatch(client -> client.difference().isEmpty()),
             RECOVERY_NS_MAX, () -> {
                 probe.sickPort().ifPresent(port -> scheduler.trace().violation("", limit + "the gateway at " + port + "."));
                 clients.forEach(client -> client.difference().ifPresent(difference -> scheduler.trace().violation(
                     difference.subject().isEmpty() ? client.host().name() : difference.subject(),
                     limit + "the client " + client.host().name() + " " + difference.text() + ".")));
             });
-    }
-
-    /** Returns whether the condition holds. */
-    private boolean runUntil(final BooleanSupplier condition, final long limitNs, final Runnable onTimeout) {
-        final long endNs = scheduler.nowNs() + limitNs;
-        while (!scheduler.trace().hasViolations() && !condition.getAsBoolean()) {
-            if (scheduler.nowNs() >= endNs) {
-                onTimeout.run();
-            }
-            scheduler.runFor(CHECK_INTERVAL_NS);
-        }
-        return !scheduler.trace().hasViolations();
     }
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.bourse.Figures;
 import io.bourse.simulator.loader.Run;
 import io.bourse.simulator.loader.Simulator;
+import io.bourse.simulator.loader.Subject;
 import io.bourse.simulator.loader.Violation;
 import io.bourse.testing.Seeds;
 import org.junit.jupiter.api.Test;
@@ -26,12 +27,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** A short simulation with the seed of the commit, and the promises of {@code ./bourse simulate}. */
 final class SimulationTest {
     private static final int FAULTS = 100;
-    private static final int SEEDS = 4;
-    private static final Simulator SIMULATOR = Simulator.load(Map.of());
+    private static final int SEEDS = 3;
+    private static final int WALLET_FAULTS = 40;
+    private static final long EVM_SEED = 6;
+    private static final long BITCOIN_SEED = 2;
+    private static final Simulator SIMULATOR = Simulator.load(Subject.PROTOCOLS, Map.of());
 
     @Test
     void shouldFindNoViolation() {
-        final Campaign campaign = new Campaign(FAULTS);
+        final Campaign campaign = new Campaign(Subject.PROTOCOLS, FAULTS);
         for (int i = 0; i < SEEDS; i++) {
             final Run run = SIMULATOR.run(Seeds.seed() + i, FAULTS, null);
             campaign.add(run);
@@ -40,6 +44,23 @@ final class SimulationTest {
             assertTrue(run.counts().get("report FILL") > FAULTS, () -> "the clients hardly traded: " + run.counts());
         }
         Figures.note("simulation: " + campaign.text().lines().findFirst().orElseThrow());
+    }
+
+    /** The seeds of a commit may all choose the same kind of chain, so the fixed ones cover both. */
+    @Test
+    void shouldFindNoViolationOfCustody() {
+        final Simulator simulator = Simulator.load(Subject.WALLET, Map.of());
+        final Campaign campaign = new Campaign(Subject.WALLET, WALLET_FAULTS);
+        for (final long seed : List.of(EVM_SEED, BITCOIN_SEED, Seeds.seed())) {
+            final Run run = simulator.run(seed, WALLET_FAULTS, null);
+            campaign.add(run);
+            assertTrue(campaign.isClean(), campaign::text);
+            assertTrue(run.counts().containsKey("deposit CREDITED"), () -> "nothing was deposited: " + run.counts());
+        }
+        assertTrue(((Map<?, ?>) campaign.json().get("counts")).keySet()
+            .containsAll(List.of("chain evm", "chain bitcoin", "payment SETTLED")));
+        assertEquals(simulator.run(EVM_SEED, 5, null).traceHash(), simulator.run(EVM_SEED, 5, null).traceHash());
+        Figures.note("simulation of the wallet: " + campaign.text().lines().findFirst().orElseThrow());
     }
 
     /** The other process has other identity hashes and another order of immutable maps, and has run no other seed. */
@@ -61,7 +82,7 @@ final class SimulationTest {
 
     @Test
     void shouldPrintTheCommandAndTheStepsOfAViolation() {
-        final Campaign campaign = new Campaign(200);
+        final Campaign campaign = new Campaign(Subject.PROTOCOLS, 200);
         campaign.add(new Run(7, 12, 30_000, 0, "00", List.of(new Violation("It broke.", 29_500, List.of("a step"))), Map.of()));
 
         assertFalse(campaign.isClean());

@@ -13,7 +13,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /** A TCP connection of a client, with buffers in both directions. Its changes unpark the thread that has opened it. */
-final class Connection implements AutoCloseable {
+public final class Connection implements AutoCloseable {
     private static final int READ_LENGTH = 4_096;
 
     private final ArrayDeque<ByteBuffer> unsent = new ArrayDeque<>();
@@ -23,7 +23,7 @@ final class Connection implements AutoCloseable {
     private final Socket socket;
     private final int port;
 
-    Connection(final Network network, final int port) throws IOException {
+    public Connection(final Network network, final int port) throws IOException {
         final Thread owner = Thread.currentThread();
         this.port = port;
         socket = network.connect(port);
@@ -34,7 +34,7 @@ final class Connection implements AutoCloseable {
         return port;
     }
 
-    void send(final String bytes) {
+    public void send(final String bytes) {
         unsent.addLast(ByteBuffer.wrap(bytes.getBytes(StandardCharsets.ISO_8859_1)));
     }
 
@@ -52,7 +52,7 @@ final class Connection implements AutoCloseable {
     }
 
     /** Blocks until a condition on the received bytes holds. Returns false if it does not within the time. */
-    boolean await(final BooleanSupplier condition, final long timeoutNs) throws IOException {
+    public boolean await(final BooleanSupplier condition, final long timeoutNs) throws IOException {
         final Scheduler scheduler = socket.host().scheduler();
         final long endNs = scheduler.nowNs() + timeoutNs;
         while (!condition.getAsBoolean()) {
@@ -68,11 +68,11 @@ final class Connection implements AutoCloseable {
     }
 
     /** The received bytes that have not been taken. */
-    StringBuilder received() {
+    public StringBuilder received() {
         return received;
     }
 
-    String take(final int length) {
+    public String take(final int length) {
         final String bytes = received.substring(0, length);
         received.delete(0, length);
         return bytes;

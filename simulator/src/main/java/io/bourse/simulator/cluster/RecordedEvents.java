@@ -29,7 +29,7 @@ public final class RecordedEvents {
 
     /** Passes each packet to an observer when the first member has produced it, before anybody else can know of it. */
     public void observe(final Consumer<DirectBuffer> newObserver) {
-        observer = newObserver;
+        observer = observer.andThen(newObserver);
     }
 
     /** The number of packets. */

@@ -1,5 +1,6 @@
 package io.bourse.simulator.cluster;
 
+import io.bourse.service.ExchangeService;
 import io.bourse.simulator.host.Scheduler;
 import io.bourse.simulator.host.Trace;
 import io.bourse.simulator.net.Network;
@@ -44,9 +45,37 @@ public final class ReplicatedLog {
     private long majorityNs;
     private long electionNs;
 
-    /** Starts the members. The first leader is elected shortly afterwards. */
-    public ReplicatedLog(final Scheduler scheduler) {
+    /** The committed entries at one moment, and the sessions that were open after them. */
+    public static final class Prefix {
+        public static final Prefix NONE = new Prefix(List.of(), List.of(), -1, 0);
+
+        private final List<LogEntry> entries;
+        private final List<Long> sessionIds;
+        private final long termId;
+        private final long sessionCount;
+
+        private Prefix(final List<LogEntry> entries, final List<Long> sessionIds, final long termId, final long sessionCount) {
+            this.entries = entries;
+            this.sessionIds = sessionIds;
+            this.termId = termId;
+            this.sessionCount = sessionCount;
+        }
+    }
+
+    /** Starts the members, with the log of a backup unless that is empty. The first leader is elected shortly afterwards. */
+    public ReplicatedLog(final Scheduler scheduler, final Prefix restored) {
         this.scheduler = scheduler;
+        termId = restored.termId;
+        sessionCount = restored.sessionCount;
+        committed.addAll(restored.entries);
+        if (!committed.isEmpty()) {
+            final long timeNs = scheduler.running().timeNs();
+            // The members replay the backup before they elect a leader.
+            majorityNs = scheduler.nowNs();
+            electionNs = LEADER_TIMEOUT_NS;
+            committed.add(new LogEntry.TimerFired(timeNs, ExchangeService.RESTORED));
+            restored.sessionIds.forEach(id -> committed.add(new LogEntry.SessionClosed(timeNs, id)));
+        }
         events = new RecordedEvents(scheduler.trace());
         members = IntStream.range(0, MEMBER_COUNT).mapToObj(id -> new Member(id, this, scheduler)).toList();
         members.forEach(Member::start);
@@ -66,6 +95,11 @@ public final class ReplicatedLog {
     /** The events of the committed entries. */
     public RecordedEvents events() {
         return events;
+    }
+
+    /** What a backup would have now. */
+    public Prefix prefix() {
+        return new Prefix(List.copyOf(committed), List.copyOf(heardNs.keySet()), termId, sessionCount);
     }
 
     /** Asks all members for a snapshot. Nothing happens without a leader. */

@@ -40,7 +40,7 @@ public final class Host {
 
     /** The wall clock of this process, in ns since 1970. */
     public long timeNs() {
-        return Scheduler.EPOCH_NS + scheduler.nowNs() + clockOffsetNs;
+        return scheduler.timeNs() + clockOffsetNs;
     }
 
     /** The wall clock of this process, in ms since 1970. */

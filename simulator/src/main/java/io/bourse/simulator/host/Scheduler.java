@@ -1,10 +1,16 @@
 package io.bourse.simulator.host;
 
+import io.bourse.simulator.loader.Run;
+
+import java.lang.management.BufferPoolMXBean;
+import java.lang.management.ManagementFactory;
 import java.time.Instant;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -16,6 +22,12 @@ public final class Scheduler {
     public static final long EPOCH_NS = Instant.parse("2027-03-01T23:58:00Z").toEpochMilli() * 1_000_000;
 
     private static final int TASKS_PER_SECOND_MAX = 50_000;
+    private static final long CHECK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final BufferPoolMXBean DIRECT_MEMORY = ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class).stream()
+        .filter(pool -> pool.getName().equals("direct")).findFirst().orElseThrow();
+    private static final long DIRECT_GROWTH_MAX = 512 << 20;
+
+    private static long leastDirectBytes;
 
     private final PriorityQueue<Task> queue = new PriorityQueue<>();
     private final RandomGenerator random;
@@ -23,6 +35,7 @@ public final class Scheduler {
     private final Thread carrier = Thread.currentThread();
     private final Host outside = new Host(this, "simulator");
     private Host running = outside;
+    private long epochNs = EPOCH_NS;
     private long nowNs;
     private long taskCount;
     private long checkedNs;
@@ -35,6 +48,16 @@ public final class Scheduler {
     /** The virtual time since the start of the run. */
     public long nowNs() {
         return nowNs;
+    }
+
+    /** The time since 1970 that a right clock shows. */
+    long timeNs() {
+        return epochNs + nowNs;
+    }
+
+    /** Moves the wall clocks of all processes, so that a day need not be simulated. */
+    public void stepAllClocks(final long stepNs) {
+        epochNs += stepNs;
     }
 
     /** The source of all random decisions. */
@@ -82,6 +105,7 @@ public final class Scheduler {
 
     /** Runs the tasks that are due within a time. It returns early after a violation. */
     public void runFor(final long durationNs) {
+        freeDirectMemory();
         final long endNs = nowNs + durationNs;
         while (!queue.isEmpty() && queue.peek().dueNs <= endNs && !trace.hasViolations()) {
             final Task task = queue.poll();
@@ -95,6 +119,33 @@ public final class Scheduler {
         }
         running = outside;
         nowNs = trace.hasViolations() ? nowNs : endNs;
+    }
+
+    /** Runs tasks until a condition holds or there is a violation. Returns whether there is none. */
+    public boolean runUntil(final BooleanSupplier condition, final long limitNs, final Runnable onTimeout) {
+        final long endNs = nowNs + limitNs;
+        while (!trace.hasViolations() && !condition.getAsBoolean()) {
+            if (nowNs >= endNs) {
+                onTimeout.run();
+            }
+            runFor(CHECK_INTERVAL_NS);
+        }
+        return !trace.hasViolations();
+    }
+
+    /** The result of the run so far. */
+    public Run result(final long seed, final int faultCount, final long longestRecoveryNs) {
+        return new Run(seed, faultCount, TimeUnit.NANOSECONDS.toMillis(nowNs), TimeUnit.NANOSECONDS.toMillis(longestRecoveryNs),
+            HexFormat.of().toHexDigits(trace.hash()), trace.violations(), trace.counts());
+    }
+
+    /** Killed processes leave their buffers to the collector, and jvm.options has lifted the limit that would start it. */
+    private static void freeDirectMemory() {
+        leastDirectBytes = Math.min(leastDirectBytes, DIRECT_MEMORY.getMemoryUsed());
+        if (DIRECT_MEMORY.getMemoryUsed() > leastDirectBytes + DIRECT_GROWTH_MAX) {
+            System.gc();
+            leastDirectBytes = DIRECT_MEMORY.getMemoryUsed();
+        }
     }
 
     Task add(final Host host, final long delayNs, final Runnable action) {

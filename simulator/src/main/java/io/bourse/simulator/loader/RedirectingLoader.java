@@ -40,7 +40,8 @@ public final class RedirectingLoader extends ClassLoader {
     private static final List<String> LOADED_AGAIN =
         List.of("org.agrona.", "io.aeron.", "org.slf4j.", "ch.qos.logback.", "io.micrometer.");
     private static final List<String> REPLACEMENTS =
-        List.of("io.bourse.simulator.host.JdkCalls", "io.bourse.simulator.net.NioSocket");
+        List.of("io.bourse.simulator.host.JdkCalls", "io.bourse.simulator.net.NioSocket",
+            "io.bourse.simulator.custody.WalletCalls");
     private static final String SIMULATOR = "io.bourse.simulator.";
     private static final String SHARED = RedirectingLoader.class.getPackageName() + ".";
     /** The replacements leave the operand stack as it was, so the stack maps of the originals stay valid. */

@@ -18,10 +18,10 @@ public interface Simulator {
      *
      * @param replaced class files by class name, which take the place of those on the class path to plant a defect
      */
-    static Simulator load(final Map<String, byte[]> replaced) {
+    static Simulator load(final Subject subject, final Map<String, byte[]> replaced) {
         try {
-            return (Simulator) new RedirectingLoader(replaced).loadClass("io.bourse.simulator.Simulation$Entry")
-                .getConstructor().newInstance();
+            return (Simulator) new RedirectingLoader(replaced).loadClass("io.bourse.simulator.Runs")
+                .getConstructor(Subject.class).newInstance(subject);
         } catch (final ReflectiveOperationException failure) {
             throw new IllegalStateException("the simulator cannot be loaded", failure);
         }

@@ -116,16 +116,6 @@ public final class Attempts {
             return terms.plus(new Facts().with(Fact.NET_QUANTITY, net)).contradictions(order).isEmpty();
         }
 
-        /** What it asks for. */
-        public Effect effect() {
-            return key.effect;
-        }
-
-        /** The order that it concerns. */
-        public String subject() {
-            return key.subject;
-        }
-
         /** The client was told that it was not executed and never will be. */
         public void onFailed(final String reason) {
             final Wish wish = wish(key);

@@ -24,12 +24,6 @@ public final class Book {
         return levels.getOrDefault(isBid ? price : -price, 0L);
     }
 
-    /** Removes all levels. */
-    public void clear() {
-        levels.clear();
-        hash = 0;
-    }
-
     /** A hash that is the same for equal books, however they were built. */
     public long hash() {
         return hash;

@@ -1,0 +1,9 @@
+package io.bourse.simulator.loader;
+
+/** What a run tests. */
+public enum Subject {
+    /** Orders through all four protocols. */
+    PROTOCOLS,
+    /** Deposits and withdrawals through the wallet. */
+    WALLET
+}

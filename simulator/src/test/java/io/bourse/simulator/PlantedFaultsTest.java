@@ -1,0 +1,101 @@
+package io.bourse.simulator;
+
+import io.bourse.Figures;
+import io.bourse.simulator.loader.Run;
+import io.bourse.simulator.loader.Simulator;
+import io.bourse.simulator.loader.Subject;
+import io.bourse.testing.MutantCompiler;
+import io.bourse.testing.Seeds;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+import static io.bourse.simulator.loader.Subject.PROTOCOLS;
+import static io.bourse.simulator.loader.Subject.WALLET;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+/**
+ * Puts faults that a release had back into the code, one at a time, and lets random seeds find them. With
+ * {@code -Dsearches=N} each is searched for N times, and the figure is the median.
+ */
+@Tag("slow")
+final class PlantedFaultsTest {
+    private static final int FAULTS = 100;
+    private static final int SEEDS_MAX = 100;
+    private static final int SEARCHES = Integer.getInteger("searches", 1);
+
+    /** @param file the module and the class */
+    private record Change(String file, String original, String replacement) {
+    }
+
+    enum Defect {
+        LATE_REQUEST_IS_EXECUTED(PROTOCOLS, "after its deadline|was executed twice|was executed, although",
+            new Change("engine/Engine", "Math.max(cycle.timestampNs, header.timestampNs) > deadlineNs", "false")),
+        FIX_RESET_LOSES_REQUESTS(PROTOCOLS, "client fix-. has (had neither a response|no response to request)",
+            new Change("gateway/fix/FixSession", "numbering++;", "")),
+        FIX_REPORT_WAITS_FOR_POSTGRES(PROTOCOLS, "client fix-. has waited .* for report",
+            new Change("gateway/fix/ReportFlow", "session.whenComplete(orders.loadOpen(), (nothing, failure) -> resume());",
+                "isLoading = false; oldestOrderId = Long.MAX_VALUE;")),
+        STARTING_GATEWAY_DENIES_MARKET(PROTOCOLS, "client binary-. has received the rejection UNKNOWN_INSTRUMENT",
+            new Change("gateway/binary/Queries", "knowsAllInstruments = server.catalogue().isRead()",
+                "knowsAllInstruments = true")),
+        ADDRESS_TEXTS_ARE_COMPARED(WALLET, "paid twice, or paid and refunded",
+            new Change("wallet/Settlement", "(hasMovedCoins ||", "("),
+            new Change("wallet/Payer", "chain.spelling(withdrawal.address());", "Optional.of(withdrawal.address());")),
+        CHANGED_SETTING_REVERSES_DEPOSIT(WALLET, "was reversed, although it has never left the chain",
+            new Change("wallet/Scanner", "sql.run(\"delete from untraced\");", "holdings.rollBackTo(-1);"),
+            new Change("wallet/Deposits", "surplus.compareTo(it.quantity()) >= 0", "false")),
+        INVALID_ADDRESS_CLOSES_NETWORK(WALLET, "is neither paid nor refunded",
+            new Change("wallet/Payer", "reject(withdrawal, \"the node does not accept its address\");",
+                "if (address.isEmpty()) throw new Problem(\"invalid address\");"));
+
+        private final Subject subject;
+        private final Pattern violation;
+        private final List<Change> changes;
+
+        Defect(final Subject subject, final String violation, final Change... changes) {
+            this.subject = subject;
+            this.violation = Pattern.compile(violation);
+            this.changes = List.of(changes);
+        }
+
+        Map<String, byte[]> classes() throws IOException {
+            final Map<String, byte[]> classes = new HashMap<>();
+            for (final Change change : changes) {
+                final Path file = Path.of("..", change.file.replaceFirst("^\\w+", "$0/src/main/java/io/bourse/$0") + ".java");
+                classes.putAll(MutantCompiler.compile(file, change.original, change.replacement));
+            }
+            return classes;
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldBeFoundByRandomSeeds(final Defect defect) throws IOException {
+        final Simulator simulator = Simulator.load(defect.subject, defect.classes());
+        final int[] needed = IntStream.range(0, SEARCHES)
+            .map(search -> seedsNeeded(simulator, defect, Seeds.seed() + (long) search * SEEDS_MAX)).sorted().toArray();
+        Figures.note("planted defect " + defect + ": median " + needed[SEARCHES / 2] + " seeds of " + Arrays.toString(needed));
+    }
+
+    /** A run that ends with another effect of the defect counts as one that has not found it. */
+    private static int seedsNeeded(final Simulator simulator, final Defect defect, final long firstSeed) {
+        for (int count = 1; count <= SEEDS_MAX; count++) {
+            final Run run = simulator.run(firstSeed + count, FAULTS, null);
+            if (run.violations().stream().anyMatch(violation -> defect.violation.matcher(violation.text()).find())) {
+                assertFalse(run.violations().getFirst().trace().isEmpty(), "a violation has its steps");
+                return count;
+            }
+        }
+        throw new AssertionError(defect + " was not found by " + SEEDS_MAX + " seeds after " + firstSeed);
+    }
+}
