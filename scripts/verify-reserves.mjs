@@ -14,6 +14,9 @@ import { readFileSync } from 'node:fs';
  * @typedef {{event_sequence: number, timestamp: number, trees: Tree[], leaves: Leaf[]}} Proof
  */
 
+/** The number of leaves into which each balance is split. */
+const PARTS = 2;
+
 /** @param {unknown} isTrue @param {string} otherwise */
 function check(isTrue, otherwise) {
   if (!isTrue) {
@@ -44,9 +47,13 @@ function verify(proof, userId, root) {
   const trees = proof.trees.flatMap((tree) => [tree.asset, tree.decimals, tree.units, tree.hash]);
   check(digest('round', proof.event_sequence, proof.timestamp, ...trees) === root, 'the proof belongs to another root');
   check(new Set(proof.trees.map((tree) => tree.asset)).size === proof.trees.length, 'an asset has two trees');
+  check(proof.leaves.length > 0, 'the proof has no balance of this user, so it proves nothing');
+  check(proof.leaves.every((leaf) => proof.trees.some((tree) => tree.asset === leaf.asset)), 'a balance belongs to no tree');
   return proof.trees.map((tree) => {
+    const leaves = proof.leaves.filter((leaf) => leaf.asset === tree.asset);
+    check(leaves.length === 0 || leaves.length === PARTS, `the balance of ${tree.asset} must have ${PARTS} parts, not ${leaves.length}`);
     let own = 0n;
-    proof.leaves.filter((leaf) => leaf.asset === tree.asset).forEach((leaf, part) => {
+    leaves.forEach((leaf, part) => {
       let node = { units: leaf.units, hash: digest('leaf', proof.event_sequence, userId, tree.asset, part, leaf.units, leaf.salt) };
       leaf.siblings.forEach((sibling, level) => {
         const [left, right] = (leaf.position >> level) % 2 === 0 ? [node, sibling] : [sibling, node];
