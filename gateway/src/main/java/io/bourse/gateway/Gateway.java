@@ -289,7 +289,8 @@ public final class Gateway implements AutoCloseable {
     private void openSenders(final GatewayOptions options, final ClusterAgent cluster, final Services services) {
         if (options.mail().isOn()) {
             cluster.addEventListener(
-                open(new MailAgent(services.registry(), services.users().mailboxes(), options.mail(), options.brand())));
+                open(new MailAgent(services.registry(), services.users().mailboxes(), options.mail(), options.caFile(),
+                    options.brand())));
         }
         if (options.custodyWebhook() == null) {
             return;

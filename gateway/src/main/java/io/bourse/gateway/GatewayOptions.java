@@ -108,7 +108,8 @@ public final class GatewayOptions extends ClientOptions {
     private Path custodyWebhookSecretFile;
 
     @Option(names = "--ca-file", paramLabel = "FILE",
-        description = "Certificate authorities (PEM) that --custody-webhook trusts beside those of Java. Default: none")
+        description = "Certificate authorities (PEM) that --custody-webhook and --mail-url trust beside those of Java. " +
+            "Default: none")
     private Path caFile;
 
     @Option(names = "--cors-origins", split = ",", defaultValue = "", paramLabel = "ORIGIN",

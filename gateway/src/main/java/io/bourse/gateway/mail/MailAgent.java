@@ -30,6 +30,7 @@ import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
@@ -38,7 +39,6 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 
 /**
  * Hands the notices of the log to a mail server, on a thread of its own. The cluster gives each to one gateway at a time, and
@@ -54,8 +54,6 @@ public final class MailAgent implements ClusterEventListener, AutoCloseable {
     /** After a server has refused one mail for the time being, for each attempt so far. */
     private static final Duration DEFERRAL = Duration.ofMinutes(1);
     private static final Duration DEFERRAL_MAX = Duration.ofHours(1);
-    /** RFC 5321: there is no such mailbox. Other codes may be about the sender's log-in, which an operator can correct. */
-    private static final Pattern NO_MAILBOX = Pattern.compile("(?s)5[0-9]{2}[ -]5[.]1[.][1236]\\b.*");
 
     private final RowEvents rows = new RowEvents();
     private final Semaphore news = new Semaphore(0);
@@ -66,17 +64,24 @@ public final class MailAgent implements ClusterEventListener, AutoCloseable {
     private final Session session;
     private final Gauge age;
     private final Thread thread = Thread.ofPlatform().daemon().name("mail").unstarted(this::run);
-    /** When the oldest of the next notices was made; null for none. */
+    /** Since when the oldest of the next notices has been waiting; null for none. */
     private volatile Instant waitingSince;
     private String problem;
+    /** Whether the last email has failed for a reason that is not its recipient. */
+    private boolean isSenderRejected;
 
-    /** Starts the thread. */
-    public MailAgent(final Registry registry, final Mailboxes mailboxes, final MailOptions options, final Brand brand) {
+    /**
+     * Starts the thread.
+     *
+     * @param caFile the authorities that the gateway trusts beside those of Java; null for none
+     */
+    public MailAgent(
+        final Registry registry, final Mailboxes mailboxes, final MailOptions options, final Path caFile, final Brand brand) {
         this.brand = brand;
         this.registry = registry;
         this.mailboxes = mailboxes;
         this.options = options;
-        session = options.session();
+        session = options.session(caFile);
         age = Gauge.builder("bourse.gateway.unsent.mail.seconds", this::waitingSeconds)
             .description("Age of the oldest email that is to be sent next; else 0").register(Metrics.globalRegistry);
         thread.start();
@@ -130,7 +135,7 @@ public final class MailAgent implements ClusterEventListener, AutoCloseable {
     /** Connects first, so that a server that is down adds nothing to the log. Returns the time until it should look again. */
     private long sendDue() throws MessagingException {
         final List<Notice> next = registry.list(Notice.class, Index.NOTICE_BY_DUE.path(), null, BATCH);
-        waitingSince = next.stream().map(Notice::created).min(Instant::compareTo).orElse(null);
+        waitingSince = next.stream().map(each -> waitingSince(each, isSenderRejected)).min(Instant::compareTo).orElse(null);
         final Instant now = Instant.now();
         final List<Notice> due = next.stream().filter(each -> isDue(each, now)).toList();
         if (due.isEmpty()) {
@@ -149,6 +154,11 @@ public final class MailAgent implements ClusterEventListener, AutoCloseable {
         return hasSent ? 0 : PAUSE_MS_MIN;
     }
 
+    /** The pause after a server has deferred a recipient does not count as waiting. */
+    static Instant waitingSince(final Notice notice, final boolean isSenderRejected) {
+        return isSenderRejected ? notice.created() : notice.due();
+    }
+
     /** A first attempt is due at once, also if the cluster's clock is ahead of this one. */
     static boolean isDue(final Notice notice, final Instant now) {
         return notice.attempts() == 0 || !notice.due().isAfter(now);
@@ -160,14 +170,19 @@ public final class MailAgent implements ClusterEventListener, AutoCloseable {
             final MimeMessage message = message(notice);
             inTime(() -> server.sendMessage(message, message.getAllRecipients()));
             pauseMs = null;
+            isSenderRejected = false;
         } catch (final SendFailedException refused) {
             final Exception cause = Objects.requireNonNullElse(refused.getNextException(), refused);
-            final boolean isFinal =
-                cause instanceof SMTPAddressFailedException && NO_MAILBOX.matcher(cause.getMessage()).matches();
+            final String reply = String.valueOf(cause.getMessage()).replace(notice.address(), "...").strip();
+            final Rejection rejection =
+                cause instanceof SMTPAddressFailedException ? Rejection.ofRecipient(reply) : Rejection.SENDER;
             LOG.warn("the mail server has rejected an email to the user {}, which is {}: {}", notice.userId(),
-                isFinal ? "dropped" : "sent again later",
-                String.valueOf(cause.getMessage()).replace(notice.address(), "...").strip());
-            pauseMs = isFinal ? null : pauseMs;
+                rejection == Rejection.PERMANENT ? "dropped" : "sent again later", reply);
+            pauseMs = rejection == Rejection.PERMANENT ? null : pauseMs;
+            isSenderRejected = rejection == Rejection.SENDER;
+        } catch (final MessagingException failure) {
+            isSenderRejected = true;
+            throw failure;
         } finally {
             registry.execute(new Command.EndNotice(notice.userId(), notice.number(), pauseMs));
         }

@@ -1,5 +1,6 @@
 package io.bourse.gateway.mail;
 
+import io.bourse.net.Authorities;
 import io.bourse.persistence.database.SecretFile;
 import jakarta.mail.Authenticator;
 import jakarta.mail.PasswordAuthentication;
@@ -27,6 +28,7 @@ public final class MailOptions {
     private static final String FROM = "--mail-from";
     private static final String USER = "--mail-user";
     private static final String PASSWORD_FILE = "--mail-password-file";
+    private static final String CA_FILE = "--mail-ca-file";
     private static final int SUBMISSION_PORT = 587;
     private static final int TLS_PORT = 465;
     private static final String TIMEOUT_MS = "10000";
@@ -45,6 +47,10 @@ public final class MailOptions {
     @Option(names = PASSWORD_FILE, paramLabel = "FILE", description = "File with its password, readable by its owner only.")
     private Path passwordFile;
 
+    @Option(names = CA_FILE, paramLabel = "FILE",
+        description = "Certificate authorities (PEM) of the mail server, beside those of Java. Default: the gateway's --ca-file")
+    private Path caFile;
+
     /** Whether a mail server is given. */
     public boolean isOn() {
         return url != null;
@@ -53,8 +59,8 @@ public final class MailOptions {
     /** The options that are given, as arguments. */
     public List<String> arguments() {
         return Stream.of(argument(URL, url), argument(FROM, from), argument(USER, user),
-            argument(PASSWORD_FILE, passwordFile == null ? null : passwordFile.toAbsolutePath())).flatMap(Optional::stream)
-            .toList();
+            argument(PASSWORD_FILE, passwordFile == null ? null : passwordFile.toAbsolutePath()),
+            argument(CA_FILE, caFile == null ? null : caFile.toAbsolutePath())).flatMap(Optional::stream).toList();
     }
 
     /**
@@ -74,6 +80,9 @@ public final class MailOptions {
             throw new IllegalArgumentException(URL + " must be like smtp://HOST:PORT or smtps://HOST:PORT, without a user");
         }
         sender();
+        if (caFile != null) {
+            Authorities.read(caFile);
+        }
     }
 
     InternetAddress sender() {
@@ -89,15 +98,27 @@ public final class MailOptions {
         return url;
     }
 
-    /** Reads the password. */
-    Session session() {
+    /**
+     * Reads the password.
+     *
+     * @param otherCaFile is trusted unless the options name a file; may be null
+     */
+    Session session(final Path otherCaFile) {
         final boolean isTls = "smtps".equals(url.getScheme());
         final boolean isLocal = url.getHost().matches("localhost|127([.][0-9]+){3}|\\[::1]");
         final Properties settings = new Properties();
         Map.of("host", url.getHost(), "port", url.getPort() > 0 ? url.getPort() : isTls ? TLS_PORT : SUBMISSION_PORT,
-            "ssl.enable", isTls, "starttls.required", !isTls && !isLocal, "ssl.checkserveridentity", true, "auth", user != null,
-            "timeout", TIMEOUT_MS, "quitwait", false)
+            "ssl.enable", isTls, "starttls.required", !isTls && !isLocal, "starttls.enable", !isTls,
+            "ssl.checkserveridentity", isTls || !isLocal, "auth", user != null, "timeout", TIMEOUT_MS, "quitwait", false)
             .forEach((name, value) -> settings.setProperty("mail.smtp." + name, value.toString()));
+        final Path trusted = caFile == null ? otherCaFile : caFile;
+        if (isLocal && !isTls) {
+            // The connection stays on this machine, where it may also be unencrypted, so any certificate will do.
+            settings.setProperty("mail.smtp.ssl.trust", "*");
+        } else if (trusted != null) {
+            settings.put("mail.smtp.ssl.socketFactory", Authorities.context(Authorities.ofJavaAnd(trusted)).getSocketFactory());
+            settings.setProperty("mail.smtp.socketFactory.fallback", "false");
+        }
         return Session.getInstance(settings, user == null ? null : logIn());
     }
 

@@ -1,6 +1,7 @@
 package io.bourse.gateway.mail;
 
 import io.bourse.accounts.data.Row.Notice;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -18,5 +19,22 @@ final class MailAgentTest {
         final Instant due = now.plusSeconds(secondsAhead);
         final Notice notice = new Notice(UUID.randomUUID(), 1, "WITHDRAWAL", "a@example.com", List.of(), due, attempts, due);
         assertEquals(isDue, MailAgent.isDue(notice, now));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"550 Unrouteable address | PERMANENT", "556 5.1.10 Null MX | PERMANENT",
+        "550 5.1.1 <...>: User unknown in relay recipient table | PERMANENT", "552 5.2.2 Mailbox full | PERMANENT",
+        "450 4.1.2 <...>: Domain not found | TEMPORARY", "530 Must log in | SENDER", "554 5.7.1 Access denied | SENDER",
+        "454 4.7.1 Access denied | SENDER", "550 relay not permitted | SENDER", "553 5.1.8 Domain unknown | SENDER"})
+    void shouldDropOnlyWhatTheRecipientWillNeverGet(final String reply, final Rejection expected) {
+        assertEquals(expected, Rejection.ofRecipient(reply));
+    }
+
+    @Test
+    void shouldRaiseNoAlertForARecipientThatIsDeferred() {
+        final Instant due = Instant.now();
+        final Notice notice = new Notice(UUID.randomUUID(), 1, "PASSWORD", "a@example.com", List.of(), Instant.EPOCH, 9, due);
+        assertEquals(due, MailAgent.waitingSince(notice, false));
+        assertEquals(Instant.EPOCH, MailAgent.waitingSince(notice, true));
     }
 }
