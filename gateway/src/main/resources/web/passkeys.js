@@ -6,10 +6,11 @@ import { api } from './api.js';
 export const hasPasskeys = Boolean(window.PublicKeyCredential?.parseRequestOptionsFromJSON) &&
   !/^[\d.]+$|^\[/.test(location.hostname);
 
-export async function createPasskey(name) {
+/** @param {{name: string, password: string, present_code?: string}} fields its name, and the credentials that confirm it */
+export async function createPasskey(fields) {
   const publicKey = PublicKeyCredential.parseCreationOptionsFromJSON(await api.newPasskeyOptions());
   const { response } = (await navigator.credentials.create({ publicKey })).toJSON();
-  return api.addPasskey({ name, client_data: response.clientDataJSON, attestation: response.attestationObject });
+  return api.addPasskey({ ...fields, client_data: response.clientDataJSON, attestation: response.attestationObject });
 }
 
 /** Prompts for a passkey and returns the assertion for the login request. */

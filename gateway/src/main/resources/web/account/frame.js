@@ -65,6 +65,10 @@ export function period(/** @type {Query} */ { from, to }) {
   return { fromMs: start(from, 0), beforeMs: start(to, 1) };
 }
 
+/** The present password, which confirms a change of credentials. A demo user without a login has none. */
+export const passwordField = () => (state.user?.token ? html`<input hidden autocomplete="username" .value=${state.user.name}>
+  <label class="field">${t.password}<input name="password" type="password" autocomplete="current-password" required></label>` : nothing);
+
 export const reload = () => changed({ pageCount: state.pageCount + 1 });
 
 /**

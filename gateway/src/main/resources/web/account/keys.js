@@ -5,7 +5,7 @@ import { choice } from '../controls.js';
 import { html } from '../lib/lit-html-3.3.3/lit-html.js';
 import { moment } from '../locale.js';
 import { t } from '../texts.js';
-import { ask, button, card, code, rows } from './frame.js';
+import { ask, button, card, code, passwordField, rows } from './frame.js';
 
 /** @typedef {import('./frame.js').Row} Row */
 
@@ -18,9 +18,9 @@ const create = () => ask(t.createKey, html`
   <label class="field">${t.name}<input name="name" maxlength="64" pattern="[ -~]*" autocomplete="off"></label>
   ${choice('scopes', t.permissions, SCOPES.map((scopes) => [scopes, inWords(scopes.split(','))]), SCOPES[1])}
   ${choice('days', t.expiry, [['', t.never], ...KEY_DAYS.map((days) => [String(days), t.days(days)])])}
-  <label class="field">${t.addresses}<input name="addresses" autocomplete="off" placeholder="192.0.2.0/24"></label>`,
-({ name, scopes, days, addresses }) =>
-  own.post('keys', { name: name.trim(), scopes, ...days && { days: Number(days) }, ...addresses.trim() && { addresses } }),
+  <label class="field">${t.addresses}<input name="addresses" autocomplete="off" placeholder="192.0.2.0/24"></label>${passwordField()}`,
+({ name, scopes, days, addresses, password }) =>
+  own.post('keys', { name: name.trim(), scopes, password, ...days && { days: Number(days) }, ...addresses.trim() && { addresses } }),
 (made) => html`<p class="warning">${t.keyOnce}</p><label class="field">${t.apiKey}<input readonly .value=${made.api_key}></label>
   <label class="field">${t.apiSecret}<input readonly .value=${made.api_secret}></label>`);
 

@@ -6,21 +6,18 @@ import { codeField, newPasswordField } from '../dialogs.js';
 import { html, nothing } from '../lib/lit-html-3.3.3/lit-html.js';
 import { moment } from '../locale.js';
 import { createPasskey, hasPasskeys } from '../passkeys.js';
-import { notify, state } from '../state.js';
+import { notify } from '../state.js';
 import { t } from '../texts.js';
 import { logOut } from '../trading.js';
-import { ask, button, card, code, qrCode, rows } from './frame.js';
+import { ask, button, card, code, passwordField, qrCode, rows } from './frame.js';
 
 /** @typedef {import('./frame.js').Row} Row */
-
-const passwordField = () => html`<input hidden autocomplete="username" .value=${state.user.name}>
-  <label class="field">${t.password}<input name="password" type="password" autocomplete="current-password" required></label>`;
 
 /** @param {Row} factor the offer of the exchange */
 export async function addApp(factor) {
   ask(t.addFactor, html`<p>${t.scanHint}</p><a href=${factor.uri} aria-label=${t.openApp}>${await qrCode(factor.uri)}</a>
-    <label class="field">${t.factorSecret}<input readonly .value=${factor.secret}></label>${codeField()}`,
-  (values) => own.post('user/second-factor', { secret: factor.secret, code: values.code }));
+    <label class="field">${t.factorSecret}<input readonly .value=${factor.secret}></label>${codeField()}${passwordField()}`,
+  (values) => own.post('user/second-factor', { secret: factor.secret, code: values.code, password: values.password }));
 }
 
 /** @param {() => void} [onMade] */
@@ -35,10 +32,14 @@ export const enterMailCode = () => ask(t.confirmMail, html`<p>${t.mailSent}</p>
 (values) => own.post('user/mail/confirm', values));
 
 export const setMail = () => ask(t.sendCode, html`<label class="field">${t.mailAddress}<input name="mail_address" type="email"
-  autocomplete="email" required></label>`, async (values) => {
+  autocomplete="email" required></label>${passwordField()}`, async (values) => {
   await own.post('user/mail', values);
   enterMailCode();
 });
+
+/** @param {Row} factor says whether the user has an authenticator app */
+const addPasskey = (factor) => ask(t.addPasskey, html`<p>${t.passkeyHint}</p>${passwordField()}${factor.is_set ? codeField() : nothing}`,
+  (values) => createPasskey({ name: clientName(navigator.userAgent), password: values.password, present_code: values.code }));
 
 function changePassword() {
   ask(t.changePassword, [passwordField(), newPasswordField()], async ({ password, newPassword }) => {
@@ -62,10 +63,9 @@ export const security = {
       : button(t.addFactor, () => addApp(factor))),
     card(t.passkeys, rows({ rows: passkeys, key: (row) => row.passkey_id, empty: hasPasskeys ? t.passkeyHint : t.noPasskeysHere, columns: [
       [t.name, (row) => row.name], [t.used, (row) => (row.used ? moment(row.used) : t.neverUsed)],
-      [t.actions, (row) => button(t.remove, () => ask(t.remove, html`<p>${row.name}</p>`, () => own.delete(`user/passkeys/${row.passkey_id}`))),
-        'buttons'],
-    ] }), hasPasskeys ? button(t.addPasskey, () => ask(t.addPasskey, html`<p>${t.passkeyHint}</p>`,
-      () => createPasskey(clientName(navigator.userAgent)))) : nothing),
+      [t.actions, (row) => button(t.remove, () => ask(t.remove, html`<p>${row.name}</p>${passwordField()}`,
+        ({ password }) => own.post(`user/passkeys/${row.passkey_id}`, { password }, 'DELETE'))), 'buttons'],
+    ] }), hasPasskeys ? button(t.addPasskey, () => addPasskey(factor)) : nothing),
     card(t.sessions, rows({ rows: sessions, key: (row) => row.session_id, empty: '', columns: [
       [t.device, (row) => clientName(row.client)], [t.ipAddress, (row) => row.address], [t.used, (row) => moment(row.used)],
       [t.actions, (row) => button(t.end, () => ask(t.end, html`<p>${clientName(row.client)}, ${row.address}</p>`,

@@ -112,6 +112,7 @@ export const ofOwnLogIn = (factor) => [
   factor.is_set ? { label: say`Remove authenticator app`, scope: 'READ', method: 'DELETE', path: 'user/second-factor',
     fields: [text('present_code', say`Code`)], effect: say`Your password alone will be enough to log in.` }
     : { label: say`Add authenticator app`, scope: 'READ', path: 'user/second-factor', body: { secret: factor.secret },
-      hint: html`${say`Enter this key in the app:`} <code>${factor.secret}</code>`, fields: [text('code', say`Code`)],
+      hint: html`${say`Enter this key in the app:`} <code>${factor.secret}</code>`,
+      fields: [text('code', say`Code`), { ...text('password', say`Password`), type: 'password' }],
       effect: say`Every login will need a code.` },
 ];

@@ -288,6 +288,24 @@ export const TEXTS = {
   'That is a reason to look, not a proof of wash trading.': [
     'Das ist ein Grund hinzusehen, kein Beweis für Scheinhandel.',
     '这是核查的理由，并非对敲交易的证据。'],
+  // Proposals
+  Proposals: ['Vorschläge', '提议'],
+  'Strict controls': ['Strenge Kontrollen', '严格管控'],
+  on: ['ein', '已开启'],
+  off: ['aus', '已关闭'],
+  'Turn on': ['Einschalten', '开启'],
+  'Turn off': ['Ausschalten', '关闭'],
+  Discard: ['Verwerfen', '撤回'],
+  Due: ['Fällig', '到期时间'],
+  'It is executed at once, unless you have proposed it and it is not due yet.': [
+    'Er wird sofort ausgeführt, außer wenn Sie ihn vorgeschlagen haben und er noch nicht fällig ist.',
+    '将立即执行，除非该提议由您提出且尚未到期。'],
+  'The proposal ends, and nothing is executed.': [
+    'Der Vorschlag endet, und nichts wird ausgeführt.',
+    '该提议将结束，不会执行任何操作。'],
+  'Under strict controls, loosening a control needs a second operator or a delay of 24 hours.': [
+    'Bei strengen Kontrollen braucht jede Lockerung einen zweiten Operator oder eine Frist von 24 Stunden.',
+    '在严格管控下，放宽任何管控都需要第二名运营人员同意或等待 24 小时。'],
 };
 
 /** @type {typeof TEXTS} The constants in answers. */

@@ -3,6 +3,7 @@
 import { html, nothing } from '../lib/lit-html-3.3.3/lit-html.js';
 import { moment, number, percent } from '../locale.js';
 import { limits, nameOf, ofMarket, ofOwnLogIn, ofWithdrawal } from './actions.js';
+import { proposals } from './approvals.js';
 import { buttons } from './confirmation.js';
 import { customer, customers, SESSION } from './customers.js';
 import { newAsset, newMarket, removal } from './listing.js';
@@ -25,6 +26,7 @@ export const VIEWS = {
   related,
   audit: { title: say`Audit log`, read: (query) => Promise.all([get('admin/audit', query), get('/overview/operators')]), draw: audit },
   operators: { title: say`Operators`, read: () => get('/overview/operators'), draw: operators },
+  proposals,
   user: customer,
   own: { read: () => Promise.all([get('user/second-factor'), get('sessions')]), draw: own },
 };

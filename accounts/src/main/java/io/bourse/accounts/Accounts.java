@@ -47,6 +47,8 @@ public final class Accounts {
     private final Levels levels;
     private final Notices notices;
     private final Mailboxes mailboxes;
+    private final Controls controls;
+    private final Proposals proposals;
 
     /** Creates the state without rows. */
     public Accounts(final Engine engine, final AccountsListener listener) {
@@ -62,11 +64,13 @@ public final class Accounts {
         assets = new Assets(rows, owners);
         sessions = new Sessions(rows, owners, notices);
         credentials = new Credentials(rows, owners, addresses, notices);
-        users = new Users(rows, owners, credentials, sessions, addresses, mailboxes, levels);
+        users = new Users(rows, owners, credentials, sessions, addresses, mailboxes, levels, notices);
         withdrawals = new Withdrawals(rows, owners, register, addresses, assets, notices);
         payments = new Payments(rows, owners, assets, notices);
         networks = new Networks(rows, owners, payments);
         wallets = new Wallets(rows);
+        controls = new Controls(rows, owners, register, assets);
+        proposals = new Proposals(rows, owners);
     }
 
     /**
@@ -141,6 +145,32 @@ public final class Accounts {
         return rows.hash();
     }
 
+    /** About the memory that all rows need, in bytes. */
+    public long memory() {
+        return rows.memory();
+    }
+
+    /** The part of {@link #memory} that belongs to users. */
+    public long memoryOfUsers() {
+        return rows.length();
+    }
+
+    /** The value of {@link #memoryOfUsers} at which sign-ups and transfers are rejected. */
+    public long memoryOfUsersMax() {
+        return owners.lengthMax();
+    }
+
+    /** The part of {@link #memory} that holds the references of payments and the corrections. */
+    public long memoryOfPayments() {
+        return rows.memory(Index.REFERENCE) + rows.memory(Index.SPELLING) + rows.memory(Index.CHAIN_CREDIT) +
+            rows.memory(Index.CORRECTION);
+    }
+
+    /** The number of requests that operators have proposed and not executed yet. */
+    public long proposalCount() {
+        return rows.count(Index.PROPOSAL);
+    }
+
     /** Members of an earlier release cannot decode a later command, so all refuse it until the rules are raised. */
     private boolean isInForce(final Command command) {
         return Codec.isOfRelease09(command) || owners.hasRules(RuleLevel.V0_10);
@@ -155,20 +185,19 @@ public final class Accounts {
         final CommandResult result = funds.result();
         switch (command) {
             case final Command.Import it -> register.take(it);
-            case final Command.Open _ -> register.open();
+            case final Command.Open _ -> open();
             case final Command.BeginAudit it -> result.subjectId = register.beginAudit(it);
             case final Command.EndAudit it -> register.endAudit(it);
-            case final Command.ResumeWithdrawals _ -> register.resumeWithdrawals();
             case final Command.CreateUser it -> users.create(it, funds);
             case final Command.CreateSubAccount it -> users.createSubAccount(it, funds);
             case final Command.ReturnOperator it -> users.returnOperator(it);
-            case final Command.RemoveOperator it -> users.removeOperator(it);
+            case final Command.RemoveOperator it -> removeOperator(it, funds);
             case final Command.SetPassword it -> users.setPassword(it);
             case final Command.ResetPassword it -> users.resetPassword(it);
             case final Command.Erase it -> users.erase(it);
             case final Command.SetRecoveryCodes it -> credentials.setRecoveryCodes(it);
             case final Command.CreateKey it -> credentials.createKey(it);
-            case final Command.RevokeKeys it -> result.count = credentials.revokeKeys(it);
+            case final Command.RevokeKeys it -> result.count = revokeKeys(it, funds);
             case final Command.EndListenKeys it -> credentials.endListenKeys(it);
             case final Command.ExtendListenKeys it -> credentials.extendListenKeys(it);
             case final Command.Reseal it -> credentials.reseal(it);
@@ -183,16 +212,13 @@ public final class Accounts {
             case final Command.EndSessions it -> sessions.end(it);
             case final Command.AddAddress it -> result.subjectId = addresses.add(it);
             case final Command.RemoveAddress it -> addresses.remove(it);
-            case final Command.SetLimit it -> assets.setLimit(it);
             case final Command.DefineAsset it -> assets.define(it, funds);
             case final Command.RemoveAsset it -> assets.remove(it, funds);
             case final Command.Withdraw it -> withdrawals.request(it, funds);
             case final Command.Transfer it -> withdrawals.transfer(it, funds);
             case final Command.Approve it -> withdrawals.approve(it, funds);
-            case final Command.Finish it -> withdrawals.finish(it, funds);
             case final Command.BeginReport it -> result.count = withdrawals.beginReport(it, funds);
             case final Command.EndReport it -> withdrawals.endReport(it);
-            case final Command.Pay it -> result.count = payments.pay(it, funds);
             case final Command.Correct it -> result.count = payments.correct(it, funds);
             case final Command.SetNetwork it -> networks.set(it);
             case final Command.SupplyAddresses it -> networks.supply(it);
@@ -205,9 +231,6 @@ public final class Accounts {
             case final Command.PauseNetwork it -> wallets.pause(it);
             case final Command.RescanNetwork it -> wallets.rescan(it);
             case final Command.PassBlock it -> wallets.pass(it);
-            case final Command.SetLevel it -> levels.define(it.level());
-            case final Command.SetLevelLimit it -> levels.setLimit(it);
-            case final Command.Verify it -> levels.verify(it);
             case final Command.OfferMailbox it -> mailboxes.offer(it);
             case final Command.ConfirmMailbox it -> mailboxes.confirm(it);
             case final Command.RemoveMailbox it -> mailboxes.remove(it);
@@ -215,7 +238,55 @@ public final class Accounts {
             case final Command.ResetByMail it -> users.resetByMail(it);
             case final Command.BeginNotice it -> notices.begin(it);
             case final Command.EndNotice it -> notices.end(it);
+            case final Command.Controlled it -> executeControlled(it, funds);
+            case final Command.Strictly it -> executeStrictly(it.command(), funds);
+            case final Command.Propose it -> result.count = proposals.propose(it);
+            case final Command.Retract it -> proposals.retract(it, funds);
+            case final Command.AttemptCode it -> credentials.attemptCode(it);
         }
+    }
+
+    private void executeControlled(final Command.Controlled command, final Funds funds) {
+        switch (command) {
+            case final Command.SetLimit it -> assets.setLimit(it);
+            case final Command.SetLevel it -> levels.define(it.level());
+            case final Command.SetLevelLimit it -> levels.setLimit(it);
+            case final Command.Verify it -> levels.verify(it);
+            case final Command.Finish it -> withdrawals.finish(it, funds);
+            case final Command.Pay it -> funds.result().count = payments.pay(it, Payments.Sender.OPERATOR, funds);
+            case final Command.ResumeWithdrawals _ -> register.resumeWithdrawals();
+            case final Command.SetControls it -> controls.set(it);
+        }
+    }
+
+    private void executeStrictly(final Command.Controlled command, final Funds funds) {
+        Refused.require(!controls.loosens(command), Refusal.LOOSENS);
+        if (command instanceof final Command.Finish it) {
+            withdrawals.requireOperatorMay(it);
+        }
+        if (command instanceof final Command.Pay it) {
+            funds.result().count = payments.pay(it, Payments.Sender.STRICT_OPERATOR, funds);
+        } else {
+            executeControlled(command, funds);
+        }
+    }
+
+    private void open() {
+        if (!register.isOpen()) {
+            controls.onOpening();
+            register.open();
+        }
+    }
+
+    private void removeOperator(final Command.RemoveOperator it, final Funds funds) {
+        users.removeOperator(it);
+        proposals.endAll(it.userId(), funds);
+    }
+
+    private int revokeKeys(final Command.RevokeKeys it, final Funds funds) {
+        final int count = credentials.revokeKeys(it);
+        proposals.endAll(it.userId(), funds);
+        return count;
     }
 
     private Page page(final Find find) {

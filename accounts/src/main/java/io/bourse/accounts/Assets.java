@@ -36,6 +36,8 @@ final class Assets {
         Refused.require(rows.from(Index.SPELLING.path(Command.Pay.kind(false), asset), null).findAny().isEmpty() &&
             rows.list(Correction.class, Index.CORRECTION.path()).stream().noneMatch(each -> each.asset().equals(asset)),
             RejectReason.INVALID_STATE);
+        Refused.require(rows.list(Row.Payee.class, Index.PAYEE.path()).stream().noneMatch(each -> each.asset().equals(asset)),
+            RejectReason.INVALID_STATE);
         Refused.requireDone(funds.removeAsset(it.assetId()));
         rows.list(Limit.class, Index.LIMIT.path(asset)).forEach(rows::remove);
         rows.list(Row.LevelLimit.class, Index.LEVEL_LIMIT.path()).stream().filter(each -> each.asset().equals(asset))
@@ -56,6 +58,17 @@ final class Assets {
 
     Limit limit(final String asset) {
         return Objects.requireNonNullElse(rows.get(Limit.class, Index.LIMIT.path(asset)), Limit.none(asset));
+    }
+
+    /** What a user of a level may send out in 24 hours; null for no limit. */
+    Long perDay(final long level, final String asset) {
+        final Row.LevelLimit ofLevel = rows.get(Row.LevelLimit.class, Index.LEVEL_LIMIT.path(level, asset));
+        return ofLevel == null ? limit(asset).perDay() : Long.valueOf(ofLevel.perDay());
+    }
+
+    /** The sum of two amounts that are not negative, or the largest number if it would overflow. */
+    static long sum(final long amount, final long other) {
+        return amount > Long.MAX_VALUE - other ? Long.MAX_VALUE : amount + other;
     }
 
     /** Refuses an amount that the chain or the bank of the asset cannot move. */

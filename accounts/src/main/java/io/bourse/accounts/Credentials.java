@@ -94,17 +94,30 @@ final class Credentials {
         owners.user(it.userId());
         addresses.delay(it.userId(), it.delayMs());
         rows.put(new Factor(it.userId(), it.secretNonce(), it.secretCiphertext(), it.step(), rows.now()));
+        notices.announce(it.userId(), Row.Notice.Kind.APP_SET);
+    }
+
+    void attemptCode(final Command.AttemptCode it) {
+        owners.user(it.userId());
+        final Row.CodeAttempts before = rows.get(Row.CodeAttempts.class, Index.CODE_ATTEMPTS.path(it.userId()));
+        Refused.require(before == null || !before.next().isAfter(rows.now()), Refusal.NOT_DUE);
+        rows.put(new Row.CodeAttempts(it.userId(), before == null ? 1 : before.count() + 1, rows.now()));
     }
 
     void useFactor(final Command.UseFactor it) {
         final Factor factor = factor(it.userId());
         Refused.require(factor != null && factor.lastStep() < it.step(), Refusal.USED);
         rows.put(new Factor(it.userId(), factor.secretNonce(), factor.secretCiphertext(), it.step(), factor.created()));
+        rows.list(Row.CodeAttempts.class, Index.CODE_ATTEMPTS.path(it.userId())).forEach(rows::remove);
     }
 
     void removeFactor(final Command.RemoveFactor it) {
         addresses.delay(it.userId(), it.delayMs());
-        rows.list(Factor.class, Index.FACTOR.path(it.userId())).forEach(rows::remove);
+        final Factor factor = factor(it.userId());
+        if (factor != null) {
+            rows.remove(factor);
+            notices.announce(it.userId(), Row.Notice.Kind.APP_REMOVED);
+        }
     }
 
     void addPasskey(final Command.AddPasskey it) {
@@ -119,6 +132,7 @@ final class Credentials {
         rows.put(new Challenge(it.challenge(), rows.now()));
         rows.put(new Passkey(it.credentialId(), it.passkeyId(), it.userId(), it.name(), it.origin(), it.credentialData(),
             it.signCount(), rows.now(), null));
+        notices.announce(it.userId(), Row.Notice.Kind.PASSKEY_ADDED, it.name());
     }
 
     void usePasskey(final Command.UsePasskey it) {
@@ -131,9 +145,11 @@ final class Credentials {
     }
 
     void removePasskey(final Command.RemovePasskey it) {
-        rows.remove(Refused.found(passkeys(it.userId()).stream().filter(each -> each.passkeyId().equals(it.passkeyId()))
-            .findFirst().orElse(null), Refusal.UNKNOWN));
+        final Passkey passkey = Refused.found(passkeys(it.userId()).stream()
+            .filter(each -> each.passkeyId().equals(it.passkeyId())).findFirst().orElse(null), Refusal.UNKNOWN);
+        rows.remove(passkey);
         addresses.delay(it.userId(), it.delayMs());
+        notices.announce(it.userId(), Row.Notice.Kind.PASSKEY_REMOVED, passkey.name());
     }
 
     void setRecoveryCodes(final Command.SetRecoveryCodes it) {
@@ -142,6 +158,7 @@ final class Credentials {
         owners.user(it.userId());
         removeRecoveryCodes(it.userId());
         it.codeHashes().forEach(hash -> rows.put(new RecoveryCode(it.userId(), hash)));
+        notices.announce(it.userId(), Row.Notice.Kind.RECOVERY_CODES);
     }
 
     void removeRecoveryCodes(final UUID userId) {

@@ -8,6 +8,7 @@ import io.bourse.accounts.data.Row.MailCode;
 import io.bourse.accounts.data.Row.Mailbox;
 import io.bourse.accounts.data.Row.Notice;
 import io.bourse.engine.RejectReason;
+import io.bourse.engine.RuleLevel;
 
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -63,6 +64,16 @@ final class Mailboxes {
 
     void removeCodes(final UUID userId) {
         rows.list(MailCode.class, Index.MAIL_CODE.path(userId)).forEach(rows::remove);
+    }
+
+    /** Removes the address of an account that operators have reset. It is told, and gets the mails that are waiting. */
+    void onAccountReset(final UUID userId) {
+        if (owners.hasRules(RuleLevel.V0_10)) {
+            notices.announce(userId, Notice.Kind.ACCOUNT_RESET);
+            Stream.ofNullable(of(userId)).forEach(rows::remove);
+        } else {
+            erase(userId);
+        }
     }
 
     void erase(final UUID userId) {

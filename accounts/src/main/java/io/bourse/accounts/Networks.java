@@ -122,17 +122,20 @@ final class Networks {
         final Network network = of(rows, it.network(), owners.symbol(pay.assetId()));
         final long accountId = owners.trader(pay.userId()).accountId();
         final UUID id = pay.idempotencyId();
-        final boolean wasCredited = funds.isUsed(accountId, id.getMostSignificantBits(), id.getLeastSignificantBits());
+        final boolean wasCredited = Payments.isUsed(funds, accountId, id);
         final boolean wasHeld = rows.get(Deposit.class, Index.DEPOSIT.path(id)) != null;
         DepositState state = DepositState.after(it.status(), wasCredited);
         if (it.status() == DepositState.CREDITED) {
-            final int operatorsNeeded = payments.pay(pay, funds);
+            final int operatorsNeeded = payments.pay(pay, Payments.Sender.WALLET, funds);
             state = operatorsNeeded == 0 ? DepositState.CREDITED : DepositState.HELD;
         }
         final boolean isCreditedNow = !wasCredited && state == DepositState.CREDITED;
         final boolean wasCreditedByOperator = wasCredited && wasHeld;
         if (isCreditedNow || wasCreditedByOperator) {
             add(rows, network, pay.amount());
+        }
+        if (isCreditedNow && isToOwnAddress(it) && owners.hasRules(RuleLevel.V0_10)) {
+            payments.onCreditedToOwnAddress(pay, network.asset());
         }
         if (wasHeld && state != DepositState.HELD && !state.wasCredited() && owners.hasRules(RuleLevel.V0_10)) {
             // The wallet's approval said that the deposit was final.
@@ -147,5 +150,11 @@ final class Networks {
         requireShort(Stream.of(it.network(), it.asset()));
         rows.put(new Statement(it.network(), it.asset(), it.height(), it.onChain(), it.operatorFloat(), it.uncredited(),
             it.networkFees(), it.unsettled(), of(rows, it.network(), it.asset()).netDeposits(), rows.now()));
+    }
+
+    private boolean isToOwnAddress(final Command.NoteDeposit it) {
+        final DepositAddress address =
+            rows.get(DepositAddress.class, Index.DEPOSIT_ADDRESS_BY_TEXT.path(it.network(), it.address()));
+        return address != null && it.pay().userId().equals(address.userId());
     }
 }

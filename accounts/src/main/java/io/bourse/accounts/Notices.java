@@ -6,6 +6,7 @@ import io.bourse.accounts.data.Index;
 import io.bourse.accounts.data.Refusal;
 import io.bourse.accounts.data.Row;
 import io.bourse.accounts.data.Row.Notice;
+import io.bourse.engine.RuleLevel;
 
 import java.time.Instant;
 import java.util.List;
@@ -17,6 +18,8 @@ final class Notices {
     private static final int DETAIL_LENGTH_MAX = 256;
     /** Of a user, while the memory is crowded. */
     private static final int CROWDED_MAX = 4;
+    /** All notices together may take one of so many parts of the memory for users. */
+    private static final int MEMORY_PARTS = 8;
 
     private final Rows rows;
     private final Owners owners;
@@ -48,6 +51,14 @@ final class Notices {
         }
     }
 
+    /** Tells of a change of the ways to log in. */
+    void announce(final UUID userId, final Notice.Kind kind, final String... details) {
+        final Row.User user = rows.get(Row.User.class, Index.USER.path(userId));
+        if (user != null && owners.hasRules(RuleLevel.V0_10)) {
+            tell(user, kind, details);
+        }
+    }
+
     /** Refuses a request whose only purpose is a mail that would have no room. */
     void requireRoom(final UUID userId) {
         Refused.require(of(userId).size() < room(), Refusal.TOO_MANY);
@@ -59,6 +70,7 @@ final class Notices {
 
     private void append(
         final List<Notice> waiting, final UUID userId, final String address, final Notice.Kind kind, final String... details) {
+        makeRoom();
         // The time keeps it apart from those that were sent.
         final long number = Math.max(Codec.micros(rows.now()), waiting.isEmpty() ? 0 : waiting.getLast().number() + 1);
         rows.put(new Notice(userId, number, kind.name(), address,
@@ -83,6 +95,13 @@ final class Notices {
 
     void removeAll(final UUID userId) {
         of(userId).forEach(rows::remove);
+    }
+
+    /** While no mail is sent, the notices that are due first make way, so that they do not take the memory of users. */
+    private void makeRoom() {
+        while (owners.hasRules(RuleLevel.V0_10) && rows.memory(Index.NOTICE) > owners.lengthMax() / MEMORY_PARTS) {
+            rows.remove(rows.first(Notice.class, Index.NOTICE_BY_DUE.path()));
+        }
     }
 
     private int room() {

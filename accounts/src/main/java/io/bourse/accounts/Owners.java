@@ -27,6 +27,7 @@ final class Owners {
 
     /** The rows of users may take this many bytes for each account that the engine allows. */
     private static final long LENGTH_PER_ACCOUNT = 1_600;
+    private static final String FIRST_LOGIN = "operator:admin";
     private static final List<Index> OWNED = List.of(Index.KEY_OF_USER, Index.PASSKEY_OF_USER, Index.ADDRESS);
 
     private final Rows rows;
@@ -52,6 +53,29 @@ final class Owners {
         final User user = user(userId);
         Refused.require(user.accountId() == 0, Refusal.UNKNOWN_USER);
         return user;
+    }
+
+    /** Whether what an operator has proposed still counts. A removed operator has a name, but no password. */
+    boolean isInOffice(final UUID operatorId) {
+        final User user = rows.get(User.class, Index.USER.path(operatorId));
+        final boolean isRemoved = user != null && user.username() != null && user.passwordHash() == null;
+        return !isRemoved || !hasRules(RuleLevel.V0_10);
+    }
+
+    /** Whoever sets up an exchange gets the first login and the keys of the shared operator, so they are one person. */
+    UUID person(final UUID operatorId) {
+        final User user = rows.get(User.class, Index.USER.path(operatorId));
+        final boolean isFirstLogin = user != null && FIRST_LOGIN.equals(user.usernameKey());
+        return isFirstLogin && isStrict() ? User.SHARED_OPERATOR_ID : operatorId;
+    }
+
+    boolean isSamePerson(final UUID operatorId, final UUID otherId) {
+        return person(operatorId).equals(person(otherId));
+    }
+
+    boolean isStrict() {
+        final Row.Controls controls = rows.get(Row.Controls.class, Index.CONTROLS.path());
+        return controls != null && controls.isStrict();
     }
 
     /** The user and its sub-accounts. */
@@ -92,6 +116,10 @@ final class Owners {
         return BigDecimal.valueOf(amount, engine.asset(assetId).decimals()).stripTrailingZeros().toPlainString();
     }
 
+    boolean isReal() {
+        return engine.exchangeKind() == ExchangeKind.REAL;
+    }
+
     boolean isDemo() {
         return engine.exchangeKind() == ExchangeKind.DEMO;
     }
@@ -105,9 +133,13 @@ final class Owners {
         return rows.length() >= lengthMax() / 3 * 2;
     }
 
+    boolean isFull() {
+        return rows.length() >= lengthMax();
+    }
+
     /** Refuses a new user while the memory is full. */
     void requireRoom() {
-        Refused.require(rows.length() < lengthMax(), Refusal.STORE_FULL);
+        Refused.require(!isFull(), Refusal.STORE_FULL);
     }
 
     /** Keeps the last third of the memory for users who hold little. Operators always have room. */
@@ -119,8 +151,12 @@ final class Owners {
         }
     }
 
-    private long lengthMax() {
-        return engine.limit(Limit.ACCOUNTS) * LENGTH_PER_ACCOUNT;
+    long accountsMax() {
+        return engine.limit(Limit.ACCOUNTS);
+    }
+
+    long lengthMax() {
+        return accountsMax() * LENGTH_PER_ACCOUNT;
     }
 
     private long length(final Row owner) {

@@ -4,22 +4,30 @@ import io.bourse.accounts.data.Command;
 import io.bourse.accounts.data.Index;
 import io.bourse.accounts.data.Refusal;
 import io.bourse.accounts.data.Row;
-import io.bourse.accounts.data.Row.Approval;
+import io.bourse.accounts.data.Row.ChainCredit;
 import io.bourse.accounts.data.Row.Correction;
+import io.bourse.accounts.data.Row.CreditedAlone;
 import io.bourse.accounts.data.Row.DepositApproval;
 import io.bourse.accounts.data.Row.Reference;
 import io.bourse.accounts.data.Row.Spelling;
 import io.bourse.engine.Funds;
 import io.bourse.engine.RejectReason;
+import io.bourse.engine.RuleLevel;
 
-import java.util.List;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /** Money that operators move: deposits, payments of fees and corrections. Each returns the number of operators still needed. */
 final class Payments {
     /** Longest plain form of a reference, in characters. The history has an index of them. */
     private static final int PLAIN_LENGTH_MAX = 512;
     private static final long FEE_ACCOUNT = 0;
+    /** The reference of one deposit on a network is kept for so many accounts that the engine allows. */
+    private static final int ACCOUNTS_PER_CHAIN_CREDIT = 20;
+    /** More than one for each deposit, so that their number follows a limit that was lowered. */
+    private static final int EVICTIONS_MAX = 2;
 
     private final Rows rows;
     private final Owners owners;
@@ -33,48 +41,87 @@ final class Payments {
         this.assets = assets;
     }
 
+    /** Who has sent a payment, which decides when it needs a second operator. */
+    enum Sender {
+        /** A wallet, for what it has seen on a chain. Each deposit is compared with the threshold. */
+        WALLET,
+        /** An operator without the strict controls. Each deposit is compared with the threshold. */
+        OPERATOR,
+        /** An operator under the strict controls. The sum of deposits and fees in 24 hours is compared with the threshold. */
+        STRICT_OPERATOR
+    }
+
+    static boolean isUsed(final Funds funds, final long accountId, final UUID id) {
+        return funds.isUsed(accountId, id.getMostSignificantBits(), id.getLeastSignificantBits());
+    }
+
     /** The engine executes an id once per account, and a reference belongs to one account: so it is paid once in all. */
-    int pay(final Command.Pay it, final Funds funds) {
+    int pay(final Command.Pay it, final Sender sender, final Funds funds) {
         Refused.require(it.plain().length() <= PLAIN_LENGTH_MAX, RejectReason.MALFORMED);
         owners.operator(it.operatorId());
         final long accountId = owners.trader(it.userId()).accountId();
         final String asset = owners.symbol(it.assetId());
         Refused.require(it.amount() > 0, RejectReason.INVALID_AMOUNT);
-        final long high = it.idempotencyId().getMostSignificantBits();
-        final long low = it.idempotencyId().getLeastSignificantBits();
+        final UUID id = it.idempotencyId();
         // Release 0.8.0 paid every spelling. Each of these payments can still be repeated.
-        final boolean isRepeat = funds.isUsed(accountId, high, low);
-        if (!isRepeat && !it.isOfFees()) {
+        if (isUsed(funds, accountId, id)) {
+            move(it, accountId, funds);
+            if (sender != Sender.WALLET || !owners.hasRules(RuleLevel.V0_10)) {
+                bind(it, asset, accountId);
+            }
+            return 0;
+        }
+        if (!it.isOfFees()) {
             assets.requireStep(asset, it.amount());
         }
-        final String kind = Command.Pay.kind(it.isOfFees());
-        final Spelling spelling = rows.get(Spelling.class, Index.SPELLING.path(kind, asset, it.plain()));
-        Refused.require(isRepeat || spelling == null || spelling.reference().equals(it.reference()), Refusal.OTHER_SPELLING);
-        final Reference reference = rows.get(Reference.class, Index.REFERENCE.path(it.idempotencyId()));
-        Refused.require(isRepeat || reference == null || reference.accountId() == accountId, Refusal.OTHER_USER);
-        final Long approvalAbove = assets.limit(asset).depositApprovalAbove();
-        final boolean isLarge = !isRepeat && !it.isOfFees() && approvalAbove != null && it.amount() > approvalAbove;
-        final List<UUID> others = rows.list(DepositApproval.class, Index.DEPOSIT_APPROVAL.path(it.idempotencyId(), it.amount()))
-            .stream().map(DepositApproval::userId).filter(each -> !each.equals(it.operatorId())).toList();
-        final int needed = isLarge ? Math.max(0, Approval.NEEDED - 1 - others.size()) : 0;
-        if (needed == 0) {
-            Refused.requireDone(it.isOfFees() ? funds.transfer(FEE_ACCOUNT, accountId, it.assetId(), it.amount(), high, low)
-                : funds.deposit(accountId, it.assetId(), it.amount(), high, low));
+        final Spelling spelling = rows.get(Spelling.class, spellingPath(it, asset));
+        Refused.require(spelling == null || spelling.reference().equals(it.reference()), Refusal.OTHER_SPELLING);
+        final boolean isFirstForUser = isFirstForUser(it, accountId, funds);
+        final boolean isLarge = isLarge(it, sender, asset);
+        final boolean waits = isLarge && (isFirstForUser || !isApprovedByAnother(it, sender));
+        if (!waits) {
+            move(it, accountId, funds);
         }
-        if (needed == 0 && !isRepeat && !it.isOfFees()) {
+        if (isFirstForUser) {
+            Stream.of(Index.DEPOSIT_APPROVAL, Index.REFERENCE)
+                .forEach(index -> rows.list(Row.class, index.path(id)).forEach(rows::remove));
+        }
+        if (!waits && !it.isOfFees()) {
             notices.tell(owners.user(it.userId()), Row.Notice.Kind.DEPOSIT, owners.coins(it.assetId(), it.amount()), asset,
                 it.reference());
         }
         if (isLarge) {
-            rows.put(new DepositApproval(it.idempotencyId(), it.amount(), it.operatorId(), rows.now()));
+            rows.put(new DepositApproval(id, it.amount(), it.operatorId(), rows.now()));
+        } else if (sender == Sender.STRICT_OPERATOR) {
+            countAlone(it, asset);
         }
-        if (spelling == null) {
-            rows.put(new Spelling(kind, asset, it.plain(), it.reference()));
+        if (waits && owners.hasRules(RuleLevel.V0_10)) {
+            rows.put(new Row.Payee(id, it.userId(), it.isOfFees(), asset, it.reference(), rows.now()));
+        } else {
+            rows.list(Row.Payee.class, Index.PAYEE.path(id)).forEach(rows::remove);
+            bind(it, asset, accountId);
         }
-        if (reference == null) {
-            rows.put(new Reference(it.idempotencyId(), accountId));
+        return waits ? 1 : 0;
+    }
+
+    /**
+     * Keeps the references of only the newest deposits to the addresses of users. The address decides their user for good, and
+     * the engine never executes an id again for that user.
+     */
+    void onCreditedToOwnAddress(final Command.Pay it, final String asset) {
+        final ChainCredit last = rows.last(ChainCredit.class, Index.CHAIN_CREDIT);
+        final ChainCredit added = new ChainCredit(last == null ? 1 : last.number() + 1, it.idempotencyId(), asset, it.plain());
+        rows.put(added);
+        final long keptCount = Math.max(1, owners.accountsMax() / ACCOUNTS_PER_CHAIN_CREDIT);
+        for (int i = 0; i < EVICTIONS_MAX; i++) {
+            final ChainCredit oldest = rows.first(ChainCredit.class, Index.CHAIN_CREDIT.path());
+            if (added.number() - oldest.number() >= keptCount) {
+                rows.list(Row.class, Index.REFERENCE.path(oldest.idempotencyId())).forEach(rows::forget);
+                rows.list(Row.class, Index.SPELLING.path(Command.Pay.kind(false), oldest.asset(), oldest.plain()))
+                    .forEach(rows::forget);
+                rows.forget(oldest);
+            }
         }
-        return needed;
     }
 
     /** The first operator proposes a correction, and another one sends the same again. */
@@ -84,14 +131,14 @@ final class Payments {
         final String asset = owners.symbol(it.assetId());
         Refused.require(it.amount() != 0 && it.amount() != Long.MIN_VALUE, RejectReason.INVALID_AMOUNT);
         final Correction first = rows.get(Correction.class, Index.CORRECTION.path(it.idempotencyId()));
-        if (first == null) {
+        if (first == null || first.approved() == null && !owners.isInOffice(first.proposedBy())) {
             rows.put(new Correction(it.idempotencyId(), accountId, asset, it.amount(), it.reason(), it.reference(),
                 it.operatorId(), rows.now(), null, null));
             return 1;
         }
         Refused.require(first.accountId() == accountId && first.asset().equals(asset) && first.amount() == it.amount() &&
             first.reason().equals(it.reason()), RejectReason.IDEMPOTENCY_MISMATCH);
-        if (first.approved() != null || first.proposedBy().equals(it.operatorId())) {
+        if (first.approved() != null || owners.isSamePerson(first.proposedBy(), it.operatorId())) {
             return first.approved() == null ? 1 : 0;
         }
         final long high = it.idempotencyId().getMostSignificantBits();
@@ -101,5 +148,81 @@ final class Payments {
         rows.put(new Correction(it.idempotencyId(), accountId, asset, it.amount(), it.reason(), first.reference(),
             first.proposedBy(), first.proposed(), it.operatorId(), rows.now()));
         return 0;
+    }
+
+    /** Whether earlier approvals of the reference, if any, were for another user. It is refused if that user has the money. */
+    private boolean isFirstForUser(final Command.Pay it, final long accountId, final Funds funds) {
+        final UUID id = it.idempotencyId();
+        final Reference reference = rows.get(Reference.class, Index.REFERENCE.path(id));
+        if (!owners.hasRules(RuleLevel.V0_10)) {
+            Refused.require(reference == null || reference.accountId() == accountId, Refusal.OTHER_USER);
+            return false;
+        }
+        final Row.Deposit held = rows.get(Row.Deposit.class, Index.DEPOSIT.path(id));
+        Refused.require(held == null || held.accountId() == accountId, Refusal.OTHER_USER);
+        if (reference == null) {
+            final Row.Payee payee = rows.get(Row.Payee.class, Index.PAYEE.path(id));
+            return payee == null || !payee.toUserId().equals(it.userId());
+        }
+        if (reference.accountId() == accountId) {
+            return false;
+        }
+        // Release 0.9.0 bound a reference with its first approval. Release 0.4.0 forgot ids, but had no approvals.
+        Refused.require(!isUsed(funds, reference.accountId(), id), Refusal.OTHER_USER);
+        Refused.require(!rows.list(Row.class, Index.DEPOSIT_APPROVAL.path(id)).isEmpty(), Refusal.OTHER_USER);
+        return true;
+    }
+
+    private boolean isLarge(final Command.Pay it, final Sender sender, final String asset) {
+        final Long approvalAbove = assets.limit(asset).depositApprovalAbove();
+        if (approvalAbove == null) {
+            return false;
+        }
+        if (sender != Sender.STRICT_OPERATOR) {
+            return !it.isOfFees() && it.amount() > approvalAbove;
+        }
+        final long credited = rows.list(CreditedAlone.class, Index.CREDITED_ALONE.path(owners.person(it.operatorId()), asset))
+            .stream().mapToLong(CreditedAlone::amount).reduce(0, Assets::sum);
+        return Assets.sum(credited, it.amount()) > approvalAbove;
+    }
+
+    /** A wallet uses a key of the shared operator, but it is no person: the first login can approve what it has reported. */
+    private boolean isApprovedByAnother(final Command.Pay it, final Sender sender) {
+        final Row.Deposit held = rows.get(Row.Deposit.class, Index.DEPOSIT.path(it.idempotencyId()));
+        final boolean isOnChain = sender == Sender.WALLET || held != null && held.amount() == it.amount();
+        return rows.list(DepositApproval.class, Index.DEPOSIT_APPROVAL.path(it.idempotencyId(), it.amount())).stream()
+            .map(DepositApproval::userId).filter(owners::isInOffice)
+            .anyMatch(other -> isOnChain ? !other.equals(it.operatorId()) : !owners.isSamePerson(other, it.operatorId()));
+    }
+
+    /** A first threshold starts from zero, so nothing is counted for an asset without one. */
+    private void countAlone(final Command.Pay it, final String asset) {
+        if (assets.limit(asset).depositApprovalAbove() != null) {
+            final UUID person = owners.person(it.operatorId());
+            final long hour = ChronoUnit.HOURS.between(Instant.EPOCH, rows.now());
+            final CreditedAlone before = rows.get(CreditedAlone.class, Index.CREDITED_ALONE.path(person, asset, hour));
+            rows.put(new CreditedAlone(person, asset, hour, it.amount() + (before == null ? 0 : before.amount()), rows.now()));
+        }
+    }
+
+    /** Reserves the reference for its account and its spelling. */
+    private void bind(final Command.Pay it, final String asset, final long accountId) {
+        if (rows.get(Spelling.class, spellingPath(it, asset)) == null) {
+            rows.put(new Spelling(Command.Pay.kind(it.isOfFees()), asset, it.plain(), it.reference()));
+        }
+        if (rows.get(Reference.class, Index.REFERENCE.path(it.idempotencyId())) == null) {
+            rows.put(new Reference(it.idempotencyId(), accountId));
+        }
+    }
+
+    private static byte[] spellingPath(final Command.Pay it, final String asset) {
+        return Index.SPELLING.path(Command.Pay.kind(it.isOfFees()), asset, it.plain());
+    }
+
+    private static void move(final Command.Pay it, final long accountId, final Funds funds) {
+        final long high = it.idempotencyId().getMostSignificantBits();
+        final long low = it.idempotencyId().getLeastSignificantBits();
+        Refused.requireDone(it.isOfFees() ? funds.transfer(FEE_ACCOUNT, accountId, it.assetId(), it.amount(), high, low)
+            : funds.deposit(accountId, it.assetId(), it.amount(), high, low));
     }
 }

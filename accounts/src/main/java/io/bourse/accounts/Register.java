@@ -33,9 +33,7 @@ final class Register {
     void take(final Command.Import command) {
         Refused.require(command.rows().stream().noneMatch(row -> row instanceof Status || row instanceof Counters ||
             row instanceof Row.Level || row instanceof Row.Verification || row instanceof Row.MailCode ||
-            row instanceof Row.Notice || row instanceof Row.Listening || row instanceof Row.WithdrawalMax ||
-            row instanceof Row.WalletReport || row instanceof Row.WalletInstructions),
-            RejectReason.MALFORMED);
+            row instanceof Row.Notice || !Codec.isOfRelease09(row)), RejectReason.MALFORMED);
         for (final Row row : command.rows()) {
             rows.put(row);
             if (row instanceof final Row.Address address) {
@@ -49,9 +47,7 @@ final class Register {
     }
 
     void open() {
-        if (!isOpen()) {
-            rows.put(new Status(ONLY, rows.now(), status().withdrawalsPaused()));
-        }
+        rows.put(new Status(ONLY, rows.now(), status().withdrawalsPaused()));
     }
 
     void onRestored(final Row.Restore restore) {

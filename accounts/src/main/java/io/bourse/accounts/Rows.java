@@ -29,6 +29,9 @@ final class Rows {
     private Instant now = Instant.EPOCH;
     private long hash;
     private long length;
+    /** The memory of all rows in bytes, by the code of the index of their first path. */
+    private final long[] memory = new long[Byte.MAX_VALUE];
+    private final int[] counts = new int[Byte.MAX_VALUE];
 
     Rows(final AccountsListener listener) {
         this.listener = listener;
@@ -51,6 +54,36 @@ final class Rows {
     /** About the memory that the rows of users need, in bytes. */
     long length() {
         return length;
+    }
+
+    /** About the memory that the rows of one kind need, in bytes. */
+    long memory(final Index index) {
+        return memory[index.code()];
+    }
+
+    /** About the memory that all rows need, in bytes. */
+    long memory() {
+        long sum = 0;
+        for (final long each : memory) {
+            sum += each;
+        }
+        return sum;
+    }
+
+    /** The number of rows of one kind, with those that have expired and are still here. */
+    int count(final Index index) {
+        return counts[index.code()];
+    }
+
+    /** The first row whose path begins like this, even if it has expired; null if there is none. */
+    <R extends Row> R first(final Class<R> type, final byte[] start) {
+        return from(start, null).findFirst().map(entry -> Codec.decode(entry.getValue(), type)).orElse(null);
+    }
+
+    /** The last row of an index whose only part is a number; null if there is none. */
+    <R extends Row> R last(final Class<R> type, final Index index) {
+        final Map.Entry<byte[], byte[]> entry = byPath.floorEntry(index.path(Long.MAX_VALUE));
+        return entry != null && startsWith(entry.getKey(), index.path()) ? Codec.decode(entry.getValue(), type) : null;
     }
 
     /** The row of a whole path; null if there is none. */
@@ -81,16 +114,21 @@ final class Rows {
     void put(final Row row) {
         final byte[] encoded = Codec.encode(row);
         store(row, encoded);
-        listener.onRow(encoded, false);
+        if (row.isPublished()) {
+            listener.onRow(encoded, false);
+        }
     }
 
     /** Adds or replaces a row without an event. */
     void store(final Row row, final byte[] encoded) {
         forget(row);
         if (row.isHeld()) {
-            for (final byte[] path : paths(row)) {
+            final List<byte[]> paths = paths(row);
+            for (final byte[] path : paths) {
                 byPath.put(path, encoded);
             }
+            memory[paths.getFirst()[0]] += ROW_OVERHEAD + encoded.length;
+            counts[paths.getFirst()[0]]++;
             length += lengthOf(row, encoded);
             hash += hashOf(encoded);
         }
@@ -99,7 +137,9 @@ final class Rows {
     /** Removes a row, here and from the history. */
     void remove(final Row row) {
         forget(row);
-        listener.onRow(Codec.encode(row), true);
+        if (row.isPublished()) {
+            listener.onRow(Codec.encode(row), true);
+        }
     }
 
     /** Removes the row with the identity of this one, if there is one. The history keeps it. */
@@ -107,9 +147,12 @@ final class Rows {
         final byte[] encoded = byPath.get(row.paths().getFirst());
         if (encoded != null) {
             final Row held = Codec.decode(encoded, Row.class);
-            for (final byte[] path : paths(held)) {
+            final List<byte[]> paths = paths(held);
+            for (final byte[] path : paths) {
                 byPath.remove(path);
             }
+            memory[paths.getFirst()[0]] -= ROW_OVERHEAD + encoded.length;
+            counts[paths.getFirst()[0]]--;
             length -= lengthOf(held, encoded);
             hash -= hashOf(encoded);
         }

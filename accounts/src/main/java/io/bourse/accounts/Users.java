@@ -24,10 +24,12 @@ final class Users {
     private final Addresses addresses;
     private final Mailboxes mailboxes;
     private final Levels levels;
+    private final Notices notices;
 
     Users(
         final Rows rows, final Owners owners, final Credentials credentials, final Sessions sessions, final Addresses addresses,
-        final Mailboxes mailboxes, final Levels levels) {
+        final Mailboxes mailboxes, final Levels levels, final Notices notices) {
+        this.notices = notices;
         this.mailboxes = mailboxes;
         this.levels = levels;
         this.rows = rows;
@@ -105,8 +107,10 @@ final class Users {
         mailboxes.removeCodes(user.userId());
         if (it.removesFactors()) {
             // Whoever has taken over the account may have set a mail address of its own, too.
-            mailboxes.erase(user.userId());
+            mailboxes.onAccountReset(user.userId());
             credentials.removeFactors(user.userId());
+        } else {
+            notices.announce(user.userId(), Row.Notice.Kind.PASSWORD);
         }
     }
 
@@ -116,6 +120,7 @@ final class Users {
             rows.get(Row.RecoveryCode.class, Index.RECOVERY_CODE.path(user.userId(), it.codeHash())), Refusal.USED));
         addresses.delay(user.userId(), it.delayMs());
         sessions.endAll(user, it.passwordHash());
+        notices.announce(user.userId(), Row.Notice.Kind.PASSWORD);
     }
 
     void resetByMail(final Command.ResetByMail it) {

@@ -28,6 +28,8 @@ import java.util.stream.Stream;
 final class Withdrawals {
     /** Time to send a report; after that another gateway may send it. */
     static final Duration SENDING = Duration.ofSeconds(30);
+    /** Maximum number of recent withdrawals and transfers of a user while the memory is crowded. */
+    static final int CROWDED_MAX = 10;
 
     private final Rows rows;
     private final Owners owners;
@@ -70,7 +72,7 @@ final class Withdrawals {
             requirePayable(network, asset, it.amount());
             requireWithinLimit(id, user, asset, it.amount());
         }
-        final boolean needsApproval = hasAddress && needsApproval(asset, it.amount());
+        final boolean needsApproval = hasAddress && needsApproval(user, asset, it.amount());
         final boolean isSettled = it.settleAtOnce() && network == null && !needsApproval &&
             !(hasAddress && register.areWithdrawalsPaused());
         Refused.requireDone(withdraw(it, user, isSettled, funds));
@@ -100,7 +102,8 @@ final class Withdrawals {
         final long addressId = isLimited ? addresses.ofUser(user.userId(), payee.userId(), asset).addressId() : 0;
         if (isLimited) {
             requireWithinLimit(it.idempotencyId(), user, asset, it.amount());
-            Refused.require(!needsApproval(asset, it.amount()), Refusal.APPROVAL_NEEDED);
+            Refused.require(!owners.isFull() || !owners.hasRules(RuleLevel.V0_10), Refusal.STORE_FULL);
+            Refused.require(!needsApproval(user, asset, it.amount()), Refusal.APPROVAL_NEEDED);
         }
         Refused.requireDone(funds.transfer(user.accountId(), payee.accountId(), it.assetId(), it.amount(), high, low));
         if (isLimited) {
@@ -118,16 +121,29 @@ final class Withdrawals {
         final Target target = target(it.withdrawalId());
         Refused.require(target != null && funds.accountOfPending(it.withdrawalId()) != null, RejectReason.UNKNOWN_WITHDRAWAL);
         final List<Approval> before = rows.list(Approval.class, Index.APPROVAL.path(target.idempotencyId()));
-        if (before.stream().anyMatch(each -> each.userId().equals(it.operatorId()))) {
+        if (before.stream().anyMatch(each -> owners.isSamePerson(each.userId(), it.operatorId()))) {
             return;
         }
         Refused.require(target.needsApproval(), Refusal.NO_APPROVAL_NEEDED);
         rows.put(new Approval(target.idempotencyId(), it.operatorId(), rows.now()));
-        if (before.size() + 1 >= Approval.NEEDED) {
+        if (before.stream().filter(each -> owners.isInOffice(each.userId())).count() + 1 >= Approval.NEEDED) {
             change(target, false, target.reportAttempts(), target.nextReport(), target.status());
             final Payout payout = payout(it.withdrawalId());
             if (payout != null) {
                 rows.put(payout.with(PaymentStep.APPROVE.target(), null, List.of(), null));
+            }
+        }
+    }
+
+    /** Refuses an outcome that only a wallet can know. */
+    void requireOperatorMay(final Command.Finish it) {
+        final Payout payout = payout(it.withdrawalId());
+        if (payout != null) {
+            final PaymentStep step = PaymentStep.ofOutcome(payout.status(), it.isSettled(), it.transactionId() != null);
+            Refused.require(step.party() != PaymentStep.Party.WALLET, Refusal.WALLET_ONLY);
+            if (step == PaymentStep.SETTLE_UNSIGNED) {
+                Refused.require(payout.status() != PaymentState.HELD, Refusal.APPROVAL_NEEDED);
+                Refused.require(it.transactionId() != null, Refusal.TRANSACTION_NEEDED);
             }
         }
     }
@@ -230,12 +246,12 @@ final class Withdrawals {
         Refused.require(amount > 0, RejectReason.INVALID_AMOUNT);
         final Target same = rows.get(Target.class, Index.TARGET.path(id));
         Refused.require(same == null || same.userId().equals(user.userId()), RejectReason.IDEMPOTENCY_MISMATCH);
-        Refused.require(rows.from(Index.TARGET_OF_USER.path(user.userId()), null).count() < Target.PER_USER_MAX,
-            Refusal.TOO_MANY);
+        final long heldCount = rows.from(Index.TARGET_OF_USER.path(user.userId()), null).count();
+        Refused.require(heldCount < Target.PER_USER_MAX, Refusal.TOO_MANY);
+        Refused.require(heldCount < room(), Refusal.STORE_FULL);
         final Row.Level level = owners.standing(user).level();
         Refused.require(level.mayWithdraw(), Refusal.LEVEL_TOO_LOW);
-        final Row.LevelLimit ofLevel = rows.get(Row.LevelLimit.class, Index.LEVEL_LIMIT.path(level.level(), asset));
-        final Long perDay = ofLevel == null ? assets.limit(asset).perDay() : Long.valueOf(ofLevel.perDay());
+        final Long perDay = assets.perDay(level.level(), asset);
         if (perDay != null) {
             long left = perDay - amount;
             for (final Target other : rows.list(Target.class, Index.TARGET_OF_USER.path(user.userId(), asset))) {
@@ -247,9 +263,30 @@ final class Withdrawals {
         }
     }
 
-    private boolean needsApproval(final String asset, final long amount) {
+    /** How many withdrawals and transfers the memory holds for a user. Even a full one lets everybody withdraw. */
+    private int room() {
+        if (!owners.isCrowded() || !owners.hasRules(RuleLevel.V0_10)) {
+            return Target.PER_USER_MAX;
+        }
+        return owners.isFull() ? 1 : CROWDED_MAX;
+    }
+
+    private boolean needsApproval(final User user, final String asset, final long amount) {
         final Long approvalAbove = assets.limit(asset).approvalAbove();
-        return approvalAbove != null && amount > approvalAbove;
+        if (approvalAbove == null) {
+            return false;
+        }
+        return Assets.sum(amount, owners.isStrict() ? sentWithoutApproval(user, asset) : 0) > approvalAbove;
+    }
+
+    /** The sum of the last 24 hours. */
+    private long sentWithoutApproval(final User user, final String asset) {
+        return rows.list(Target.class, Index.TARGET_OF_USER.path(user.userId(), asset)).stream()
+            .filter(each -> each.status() != Target.State.REJECTED)
+            .filter(each -> each.requested().plus(Target.COUNTED).isAfter(rows.now()))
+            .filter(each -> !each.needsApproval())
+            .filter(each -> rows.first(Approval.class, Index.APPROVAL.path(each.idempotencyId())) == null)
+            .mapToLong(Target::amount).reduce(0, Assets::sum);
     }
 
     private static RejectReason withdraw(final Command.Withdraw it, final User user, final boolean settles, final Funds funds) {

@@ -200,4 +200,38 @@ class AccountsTest {
         assertEquals("NO_ADDRESS", bench.run(new Command.Finish(1, true, true)));
         ok(new Command.Finish(1, false, true));
     }
+
+    @Test
+    void shouldAnnounceEveryChangeOfTheWaysToLogInAlsoToAnAddressThatOperatorsRemove() {
+        final UUID carol = new UUID(1, 3);
+        final byte[] bytes = {1};
+        ok(new Command.CreateUser(carol, "carol", "carol", "hash", Row.User.TRADER, false, null, "carol@example.org"));
+        List.of(new Command.SetRecoveryCodes(carol, List.of(bytes)), new Command.ResetPassword("carol", bytes, "new", 0),
+            new Command.SetPassword(carol, "new", false, 0), new Command.SetFactor(carol, bytes, bytes, 1, 0),
+            new Command.RemoveFactor(carol, 0), new Command.AddPasskey(carol, carol, "", bytes, bytes, "", 0, "c", 0),
+            new Command.RemovePasskey(carol, carol, 0), new Command.SetPassword(carol, "new", true, 0)).forEach(this::ok);
+
+        assertEquals(List.of(), bench.find(Index.MAILBOX, carol));
+        assertEquals(List.of("RECOVERY_CODES", "PASSWORD", "PASSWORD", "APP_SET", "APP_REMOVED", "PASSKEY_ADDED",
+            "PASSKEY_REMOVED", "ACCOUNT_RESET"),
+            bench.find(Index.NOTICE, carol).stream().map(row -> ((Row.Notice) row).kind()).toList());
+    }
+
+    @Test
+    void shouldDelayCodesAfterFiveWrongOnesUntilOneIsRight() {
+        final Command attempt = new Command.AttemptCode(alice);
+        ok(new Command.SetFactor(alice, new byte[1], new byte[1], 1, 0));
+        for (int i = 0; i < Row.CodeAttempts.FREE; i++) {
+            ok(attempt);
+        }
+        for (final int seconds : List.of(1, 2, 4)) {
+            bench.pass(Duration.ofSeconds(seconds).minusMillis(1));
+            assertEquals("NOT_DUE", bench.run(attempt));
+            bench.pass(Duration.ofMillis(1));
+            ok(attempt);
+        }
+        ok(new Command.UseFactor(alice, 2));
+        ok(attempt);
+        ok(attempt);
+    }
 }

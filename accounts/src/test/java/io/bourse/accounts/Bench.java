@@ -14,6 +14,7 @@ import io.bourse.engine.EngineLimits;
 import io.bourse.engine.EngineListener;
 import io.bourse.engine.ExchangeKind;
 import io.bourse.engine.RejectReason;
+import io.bourse.engine.RuleLevel;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,7 +26,7 @@ public final class Bench {
     public static final int ASSET = 1;
     private static final EngineListener DEAF = new EngineListener() { };
 
-    public final Engine engine = new Engine(EngineLimits.defaults(), DEAF);
+    public final Engine engine;
     /** The rows of all events, except removals. */
     public final List<Row> published = new ArrayList<>();
     public long nowNs = Duration.ofDays(20_000).toNanos();
@@ -35,6 +36,12 @@ public final class Bench {
 
     /** It is not open yet. */
     public Bench() {
+        this(RuleLevel.newest());
+    }
+
+    /** The same under the rules of a release. */
+    public Bench(final RuleLevel level) {
+        engine = new Engine(EngineLimits.defaults(), DEAF, level);
         accounts = empty();
         header.gatewayId = 1;
         header.timestampNs = nowNs;
@@ -43,9 +50,11 @@ public final class Bench {
         engine.markets().defineAsset(next(), 'A', 0, 0);
     }
 
+    /** It is open, and has no strict controls. */
     public static Bench open() {
         final Bench bench = new Bench();
         bench.run(new Command.Open());
+        bench.run(new Command.SetControls(false));
         return bench;
     }
 

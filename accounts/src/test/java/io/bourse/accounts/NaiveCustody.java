@@ -184,14 +184,16 @@ final class NaiveCustody {
         if (paid != null && paid.userId().equals(it.userId())) {
             return paid.amount() == it.amount() ? "OK" : "IDEMPOTENCY_MISMATCH";
         }
-        if (sent.stream().anyMatch(each -> each.plain().equals(it.plain()) && !each.reference().equals(it.reference()))) {
+        if (credited.values().stream()
+            .anyMatch(each -> each.plain().equals(it.plain()) && !each.reference().equals(it.reference()))) {
             return "OTHER_SPELLING";
         }
-        if (sent.stream().anyMatch(each -> each.plain().equals(it.plain()) && !each.userId().equals(it.userId()))) {
+        if (paid != null) {
             return "OTHER_USER";
         }
-        if (it.amount() <= depositApprovalAbove || sent.stream().anyMatch(each ->
-            each.plain().equals(it.plain()) && each.amount() == it.amount() && !each.operatorId().equals(it.operatorId()))) {
+        sent.removeIf(each -> each.reference().equals(it.reference()) && !each.userId().equals(it.userId()));
+        if (it.amount() <= depositApprovalAbove || sent.stream().anyMatch(each -> each.reference().equals(it.reference()) &&
+            each.amount() == it.amount() && !each.operatorId().equals(it.operatorId()))) {
             credited.put(it.idempotencyId(), it);
             available.merge(it.userId(), it.amount(), Long::sum);
         }

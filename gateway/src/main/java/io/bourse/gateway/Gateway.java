@@ -239,10 +239,10 @@ public final class Gateway implements AutoCloseable {
         final AccountEvents accountEvents = new AccountEvents(services);
         List.of(privateStreams, accountEvents, freshness).forEach(cluster::addEventListener);
         cluster.wantMarketSnapshot(catalogue::wantsMarketSnapshot);
-        open(new UserImport(registry, backends.earlier(), backends.orders()::appliedEventSequence))
+        final KindOfExchange kind = open(new KindOfExchange(services, backends.earlier(), onRefused));
+        open(new UserImport(registry, backends.earlier(), backends.orders()::appliedEventSequence, kind::kind))
             .start(cluster.requests()::isConnected);
         final CompatibleApi compatibleApi = new CompatibleApi(services, accountEvents);
-        final KindOfExchange kind = open(new KindOfExchange(services, backends.earlier(), onRefused));
         final Router router = new Router(kind.guarded(Api.routes(services)), files(options), authenticator,
             origins, compatibleApi::answer, workers, options.rateLimits());
 

@@ -286,6 +286,17 @@ class AttackTest {
             here.sendWith("POST", "/api/v1/session", guess, Map.of("X-Forwarded-For", "192.0.2." + i)).status() == 429));
     }
 
+    /** Five guesses at each gateway would be free if each counted for itself. */
+    @Test
+    void shouldCountWrongCodesAtAllGatewaysTogether() {
+        final Person person = person();
+        addSecondFactor(person);
+        final String guess = "{\"present_code\":\"1\"}";
+
+        assertTrue(IntStream.range(0, 10).anyMatch(i ->
+            person.session(i % 2 == 0 ? here : there).send("DELETE", "/api/v1/user/second-factor", guess).status() == 429));
+    }
+
     private static void addSecondFactor(final Person person) {
         final String secret = ok(person.session(here).get("/api/v1/user/second-factor")).text("secret");
         ok(person.session(here).post("/api/v1/user/second-factor",

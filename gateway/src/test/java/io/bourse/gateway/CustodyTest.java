@@ -230,12 +230,14 @@ class CustodyTest {
         refused(409, "APPROVAL_NEEDED", operator.post(path, large));
         refused(409, "APPROVAL_NEEDED", operator.post(path, large));
         refused(409, "APPROVAL_NEEDED", second.post(path, Map.of("quantity", "9000", "reference", "large")));
-        refused(409, "IDEMPOTENCY_MISMATCH", second.post("/api/v1/admin/users/" + userId + "/deposit?asset=TWO", large));
+        refused(409, "APPROVAL_NEEDED", second.post("/api/v1/admin/users/" + userId + "/deposit?asset=TWO", large));
+        refused(409, "APPROVAL_NEEDED", operator.post(path, large));
         assertEquals(List.of("100"), ok(payee.get("/api/v1/user/balances")).json().findValuesAsText("available"));
 
         ok(second.post(path, large));
         assertEquals(1, ok(operator.get("/api/v1/admin/audit?limit=1")).json().at("/0/before/approved_by").size());
         ok(operator.post(path, large));
+        refused(409, "IDEMPOTENCY_MISMATCH", second.post("/api/v1/admin/users/" + userId + "/deposit?asset=TWO", large));
         refused(409, "IDEMPOTENCY_MISMATCH", operator.post(path, Map.of("quantity", "9000", "reference", "large")));
         assertEquals(List.of("1000"), ok(payee.get("/api/v1/user/balances")).json().findValuesAsText("available"));
     }

@@ -181,8 +181,11 @@ class LostStoresTest {
     void shouldEraseTheNameOfAUserFromAllTablesAndAlsoFromTheirRebuild() throws Exception {
         final Customer leaving = Customer.signUp("Leaving.Person");
         anybody.post("/api/v1/session", Map.of("username", "leaving.person", "password", "a wrong one")).refused(401);
+        // If another test has set a lower limit, this is a proposal, and the second operator executes it.
+        final String limit = "/api/v1/admin/assets/COIN/withdrawal-limit?per_day=1000";
+        operator.post(limit, Map.of());
+        ok(exchange.newOperator(exchange.port()).post(limit, Map.of()));
         for (final String quantity : List.of("400", "600")) {
-            ok(operator.post("/api/v1/admin/assets/COIN/withdrawal-limit", Map.of("per_day", "1000")));
             assertEquals("NOT_ERASABLE", operator.post(leaving.admin() + "/erase", Map.of()).text("code"));
             ok(operator.post(WITHDRAWALS + "/" + ok(leaving.withdraw(quantity)).text("withdrawal_id"),
                 Map.of("outcome", "settle")));
@@ -207,7 +210,8 @@ class LostStoresTest {
         }
         for (int i = 0; i < 29; i++) {
             ok(odd.session.post("/api/v1/keys",
-                Map.of("name", "n".repeat(64), "addresses", "2001:db8:aaaa:bbbb:cccc:dddd:eeee:ffff/128,".repeat(5) + "::1")));
+                Map.of("name", "n".repeat(64), "addresses", "2001:db8:aaaa:bbbb:cccc:dddd:eeee:ffff/128,".repeat(5) + "::1",
+                    "password", PASSWORD)));
         }
         final String keys = ok(odd.session.get("/api/v1/keys")).body();
         ok(operator.get("/api/v1/admin/audit"));

@@ -1,43 +1,209 @@
 package io.bourse.gateway;
 
 import ch.qos.logback.classic.Level;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.rest.RestClient;
 import io.bourse.client.rest.RestClient.Answer;
+import io.bourse.gateway.request.Json;
 import io.bourse.gateway.testing.LogRecorder;
+import io.bourse.gateway.testing.SoftwarePasskey;
 import io.bourse.gateway.testing.TestExchange;
+import io.bourse.gateway.users.SecondFactors;
+import io.bourse.gateway.users.Users;
 import io.bourse.gateway.v1.KindOfExchange;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 import static io.bourse.gateway.testing.TestExchange.ok;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+/** A new real exchange, which has strict controls. */
 class RealExchangeTest {
-    /** The exchange has no user when the demo gateway starts, so only the replicated state says that it is real. */
+    private static final String PASSWORD = "correct horse";
+    private static final String ADMIN = "/api/v1/admin";
+
+    private static TestExchange exchange;
+    private static RestClient anybody;
+    private static RestClient first;
+    private static RestClient second;
+
+    @BeforeAll
+    static void start() throws Exception {
+        exchange = TestExchange.startAs("signed");
+        exchange.defineAssets("BTC", "SUM", "NET");
+        anybody = TestExchange.client(exchange.port());
+        first = exchange.operator();
+        second = exchange.newOperator(exchange.port());
+    }
+
+    @AfterAll
+    static void stop() {
+        if (exchange != null) {
+            exchange.close();
+        }
+    }
+
+    /** The exchange has no demo user when the demo gateway starts, so only the replicated state says that it is real. */
     @Test
     void shouldNotServeUsersAtADemoGateway() throws Exception {
-        try (LogRecorder log = new LogRecorder(Level.INFO); TestExchange exchange = TestExchange.startAs("signed")) {
-            TestExchange.await(() -> log.text().contains("the kind of the exchange is REAL"));
-            exchange.defineAssets("BTC");
-            try (Gateway demo = Gateway.launch(GatewayOptions.parse(exchange.gatewayOptions(
-                "--gateway-id", "2", "--principal-key-file", exchange.keyFile("gw-2"), "--identity", "demo")))) {
-                TestExchange.await(() -> log.text().contains(KindOfExchange.REFUSAL));
-                final RestClient user = TestExchange.client(exchange.port()).newUser();
-                ok(exchange.operator().post("/api/v1/admin/users/" + user.userId() + "/deposit",
-                    Map.of("asset", "BTC", "quantity", "5", "reference", "paid")));
-                final RestClient anybody = TestExchange.client(demo.port());
-                final RestClient same = anybody.signedBy(user.apiKey(), user.apiSecret());
-                final Map<String, String> money = Map.of("asset", "BTC", "quantity", "1", "idempotency_key", "k");
+        try (LogRecorder log = new LogRecorder(Level.INFO); Gateway demo = exchange.launchGateway(2, "--identity", "demo")) {
+            TestExchange.await(() -> log.text().contains(KindOfExchange.REFUSAL));
+            final RestClient user = TestExchange.client(exchange.port()).newUser();
+            ok(exchange.operator().post("/api/v1/admin/users/" + user.userId() + "/deposit",
+                Map.of("asset", "BTC", "quantity", "5", "reference", "paid")));
+            final RestClient atDemo = TestExchange.client(demo.port());
+            final RestClient same = atDemo.signedBy(user.apiKey(), user.apiSecret());
+            final Map<String, String> money = Map.of("asset", "BTC", "quantity", "1", "idempotency_key", "k");
 
-                for (final Answer answer : List.of(anybody.post("/api/v1/users", Map.of()),
-                    same.post("/api/v1/user/deposit", money), same.post("/api/v1/user/withdraw", money))) {
-                    assertEquals("503 WRONG_EXCHANGE_KIND", answer.status() + " " + answer.text("code"), answer.body());
-                }
-                TestExchange.await(() -> "WRONG_EXCHANGE_KIND".equals(anybody.get("/api/v1/health").text("code")));
-                assertEquals(List.of("5"), ok(user.get("/api/v1/user/balances")).json().findValuesAsText("available"));
+            for (final Answer answer : List.of(atDemo.post("/api/v1/users", Map.of()),
+                same.post("/api/v1/user/deposit", money), same.post("/api/v1/user/withdraw", money))) {
+                assertEquals("503 WRONG_EXCHANGE_KIND", answer.status() + " " + answer.text("code"), answer.body());
             }
+            TestExchange.await(() -> "WRONG_EXCHANGE_KIND".equals(atDemo.get("/api/v1/health").text("code")));
+            assertEquals(List.of("5"), ok(user.get("/api/v1/user/balances")).json().findValuesAsText("available"));
         }
+    }
+
+    @Test
+    void shouldNeedASecondOperatorToLoosenAControlOrToTakeAnAccount() throws Exception {
+        final String user = ADMIN + "/users/" + signUp("loosened");
+        final String limit = ADMIN + "/assets/NET/withdrawal-limit";
+        exchange.defineMarket("BTC", "NET");
+        ok(first.post(limit, Map.of("per_day", "10")));
+        ok(first.post(ADMIN + "/levels/1?name=a&may_trade=true&may_deposit=true&may_withdraw=false", Map.of()));
+        ok(first.post(user + "/level", Map.of("level", 1)));
+        ok(first.post(user + "/block", Map.of("blocked", true)));
+        ok(first.post(ADMIN + "/markets/BTC_NET/fees?fee_tier=0&maker_fee_ppm=100&taker_fee_ppm=200", Map.of()));
+
+        for (final String request : List.of(limit + "?per_day=11", ADMIN + "/levels/1/limit?asset=NET&per_day=12",
+            ADMIN + "/levels/1?may_deposit=true&may_trade=true&may_withdraw=true&name=a+b%26c",
+            user + "/block?blocked=true&trading_only=true", user + "/block?blocked=false", user + "/password",
+            user + "/password?second_factor=false", ADMIN + "/markets/BTC_NET/rules?taker_fee_ppm=900000",
+            ADMIN + "/markets/BTC_NET/fees?fee_tier=7&maker_fee_ppm=0&taker_fee_ppm=10001")) {
+            refused(409, "APPROVAL_NEEDED", first.post(request, Map.of()));
+            refused(409, "APPROVAL_NEEDED", first.post(request, Map.of()));
+            assertEquals(request.contains("/password"), proposal(request).get("due").isNull(), request);
+            ok(second.post(request, Map.of()));
+        }
+        assertEquals(1, ok(first.get(ADMIN + "/audit?limit=1")).json().at("/0/before/approved_by").size());
+        refused(409, "APPROVAL_NEEDED", first.post(ADMIN + "/markets/BTC_NET/rules", Map.of("maker_fee_ppm", -1)));
+        ok(first.post(user + "/level", Map.of("level", 0)));
+        refused(409, "APPROVAL_NEEDED", first.post(user + "/level", Map.of("level", 1)));
+        ok(service(Users.Scope.VERIFY).post(user + "/level", Map.of("level", 1)));
+    }
+
+    @Test
+    void shouldTurnTheControlsOffOnlyWithASecondOperator() {
+        final String off = ADMIN + "/controls?is_strict=false";
+        assertEquals("true", ok(first.get(ADMIN + "/controls")).text("is_strict"));
+        refused(409, "APPROVAL_NEEDED", first.post(off, Map.of()));
+        final String path = ADMIN + "/proposals/" + proposal(off).get("proposal_id").asText();
+        ok(second.delete(path));
+        refused(404, "UNKNOWN_PROPOSAL", second.delete(path));
+        refused(409, "APPROVAL_NEEDED", second.post(off, Map.of()));
+        try {
+            ok(first.post(ADMIN + "/controls", Map.of("is_strict", false)));
+            ok(first.post(ADMIN + "/users/" + signUp("unguarded") + "/password", Map.of()));
+        } finally {
+            ok(first.post(ADMIN + "/controls", Map.of("is_strict", true)));
+        }
+    }
+
+    @Test
+    void shouldListThePaymentsThatWaitWithTheRequestsThatApproveThem() {
+        final String user = ADMIN + "/users/" + signUp("paid");
+        ok(first.post(ADMIN + "/assets/SUM/withdrawal-limit", Map.of("deposit_approval_above", "100")));
+        ok(first.post(user + "/deposit?asset=SUM&quantity=100&reference=a", Map.of()));
+        final String deposit = user + "/deposit?asset=SUM&quantity=1&reference=b";
+        final String fees = user + "/fees?asset=SUM&quantity=1&reference=c";
+        final String correction = user + "/corrections?asset=SUM&direction=DEBIT&quantity=1&reason=a+typo&reference=d";
+        refused(409, "APPROVAL_NEEDED", first.post(deposit, Map.of()));
+        refused(409, "APPROVAL_NEEDED", first.post(fees, Map.of()));
+        ok(first.post(correction, Map.of()));
+
+        assertEquals(List.of("DEPOSIT", "FEES", "CORRECTION"),
+            Stream.of(deposit, fees, correction).map(each -> proposal(each).get("proposal_type").asText()).toList());
+        ok(first.delete(ADMIN + "/proposals/" + proposal(correction).get("proposal_id").asText()));
+        assertEquals("Waits for Another Approval", ok(second.post(correction, Map.of())).text("status"));
+        ok(second.post(deposit, Map.of()));
+    }
+
+    @Test
+    void shouldLeaveWhatAChainShowsToTheKeyOfAWallet() {
+        final String network = ADMIN + "/networks/CHAIN";
+        final Map<String, ?> terms = Map.of("asset", "NET", "address_format", "text", "min_deposit", "1", "min_withdrawal", "2",
+            "withdrawal_fee", "1", "withdrawal_step", "1");
+        refused(403, "WALLET_ONLY", first.post(network, terms));
+        ok(service(Users.Scope.CUSTODY).post(network, terms));
+        for (final String path : List.of(network + "/addresses", network + "/deposits", network + "/statements",
+            network + "/withdrawal-limit", network + "/report", ADMIN + "/withdrawals/1/transactions")) {
+            refused(403, "WALLET_ONLY", first.post(path, Map.of()));
+        }
+        ok(first.get(network + "/withdrawals"));
+        ok(first.post(network + "/pause", Map.of()));
+    }
+
+    @Test
+    void shouldNotChangeCredentialsWithASessionAlone() throws Exception {
+        signUp("careful");
+        final RestClient session =
+            anybody.withToken(ok(anybody.post("/api/v1/session", Map.of("username", "careful", "password", PASSWORD)))
+                .text("token"));
+        final Map<String, String> confirmed = Map.of("password", PASSWORD);
+        final String secret = ok(session.get("/api/v1/user/second-factor")).text("secret");
+        final long nowMs = System.currentTimeMillis();
+        final String app = "/api/v1/user/second-factor?secret=" + secret + "&code=" + SecondFactors.code(secret, nowMs);
+        ok(session.post("/api/v1/sub-accounts", Map.of("name", "desk")));
+        for (final String path : List.of("/api/v1/keys", "/api/v1/keys?sub_account=desk", app)) {
+            refused(400, "PASSWORD_NEEDED", session.post(path, Map.of()));
+            refused(401, "NOT_AUTHENTICATED", session.post(path, Map.of("password", "a guess")));
+            ok(session.post(path, confirmed));
+        }
+
+        final String passkeys = "/api/v1/user/passkeys";
+        final Map<String, String> passkey = new HashMap<>(
+            new SoftwarePasskey("http://localhost:" + exchange.port()).create(ok(session.get(passkeys + "/options")).json()));
+        refused(400, "PASSWORD_NEEDED", session.post(passkeys, passkey));
+        passkey.putAll(confirmed);
+        refused(400, "CODE_NEEDED", session.post(passkeys, passkey));
+        passkey.put("present_code", SecondFactors.code(secret, nowMs + 30_000));
+        final String added = passkeys + "/" + ok(session.post(passkeys, passkey)).text("passkey_id");
+        refused(400, "PASSWORD_NEEDED", session.delete(added));
+        ok(session.send("DELETE", added, Json.text(confirmed)));
+        refused(400, "PASSWORD_NEEDED", session.delete("/api/v1/user/mail"));
+    }
+
+    private static String signUp(final String name) {
+        return ok(anybody.post("/api/v1/users", Map.of("username", name, "password", PASSWORD))).text("user_id");
+    }
+
+    /** A key as {@code bourse operator add} creates it for a service. */
+    private static RestClient service(final Users.Scope scope) {
+        return exchange.withUsers(users -> {
+            final UUID userId = UUID.randomUUID();
+            users.create(userId, null, null, Users.Role.OPERATOR);
+            final Users.NewKey key = users.apiKeys().createKey(userId, new Users.KeyTerms("", Set.of(scope), null), null);
+            return anybody.signedBy(key.apiKey(), key.apiSecret());
+        });
+    }
+
+    private static JsonNode proposal(final String request) {
+        final JsonNode all = ok(second.get(ADMIN + "/proposals")).json();
+        return StreamSupport.stream(all.spliterator(), false)
+            .filter(each -> each.get("proposed_request").asText().equals("POST " + request)).findFirst()
+            .orElseThrow(() -> new AssertionError(request + " is not in " + all));
+    }
+
+    private static void refused(final int status, final String code, final Answer answer) {
+        assertEquals(status + " " + code, answer.status() + " " + answer.text("code"), answer.body());
     }
 }

@@ -223,7 +223,8 @@ final class ChaosCustomers implements Runnable, AutoCloseable {
     }
 
     private RestClient newKey(final Customer it) {
-        final Answer key = ofSession(it, session -> session.post("/api/v1/keys", Map.of("scopes", "READ,WITHDRAW")));
+        final Answer key =
+            ofSession(it, session -> session.post("/api/v1/keys", Map.of("scopes", "READ,WITHDRAW", "password", PASSWORD)));
         return RestClient.signed(url, it.userId, key.text("api_key"), key.text("api_secret"));
     }
 

@@ -33,6 +33,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Mail, verification levels, the proof of liabilities and a payment, on a real exchange with a mail server on loopback. */
 final class CustomerSystemTest {
+    /** That of every {@link Customer}. */
+    private static final String PASSWORD = "only for this run";
     private static final Duration LIMIT = Duration.ofSeconds(90);
     private static final int MAIL_PORT = FreePorts.tcp();
     private static final int METRICS_PORT = FreePorts.clusterBlock(1);
@@ -105,8 +107,9 @@ final class CustomerSystemTest {
         for (final String wrong : List.of("alice", "a@example.org\r\nBcc: b@example.org", "a@example.org, b@example.org")) {
             alice.session().post("/api/v1/user/mail", Map.of("mail_address", wrong)).refused(400);
         }
-        alice.session().post("/api/v1/user/mail", Map.of("mail_address", "alice@example.org")).ok();
-        alice.session().post("/api/v1/user/mail", Map.of("mail_address", "other@example.org")).refused(429);
+        alice.session().post("/api/v1/user/mail", Map.of("mail_address", "alice@example.org")).refused(400);
+        alice.session().post("/api/v1/user/mail", Map.of("mail_address", "alice@example.org", "password", PASSWORD)).ok();
+        alice.session().post("/api/v1/user/mail", Map.of("mail_address", "other@example.org", "password", PASSWORD)).refused(429);
         final String code = codeOf(awaitMails(1).getFirst());
         alice.session().post("/api/v1/user/mail/confirm", Map.of("mail_code", code.substring(0, 36))).refused(400);
         assertEquals("alice@example.org",
@@ -115,7 +118,7 @@ final class CustomerSystemTest {
         server.stop();
         deposit(alice, "EUR", "100");
         alice.withdraw("EUR", alice.save("EUR", "<b>%s</b>"), "2.5").ok();
-        alice.session().post("/api/v1/keys", Map.of("name", "Bcc: b@example.org")).ok();
+        alice.session().post("/api/v1/keys", Map.of("name", "Bcc: b@example.org", "password", PASSWORD)).ok();
         Stream.of("alice", "nobody").forEach(name -> anybody.post("/api/v1/password-reset/mail", Map.of("username", name)).ok());
         final AlertedGauge unsent = new AlertedGauge(METRICS_PORT, "bourse_gateway_unsent_mail_seconds", "");
         unsent.await("waiting mail", seconds -> seconds > 0);
@@ -138,9 +141,11 @@ final class CustomerSystemTest {
         alice.session().get("/api/v1/user/mail").refused(401);
         final RestClient again = anybody.withToken(
             anybody.post("/api/v1/session", Map.of("username", "alice", "password", "a new one")).ok().text("token"));
-        assertTrue(again.delete("/api/v1/user/mail").ok().json().get("mail_address").isNull());
-        assertTrue(text(awaitMails(7).get(5)).contains("Address: 127.0.0.1"));
-        assertEquals("Bourse: Your email address has changed", awaitMails(7).getLast().getSubject());
+        assertTrue(again.send("DELETE", "/api/v1/user/mail", "{\"password\":\"a new one\"}").ok().json().get("mail_address")
+            .isNull());
+        assertEquals("Bourse: Your password has changed", awaitMails(8).get(5).getSubject());
+        assertTrue(text(awaitMails(8).get(6)).contains("Address: 127.0.0.1"));
+        assertEquals("Bourse: Your email address has changed", awaitMails(8).getLast().getSubject());
     }
 
     @Test
@@ -196,6 +201,8 @@ final class CustomerSystemTest {
             proof -> proof.withObject("/leaves/0").put("units", "99999"),
             proof -> proof.withObject("/leaves/0/siblings/0").put("units", "-1"),
             proof -> proof.withObject("/trees/2").put("units", "1"),
+            proof -> proof.withArray("leaves").removeAll(),
+            proof -> proof.withArray("leaves").remove(1),
             proof -> proof.withArray("leaves").set(1, proof.at("/leaves/0")));
         for (final Consumer<ObjectNode> forgery : forgeries) {
             assertTrue(verify(first, first, root, forgery).output().startsWith("NOT VERIFIED"));

@@ -174,7 +174,7 @@ final class JourneySystemTest {
         final Page page = customer.page;
         customer.inspect("start");
         customer.press(".steps", customer.text("setMail"));
-        customer.send("mail_address", "seller@example.org");
+        customer.send("mail_address", "seller@example.org", "password", PASSWORD);
         assertTrue(mail.waitForIncomingEmail(PATIENCE.toMillis(), 1));
         final MimeMessage letter = mail.getReceivedMessages()[0];
         assertEquals(BRAND + ": Confirm your email address", letter.getSubject());
@@ -186,7 +186,7 @@ final class JourneySystemTest {
             .hasAttribute("href", Pattern.compile("^otpauth://totp/%C3%9Cnion%20%3Ci%3E%26%20%22Co%22:-A1-B1[?]"));
         customer.inspect("authenticator");
         final String code = SecondFactors.code(page.locator("dialog [readonly]").inputValue(), System.currentTimeMillis());
-        customer.send("code", code.substring(0, 3) + " " + code.substring(3));
+        customer.send("code", code.substring(0, 3) + " " + code.substring(3), "password", PASSWORD);
         assertThat(page.locator(".steps .done")).hasCount(2);
         customer.press(".steps", customer.text("createCodes"));
         customer.send("password", PASSWORD);
@@ -264,7 +264,7 @@ final class JourneySystemTest {
         customer.open("keys");
         assertThat(customer.page.locator(".card")).containsText(customer.text("noKeys"));
         customer.press(".pages", customer.text("newKey"));
-        customer.send("name", HOSTILE);
+        customer.send("name", HOSTILE, "password", PASSWORD);
         assertThat(customer.page.locator("dialog [readonly]")).hasCount(2);
         customer.send();
         assertThat(customer.page.locator(".card tbody")).containsText(HOSTILE);

@@ -103,6 +103,7 @@ final class PageAccountSystemTest {
         final String secret = page.getByLabel("Key for an authenticator app").inputValue();
         // Each code works once, and those of three periods are accepted.
         page.locator("dialog [name=code]").fill(SecondFactors.code(secret, System.currentTimeMillis() - 30_000));
+        page.locator("dialog [name=password]").fill("correct horse");
         page.locator("dialog .main").click();
         assertThat(page.locator(".pages")).containsText("Every login needs a code");
         logOut(page);
@@ -151,6 +152,7 @@ final class PageAccountSystemTest {
         final Locator passkeys = page.locator("[aria-label=Passkeys] tbody tr");
         for (int attempt = 0; attempt < 2; attempt++) {
             press(page, "Add a passkey");
+            page.locator("dialog [name=password]").fill("correct horse");
             page.locator("dialog .main").click();
             assertThat(passkeys).containsText("not used yet");
         }
@@ -167,6 +169,7 @@ final class PageAccountSystemTest {
 
         assertThat(passkeys).not().containsText("not used yet");
         press(page, "Remove");
+        page.locator("dialog [name=password]").fill("correct horse");
         page.locator("dialog .main").click();
         assertThat(passkeys).hasCount(0);
         logOut(page);
@@ -183,6 +186,7 @@ final class PageAccountSystemTest {
         page.locator("dialog [name=name]").fill("my bot");
         page.getByLabel("Permissions").selectOption("read");
         page.getByLabel("Expires").selectOption("365 days");
+        page.locator("dialog [name=password]").fill("correct horse");
         page.locator("dialog .main").click();
         final RestClient bot = RestClient.signed(url, "", page.getByLabel("API key", exact()).inputValue(),
             page.getByLabel("Secret").inputValue());

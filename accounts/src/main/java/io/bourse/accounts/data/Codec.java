@@ -52,7 +52,10 @@ public final class Codec {
         Row.Listening.class, Command.ExtendListenKeys.class,
         Row.WithdrawalMax.class, Row.WalletReport.class, Row.WalletInstructions.class, Message.Wait.class,
         Command.SetWithdrawalMax.class, Command.NoteWalletReport.class, Command.PauseNetwork.class, Command.RescanNetwork.class,
-        Command.PassBlock.class);
+        Command.PassBlock.class,
+        Row.Controls.class, Row.Proposal.class, Row.Payee.class, Row.CreditedAlone.class, Row.CodeAttempts.class,
+        Row.ChainCredit.class, Command.SetControls.class, Command.Strictly.class, Command.Propose.class, Command.Retract.class,
+        Command.AttemptCode.class);
 
     /** The end of the year 9999, so that sums of times do not overflow. */
     private static final long MICROS_MAX = 253_402_300_800_000_000L;

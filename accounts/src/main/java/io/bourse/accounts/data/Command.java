@@ -137,7 +137,7 @@ public sealed interface Command extends Message {
     /** Sets the limits of an asset; null keeps one. */
     record SetLimit(
         int assetId, @Nullable Long perDay, @Nullable Long approvalAbove, @Nullable Long depositApprovalAbove,
-        @Nullable Long transferStep) implements Command {
+        @Nullable Long transferStep) implements Command, Controlled {
     }
 
     /** Defines an asset in the engine, with the step of its deposits and withdrawals. The subject is its id. */
@@ -178,7 +178,8 @@ public sealed interface Command extends Message {
      * @param isPlay        whether a demo may settle one without an address
      * @param transactionId the final one on its network
      */
-    record Finish(long withdrawalId, boolean isSettled, boolean isPlay, @Nullable String transactionId) implements Command {
+    record Finish(long withdrawalId, boolean isSettled, boolean isPlay, @Nullable String transactionId)
+        implements Command, Controlled {
         /** Without a transaction. */
         public Finish(final long withdrawalId, final boolean isSettled, final boolean isPlay) {
             this(withdrawalId, isSettled, isPlay, null);
@@ -194,7 +195,7 @@ public sealed interface Command extends Message {
     }
 
     /** Ends the pause of withdrawals that follows a restore. */
-    record ResumeWithdrawals() implements Command {
+    record ResumeWithdrawals() implements Command, Controlled {
     }
 
     /**
@@ -204,7 +205,7 @@ public sealed interface Command extends Message {
      */
     record Pay(
         UUID idempotencyId, boolean isOfFees, UUID userId, int assetId, long amount, String reference, String plain,
-        UUID operatorId) implements Command {
+        UUID operatorId) implements Command, Controlled {
         /** The {@link Row.Spelling#kind}. */
         public static String kind(final boolean isOfFees) {
             return isOfFees ? "fees" : "custody";
@@ -276,15 +277,15 @@ public sealed interface Command extends Message {
     }
 
     /** Defines or changes a verification level. */
-    record SetLevel(Row.Level level) implements Command {
+    record SetLevel(Row.Level level) implements Command, Controlled {
     }
 
     /** Sets the daily limit of a level for an asset; null leaves it to the asset again. */
-    record SetLevelLimit(long level, int assetId, @Nullable Long perDay) implements Command {
+    record SetLevelLimit(long level, int assetId, @Nullable Long perDay) implements Command, Controlled {
     }
 
     /** Sets the level of a user. */
-    record Verify(UUID userId, long level, String reference) implements Command {
+    record Verify(UUID userId, long level, String reference) implements Command, Controlled {
     }
 
     /** Mails a code to an address, which becomes the user's when the code comes back. */
@@ -313,5 +314,34 @@ public sealed interface Command extends Message {
 
     /** Ends an attempt: with the pause until the next one, or without if there is to be none. */
     record EndNotice(UUID userId, long number, @Nullable Long pauseMs) implements Command {
+    }
+
+    /** Turns the strict controls on or off. */
+    record SetControls(boolean isStrict) implements Command, Controlled {
+    }
+
+    /** A command for which the strict controls limit what one operator may do. */
+    sealed interface Controlled extends Message {
+    }
+
+    /** Executes a command of one operator under the strict controls. Its result is that of the command. */
+    record Strictly(Controlled command) implements Command {
+    }
+
+    /**
+     * Proposes a request, or agrees to it. The count is 1 while it waits, and 0 if the sender may now execute it, once.
+     *
+     * @param proposalId the same for all equal requests
+     * @param mayWait    whether {@link Row.Proposal#DELAY} can take the place of the second operator
+     */
+    record Propose(UUID proposalId, UUID operatorId, String request, boolean mayWait) implements Command {
+    }
+
+    /** Withdraws the proposal, correction, payment or approval of a withdrawal that waits for a second operator. */
+    record Retract(UUID id) implements Command {
+    }
+
+    /** Counts an attempt at a code of an authenticator app as wrong until {@link UseFactor}, unless it has to wait. */
+    record AttemptCode(UUID userId) implements Command {
     }
 }

@@ -15,7 +15,8 @@ public enum Index {
     LIMIT(11), TARGET(12), APPROVAL(13), REFERENCE(14), SPELLING(15), DEPOSIT_APPROVAL(16), CORRECTION(17), AUDIT_ENTRY(18),
     AUDIT_OUTCOME(19), ERASURE(20), RESTORE(21), NETWORK(22), DEPOSIT_ADDRESS(23), DEPOSIT(24), PAYOUT(25), STATEMENT(26),
     LEVEL(27), LEVEL_LIMIT(28), VERIFICATION(29), MAILBOX(30), MAIL_CODE(31), NOTICE(32), LISTENING(33),
-    WITHDRAWAL_MAX(34), WALLET_REPORT(35), WALLET_INSTRUCTIONS(36),
+    WITHDRAWAL_MAX(34), WALLET_REPORT(35), WALLET_INSTRUCTIONS(36), CONTROLS(37), PROPOSAL(38), PAYEE(39), CREDITED_ALONE(40),
+    CODE_ATTEMPTS(41), CHAIN_CREDIT(42),
     // From here on, further paths of rows that have one above.
     USER_BY_NAME(64), SUB_ACCOUNT(65), OPERATOR(66), KEY_OF_USER(67), PASSKEY_OF_USER(68), SESSION_OF_USER(69),
     TARGET_OF_USER(70), TARGET_BY_WITHDRAWAL(71), EXPIRY(72), DEPOSIT_ADDRESS_OF_USER(73), FREE_DEPOSIT_ADDRESS(74),
@@ -25,6 +26,11 @@ public enum Index {
 
     Index(final int code) {
         this.code = code;
+    }
+
+    /** The first byte of its paths. */
+    public int code() {
+        return code;
     }
 
     /** The path of these parts: UUIDs, texts, byte arrays, longs and instants. */

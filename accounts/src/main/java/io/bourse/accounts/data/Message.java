@@ -7,7 +7,8 @@ import java.lang.annotation.Target;
 import java.util.List;
 
 /** A record that {@link Codec} writes. Logs keep it for ever, so a component is only ever added, at the end. */
-public sealed interface Message permits Row, Command, Message.Find, Message.Page, Message.Standing, Message.Wait {
+public sealed interface Message
+    permits Row, Command, Command.Controlled, Message.Find, Message.Page, Message.Standing, Message.Wait {
     /** Longest encoded command or page, in bytes. With its headers it fits into one message of the cluster. */
     int LENGTH_MAX = 7_000;
 

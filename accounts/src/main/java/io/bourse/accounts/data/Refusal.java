@@ -57,5 +57,11 @@ public enum Refusal {
     /** The amount is above {@link Row.WithdrawalMax}. */
     ABOVE_NETWORK_MAX,
     /** The address was saved before its asset had a network, so no wallet would pay to it. */
-    ADDRESS_WITHOUT_NETWORK
+    ADDRESS_WITHOUT_NETWORK,
+    /** One operator has sent a command that loosens a control. It needs a {@link Command.Propose} first. */
+    LOOSENS,
+    /** The step states what a chain shows, so only a wallet may cause it. */
+    WALLET_ONLY,
+    /** An operator settles a withdrawal on a network only with the transaction that has paid it. */
+    TRANSACTION_NEEDED
 }

@@ -1,6 +1,7 @@
 package io.bourse.accounts.data;
 
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.text.Normalizer;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,6 +25,11 @@ public sealed interface Row extends Message {
 
     /** Whether the members hold it. Other rows only pass through the log into the history. */
     default boolean isHeld() {
+        return true;
+    }
+
+    /** Whether its changes are events. During an upgrade, their readers may be older than the members and not know its type. */
+    default boolean isPublished() {
         return true;
     }
 
@@ -76,6 +82,8 @@ public sealed interface Row extends Message {
         @Nullable String subAccountName) implements Row {
         /** The role of all who are not operators. */
         public static final String TRADER = "USER";
+        /** The operator who owns the keys that belong to no person. It has the same id in every exchange. */
+        public static final UUID SHARED_OPERATOR_ID = UUID.nameUUIDFromBytes("bourse/operator".getBytes(StandardCharsets.UTF_8));
 
         /** The form by which usernames are compared. It depends on the JDK, so members get it with the command. */
         public static String keyOf(final String username) {
@@ -656,7 +664,21 @@ public sealed interface Row extends Message {
             /** Quantity, asset and address. */
             WITHDRAWAL,
             /** Number of notices that had no room. */
-            MORE
+            MORE,
+            /** Nothing. */
+            PASSWORD,
+            /** Nothing. Operators have also removed the second factors, and the address to which it goes. */
+            ACCOUNT_RESET,
+            /** Nothing. */
+            RECOVERY_CODES,
+            /** Nothing. */
+            APP_SET,
+            /** Nothing. */
+            APP_REMOVED,
+            /** Name. */
+            PASSKEY_ADDED,
+            /** Name. */
+            PASSKEY_REMOVED
         }
 
         @Override
@@ -672,6 +694,141 @@ public sealed interface Row extends Message {
         @Override
         public boolean isHistory() {
             return false;
+        }
+    }
+
+    /** Whether the strict controls are on. Without this row they are off. */
+    record Controls(boolean isStrict) implements Row {
+        @Override
+        public boolean isPublished() {
+            return false;
+        }
+
+        @Override
+        public List<byte[]> paths() {
+            return List.of(Index.CONTROLS.path());
+        }
+    }
+
+    /**
+     * A request that waits for a second operator.
+     *
+     * @param request its method, path and query
+     * @param due     from when on its proposer may execute it alone; null for never
+     */
+    record Proposal(UUID proposalId, UUID proposedBy, String request, Instant proposed, @Nullable Instant due) implements Row {
+        /** Time in which the other operators can withdraw it. */
+        public static final Duration DELAY = Duration.ofDays(1);
+        /** Time after which it ends. */
+        public static final Duration LIFE = Duration.ofDays(7);
+        /** Maximum number of all operators. */
+        public static final int COUNT_MAX = 1_000;
+        /** Maximum number of one operator. */
+        public static final int PER_OPERATOR_MAX = 100;
+        /** Longest request, in characters. */
+        public static final int REQUEST_LENGTH_MAX = 2_000;
+
+        @Override
+        public boolean isPublished() {
+            return false;
+        }
+
+        @Override
+        public List<byte[]> paths() {
+            return List.of(Index.PROPOSAL.path(proposalId));
+        }
+
+        @Override
+        public Instant expires() {
+            return proposed.plus(LIFE);
+        }
+    }
+
+    /** The user for whom the {@link DepositApproval}s of a waiting payment were given. */
+    record Payee(UUID idempotencyId, UUID toUserId, boolean isOfFees, String asset, String reference, Instant proposed)
+        implements Row {
+        @Override
+        public boolean isPublished() {
+            return false;
+        }
+
+        @Override
+        public List<byte[]> paths() {
+            return List.of(Index.PAYEE.path(idempotencyId));
+        }
+
+        @Override
+        public Instant expires() {
+            return proposed.plus(Approval.LIFE);
+        }
+    }
+
+    /**
+     * The sum that an operator has credited without a second one in an hour. It counts until 24 hours after the last of these
+     * payments.
+     *
+     * @param hour counted from 1970
+     */
+    record CreditedAlone(UUID operatorId, String asset, long hour, long amount, Instant last) implements Row {
+        @Override
+        public boolean isPublished() {
+            return false;
+        }
+
+        @Override
+        public List<byte[]> paths() {
+            return List.of(Index.CREDITED_ALONE.path(operatorId, asset, hour));
+        }
+
+        @Override
+        public Instant expires() {
+            return last.plus(Target.COUNTED);
+        }
+    }
+
+    /** The codes of an authenticator app that were tried since the last right one. */
+    record CodeAttempts(UUID userId, int count, Instant last) implements Row {
+        /** Number of wrong codes after which the delays begin. */
+        public static final int FREE = 5;
+        /** The delay begins with a second and doubles up to this. */
+        public static final Duration DELAY_MAX = Duration.ofMinutes(15);
+        /** Time without an attempt after which the count is reset. */
+        public static final Duration LIFE = Duration.ofHours(1);
+
+        /** From when on the next code may be tried. */
+        public Instant next() {
+            if (count < FREE) {
+                return last;
+            }
+            return last.plusSeconds(Math.min(DELAY_MAX.toSeconds(), 1L << Math.min(count - FREE, Integer.SIZE)));
+        }
+
+        @Override
+        public boolean isPublished() {
+            return false;
+        }
+
+        @Override
+        public List<byte[]> paths() {
+            return List.of(Index.CODE_ATTEMPTS.path(userId));
+        }
+
+        @Override
+        public Instant expires() {
+            return last.plus(LIFE);
+        }
+    }
+
+    /** Names the {@link Reference} and {@link Spelling} of one of the newest deposits on a network. */
+    record ChainCredit(long number, UUID idempotencyId, String asset, String plain) implements Row {
+        @Override
+        public boolean isPublished() {
+            return false;
+        }
+
+        @Override
+        public List<byte[]> paths() {
+            return List.of(Index.CHAIN_CREDIT.path(number));
         }
     }
 }

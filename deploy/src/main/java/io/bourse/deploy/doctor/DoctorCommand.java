@@ -12,7 +12,8 @@ import java.util.concurrent.Callable;
 /** Checks a host, before its roles start or while they run. */
 @Command(name = "doctor", mixinStandardHelpOptions = true,
     description = "Checks this host of an installation and says what to do: options, names, ports and MTU to the members, "
-        + "disk, shared memory, PostgreSQL, the clock, Redis, certificates and the nodes of the wallet. It changes nothing.",
+        + "disk, shared memory, PostgreSQL, the clock, Redis, certificates, the nodes of the wallet and the strict controls. "
+        + "It changes nothing.",
     footer = "%nThe exit code is 1 if a check fails, and otherwise 0.")
 public final class DoctorCommand implements Callable<Integer> {
     @Mixin
@@ -28,8 +29,12 @@ public final class DoctorCommand implements Callable<Integer> {
                     role.check(host.arguments(role));
                 }
             }
-            new MachineChecks(host, report).run();
+            final MachineChecks machine = new MachineChecks(host, report);
+            machine.run();
             new ServiceChecks(host, report).run();
+            if (machine.hasReachedMember()) {
+                new ControlChecks(host, report).run();
+            }
         } catch (final IllegalArgumentException wrong) {
             throw new StartupException(wrong.getMessage(), wrong);
         }

@@ -41,6 +41,7 @@ final class MachineChecks {
 
     private final HostFile host;
     private final Report report;
+    private boolean hasReachedMember;
 
     MachineChecks(final HostFile host, final Report report) {
         this.host = host;
@@ -66,6 +67,11 @@ final class MachineChecks {
             + " MB free", "the buffers will be files on disk, which is slower; give it 1 GB");
     }
 
+    /** Whether {@link #run} has found a member that runs. */
+    boolean hasReachedMember() {
+        return hasReachedMember;
+    }
+
     private void checkNames(final String own) {
         HostNames.requireOneNetwork(host);
         for (final String name : HostNames.of(host)) {
@@ -87,6 +93,7 @@ final class MachineChecks {
         String failure = null;
         try (Socket socket = new Socket()) {
             socket.connect(control, ANSWER_MS_MAX);
+            hasReachedMember = true;
         } catch (final IOException e) {
             failure = e instanceof ConnectException && e.getMessage().contains("refused") ? null : e.getMessage();
         }

@@ -1,5 +1,6 @@
 package io.bourse.deploy.local;
 
+import io.bourse.accounts.data.Row;
 import io.bourse.client.ClusterOperator;
 import io.bourse.config.ClusterEndpoints;
 import io.bourse.deploy.config.DataFolder;
@@ -13,7 +14,6 @@ import io.bourse.gateway.users.Registry;
 import io.bourse.gateway.users.Users;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,7 +26,7 @@ import java.util.UUID;
  */
 public final class OperatorAccount {
     /** The user of keys that belong to no person. It has the same id in every installation. */
-    public static final UUID USER_ID = UUID.nameUUIDFromBytes("bourse/operator".getBytes(StandardCharsets.UTF_8));
+    public static final UUID USER_ID = Row.User.SHARED_OPERATOR_ID;
     public static final Users.KeyTerms CUSTODIAN = new Users.KeyTerms("custodian", EnumSet.of(Users.Scope.CUSTODY), null);
 
     private static final String LOG_IN = "admin";

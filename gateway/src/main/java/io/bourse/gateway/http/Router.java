@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
  * converts every failure to an error answer. Requests are checked in this order: syntax, identity, semantics, engine.
  */
 public final class Router {
-    static final String USER_ID = "user_id";
+    public static final String USER_ID = "user_id";
     private static final Logger LOG = LoggerFactory.getLogger(Router.class);
     private static final String JSON = "application/json";
     /** Later times, such as those in microseconds by mistake, do not fit into a number of nanoseconds. */

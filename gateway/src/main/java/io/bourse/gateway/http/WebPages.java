@@ -33,9 +33,9 @@ public final class WebPages {
         "lib/lit-html.LICENSE.txt", "lib/qrcode-generator-2.0.4.js");
     /** What the operator's page needs in addition. */
     static final List<String> OPERATOR_FILES = List.of(
-        "operator/actions.js", "operator/app.js", "operator/confirmation.js", "operator/customers.js", "operator/listing.js",
-        "operator/panel.js", "operator/payments.js", "operator/proposal.js", "operator/reports.js", "operator/say.js",
-        "operator/style.css", "operator/translations.js", "operator/views.js");
+        "operator/actions.js", "operator/app.js", "operator/approvals.js", "operator/confirmation.js", "operator/customers.js",
+        "operator/listing.js", "operator/panel.js", "operator/payments.js", "operator/proposal.js", "operator/reports.js",
+        "operator/say.js", "operator/style.css", "operator/translations.js", "operator/views.js");
 
     /** For documents. Browsers ignore them in scripts and styles, where they would be a tenth of what is sent. */
     private static final Map<String, String> HEADERS = Map.of(

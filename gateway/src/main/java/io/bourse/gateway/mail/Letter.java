@@ -32,6 +32,16 @@ record Letter(String subject, String text) {
                 "Your account has a new address for withdrawals.\n\nAsset: %s\nAddress: %s\nName: %s", details);
             case DEPOSIT -> new Letter("Deposit credited", "%s %s were credited.\n\nReference: %s".formatted(details));
             case WITHDRAWAL -> warning("Withdrawal requested", "A withdrawal of %s %s was requested.\n\nAddress: %s", details);
+            case PASSWORD -> warning("Your password has changed",
+                "Your account has a new password. Its API keys and passkeys stay valid until you remove them.");
+            case ACCOUNT_RESET -> new Letter("Your account was reset", "The exchange has given your account a new password, " +
+                "and has removed its authenticator app, its passkeys and this address.\n\nIf you have not asked for this, " +
+                "contact the exchange at once.");
+            case RECOVERY_CODES -> warning("New recovery codes", "Your account has new recovery codes.");
+            case APP_SET -> warning("New authenticator app", "Your account has a new authenticator app.");
+            case APP_REMOVED -> warning("Authenticator app removed", "Your account no longer has an authenticator app.");
+            case PASSKEY_ADDED -> warning("New passkey", "Your account has a new passkey.\n\nName: %s", details);
+            case PASSKEY_REMOVED -> warning("Passkey removed", "A passkey was removed from your account.\n\nName: %s", details);
             case MORE -> warning("More has happened",
                 "%s more logins, keys, addresses or payments came while emails were waiting. Your account shows them.", details);
         };

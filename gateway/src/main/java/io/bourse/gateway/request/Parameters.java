@@ -1,6 +1,7 @@
 package io.bourse.gateway.request;
 
 import java.io.ByteArrayOutputStream;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -8,6 +9,9 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** The fields of a request, from its path, its query and its JSON body. Fields that the route does not know are refused. */
 public final class Parameters {
@@ -16,10 +20,27 @@ public final class Parameters {
 
     private final Map<String, String> values = new LinkedHashMap<>();
     private final Map<String, List<Parameters>> objects = new HashMap<>();
+    private final Set<String> pathNames;
 
     /** Begins with the values in the path of the request. */
     public Parameters(final Map<String, String> pathValues) {
         values.putAll(pathValues);
+        pathNames = pathValues.keySet();
+    }
+
+    /** Fields in the order of their names, as a query with its question mark; empty for none. */
+    public static String asQuery(final Map<String, String> fields) {
+        return fields.isEmpty() ? "" : new TreeMap<>(fields).entrySet().stream()
+            .map(field -> field.getKey() + '=' + URLEncoder.encode(field.getValue(), StandardCharsets.UTF_8))
+            .collect(Collectors.joining("&", "?", ""));
+    }
+
+    /** The fields of the query and the body as one query, except one of them. It would also show secrets. */
+    public String asQueryWithout(final String name) {
+        final Map<String, String> given = new HashMap<>(values);
+        given.keySet().removeAll(pathNames);
+        given.remove(name);
+        return asQuery(given);
     }
 
     /**

@@ -24,7 +24,8 @@ public final class Refusals {
         return switch (refusal) {
             case NOT_OPEN -> RequestError.unavailable("STARTING", "The users are being brought into the log; try again shortly.");
             case STORE_FULL -> RequestError.of(422, "LIMIT_REACHED",
-                "The exchange has little room for users, keys, passkeys and addresses; remove those that you do not use.");
+                "The exchange has little room for users, keys, passkeys, addresses and recent payments; remove what you do " +
+                "not use, or try again tomorrow.");
             case UNKNOWN_USER -> RequestError.notFound("UNKNOWN_USER", "There is no such user.");
             case USERNAME_TAKEN -> RequestError.conflict("USERNAME_TAKEN", "Another user has this name.");
             case NO_MASTER -> RequestError.forbidden("NOT_AUTHORISED", "Operators and sub-accounts cannot have sub-accounts.");
@@ -58,7 +59,11 @@ public final class Refusals {
             case UNKNOWN_LEVEL -> RequestError.notFound("UNKNOWN_LEVEL", "There is no such level; /api/v1/levels has all.");
             case LEVEL_TOO_LOW ->
                 RequestError.forbidden("LEVEL_TOO_LOW", "The verification level does not allow this; see /api/v1/user/level.");
-            case ALREADY_KNOWN, TOO_MANY, UNKNOWN, USED, NOT_DUE, OTHER_SPELLING ->
+            case WALLET_ONLY -> RequestError.forbidden("WALLET_ONLY",
+                "Under strict controls, only the key of a wallet service may state what a chain shows.");
+            case TRANSACTION_NEEDED -> RequestError.badRequest("MISSING_FIELD",
+                "Give the transaction_id with which this withdrawal was paid on its network.");
+            case ALREADY_KNOWN, TOO_MANY, UNKNOWN, USED, NOT_DUE, OTHER_SPELLING, LOOSENS ->
                 RequestError.conflict("INVALID_STATE", "That is not possible in the present state: " + refusal + ".");
         };
     }

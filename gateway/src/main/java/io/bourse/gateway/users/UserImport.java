@@ -33,6 +33,7 @@ public final class UserImport implements AutoCloseable {
     private final Registry registry;
     private final EarlierAccounts earlier;
     private final LongSupplier appliedEventSequence;
+    private final Runnable declareKind;
     private final List<Row> rows = new ArrayList<>();
     /** The newest event when the tables were found frozen; -1 before that. */
     private long neededEventSequence = -1;
@@ -40,8 +41,14 @@ public final class UserImport implements AutoCloseable {
     private long count;
     private String lastObstacle = "";
 
-    /** @param appliedEventSequence newest event in PostgreSQL */
-    public UserImport(final Registry registry, final EarlierAccounts earlier, final LongSupplier appliedEventSequence) {
+    /**
+     * @param appliedEventSequence newest event in PostgreSQL
+     * @param declareKind          tells the members whether the exchange is real; a new real one opens with strict controls
+     */
+    public UserImport(
+        final Registry registry, final EarlierAccounts earlier, final LongSupplier appliedEventSequence,
+        final Runnable declareKind) {
+        this.declareKind = declareKind;
         this.registry = registry;
         this.earlier = earlier;
         this.appliedEventSequence = appliedEventSequence;
@@ -85,6 +92,7 @@ public final class UserImport implements AutoCloseable {
             onObstacle("persistence of this release to migrate the tables and catch up");
             return false;
         }
+        declareKind.run();
         rows.clear();
         length = 0;
         count = 0;

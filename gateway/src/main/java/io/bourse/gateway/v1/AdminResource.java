@@ -33,6 +33,8 @@ import static io.bourse.gateway.request.RequestErrors.awaitOk;
 final class AdminResource {
     private static final int PPM_MAX = 1_000_000;
     private static final int REBATE_PPM_MAX = 100_000;
+    /** A higher fee, like a rebate, could move the money of customers to an accomplice of the operator. */
+    private static final int USUAL_FEE_PPM_MAX = 10_000;
     private static final int FEE_TIER_MAX = 7;
     private static final int BASIS_POINTS_MAX = 1_000_000;
     private static final int REFERENCE_WINDOW_MS = 60_000;
@@ -41,9 +43,11 @@ final class AdminResource {
     private static final long NO_LIMIT = 1_000_000_000_000L;
 
     private final Services services;
+    private final StrictControls controls;
 
     AdminResource(final Services services) {
         this.services = services;
+        controls = new StrictControls(services.registry());
     }
 
     List<Route> routes() {
@@ -199,6 +203,8 @@ final class AdminResource {
         if (effectiveNs == Long.MAX_VALUE) {
             throw RequestError.badRequest("OUT_OF_RANGE", "The field effective_time must be milliseconds since 1970.");
         }
+        requireConsentToUnusualFees(call, rules.getOrDefault(InstrumentRule.MAKER_FEE_PPM, 0L),
+            rules.getOrDefault(InstrumentRule.TAKER_FEE_PPM, 0L));
         final Outcome outcome = parameters.text("max_price") == null
             ? change(instrument, effectiveNs, rules) : changeWithMaxPrice(call, instrument, rules);
         final String status = effectiveNs > outcome.timestampNs() ? "Announced Rules" : "Changed Rules";
@@ -265,8 +271,15 @@ final class AdminResource {
             call.was("maker_fee_ppm", instrument.makerFeePpm());
             call.was("taker_fee_ppm", instrument.takerFeePpm());
         }
+        requireConsentToUnusualFees(call, makerFeePpm, takerFeePpm);
         awaitOk(services.cluster().operator().setFeeRates(instrument.instrumentId(), feeTier, makerFeePpm, takerFeePpm));
         return new Fees("Set Fees", instrument.symbol(), feeTier, makerFeePpm, takerFeePpm);
+    }
+
+    private void requireConsentToUnusualFees(final HttpCall call, final long makerFeePpm, final long takerFeePpm) {
+        if (makerFeePpm < 0 || Math.max(makerFeePpm, takerFeePpm) > USUAL_FEE_PPM_MAX) {
+            controls.require(call, StrictControls.Consent.SECOND_OPERATOR_OR_DELAY);
+        }
     }
 
     private Totals totals(final HttpCall call) {

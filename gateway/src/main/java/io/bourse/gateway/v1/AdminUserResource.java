@@ -24,9 +24,11 @@ final class AdminUserResource {
     private static final int FEE_TIER_MAX = 7;
 
     private final Services services;
+    private final StrictControls controls;
 
     AdminUserResource(final Services services) {
         this.services = services;
+        controls = new StrictControls(services.registry());
     }
 
     List<Route> routes() {
@@ -45,9 +47,19 @@ final class AdminUserResource {
     private Changed block(final HttpCall call) {
         final boolean isBlocked = Boolean.parseBoolean(call.parameters().required("blocked"));
         final Block block = Boolean.parseBoolean(call.parameters().text("trading_only")) ? Block.TRADING : Block.FROZEN;
+        final Users.User before = UserLookup.byId(services, UserLookup.id(call.parameters().required("id")));
+        if (!isBlocked && !before.blocked() && !before.tradingBlocked()) {
+            // A command could lift a block that another operator sets at this moment.
+            call.was("blocked", false);
+            return new Changed("Unblocked User", before.userId().toString(), 0);
+        }
         return forUser(call, isBlocked ? "Blocked User" : "Unblocked User", user -> {
             call.was("blocked", user.blocked() || user.tradingBlocked());
-            return services.cluster().operator().blockAccount(user.accountId(), isBlocked ? block : Block.NONE);
+            final Block next = isBlocked ? block : Block.NONE;
+            if (next == Block.NONE || user.blocked() && next == Block.TRADING) {
+                controls.require(call, StrictControls.Consent.SECOND_OPERATOR_OR_DELAY);
+            }
+            return services.cluster().operator().blockAccount(user.accountId(), next);
         });
     }
 
@@ -62,6 +74,7 @@ final class AdminUserResource {
         if (user.username() == null) {
             throw RequestError.conflict("NO_USERNAME", "The user was made without a name, and has no password.");
         }
+        controls.require(call, StrictControls.Consent.SECOND_OPERATOR);
         SecurityResource.setPassword(services, call, user.userId(), password, !keepsSecondFactor);
         return new NewPassword("Reset Password", user.userId().toString(), password);
     }

@@ -70,6 +70,7 @@ public final class Api {
         routes.addAll(new WalletResource(services).routes());
         routes.addAll(new ApprovalResource(services).routes());
         routes.addAll(new CorrectionResource(services).routes());
+        routes.addAll(new ProposalResource(services).routes());
         routes.addAll(new OrderResource(services).routes());
         routes.addAll(new OrderListResource(services).routes());
         routes.addAll(new OrderBatchResource(services).routes());

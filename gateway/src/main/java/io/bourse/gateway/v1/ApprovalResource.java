@@ -42,7 +42,9 @@ final class ApprovalResource {
             .flatMap(target -> services.registry().list(Row.Approval.class, Index.APPROVAL.path(target.idempotencyId())).stream())
             .sorted(Comparator.comparing(Row.Approval::approved)).map(Row::userId).toList();
         auditOthers(call, operators);
-        return new Approved(operators.size() < Row.Approval.NEEDED ? "Waits for Another Approval" : "Approved Withdrawal",
+        final boolean waits = services.registry().list(Row.Target.class, Index.TARGET_BY_WITHDRAWAL.path(id)).stream()
+            .anyMatch(Row.Target::needsApproval);
+        return new Approved(waits ? "Waits for Another Approval" : "Approved Withdrawal",
             Long.toString(id), operators.stream().map(UUID::toString).toList());
     }
 

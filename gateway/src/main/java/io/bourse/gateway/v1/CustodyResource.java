@@ -46,10 +46,12 @@ final class CustodyResource {
     private static final String PAUSE = "/api/v1/admin/withdrawal-pause";
 
     private final Services services;
+    private final StrictControls controls;
     private final IdempotentTransfers transfers;
 
     CustodyResource(final Services services) {
         this.services = services;
+        controls = new StrictControls(services.registry());
         this.transfers = new IdempotentTransfers(services);
     }
 
@@ -118,10 +120,10 @@ final class CustodyResource {
         final Outcome outcome = Refusals.explain(Refusal.OTHER_SPELLING, () -> RequestError.conflict("IDEMPOTENCY_MISMATCH",
             "This reference was already sent as '" + registry.get(Row.Spelling.class, spelling).orElseThrow().reference() +
                 "'. Repeat that payment in the same spelling, or give another payment another reference."),
-            () -> terms.credit(() -> registry.execute(pay)));
+            () -> terms.credit(() -> controls.execute(call, pay)));
         if (outcome.count() > 0) {
-            throw RequestError.conflict("APPROVAL_NEEDED", "A deposit above " +
-                terms.coins(terms.limit().depositApprovalAbove()) +
+            throw RequestError.conflict("APPROVAL_NEEDED", (controls.areOn() ? "What exceeds an operator's sum in 24 hours of "
+                : "A deposit above ") + terms.coins(terms.limit().depositApprovalAbove()) +
                 " is credited when a second operator sends it with the same user, quantity and reference.");
         }
         final List<UUID> operators = registry
@@ -147,7 +149,7 @@ final class CustodyResource {
     }
 
     private Pause resume(final HttpCall call) {
-        services.registry().execute(new Command.ResumeWithdrawals());
+        controls.execute(call, new Command.ResumeWithdrawals());
         return pause(call);
     }
 
@@ -177,7 +179,9 @@ final class CustodyResource {
         };
         final boolean isSettled = outcome == WithdrawalOutcome.SETTLED;
         final String transactionId = call.parameters().text("transaction_id");
-        final Outcome done = services.registry().execute(new Command.Finish(id, isSettled, services.isDemo(), transactionId));
+        final Command.Finish finish = new Command.Finish(id, isSettled, services.isDemo(), transactionId);
+        final Outcome done = StrictControls.isService(call.principal(), Users.Scope.CUSTODY)
+            ? services.registry().execute(finish) : controls.execute(call, finish);
         return new Finished(isSettled ? "Settled Withdrawal" : done.count() == 1 ? "Asked the Wallet to Cancel"
             : "Rejected Withdrawal", Long.toString(id));
     }

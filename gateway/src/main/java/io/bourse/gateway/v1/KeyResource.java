@@ -38,9 +38,11 @@ final class KeyResource {
     private static final int NETWORKS_MAX = 10;
 
     private final Services services;
+    private final PresentCredentials credentials;
 
     KeyResource(final Services services) {
         this.services = services;
+        credentials = new PresentCredentials(services);
     }
 
     List<Route> routes() {
@@ -48,7 +50,7 @@ final class KeyResource {
             Route.get(PATH, LOGIN, many(Key.class, this::list), Route.SUB_ACCOUNT),
             Route.post(PATH, LOGIN, one(Created.class, this::create), Field.text("name"), Field.text("scopes"),
             Field.integer("days"),
-                Field.text("addresses"), Field.text("public_key"), Route.SUB_ACCOUNT).optionalBody(),
+                Field.text("addresses"), Field.text("public_key"), PresentCredentials.PASSWORD, Route.SUB_ACCOUNT).optionalBody(),
             Route.delete(PATH, LOGIN, one(RevokedAll.class, this::revokeAll), Route.SUB_ACCOUNT),
             Route.delete(PATH + "/{api_key}", LOGIN, one(Revoked.class, this::revoke), Route.SUB_ACCOUNT),
             Route.delete("/api/v1/admin/users/{id}/keys", OPERATE, one(Done.Counted.class, this::lockOut)));
@@ -61,6 +63,7 @@ final class KeyResource {
     private Created create(final HttpCall call) {
         final KeyTerms terms = terms(call.parameters(), call.principal().user().role());
         final byte[] publicKey = publicKey(call.parameters().text("public_key"));
+        credentials.confirmPassword(call);
         final Users.NewKey key = Refusals.explain(Refusal.TOO_MANY,
             () -> RequestError.conflict("TOO_MANY_KEYS",
                 "A user can have at most " + Row.Key.PER_USER_MAX + " keys; revoke one first."),

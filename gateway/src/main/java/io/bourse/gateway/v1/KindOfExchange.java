@@ -78,7 +78,7 @@ public final class KindOfExchange implements AutoCloseable {
     }
 
     /** Blocks until the kind is known. Fails without a leader, and under one of release 0.8, which does not answer. */
-    private ExchangeKind kind() {
+    public ExchangeKind kind() {
         if (known == ExchangeKind.UNDECIDED) {
             final ExchangeKind declared = services.cluster().exchangeKind().join();
             known = declared == ExchangeKind.UNDECIDED ? declare() : declared;

@@ -32,9 +32,11 @@ final class LevelResource {
     private static final String OF_USER = "/api/v1/admin/users/{id}/level";
 
     private final Services services;
+    private final StrictControls controls;
 
     LevelResource(final Services services) {
         this.services = services;
+        controls = new StrictControls(services.registry());
     }
 
     List<Route> routes() {
@@ -53,14 +55,14 @@ final class LevelResource {
         final Row.Level level = new Row.Level(number(call), shortText(given.required("name"), "name"),
             Boolean.parseBoolean(given.required("may_trade")), Boolean.parseBoolean(given.required("may_deposit")),
             Boolean.parseBoolean(given.required("may_withdraw")));
-        services.registry().execute(new Command.SetLevel(level));
+        controls.execute(call, new Command.SetLevel(level));
         return text(level);
     }
 
     private Level limit(final HttpCall call) {
         final long number = number(call);
         final Asset asset = services.catalogue().asset(call.parameters().required("asset"));
-        services.registry().execute(
+        controls.execute(call,
             new Command.SetLevelLimit(number, asset.assetId(), WithdrawalAddressResource.amount(call, asset, "per_day")));
         return text(levels().stream().filter(each -> each.level() == number).findFirst().orElseThrow());
     }
@@ -68,10 +70,11 @@ final class LevelResource {
     private Verified verify(final HttpCall call) {
         final Users.User user = trader(call.parameters().required("id"));
         call.was("level", user.level().level());
-        final Command command =
+        final Command.Verify command =
             new Command.Verify(user.userId(), number(call), shortText(call.parameters().text("case_id", ""), "case_id"));
+        final boolean isProvider = StrictControls.isService(call.principal(), Users.Scope.VERIFY);
         Refusals.explain(Refusal.NO_MASTER, () -> RequestError.conflict("INVALID_STATE", "A sub-account has its master's level."),
-            () -> services.registry().execute(command));
+            () -> isProvider ? services.registry().execute(command) : controls.execute(call, command));
         services.authenticator().forgetFamily(user);
         return verified(user);
     }

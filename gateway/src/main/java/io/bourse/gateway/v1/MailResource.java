@@ -23,17 +23,20 @@ final class MailResource {
     private static final String PATH = "/api/v1/user/mail";
 
     private final Services services;
+    private final PresentCredentials credentials;
 
     MailResource(final Services services) {
         this.services = services;
+        credentials = new PresentCredentials(services);
     }
 
     List<Route> routes() {
         return List.of(
             Route.get(PATH, LOGIN, one(Mailbox.class, this::show)),
-            Route.post(PATH, LOGIN, one(Done.ForUser.class, this::offer), Field.text("mail_address")),
+            Route.post(PATH, LOGIN, one(Done.ForUser.class, this::offer), Field.text("mail_address"),
+                PresentCredentials.PASSWORD),
             Route.post(PATH + "/confirm", LOGIN, one(Mailbox.class, this::confirm), Field.secret("mail_code")),
-            Route.delete(PATH, LOGIN, one(Mailbox.class, this::remove)),
+            Route.delete(PATH, LOGIN, one(Mailbox.class, this::remove), PresentCredentials.PASSWORD).optionalBody(),
             Route.post("/api/v1/password-reset/mail", PUBLIC, one(Done.class, this::offerReset), Field.text("username")));
     }
 
@@ -48,6 +51,7 @@ final class MailResource {
             throw RequestError.badRequest("BAD_MAIL_ADDRESS", "An email address looks like name@example.org, in ASCII.");
         }
         requireMail();
+        credentials.confirmPassword(call);
         return Refusals.explain(Refusal.NOT_DUE, () -> RequestError.tooMany("TOO_MANY_MAILS",
             "A code was sent in the last " + Row.MailCode.INTERVAL.toMinutes() + " minutes.", Row.MailCode.INTERVAL.toSeconds()),
             () -> {
@@ -64,6 +68,7 @@ final class MailResource {
     }
 
     private Mailbox remove(final HttpCall call) {
+        credentials.confirmPassword(call);
         if (!services.users().mailboxes().remove(call.principal().user().userId())) {
             throw RequestError.notFound("NO_MAIL_ADDRESS", "The user has no email address.");
         }

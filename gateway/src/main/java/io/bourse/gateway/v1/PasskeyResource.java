@@ -22,10 +22,12 @@ final class PasskeyResource {
     private static final String PATH = "/api/v1/user/passkeys";
 
     private final Services services;
+    private final PresentCredentials credentials;
     private final PasskeyVerifier verifier;
 
     PasskeyResource(final Services services) {
         this.services = services;
+        credentials = new PresentCredentials(services);
         this.verifier = new PasskeyVerifier(services.users(), System::currentTimeMillis);
     }
 
@@ -34,8 +36,8 @@ final class PasskeyResource {
             Route.get(PATH, LOGIN, many(Passkey.class, this::list)),
             Route.get(PATH + "/options", LOGIN, one(PasskeyVerifier.CreationOptions.class, this::offer)),
             Route.post(PATH, LOGIN, one(Created.class, this::create), Field.text("name"), Field.data("client_data"),
-            Field.data("attestation")),
-            Route.delete(PATH + "/{id}", LOGIN, one(Removed.class, this::remove)));
+                Field.data("attestation"), PresentCredentials.PASSWORD, PresentCredentials.CODE),
+            Route.delete(PATH + "/{id}", LOGIN, one(Removed.class, this::remove), PresentCredentials.PASSWORD).optionalBody());
     }
 
     private List<Passkey> list(final HttpCall call) {
@@ -51,12 +53,16 @@ final class PasskeyResource {
         final byte[] clientData = call.parameters().data("client_data");
         final byte[] attestation = call.parameters().data("attestation");
         final String host = call.request().header("Host");
+        credentials.confirmPassword(call);
+        // A passkey takes the place of the authenticator app at a login.
+        credentials.confirmCode(call);
         final UUID passkeyId = verifier.create(user(call), name, host, clientData, attestation);
         return new Created("Created Passkey", passkeyId.toString(), name);
     }
 
     private Removed remove(final HttpCall call) {
         final String id = call.parameters().required("id");
+        credentials.confirmPassword(call);
         if (!UserLookup.isUuid(id) ||
             !services.users().passkeys().remove(user(call).userId(), UUID.fromString(id))) {
             throw RequestError.notFound("UNKNOWN_PASSKEY", "There is no such passkey of this user.");

@@ -8,7 +8,6 @@ import io.bourse.gateway.identity.Audit;
 import io.bourse.gateway.request.Field;
 import io.bourse.gateway.request.RequestError;
 import io.bourse.gateway.users.AuditLog;
-import io.bourse.gateway.users.Users;
 
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -26,9 +25,11 @@ final class SecurityResource {
     private static final String RESET = "/api/v1/password-reset";
 
     private final Services services;
+    private final PresentCredentials credentials;
 
     SecurityResource(final Services services) {
         this.services = services;
+        credentials = new PresentCredentials(services);
     }
 
     List<Route> routes() {
@@ -41,9 +42,9 @@ final class SecurityResource {
                 Field.secret("recovery_code"), Field.secret("mail_code"), Field.secret("new_password")),
             Route.get("/api/v1/user/second-factor", LOGIN, one(SecondFactor.class, this::offerSecondFactor)),
             Route.post("/api/v1/user/second-factor", LOGIN, one(Done.ForUser.class, this::setSecondFactor),
-                Field.secret("secret"), Field.secret("code"), Field.secret("present_code")),
+                Field.secret("secret"), Field.secret("code"), PresentCredentials.CODE, PresentCredentials.PASSWORD),
             Route.delete("/api/v1/user/second-factor", LOGIN, one(Done.ForUser.class, this::removeSecondFactor),
-                Field.secret("present_code")).optionalBody(),
+                PresentCredentials.CODE).optionalBody(),
             Route.get("/api/v1/sessions", LOGIN, many(Session.class, this::listSessions)),
             Route.delete("/api/v1/sessions", LOGIN, one(Done.ForUser.class, this::endSessions)),
             Route.delete("/api/v1/sessions/{id}", LOGIN, one(Done.ForUser.class, this::endSession)));
@@ -51,8 +52,8 @@ final class SecurityResource {
 
     private Done.ForUser changePassword(final HttpCall call) {
         final String newPassword = SignUpResource.checkedPassword(call.parameters().required("new_password"));
-        final UUID userId = confirmPassword(call);
-        setPassword(services, call, userId, newPassword, false);
+        credentials.requirePassword(call);
+        setPassword(services, call, call.principal().user().userId(), newPassword, false);
         return done("Changed Password", call);
     }
 
@@ -65,7 +66,8 @@ final class SecurityResource {
     }
 
     private Codes renewRecoveryCodes(final HttpCall call) {
-        return new Codes("Created Recovery Codes", services.users().recoveryCodes().renew(confirmPassword(call)));
+        credentials.requirePassword(call);
+        return new Codes("Created Recovery Codes", services.users().recoveryCodes().renew(call.principal().user().userId()));
     }
 
     /** A code replaces only the password: the next log-in still needs the second factor. */
@@ -94,18 +96,6 @@ final class SecurityResource {
             });
     }
 
-    /** Requires the password, so that an unattended browser is not enough to take over the account. */
-    private UUID confirmPassword(final HttpCall call) {
-        final String password = call.parameters().required("password");
-        final String network = call.request().network();
-        final Users.User user = call.principal().user();
-        services.loginDelays().onAttempt(user.username(), network);
-        services.workers().hashPassword(network, () -> services.users().authenticate(user.username(), password))
-            .orElseThrow(RequestError::notAuthenticated);
-        services.loginDelays().onSuccess(user.username(), network);
-        return user.userId();
-    }
-
     /** Creates a secret for an authenticator app. It takes effect when it is sent back with a code of the app. */
     private SecondFactor offerSecondFactor(final HttpCall call) {
         final String secret = services.users().secondFactors().newSecret();
@@ -117,7 +107,10 @@ final class SecurityResource {
     private Done.ForUser setSecondFactor(final HttpCall call) {
         final String secret = call.parameters().required("secret");
         final String code = call.parameters().required("code");
-        confirmSecondFactor(call);
+        if (!credentials.hasApp(call) || call.parameters().text("password") != null) {
+            credentials.confirmPassword(call);
+        }
+        credentials.requireCode(call);
         if (!services.users().secondFactors().set(
             call.principal().user().userId(), secret, code, System.currentTimeMillis())) {
             throw RequestError.badRequest("WRONG_CODE", "The code does not match the secret at the current time.");
@@ -126,20 +119,9 @@ final class SecurityResource {
     }
 
     private Done.ForUser removeSecondFactor(final HttpCall call) {
-        confirmSecondFactor(call);
+        credentials.requireCode(call);
         services.users().secondFactors().remove(call.principal().user().userId());
         return done("Removed Second Factor", call);
-    }
-
-    /** An unattended browser is not enough to remove or replace the app. */
-    private void confirmSecondFactor(final HttpCall call) {
-        if (services.users().secondFactors().isSet(call.principal().user().userId())) {
-            final String code = call.parameters().text("present_code");
-            if (code == null) {
-                throw RequestError.badRequest("CODE_NEEDED", "Give a code of the present authenticator app as present_code.");
-            }
-            UserResource.useCode(services, call.principal().user(), code, 400);
-        }
     }
 
     private List<Session> listSessions(final HttpCall call) {

@@ -1,5 +1,8 @@
 package io.bourse.gateway.v1;
 
+import io.bourse.accounts.data.Command;
+import io.bourse.accounts.data.Index;
+import io.bourse.accounts.data.Refusal;
 import io.bourse.accounts.data.Row;
 import io.bourse.client.cluster.Outcome;
 import io.bourse.gateway.core.Services;
@@ -14,10 +17,13 @@ import io.bourse.gateway.request.RequestErrors;
 import io.bourse.gateway.users.AuditLog;
 import io.bourse.gateway.users.Operators;
 import io.bourse.gateway.users.Passkeys;
+import io.bourse.gateway.users.RefusedException;
 import io.bourse.gateway.users.UserSessions;
 import io.bourse.gateway.users.Users;
 import io.bourse.schema.ResultCode;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -132,11 +138,25 @@ final class UserResource {
     static void useCode(final Services services, final Users.User user, final String code, final int status) {
         // Six digits could be guessed from many addresses. Only somebody with the password can cause this delay.
         final String everywhere = "codes of " + user.userId();
-        services.loginDelays().onAttempt(user.username(), everywhere);
+        try {
+            services.registry().execute(new Command.AttemptCode(user.userId()));
+        } catch (final RefusedException refused) {
+            if (refused.code() != ResultCode.MALFORMED) {
+                throw refused.refusal() == Refusal.NOT_DUE ? tooManyCodes(services, user) : refused;
+            }
+            // Members of release 0.9.0 do not count, so this gateway does until an upgraded one leads.
+            services.loginDelays().onAttempt(user.username(), everywhere);
+        }
         if (!services.users().secondFactors().use(user.userId(), code, System.currentTimeMillis())) {
             throw RequestError.of(status, "WRONG_CODE", "The code is not the present one, or it was used before.");
         }
         services.loginDelays().onSuccess(user.username(), everywhere);
+    }
+
+    private static RequestError tooManyCodes(final Services services, final Users.User user) {
+        final long seconds = services.registry().get(Row.CodeAttempts.class, Index.CODE_ATTEMPTS.path(user.userId()))
+            .map(attempts -> Math.max(0, Duration.between(Instant.now(), attempts.next()).toSeconds())).orElse(0L) + 1;
+        return RequestError.tooMany("TOO_MANY_LOGINS", "Too many wrong codes; try again in " + seconds + " s.", seconds);
     }
 
     private Opened open(final HttpCall call, final Users.User user, final String attempt) {

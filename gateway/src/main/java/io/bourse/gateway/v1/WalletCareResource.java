@@ -37,10 +37,10 @@ final class WalletCareResource {
 
     List<Route> routes() {
         return List.of(
-            Route.post(REPORT, CUSTODY, one(Done.class, this::report), Field.integer("height"),
-                Field.integer("statement_seconds"),
+            new StrictControls(registry).forWallets(Route.post(REPORT, CUSTODY, one(Done.class, this::report),
+                Field.integer("height"), Field.integer("statement_seconds"),
                 Field.objects("problems", Field.text("problem")),
-                Field.objects("waits", Field.id("withdrawal_id"), Field.text("wait_reason"))),
+                Field.objects("waits", Field.id("withdrawal_id"), Field.text("wait_reason")))),
             Route.get("/api/v1/admin/wallets", INSPECT, many(Wallet.class, call ->
                 WalletHealth.read(registry).stream().map(Wallet::of).toList())),
             Route.post(PATH + "/pause", OPERATE, one(Done.class, call ->

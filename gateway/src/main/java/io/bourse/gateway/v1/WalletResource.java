@@ -46,10 +46,12 @@ final class WalletResource {
     private static final int ROWS_MAX = 1_000;
 
     private final Services services;
+    private final StrictControls controls;
     private final Registry registry;
 
     WalletResource(final Services services) {
         this.services = services;
+        controls = new StrictControls(services.registry());
         registry = services.registry();
     }
 
@@ -57,7 +59,7 @@ final class WalletResource {
         final Field asset = Field.text("asset");
         final Field after = Field.id("after");
         final Field transaction = Field.text("transaction_id");
-        return List.of(
+        return Stream.of(
             Route.post(PATH, CUSTODY, one(Network.class, this::set), asset, Field.text("address_format"), Field.flag("has_memo"),
                 Field.integer("confirmations"), Field.decimal("min_deposit"), Field.decimal("min_withdrawal"),
                 Field.decimal("withdrawal_fee"), Field.decimal("withdrawal_step"), Field.flag("is_open")),
@@ -74,7 +76,8 @@ final class WalletResource {
             Route.post(PATH + "/statements", CUSTODY, one(Statement.class, this::state), asset, Field.integer("height"),
                 Field.decimal("on_chain"), Field.decimal("operator_float"), Field.decimal("uncredited"),
                 Field.decimal("network_fees"), Field.decimal("unsettled")),
-            Route.get("/api/v1/admin/wallet-statements", INSPECT, many(Statement.class, call -> statements())));
+            Route.get("/api/v1/admin/wallet-statements", INSPECT, many(Statement.class, call -> statements())))
+            .map(route -> "GET".equals(route.method()) ? route : controls.forWallets(route)).toList();
     }
 
     private Network set(final HttpCall call) {

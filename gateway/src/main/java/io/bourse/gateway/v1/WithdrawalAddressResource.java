@@ -43,9 +43,11 @@ final class WithdrawalAddressResource {
     static final String PATH = "/api/v1/user/addresses";
 
     private final Services services;
+    private final StrictControls controls;
 
     WithdrawalAddressResource(final Services services) {
         this.services = services;
+        controls = new StrictControls(services.registry());
     }
 
     List<Route> routes() {
@@ -109,7 +111,7 @@ final class WithdrawalAddressResource {
         }
         final Map<?, ?> before = Json.convert(text(asset, new AssetTerms(services, asset).limit()), Map.class);
         before.forEach((name, value) -> call.was(name.toString(), value));
-        services.registry().execute(changes);
+        controls.execute(call, changes);
         return new LimitsSet("Set Withdrawal Limit", text(asset, new AssetTerms(services, asset).limit()));
     }
 

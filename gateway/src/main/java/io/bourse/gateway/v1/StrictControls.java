@@ -1,0 +1,95 @@
+package io.bourse.gateway.v1;
+
+import io.bourse.accounts.data.Command;
+import io.bourse.accounts.data.Index;
+import io.bourse.accounts.data.Refusal;
+import io.bourse.accounts.data.Row;
+import io.bourse.client.cluster.Outcome;
+import io.bourse.gateway.core.IdempotencyIds;
+import io.bourse.gateway.http.HttpCall;
+import io.bourse.gateway.http.Route;
+import io.bourse.gateway.http.Router;
+import io.bourse.gateway.identity.Principal;
+import io.bourse.gateway.request.Refusals;
+import io.bourse.gateway.request.RequestError;
+import io.bourse.gateway.users.RefusedException;
+import io.bourse.gateway.users.Registry;
+import io.bourse.gateway.users.Users;
+
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+
+/** Applies the strict controls to the requests of operators. While they are off, it lets every request pass. */
+final class StrictControls {
+    private final Registry registry;
+
+    /** What a request needs besides its sender. */
+    enum Consent { SECOND_OPERATOR, SECOND_OPERATOR_OR_DELAY }
+
+    StrictControls(final Registry registry) {
+        this.registry = registry;
+    }
+
+    /** Whether the caller is a service, whose key has this scope and no other. Only a command on a host creates such a key. */
+    static boolean isService(final Principal caller, final Users.Scope scope) {
+        return caller.apiKey() != null && caller.scopes().equals(Set.of(scope));
+    }
+
+    boolean areOn() {
+        return registry.get(Row.Controls.class, Index.CONTROLS.path()).filter(Row.Controls::isStrict).isPresent();
+    }
+
+    /** Executes the command of an operator. If the members find that it loosens a control, it needs consent first. */
+    <C extends Command & Command.Controlled> Outcome execute(final HttpCall call, final C command) {
+        if (!areOn()) {
+            return registry.execute(command);
+        }
+        try {
+            return registry.execute(new Command.Strictly(command));
+        } catch (final RefusedException refused) {
+            if (refused.refusal() != Refusal.LOOSENS) {
+                throw refused;
+            }
+        }
+        propose(call, Consent.SECOND_OPERATOR_OR_DELAY);
+        return registry.execute(command);
+    }
+
+    /** Returns only if the request may be executed now. Otherwise it is stored as a proposal, and the caller gets an error. */
+    void require(final HttpCall call, final Consent consent) {
+        if (areOn()) {
+            propose(call, consent);
+        }
+    }
+
+    /** A route that states what a chain shows, which an operator could invent. */
+    Route forWallets(final Route route) {
+        return route.with(call -> {
+            if (!isService(call.principal(), Users.Scope.CUSTODY) && areOn()) {
+                throw Refusals.of(Refusal.WALLET_ONLY);
+            }
+            return route.handler().handle(call);
+        });
+    }
+
+    private void propose(final HttpCall call, final Consent consent) {
+        final String request =
+            call.request().method() + ' ' + call.request().path() + call.parameters().asQueryWithout(Router.USER_ID);
+        if (request.length() > Row.Proposal.REQUEST_LENGTH_MAX) {
+            throw RequestError.badRequest("FIELD_TOO_LONG", "The request is too long to wait for a second operator.");
+        }
+        final UUID id = IdempotencyIds.of("proposal", "", request);
+        final Optional<Row.Proposal> first = registry.get(Row.Proposal.class, Index.PROPOSAL.path(id));
+        final boolean mayWait = consent == Consent.SECOND_OPERATOR_OR_DELAY;
+        final Outcome outcome = Refusals.explain(Refusal.TOO_MANY, () -> RequestError.of(422, "LIMIT_REACHED",
+            "Too many proposals are waiting; withdraw some with DELETE /api/v1/admin/proposals/{id}."),
+            () -> registry.execute(new Command.Propose(id, call.principal().user().userId(), request, mayWait)));
+        if (outcome.count() > 0) {
+            throw RequestError.conflict("APPROVAL_NEEDED", "This is now a proposal. It is executed when a second operator " +
+                "sends the same request" + (mayWait ? ", or when you send it again " + Row.Proposal.DELAY.toHours() +
+                " hours after the first time." : "."));
+        }
+        ApprovalResource.auditOthers(call, first.map(Row.Proposal::proposedBy).stream().toList());
+    }
+}
