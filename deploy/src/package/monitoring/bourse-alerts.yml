@@ -72,6 +72,34 @@ groups:
         annotations:
           summary: 'Less than 20 % of the disk is free on {{ $labels.instance }}'
           description: 'Below 5 % on a majority of the members, new orders are rejected. Runbook: Full disk.'
+      - alert: BourseHeapLow
+        expr: jvm_gc_live_data_size_bytes{role="member"} / jvm_gc_max_data_size_bytes{role="member"} > 0.8
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: 'Live data fill more than 80 % of the heap for long-lived objects on {{ $labels.instance }}'
+          description: 'All members hold the same state, so they would fail together. Raise their heap, and restart them one by one.'
+      - alert: BourseUserMemoryLow
+        expr: 'max(bourse_counter{what="memory: users"}) / max(bourse_counter{what="memory: limit of users"}) > 0.6'
+        for: 1m
+        labels: {severity: ticket}
+        annotations:
+          summary: 'Users hold more than 60 % of the memory that the members allow them'
+          description: 'At two thirds, users who hold much are rejected. Raise the heap of the members, and then the limit accounts.'
+      - alert: BoursePaymentMemoryHigh
+        expr: 'max(bourse_counter{what="memory: payments"}) > 500e6'
+        for: 1m
+        labels: {severity: ticket}
+        annotations:
+          summary: 'The ids and references of past payments take more than 500 MB of each member'
+          description: 'They are kept so that nothing is paid twice. Raise the heap of the members, and then this threshold.'
+      - alert: BourseProposalWaits
+        expr: max(bourse_counter{what="proposals waiting"}) > 0
+        for: 10m
+        labels: {severity: ticket}
+        annotations:
+          summary: 'An operator has proposed to loosen a control or to reset a password'
+          description: 'Read GET /api/v1/admin/proposals now, because one operator can loosen a control after 24 hours.'
       - alert: BourseRequestsFail
         expr: sum by (instance) (rate(bourse_http_requests_seconds_count{status=~"5.."}[1m])) > 1
         for: 1m

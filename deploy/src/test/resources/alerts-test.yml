@@ -1,4 +1,4 @@
-# Checks the thresholds and durations of the alerts with promtool. ThreeHostsSystemTest causes the real faults of bourse-alerts.yml.
+# Checks the thresholds and durations of the alerts with promtool. ThreeHostsSystemTest causes most faults of bourse-alerts.yml.
 rule_files: [../../package/monitoring/bourse-alerts.yml, ../../package/monitoring/optional-alerts.yml]
 evaluation_interval: 10s
 tests:
@@ -23,6 +23,12 @@ tests:
       - {series: 'bourse_http_requests_seconds_bucket{instance="a:9402",path="/api/v1/order",method="POST",status="503",le="+Inf"}', values: '0+100x90'}
       - {series: 'bourse_aeron_nak_messages_sent_total{instance="a:9401"}', values: '0+5000x90'}
       - {series: 'bourse_counter{instance="a:9401",what="sessions rejected: ingress"}', values: '0+1x90'}
+      - {series: 'jvm_gc_live_data_size_bytes{instance="a:9401",role="member"}', values: '81x90'}
+      - {series: 'jvm_gc_max_data_size_bytes{instance="a:9401",role="member"}', values: '100x90'}
+      - {series: 'bourse_counter{instance="a:9401",what="memory: users"}', values: '61x90'}
+      - {series: 'bourse_counter{instance="a:9401",what="memory: limit of users"}', values: '100x90'}
+      - {series: 'bourse_counter{instance="a:9401",what="memory: payments"}', values: '500000001x90'}
+      - {series: 'bourse_counter{instance="a:9401",what="proposals waiting"}', values: '1x90'}
       - {series: 'logback_events_total{instance="a:9401",level="error"}', values: '0+1x90'}
       - {series: 'bourse_gateway_unsent_mail_seconds{instance="a:9402"}', values: '0+10x90'}
       - {series: 'bourse_store_up{instance="a:9402",store="redis"}', values: '0x90'}
@@ -35,7 +41,7 @@ tests:
     promql_expr_test:
       - expr: count(count by (alertname) (ALERTS{alertstate="firing"}))
         eval_time: 12m
-        exp_samples: [{labels: '{}', value: 22}]
+        exp_samples: [{labels: '{}', value: 26}]
   - name: a reconciliation is old, and there has never been a backup
     interval: 1m
     input_series:
@@ -77,6 +83,12 @@ tests:
       - {series: 'bourse_http_requests_seconds_bucket{instance="a:9402",path="/api/v1/order",method="POST",status="200",le="+Inf"}', values: '0+1000x90'}
       - {series: 'bourse_aeron_nak_messages_sent_total{instance="a:9401"}', values: '0+1x90'}
       - {series: 'bourse_counter{instance="a:9401",what="sessions rejected: ingress"}', values: '3x90'}
+      - {series: 'jvm_gc_live_data_size_bytes{instance="a:9401",role="member"}', values: '79x90'}
+      - {series: 'jvm_gc_max_data_size_bytes{instance="a:9401",role="member"}', values: '100x90'}
+      - {series: 'bourse_counter{instance="a:9401",what="memory: users"}', values: '59x90'}
+      - {series: 'bourse_counter{instance="a:9401",what="memory: limit of users"}', values: '100x90'}
+      - {series: 'bourse_counter{instance="a:9401",what="memory: payments"}', values: '499999999x90'}
+      - {series: 'bourse_counter{instance="a:9401",what="proposals waiting"}', values: '0x90'}
       - {series: 'logback_events_total{instance="a:9401",level="error"}', values: '1x90'}
       - {series: 'bourse_reconcile_differences{instance="a:9100"}', values: '0x90'}
       - {series: 'bourse_wallet_problems{instance="w:9405",network="ETH"}', values: '0x60 1x20 0x9'}

@@ -1,6 +1,8 @@
 package io.bourse.service;
 
 import io.aeron.Aeron;
+import io.bourse.accounts.Accounts;
+import io.bourse.engine.Engine;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 import org.agrona.concurrent.status.CountersReader;
@@ -16,6 +18,9 @@ public final class ServiceCounters {
 
     private static final long NO_POSITION = -1;
     private static final int TYPE_ID_BASE = 1_500;
+    private static final int ACCOUNTS_TYPE_ID_BASE = 1_512;
+    /** Bytes that the engine needs at most for the id of an old transfer. */
+    private static final int USED_ID_LENGTH_MAX = 32;
 
     final AtomicCounter events;
     final AtomicCounter suppressedEvents;
@@ -26,6 +31,11 @@ public final class ServiceCounters {
     final AtomicCounter snapshots;
     private final AtomicCounter stateHashPosition;
     private final AtomicCounter stateHash;
+    private final AtomicCounter memoryOfRows;
+    private final AtomicCounter memoryOfUsers;
+    private final AtomicCounter memoryOfUsersMax;
+    private final AtomicCounter memoryOfPayments;
+    private final AtomicCounter proposals;
 
     ServiceCounters(final Aeron aeron) {
         this(aeron::addCounter);
@@ -42,6 +52,20 @@ public final class ServiceCounters {
         stateHashPosition = newCounter.apply(STATE_HASH_POSITION_TYPE_ID, "bourse state hash: position of the log");
         stateHash = newCounter.apply(STATE_HASH_TYPE_ID, "bourse state hash");
         stateHashPosition.setRelease(NO_POSITION);
+        memoryOfRows = newCounter.apply(ACCOUNTS_TYPE_ID_BASE, "bourse memory: all rows");
+        memoryOfUsers = newCounter.apply(ACCOUNTS_TYPE_ID_BASE + 1, "bourse memory: users");
+        memoryOfUsersMax = newCounter.apply(ACCOUNTS_TYPE_ID_BASE + 2, "bourse memory: limit of users");
+        memoryOfPayments = newCounter.apply(ACCOUNTS_TYPE_ID_BASE + 3, "bourse memory: payments");
+        proposals = newCounter.apply(ACCOUNTS_TYPE_ID_BASE + 4, "bourse proposals waiting");
+    }
+
+    /** Shows the memory of users and custody in bytes, and the proposals of operators. */
+    void measure(final Engine engine, final Accounts accounts) {
+        memoryOfRows.setRelease(accounts.memory());
+        memoryOfUsers.setRelease(accounts.memoryOfUsers());
+        memoryOfUsersMax.setRelease(accounts.memoryOfUsersMax());
+        memoryOfPayments.setRelease(accounts.memoryOfPayments() + engine.usedTransferIdCount() * USED_ID_LENGTH_MAX);
+        proposals.setRelease(accounts.proposalCount());
     }
 
     /** Counters that are not published. */

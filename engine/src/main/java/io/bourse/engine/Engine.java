@@ -143,6 +143,11 @@ public final class Engine {
         return transfers.exchangeKind;
     }
 
+    /** The number of old deposits, withdrawals and transfers of which the id is kept for ever. */
+    public long usedTransferIdCount() {
+        return transfers.window().usedIdCount();
+    }
+
     /** The value of a limit that is in force. */
     public int limit(final Limit limit) {
         return limits.of(limit);
