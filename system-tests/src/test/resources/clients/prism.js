@@ -99,7 +99,7 @@ const tests = {
     const login = { username: `prism-${Date.now()}`, password: 'correct horse' };
     const { user_id: id } = await api['POST /api/v1/users'](login, () => ({}));
     const person = withToken((await api['POST /api/v1/session'](login, () => ({}))).token);
-    const { api_key } = await api['POST /api/v1/keys']({ name: 'prism', days: 1, scopes: 'READ' }, person);
+    const { api_key } = await api['POST /api/v1/keys']({ name: 'prism', days: 1, scopes: 'READ', password: login.password }, person);
     assert.equal((await api['GET /api/v1/keys']({}, person)).length, 2);
     await api['DELETE /api/v1/keys/{api_key}']({ api_key }, person);
     await api['DELETE /api/v1/keys']({}, person);
@@ -137,7 +137,9 @@ const tests = {
     await api['POST /api/v1/admin/users/{id}/corrections'](
       { id, direction: 'DEBIT', asset: 'SOL', quantity: '1', reason: 'sent twice', reference: login.username }, operator);
     assert((await api['GET /api/v1/admin/corrections']({}, operator)).length > 0);
-    await api['POST /api/v1/admin/users/{id}/password']({ id }, operator);
+    const [{ proposal_id }] = await api['GET /api/v1/admin/proposals']({}, operator);
+    await api['DELETE /api/v1/admin/proposals/{id}']({ id: proposal_id }, operator);
+    await api['POST /api/v1/admin/controls'](await api['GET /api/v1/admin/controls']({}, operator), operator);
     await api['DELETE /api/v1/admin/users/{id}/keys']({ id }, operator);
     await api['POST /api/v1/admin/users/{id}/block']({ id, blocked: true }, operator);
   },
@@ -188,6 +190,7 @@ await run(tests, Object.keys(plain), [
   [/admin.networks/, 'needs a chain'],
   [/mail/, 'needs a mail server'],
   [/reserves/, 'needs a round of bourse reserves'],
+  [/users.{id}.password/, 'needs two operators'],
   [/users.{id}.erase/, 'needs a user without money'],
   [/users.{id}.fees/, 'needs fees that the exchange has earned'],
 ]);

@@ -78,10 +78,10 @@ final class OperatorPageSystemTest {
         }
     }
 
-    /** The browser itself logs the answers that ask for a log-in or a code. */
+    /** The browser itself logs the answers that ask for a log-in, a code or a second operator. */
     @AfterEach
     void shouldHaveWrittenNothingToTheConsole() {
-        assertEquals(List.of(), chromium.closePages().stream().filter(line -> !line.contains("status of 401")).toList());
+        assertEquals(List.of(), chromium.closePages().stream().filter(line -> !line.matches(".*status of 40[19].*")).toList());
     }
 
     @Test
@@ -106,7 +106,8 @@ final class OperatorPageSystemTest {
         assertThat(row(page, "GOLD_USDC")).containsText("PRE_OPEN");
         act(row(page, "GOLD_USDC"), "Filters", "min_quantity", "0.5");
         assertThat(row(page, "GOLD_USDC")).containsText("0.5 to 5,000");
-        act(row(page, "BTC_USDT"), "Fees", "fee_tier", "2", "maker_fee_ppm", "-0.005", "taker_fee_ppm", "0.03");
+        OperatorPage.review(row(page, "BTC_USDT"), "Fees", "fee_tier", "2", "maker_fee_ppm", "-0.005", "taker_fee_ppm", "0.03");
+        confirmWithASecondOperator(page, "fiona", "/fees?");
         assertThat(panel(page, "Fees of other tiers")).containsText("-0.005 %");
 
         OperatorPage.review(row(page, "ETH_USDT"), "State", "state", "HALT");
@@ -148,7 +149,8 @@ final class OperatorPageSystemTest {
         assertAccessible(page);
         act(user, "Settings", "fee_tier", "3");
         assertThat(user.locator("[data-title='Fee tier']")).hasText("3");
-        act(user, "Reset password", "second_factor", "remove");
+        OperatorPage.review(user, "Reset password", "second_factor", "remove");
+        confirmWithASecondOperator(page, "paula", "/password?");
         assertEquals(401, logIn(exchange.url(), "mallory", PASSWORD).status());
         act(user, "Block");
         assertThat(user).containsText("blocked");
@@ -242,6 +244,7 @@ final class OperatorPageSystemTest {
         page.getByText("Add authenticator app").click();
         final String secret = page.locator("dialog code").textContent();
         page.getByLabel("Code").fill(SecondFactors.code(secret, System.currentTimeMillis()));
+        page.locator("dialog [name=password]").fill(password);
         page.getByText("Review").click();
         OperatorPage.confirm(page);
         final Page again = OperatorPage.as(chromium, url, "vera", password);
@@ -275,6 +278,18 @@ final class OperatorPageSystemTest {
 
     private static RequestOptions session(final String at, final String name, final String password) {
         return RequestOptions.create().setHeader("Authorization", "Bearer " + logIn(at, name, password).ok().text("token"));
+    }
+
+    /** Confirms an action that becomes a proposal, and lets a new operator approve it by a part of its request. */
+    private static void confirmWithASecondOperator(final Page page, final String name, final String request) throws IOException {
+        page.locator("button:text-is('Confirm')").click();
+        assertThat(page.locator("dialog .problem")).containsText("This is now a proposal");
+        page.keyboard().press("Escape");
+        final Page second = OperatorPage.as(chromium, url, name, add(name, "operator").path("password").asText());
+        open(second, "Proposals");
+        assertAccessible(second);
+        act(row(second, request), "Approve");
+        second.close();
     }
 
     /** Saves an address for USDC at the members, since the gateway would have it wait for a day. */

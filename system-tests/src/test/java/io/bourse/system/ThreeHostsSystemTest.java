@@ -15,6 +15,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -33,6 +34,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 final class ThreeHostsSystemTest {
     private static final String SECOND_SITE = "## Second site";
     private static final Pattern ALERT = Pattern.compile("alert: (\\w+)");
+    /** These need hundreds of megabytes of state, or concern no runbook. The file alerts-test.yml checks their rules. */
+    private static final Set<String> OF_NO_RUNBOOK =
+        Set.of("BourseHeapLow", "BourseUserMemoryLow", "BoursePaymentMemoryHigh", "BourseProposalWaits");
     /** The first fields of an OTLP span in hexadecimal: trace id, span id, optional parent id, and the start of the name. */
     private static final Pattern SPAN = Pattern.compile("0a10(.{32})1208(.{16})(?:2208(.{16}))?2a..(.{14})");
 
@@ -58,7 +62,7 @@ final class ThreeHostsSystemTest {
         final String said = Guide.follow(folder, Packages.file(".deb"), "",
             installation() + guide.steps("## Replace a host", Guide.UPGRADE) + guide.steps(Guide.AFTER_UPGRADE, SECOND_SITE));
         ALERT.matcher(Files.readString(ROOT.resolve("deploy/src/package/monitoring/bourse-alerts.yml"))).results()
-            .map(match -> match.group(1)).forEach(alert -> {
+            .map(match -> match.group(1)).filter(alert -> !OF_NO_RUNBOOK.contains(alert)).forEach(alert -> {
                 final int firedAt = said.indexOf("== fired " + alert + ",");
                 assertTrue(firedAt >= 0 && said.indexOf("== cleared " + alert + ",") > firedAt, alert + " was not tested");
             });
