@@ -114,7 +114,7 @@ final class Rows {
     void put(final Row row) {
         final byte[] encoded = Codec.encode(row);
         store(row, encoded);
-        if (row.isPublished()) {
+        if (isPublished(row)) {
             listener.onRow(encoded, false);
         }
     }
@@ -137,9 +137,14 @@ final class Rows {
     /** Removes a row, here and from the history. */
     void remove(final Row row) {
         forget(row);
-        if (row.isPublished()) {
+        if (isPublished(row)) {
             listener.onRow(Codec.encode(row), true);
         }
+    }
+
+    /** The readers of events may be older than the members during an upgrade, and stop at a type that they do not know. */
+    private static boolean isPublished(final Row row) {
+        return Codec.isOfRelease09(row);
     }
 
     /** Removes the row with the identity of this one, if there is one. The history keeps it. */

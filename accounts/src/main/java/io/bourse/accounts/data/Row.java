@@ -28,11 +28,6 @@ public sealed interface Row extends Message {
         return true;
     }
 
-    /** Whether its changes are events. During an upgrade, their readers may be older than the members and not know its type. */
-    default boolean isPublished() {
-        return true;
-    }
-
     /** When the members drop it; null for never. */
     default Instant expires() {
         return null;
@@ -700,11 +695,6 @@ public sealed interface Row extends Message {
     /** Whether the strict controls are on. Without this row they are off. */
     record Controls(boolean isStrict) implements Row {
         @Override
-        public boolean isPublished() {
-            return false;
-        }
-
-        @Override
         public List<byte[]> paths() {
             return List.of(Index.CONTROLS.path());
         }
@@ -729,11 +719,6 @@ public sealed interface Row extends Message {
         public static final int REQUEST_LENGTH_MAX = 2_000;
 
         @Override
-        public boolean isPublished() {
-            return false;
-        }
-
-        @Override
         public List<byte[]> paths() {
             return List.of(Index.PROPOSAL.path(proposalId));
         }
@@ -747,11 +732,6 @@ public sealed interface Row extends Message {
     /** The user for whom the {@link DepositApproval}s of a waiting payment were given. */
     record Payee(UUID idempotencyId, UUID toUserId, boolean isOfFees, String asset, String reference, Instant proposed)
         implements Row {
-        @Override
-        public boolean isPublished() {
-            return false;
-        }
-
         @Override
         public List<byte[]> paths() {
             return List.of(Index.PAYEE.path(idempotencyId));
@@ -770,11 +750,6 @@ public sealed interface Row extends Message {
      * @param hour counted from 1970
      */
     record CreditedAlone(UUID operatorId, String asset, long hour, long amount, Instant last) implements Row {
-        @Override
-        public boolean isPublished() {
-            return false;
-        }
-
         @Override
         public List<byte[]> paths() {
             return List.of(Index.CREDITED_ALONE.path(operatorId, asset, hour));
@@ -804,11 +779,6 @@ public sealed interface Row extends Message {
         }
 
         @Override
-        public boolean isPublished() {
-            return false;
-        }
-
-        @Override
         public List<byte[]> paths() {
             return List.of(Index.CODE_ATTEMPTS.path(userId));
         }
@@ -821,11 +791,6 @@ public sealed interface Row extends Message {
 
     /** Names the {@link Reference} and {@link Spelling} of one of the newest deposits on a network. */
     record ChainCredit(long number, UUID idempotencyId, String asset, String plain) implements Row {
-        @Override
-        public boolean isPublished() {
-            return false;
-        }
-
         @Override
         public List<byte[]> paths() {
             return List.of(Index.CHAIN_CREDIT.path(number));
