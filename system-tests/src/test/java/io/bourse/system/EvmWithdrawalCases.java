@@ -220,7 +220,7 @@ abstract class EvmWithdrawalCases extends EvmCases {
         openWithCoins(anvil.token);
         alice.save(gold, outside);
         final RestClient.Answer key =
-            alice.session().post("/api/v1/keys", Map.of("scopes", "READ,WITHDRAW")).ok();
+            alice.session().post("/api/v1/keys", Map.of("scopes", "READ,WITHDRAW", "password", RegularCustomer.PASSWORD)).ok();
         final Function<String, JsonNode> ccxt = action -> assertDoesNotThrow(() -> RestClient.JSON.readTree(rig.exchange().run(
             List.of("node", Anvil.PACKAGES.folder().resolve("ccxt-wallet.js").toString(), rig.exchange().url(),
                 key.text("api_key"), key.text("api_secret"), gold, outside, action)).ok().output()));

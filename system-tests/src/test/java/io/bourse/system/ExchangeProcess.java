@@ -247,6 +247,11 @@ final class ExchangeProcess implements AutoCloseable {
         return elapsedMs;
     }
 
+    /** Sends a signal such as STOP to the processes of some roles. */
+    void signal(final String name, final String... roles) {
+        signal(name, Stream.of(roles).mapToLong(role -> process(role).orElseThrow().pid()).toArray());
+    }
+
     private void signal(final String name, final long[] pids) {
         final List<String> command = new ArrayList<>(List.of("kill", "-" + name));
         LongStream.of(pids).mapToObj(Long::toString).forEach(command::add);
@@ -263,6 +268,16 @@ final class ExchangeProcess implements AutoCloseable {
     /** The operator of this instance, with the credentials that the launcher wrote. */
     RestClient operator() {
         return client(credentials().path("operator"));
+    }
+
+    /** Ends the pause that follows a restore. Under strict controls that needs a second operator, who is added for it. */
+    void endWithdrawalPause() throws IOException {
+        final String path = "/api/v1/admin/withdrawal-pause";
+        operator().delete(path).refused(409);
+        final String name = "second-" + System.nanoTime();
+        final Path file = data().resolveSibling(name + ".json");
+        command("operator", "add", name, "--out", file.toString()).ok();
+        client(RestClient.JSON.readTree(file.toFile())).delete(path).ok();
     }
 
     /** A user with credentials that the launcher wrote. */

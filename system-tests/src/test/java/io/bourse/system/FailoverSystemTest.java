@@ -37,6 +37,13 @@ final class FailoverSystemTest {
     }
 
     @Nested
+    @Order(0)
+    @Timeout(300)
+    @Execution(ExecutionMode.SAME_THREAD)
+    final class Deadlines extends DeadlineCases {
+    }
+
+    @Nested
     @Order(1)
     @Timeout(300)
     @Execution(ExecutionMode.SAME_THREAD)

@@ -8,6 +8,7 @@ import java.util.Map;
 
 /** A customer whom tests share for longer than a session may save addresses and withdraw. */
 final class RegularCustomer {
+    static final String PASSWORD = "correct horse";
     /** The gateway wants a log-in of the last ten minutes. The rest of them is for the test. */
     private static final Duration SESSION_AGE_MAX = Duration.ofMinutes(2);
 
@@ -19,7 +20,7 @@ final class RegularCustomer {
 
     RegularCustomer(final ExchangeProcess exchange, final String name) {
         anybody = RestClient.anonymous(exchange.url());
-        logIn = Map.of("username", name, "password", "correct horse");
+        logIn = Map.of("username", name, "password", PASSWORD);
         key = exchange.client(anybody.post("/api/v1/users", logIn).ok().json());
     }
 

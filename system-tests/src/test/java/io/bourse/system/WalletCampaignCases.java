@@ -111,6 +111,6 @@ abstract class WalletCampaignCases extends EvmCases {
         exchange.bourse("cluster", "restore", "--from", backup, "--data", exchange.data().toString()).ok();
         exchange.up();
         wallet.round();
-        rig.operator().delete("/api/v1/admin/withdrawal-pause").ok();
+        exchange.endWithdrawalPause();
     }
 }
