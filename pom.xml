@@ -101,7 +101,7 @@
     <test.short.flags>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m
       -XX:CompileCommand=quiet -XX:CompileCommand=inline,com.password4j.Argon2Function::*</test.short.flags>
     <!-- The profile slow includes them. -->
-    <test.excluded.tags>slow</test.excluded.tags>
+    <test.excluded.tags>slow,gate</test.excluded.tags>
     <!-- False in the modules that other programs depend on. -->
     <is.internal>true</is.internal>
   </properties>

@@ -23,17 +23,6 @@ unexpected_skips() { # prints the skipped tests that .ci/skipped.txt does not na
     | { grep -vFf <(grep -v '^#' .ci/skipped.txt) || true; }
 }
 
-# Uses the processor while the tests of the first modules wait for timeouts. If it fails, the test that needs it says why.
-prepare_slow_tests() {
-  set -m
-  MAVEN_OPTS="-XX:TieredStopAtLevel=1 ${MAVEN_OPTS:-}" nice -n 19 bash -c \
-    'bash scripts/install-npm.sh chains clients fix-engines; bash scripts/build-releases.sh' < /dev/null > /dev/null 2>&1 &
-  PREPARING=$!
-  set +m
-  disown
-  trap 'kill -- "-$PREPARING" 2> /dev/null || true' EXIT
-}
-
 run_test() {
   case "${1:-}" in
     --fast) set -- "${FAST_TESTS[@]}" "${@:2}" ;;
@@ -41,7 +30,8 @@ run_test() {
   esac
   require_maven
   cd "$ROOT" || exit
-  [ "$*" != "$SLOW_TESTS" ] || prepare_slow_tests
+  source scripts/background.sh
+  [ "$*" != "$SLOW_TESTS" ] || in_background 'bash scripts/install-npm.sh chains clients fix-engines; bash scripts/build-releases.sh'
   local log="$ROOT/target/bourse-test.log" result=0 module
   mkdir -p "$ROOT/target"
   rm -rf ./*/target/surefire-reports ./*/target/failsafe-reports ./*/target/figures.txt

@@ -5,6 +5,7 @@ import io.bourse.node.recording.KeptSnapshots;
 import io.bourse.node.recording.RecordingCut;
 import org.agrona.IoUtil;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +23,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Checks that a backup can replace a member's data folder. */
 @Timeout(240)
+@Tag("gate")
 class BackupTest {
     private static final String[] SMALL = {
         "--snapshot-log-length", "2", "--segment-length", "4", "--log-history", "0", "--housekeeping-interval", "1"};

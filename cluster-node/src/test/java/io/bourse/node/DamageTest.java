@@ -6,6 +6,7 @@ import io.bourse.node.exit.NodeException;
 import io.bourse.node.recording.RecordedFiles;
 import io.bourse.wire.EventFrame;
 import org.agrona.IoUtil;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +24,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Tests how a member handles corrupt files. */
 @Timeout(180)
+@Tag("gate")
 class DamageTest {
     private static final int LOG = ConsensusModule.Configuration.LOG_STREAM_ID_DEFAULT;
     private static final int EVENTS_PER_DEPOSIT = 3;

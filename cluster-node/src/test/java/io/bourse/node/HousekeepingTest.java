@@ -10,6 +10,7 @@ import io.bourse.node.exit.NodeException;
 import io.bourse.node.recording.RecordedFiles;
 import io.bourse.wire.EventFrame;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +28,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Checks that a member's disk usage stays bounded and that no data is purged while it is needed. */
 @Timeout(180)
+@Tag("gate")
 class HousekeepingTest {
     private static final long MEGABYTE = 1024 * 1024;
     private static final String[] SMALL = {

@@ -5,6 +5,7 @@ import io.bourse.node.recording.RecordedFiles;
 import io.bourse.schema.CommandResultDecoder;
 import io.bourse.schema.MessageHeaderDecoder;
 import io.bourse.wire.EventFrame;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +32,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * deposed leaders converge to the same state.
  */
 @Timeout(240)
+@Tag("gate")
 class MajorityTest {
     private static final int LOG = ConsensusModule.Configuration.LOG_STREAM_ID_DEFAULT;
     private static final long ACCOUNT = 1;

@@ -3,6 +3,7 @@ package io.bourse.node;
 import io.bourse.config.Version;
 import io.bourse.service.ApplicationVersion;
 import org.agrona.SemanticVersion;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +22,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Tests the rolling upgrade of docs/operate/upgrade.md under continuous order flow. The leader is upgraded last. */
 @Timeout(240)
+@Tag("gate")
 class UpgradeTest {
     private static final long ACCOUNT = 1;
     private static final int DEPOSITS = 20;

@@ -15,6 +15,7 @@ import io.bourse.gateway.v1.Api;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -39,6 +40,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Hostile clients at a gateway with signed identity. The test acts as a trusted proxy, so clients can have any address. */
 @ExtendWith(LeakWatch.class)
+@Tag("gate")
 class AbuseTest {
     private static final String ORDER = "{\"market\":\"AAA_QQQ\",\"side\":\"BUY\",\"price\":\"1\",\"quantity\":\"1\"}";
     private static final List<Route> ROUTES = Api.routes(

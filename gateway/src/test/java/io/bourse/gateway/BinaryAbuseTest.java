@@ -22,6 +22,7 @@ import io.micrometer.core.instrument.Metrics;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -58,6 +59,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 /** Tests the binary port's responses to protocol violations, with and without TLS. */
 @Timeout(120)
 @ExtendWith(LeakWatch.class)
+@Tag("gate")
 class BinaryAbuseTest {
     private static final int RANDOM_CONNECTIONS = 60;
     private static final int RANDOM_MESSAGES = 30;

@@ -15,6 +15,7 @@ import io.bourse.trading.OrderType;
 import io.bourse.trading.SelfTradePrevention;
 import io.bourse.trading.Side;
 import io.bourse.trading.TimeInForce;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,6 +45,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * orders of all. The four streams of reports must be equal, agree with PostgreSQL, and contain the state of every answer.
  */
 @Timeout(120)
+@Tag("gate")
 class FourDoorsTest {
     private static final String MARKET = "ALL_QUO";
     private static final int REQUESTS_OF_DOOR = 120;

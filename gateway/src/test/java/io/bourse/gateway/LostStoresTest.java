@@ -7,6 +7,7 @@ import io.bourse.gateway.testing.TestExchange;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -20,6 +21,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The log is the only source of users and custody: PostgreSQL and Redis may stop, fall back in time, or be lost. */
 @Timeout(120)
+@Tag("gate")
 class LostStoresTest {
     private static final String PASSWORD = "correct horse";
     private static final String BALANCES = "/api/v1/user/balances";

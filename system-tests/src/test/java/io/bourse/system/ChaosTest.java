@@ -43,6 +43,7 @@ final class ChaosTest {
 
     /** The campaign of {@code .ci/run}. A campaign draws every one of its kinds before it repeats one. */
     @Test
+    @Tag("gate")
     void shouldKeepEveryPromiseUnderKillsAPartitionAndAPause() throws IOException, InterruptedException {
         final List<String> kinds = List.of("kill-leader", "kill-gateway", "kill-persistence", "isolate-leader", "pause-gateway");
         check("gate", Seeds.seed(), kinds.size(), "--kinds", String.join(",", kinds));

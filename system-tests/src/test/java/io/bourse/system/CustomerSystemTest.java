@@ -11,6 +11,7 @@ import jakarta.mail.internet.MimeMessage;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,6 +33,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Mail, verification levels and the proof of liabilities, on a real exchange with a mail server on loopback. */
+@Tag("gate")
 final class CustomerSystemTest {
     /** That of every {@link Customer}. */
     private static final String PASSWORD = "only for this run";

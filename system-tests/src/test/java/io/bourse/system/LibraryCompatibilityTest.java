@@ -37,7 +37,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Programs that were compiled or written against the libraries of a release work with those of this build. */
-@Tag("slow")
+@Tag("gate")
 final class LibraryCompatibilityTest {
     private static final Path ROOT = Path.of(System.getProperty("bourse.root", ".."));
     /** The libraries, and the types and codecs in their signatures. In release 0.4.0 the engine was a part of the node. */

@@ -2,6 +2,7 @@ package io.bourse.system;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.rest.RestClient;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -20,6 +21,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * <p>To record a release, add it to {@link Release}, add its new requests to {@code requests.txt}, and run this test with
  * {@code -Dbourse.record=VERSION}. A recording is never changed afterwards.
  */
+@Tag("gate")
 final class RecordedProgramsTest {
     private static final Path ROOT = Path.of(System.getProperty("bourse.root", ".."));
     private static final Path FOLDER = ROOT.resolve("system-tests/src/test/resources/releases");

@@ -26,7 +26,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The folders and backups that earlier releases stored open in this one. */
-@Tag("slow")
+@Tag("gate")
 @Order(ExchangeProcess.MANY_PROCESSES)
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 final class ReleasedDataSystemTest {

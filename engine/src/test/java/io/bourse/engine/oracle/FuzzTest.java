@@ -2,6 +2,7 @@ package io.bourse.engine.oracle;
 
 import io.bourse.Figures;
 import io.bourse.testing.Seeds;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
@@ -17,19 +18,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class FuzzTest {
     /** So many reach every command, reason and event. */
     private static final int COVERING_SEEDS = 5_100;
-    private static final int SEEDS = Integer.getInteger("fuzz.seeds", COVERING_SEEDS);
+    private static final int SEEDS = Integer.getInteger("fuzz.seeds", 500);
     private static final int COMMANDS_PER_SEED = Integer.getInteger("fuzz.commands", 2_000);
     private static final long TIMEOUT_NS = TimeUnit.MINUTES.toNanos(20);
 
     @Test
     void shouldDoWhatTheOracleDoes() {
-        final Coverage coverage = compare(Seeds.seed(), SEEDS);
-        if (SEEDS >= COVERING_SEEDS) {
-            assertCovered(coverage);
-        }
+        compare(Seeds.seed(), SEEDS);
     }
 
-    private static void assertCovered(final Coverage coverage) {
+    @Test
+    @Tag("gate")
+    void shouldReachEveryCommandReasonAndEvent() {
+        final Coverage coverage = compare(Seeds.seed() + SEEDS, COVERING_SEEDS);
         assertEquals(List.of(), coverage.missing(), "never occurred");
         assertTrue(coverage.of(EventKind.TRADE) * 100 > 3 * coverage.commands, "trades: " + coverage);
         assertTrue(coverage.of(EventKind.TRIGGERED) * 1_000 > 3 * coverage.commands, "triggered stops: " + coverage);

@@ -17,6 +17,7 @@ import io.bourse.schema.TimeInForce;
 import io.bourse.testing.Seeds;
 import org.agrona.concurrent.AgentTerminationException;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -46,6 +47,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Four months of trading: partitions, archiving, exports, and what is rebuilt and restored from them. */
+@Tag("gate")
 class LongHistoryTest {
     private static final long MARCH_NS = ns("2030-03-01T00:00:00Z");
 
