@@ -38,7 +38,7 @@ final class EvmPayments {
     private static final Logger LOGGER = LoggerFactory.getLogger(EvmPayments.class);
     /** The addresses that are looked at for each asset in a round. */
     private static final int SWEEPS_MAX = 16;
-    /** The pause after a sweep has failed, as from an address that the token has blocked. */
+    /** The pause after sweeps have failed, as from an address that the token has blocked. */
     private static final Duration SWEEP_RETRY = Duration.ofDays(1);
     private static final BigDecimal RESERVE_STEP = BigDecimal.valueOf(4);
     private static final Pattern KNOWN =

@@ -9,6 +9,8 @@ import java.util.stream.Collectors;
 
 /** The payments of the wallet and the slots that they have reserved. */
 public final class Payments {
+    /** A sweep can fail once by chance, or lose its nonce to one that lost records no longer have. Each failure may cost gas. */
+    private static final int FAILURES_MAX = 3;
     private static final String UNMINED = "is_open and slot not in (select slot from spends)";
 
     private final Sql sql;
@@ -53,11 +55,11 @@ public final class Payments {
         return sql.text("select 1 from reserved where slot = ?", slot) != null;
     }
 
-    /** Whether a payment from or to an address is open, or one from it has failed since a time. */
+    /** Whether a payment from or to an address is open, or too many from it have failed since a time. */
     public boolean isBusy(final long number, final String address, final long failedSinceMs) {
         return sql.text("select 1 from payments where is_open and (sender = ? or address = ?)", number, address) != null ||
-            sql.text("select 1 from payments where sender = ? and signed_ms > ? and outcome = 'REJECTED'",
-                number, failedSinceMs) != null;
+            sql.number(0, "select count(*) from payments where sender = ? and signed_ms > ? and outcome = 'REJECTED'",
+                number, failedSinceMs) >= FAILURES_MAX;
     }
 
     /** The sum of the withdrawals of an asset that were signed since a time and have not failed. */
