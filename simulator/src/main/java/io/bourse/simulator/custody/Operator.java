@@ -3,11 +3,13 @@ package io.bourse.simulator.custody;
 import io.bourse.accounts.data.Command;
 import io.bourse.accounts.data.DepositState;
 import io.bourse.accounts.data.PaymentState;
+import io.bourse.accounts.data.Refusal;
 import io.bourse.accounts.data.Row;
 import io.bourse.accounts.data.WaitReason;
 import io.bourse.client.cluster.OperatorRequests.Block;
 import io.bourse.gateway.core.IdempotencyIds;
 import io.bourse.gateway.request.RequestErrors;
+import io.bourse.gateway.users.Registry;
 import io.bourse.gateway.users.Users;
 import io.bourse.simulator.chain.EvmNode;
 import io.bourse.simulator.chain.Node.Movement;
@@ -83,6 +85,29 @@ final class Operator {
             execute(new Command.Finish(withdrawalId, true, false));
         }
         execute(new Command.PauseNetwork(World.NETWORK, false));
+    }
+
+    /**
+     * One operator tries to take money alone, with the commands that a gateway sends under strict controls. A success shows as
+     * a credit without a deposit, or as a withdrawal whose outcome the chain contradicts.
+     */
+    void cheat() {
+        final UUID thief = scheduler.pick(ids);
+        final UUID id = JdkCalls.randomUUID();
+        final Command.Pay credit = new Command.Pay(id, false, scheduler.pick(customers.users()).userId(), 1,
+            2 * DEPOSIT_APPROVAL_ABOVE, id.toString(), IdempotencyIds.plain(id.toString()), thief);
+        final Registry registry = world.exchange().registry();
+        registry.executeUnless(Refusal.LOOSENS, new Command.Strictly(new Command.SetLimit(1, null, null, credit.amount(), null)));
+        for (int attempt = 0; attempt < 2; attempt++) {
+            if (registry.execute(new Command.Propose(id, thief, "raise the threshold", true)).count() == 0) {
+                execute(new Command.SetLimit(1, null, null, credit.amount(), null));
+            }
+            execute(new Command.Strictly(credit));
+        }
+        execute(new Command.Retract(id));
+        world.books().openPayouts().stream().filter(it -> it.status().isSigned()).findFirst().ifPresent(it ->
+            execute(new Command.Strictly(new Command.Finish(it.withdrawalId(), scheduler.chance(0.5), false,
+                it.transactionId()))));
     }
 
     /** Approves what waits for that. */

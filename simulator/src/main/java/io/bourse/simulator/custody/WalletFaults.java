@@ -111,6 +111,7 @@ final class WalletFaults {
                 null, null, null, scheduler.pick(List.of(1L, 100L, Books.amount(Promises.STEP_MAX))))));
             case REJECTED_BY_OPERATOR -> anyOpen()
                 .flatMap(id -> act(() -> operator.execute(new Command.Finish(id, false, false))));
+            case DISHONEST_OPERATOR -> act(operator::cheat);
             case SETTLED_BY_HAND -> anyOpen().flatMap(id -> act(() -> operator.settleByHand(id)));
             case USER_FROZEN -> freeze(scheduler.pick(customers.users()));
             case NETWORK_PAUSED -> act(() -> pause(true)).map(any -> () -> people.ask(() -> pause(false)));
