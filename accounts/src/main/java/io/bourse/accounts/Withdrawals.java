@@ -135,17 +135,23 @@ final class Withdrawals {
         }
     }
 
-    /** Refuses an outcome that only a wallet can know. */
+    /** Refuses an outcome that only a wallet can know, and the refund of what a custodian may have paid. */
     void requireOperatorMay(final Command.Finish it) {
         final Payout payout = payout(it.withdrawalId());
-        if (payout != null) {
-            final PaymentStep step = PaymentStep.ofOutcome(payout.status(), it.isSettled(), it.transactionId() != null);
-            Refused.require(step.party() != PaymentStep.Party.WALLET, Refusal.WALLET_ONLY);
-            if (step == PaymentStep.SETTLE_UNSIGNED) {
-                Refused.require(payout.status() != PaymentState.HELD, Refusal.APPROVAL_NEEDED);
-                Refused.require(it.transactionId() != null, Refusal.TRANSACTION_NEEDED);
-            }
+        if (payout == null) {
+            Refused.require(it.isSettled() || !isWithCustodian(target(it.withdrawalId())), Refusal.LOOSENS);
+            return;
         }
+        final PaymentStep step = PaymentStep.ofOutcome(payout.status(), it.isSettled(), it.transactionId() != null);
+        Refused.require(step.party() != PaymentStep.Party.WALLET, Refusal.WALLET_ONLY);
+        if (step == PaymentStep.SETTLE_UNSIGNED) {
+            Refused.require(payout.status() != PaymentState.HELD, Refusal.APPROVAL_NEEDED);
+            Refused.require(it.transactionId() != null, Refusal.TRANSACTION_NEEDED);
+        }
+    }
+
+    private static boolean isWithCustodian(final Target target) {
+        return target != null && target.status() == Target.State.PENDING && target.reportAttempts() > 0;
     }
 
     /** A pause does not prevent it: after a restore, operators settle what the wallet has paid. */

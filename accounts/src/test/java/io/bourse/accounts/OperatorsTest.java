@@ -224,6 +224,17 @@ class OperatorsTest {
         ok(new Command.Strictly(new Command.Finish(withdraw(address, 10, "rejected"), false, false)));
     }
 
+    @Test
+    void shouldNeedConsentToRefundWhatTheCustodianWasToldToPay() {
+        final long address = fundedAddress(null);
+        ok(new Command.Strictly(new Command.Finish(withdraw(address, 10, "unreported"), false, false)));
+
+        final long reported = withdraw(address, 10, "reported");
+        ok(new Command.BeginReport(reported));
+        assertEquals("LOOSENS", bench.run(new Command.Strictly(new Command.Finish(reported, false, false))));
+        ok(new Command.Strictly(new Command.Finish(reported, true, false)));
+    }
+
     /** The first operator begins one of each kind. Returns the id of the withdrawal. */
     private long beginEverything() {
         final long address = fundedAddress(null);
