@@ -123,7 +123,8 @@ final class Networks {
         final long accountId = owners.trader(pay.userId()).accountId();
         final UUID id = pay.idempotencyId();
         final boolean wasCredited = Payments.isUsed(funds, accountId, id);
-        final boolean wasHeld = rows.get(Deposit.class, Index.DEPOSIT.path(id)) != null;
+        final Deposit held = rows.get(Deposit.class, Index.DEPOSIT.path(id));
+        final boolean wasHeld = held != null;
         DepositState state = DepositState.after(it.status(), wasCredited);
         if (it.status() == DepositState.CREDITED) {
             final int operatorsNeeded = payments.pay(pay, Payments.Sender.WALLET, funds);
@@ -131,8 +132,11 @@ final class Networks {
         }
         final boolean isCreditedNow = !wasCredited && state == DepositState.CREDITED;
         final boolean wasCreditedByOperator = wasCredited && wasHeld;
+        // Only a report of CREDITED is compared with what was credited. Another one may be rounded to a newer step.
+        final boolean isUnchecked = it.status() != DepositState.CREDITED && owners.hasRules(RuleLevel.V0_10);
+        final long amount = wasCreditedByOperator && isUnchecked ? held.amount() : pay.amount();
         if (isCreditedNow || wasCreditedByOperator) {
-            add(rows, network, pay.amount());
+            add(rows, network, amount);
         }
         if (isCreditedNow && isToOwnAddress(it) && owners.hasRules(RuleLevel.V0_10)) {
             payments.onCreditedToOwnAddress(pay, network.asset());
@@ -141,7 +145,7 @@ final class Networks {
             // The wallet's approval said that the deposit was final.
             rows.list(Row.DepositApproval.class, Index.DEPOSIT_APPROVAL.path(id)).forEach(rows::remove);
         }
-        rows.put(new Deposit(id, accountId, it.network(), network.asset(), pay.amount(), it.address(), it.transactionId(),
+        rows.put(new Deposit(id, accountId, it.network(), network.asset(), amount, it.address(), it.transactionId(),
             pay.reference(), it.confirmations(), state, it.seen()));
         return state;
     }

@@ -208,6 +208,17 @@ class OperatorsTest {
     }
 
     @Test
+    void shouldCountTheAmountThatWasApprovedWhenTheWalletRoundsItAnew() {
+        ok(new Command.SetNetwork(ASSET, new Row.Network("NET", "A", "text", false, 1, 0, 1, 0, 1, true, 0)));
+        ok(new Command.SetLimit(ASSET, null, null, 10L, null));
+        ok(new Command.NoteDeposit(pay(first, bob, 77, "chain"), "NET", "a", "t", 1, DepositState.CREDITED, Instant.EPOCH));
+        ok(pay(second, bob, 77, "chain"));
+        ok(new Command.NoteDeposit(pay(first, bob, 70, "chain"), "NET", "a", "t", 1, DepositState.PENDING, Instant.EPOCH));
+
+        assertEquals(77, ((Row.Network) bench.find(Index.NETWORK).getFirst()).netDeposits());
+    }
+
+    @Test
     void shouldLeaveTheOutcomeOfASignedWithdrawalToTheWallet() {
         final long address = fundedAddress("NET");
         final long signed = withdraw(address, 10, "signed");
