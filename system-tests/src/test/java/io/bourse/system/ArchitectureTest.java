@@ -45,7 +45,8 @@ final class ArchitectureTest {
         exchange = new ClassFileImporter().withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
             .withImportOption(location -> !location.contains("/test-classes/") && !location.contains("-tests.jar"))
             .withImportOption(location -> !location.contains("/testing/target/"))
-            // This module checks the exchange from outside. It is not part of the exchange and may depend on everything.
+            // These modules check the exchange from outside. They are not part of it and may depend on everything.
+            .withImportOption(location -> !location.contains("/io/bourse/simulator/"))
             .withImportOption(location -> !location.contains("/io/bourse/system/")).importPackages("io.bourse");
         for (final String name : List.of("engine", "accounts", "service", "node", "wire", "client", "gateway", "marketdata",
             "persistence", "wallet", "tools", "deploy")) {
