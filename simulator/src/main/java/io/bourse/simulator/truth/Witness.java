@@ -1,5 +1,6 @@
 package io.bourse.simulator.truth;
 
+import io.bourse.schema.OrderStatus;
 import io.bourse.simulator.host.Trace;
 
 import java.util.EnumSet;
@@ -89,9 +90,18 @@ public final class Witness {
             LongStream.iterate(newestReport, each -> each > 0, each -> each - 1)).filter(matches).findFirst();
         if (number.isPresent()) {
             onReport(number.getAsLong(), told);
+        } else if (isLastFill(told)) {
+            onUnnumberedReport(told.plus(new Facts().with(Fact.STATUS, OrderStatus.PARTIALLY_FILLED)));
         } else {
             fail(told, "has received a report of something that never happened: " + told);
         }
+    }
+
+    /** An order by amount can end with a prevented trade. A protocol that does not report it calls the last fill FILLED. */
+    private boolean isLastFill(final Facts told) {
+        return told.get(Fact.STATUS) == OrderStatus.FILLED && order(told).map(TrueOrder::now)
+            .filter(now -> now.get(Fact.STATUS) == OrderStatus.FILLED).filter(now -> now.number(Fact.QUOTE_AMOUNT) > 0)
+            .filter(now -> now.number(Fact.EXECUTED) == told.number(Fact.EXECUTED)).isPresent();
     }
 
     /** A response has described an order. That must have been true at some time since the request was sent. */
