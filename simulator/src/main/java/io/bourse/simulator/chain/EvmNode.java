@@ -24,6 +24,8 @@ public final class EvmNode extends Node<EvmNode.Tx, EvmNode.State> {
     public static final String ETHER = "ETH";
     public static final String TOKEN = "GOLD";
     public static final String TOKEN_CONTRACT = "0x" + "70".repeat(20);
+    /** The error for a transaction to a recipient that the node censors. */
+    public static final String CENSORED = "the recipient is not allowed";
 
     private static final int DECIMALS = 18;
     private static final int SERVER_ERROR = -32_000;
@@ -261,7 +263,7 @@ public final class EvmNode extends Node<EvmNode.Tx, EvmNode.State> {
         require(it.nonce >= state.nonce(it.from), "nonce too low");
         require(it.gas >= PLAIN_GAS + rollup.extraGas, "intrinsic gas too low");
         require(state.balance(ETHER, it.from).compareTo(cost(it)) >= 0, "insufficient funds for gas * price + value");
-        require(!censored.contains(it.to), "the recipient is not allowed");
+        require(!censored.contains(it.to), CENSORED);
         require(rival.filter(other -> it.price.multiply(BigInteger.TEN)
             .compareTo(other.price.multiply(BigInteger.valueOf(11))) < 0)
             .isEmpty(), "replacement transaction underpriced");

@@ -148,6 +148,11 @@ final class Operator {
         if (round.problems().stream().anyMatch(problem -> problem.contains("short of") || problem.contains("send some"))) {
             world.setup.assets().forEach(asset -> world.node.pay(asset, world.hotAddress(), BigDecimal.TEN));
         }
+        if (round.problems().stream().anyMatch(problem -> problem.contains(EvmNode.CENSORED))) {
+            round.waits().entrySet().stream().filter(wait -> wait.getValue() == WaitReason.NODE)
+                .map(wait -> Long.parseLong(wait.getKey())).sorted()
+                .forEach(id -> execute(new Command.Finish(id, false, false)));
+        }
         if (world.node instanceof final EvmNode evm) {
             evm.untraceableHeights().stream().filter(height -> round.problems().stream()
                 .anyMatch(it -> it.contains("block " + height + " ") || it.contains("block " + height + ":")))
