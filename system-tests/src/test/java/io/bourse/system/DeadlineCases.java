@@ -51,9 +51,9 @@ abstract class DeadlineCases {
             exchange.signal("CONT", "gateway");
         }
         exchange.awaitReady();
-        user.delete("/api/v1/orders").ok();
+        user.delete("/api/v1/orders?market=SOL_USDC").ok();
         assertEquals(1, user.get("/api/v1/user/trades").ok().json().size());
-        seller.delete("/api/v1/orders").ok();
+        seller.delete("/api/v1/orders?market=SOL_USDC").ok();
     }
 
     @Test
