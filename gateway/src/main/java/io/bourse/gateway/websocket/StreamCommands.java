@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -53,24 +54,33 @@ final class StreamCommands extends SessionCommands {
         this.firstNames = firstNames;
     }
 
+    /**
+     * Completes when the markets in a URL have been looked up. The handshake waits for it, because its response tells the client
+     * that no update is missing from then on.
+     */
+    static CompletableFuture<Void> lookUp(final SocketServices services, final List<String> names) {
+        final boolean isAnyUnknown = services.streams().stream()
+            .anyMatch(streams -> names.stream().filter(streams::isName).anyMatch(name -> streams.canonical(name) == null));
+        return isAnyUnknown ? services.catalogue().refreshSoon() : CompletableFuture.completedFuture(null);
+    }
+
+    /** Subscribes before the handshake. No frame can be written until after it. */
     @Override
     protected void onOpen() {
-        if (firstNames.isEmpty()) {
+        final Executor afterHandshake = session().channel().eventLoop();
+        if (firstNames.stream().anyMatch(this::mayExistUnread)) {
+            // A client that subscribes by the URL expects no response, and would wait for updates for ever.
+            afterHandshake.execute(
+                () -> session().close(StreamFanout.RESTART, "this gateway has not read the markets yet: reconnect"));
             return;
         }
         // Some clients put a connection number into the URL: texts that do not look like stream names are ignored.
-        await(catalogueOf(firstNames), (nothing, failure) -> {
-            if (firstNames.stream().anyMatch(this::mayExistUnread)) {
-                // A client that subscribes by the URL expects no response, and would wait for updates for ever.
-                session().close(StreamFanout.RESTART, "this gateway has not read the markets yet: reconnect");
-                return;
-            }
-            if (firstNames.stream().anyMatch(name -> name.contains("@") && canonical(name) == null)) {
-                fail(services.catalogue().unknown("UNKNOWN_STREAM", "The URL names an unknown stream or market."), null);
-            }
-            subscribeAll(firstNames.stream().map(this::canonical).filter(Objects::nonNull).toList(),
-                () -> { }, error -> session().close(WebSocketCloseStatus.POLICY_VIOLATION, error.code()));
-        });
+        if (firstNames.stream().anyMatch(name -> name.contains("@") && canonical(name) == null)) {
+            afterHandshake.execute(
+                () -> fail(services.catalogue().unknown("UNKNOWN_STREAM", "The URL names an unknown stream or market."), null));
+        }
+        subscribeAll(firstNames.stream().map(this::canonical).filter(Objects::nonNull).toList(),
+            () -> { }, error -> session().close(WebSocketCloseStatus.POLICY_VIOLATION, error.code()));
     }
 
     @Override

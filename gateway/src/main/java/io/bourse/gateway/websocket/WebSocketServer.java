@@ -28,6 +28,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -119,6 +120,20 @@ public final class WebSocketServer implements WebSocketUpgrade, AutoCloseable {
     @Override
     public void upgrade(final ChannelHandlerContext context, final RawRequest request) {
         final Channel channel = context.channel();
+        final CompletableFuture<Void> lookUp = StreamCommands.lookUp(services, names(request));
+        if (lookUp.isDone()) {
+            open(channel, request);
+            return;
+        }
+        channel.config().setAutoRead(false);
+        lookUp.whenCompleteAsync((nothing, failure) -> {
+            if (channel.isActive()) {
+                open(channel, request);
+            }
+        }, channel.eventLoop());
+    }
+
+    private void open(final Channel channel, final RawRequest request) {
         final ChannelPipeline pipeline = channel.pipeline();
         final FullHttpRequest upgrade = new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, request.target(),
             Unpooled.EMPTY_BUFFER, request.headers(), EmptyHttpHeaders.INSTANCE);
