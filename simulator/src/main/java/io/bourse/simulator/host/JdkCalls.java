@@ -14,6 +14,7 @@ import java.time.ZoneId;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
@@ -123,6 +124,11 @@ public final class JdkCalls {
     }
 
     @Replaces(Executors.class)
+    public static ExecutorService newThreadPerTaskExecutor(final ThreadFactory threads) {
+        return new ThreadPerTask(threads);
+    }
+
+    @Replaces(Executors.class)
     public static ScheduledExecutorService newSingleThreadScheduledExecutor(final ThreadFactory threads) {
         return new VirtualTimer(caller());
     }
@@ -214,7 +220,7 @@ public final class JdkCalls {
         return loops.next().shutdownGracefully(quietPeriod, timeout, unit);
     }
 
-    private static boolean poll(final BooleanSupplier condition, final long timeoutNs) {
+    static boolean poll(final BooleanSupplier condition, final long timeoutNs) {
         final long beginNs = nanoTime();
         while (!condition.getAsBoolean()) {
             if (nanoTime() - beginNs >= timeoutNs) {
