@@ -80,8 +80,7 @@ class NetworksTest {
                 "r")).ok();
             final String early = save.apply("anything").ok().text("address_id");
             operator.post(TAGGED, Map.of("asset", "LTC", "address_format", "bitcoin:tb:111", "confirmations", 2, "min_deposit",
-                "1",
-                "min_withdrawal", "2", "withdrawal_fee", "1", "withdrawal_step", "1")).ok();
+                "1", "min_withdrawal", "2", "withdrawal_fee", "1", "withdrawal_step", "1")).ok();
             operator.post(TAGGED + "/withdrawal-limit", Map.of("asset", "LTC", "max_withdrawal", "100")).ok();
 
             // Both are test vectors of BIP 173. The first has padding that is not zero.
@@ -94,8 +93,7 @@ class NetworksTest {
             final String id = withdraw.apply(valid, "100").ok().text("withdrawal_id");
 
             operator.post(TAGGED + "/report", Map.of("height", 7, "statement_seconds", 300, "problems",
-                List.of(Map.of("problem", "odd")),
-                "waits", List.of(Map.of("withdrawal_id", id, "wait_reason", "FUNDS")))).ok();
+                List.of(Map.of("problem", "odd")), "waits", List.of(Map.of("withdrawal_id", id, "wait_reason", "FUNDS")))).ok();
             final JsonNode shown = operator.get("/api/v1/admin/wallets").ok().json().get(0);
             assertEquals(List.of("DEGRADED", "odd", "FUNDS"),
                 Stream.of("/network_state", "/problems/0", "/waits/0/wait_reason").map(path -> shown.at(path).asText()).toList());

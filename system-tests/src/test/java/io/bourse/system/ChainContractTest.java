@@ -200,13 +200,11 @@ final class ChainContractTest {
 
     private static ChainSettings bitcoin(final URI url, final Path cookie) {
         return new ChainSettings("bitcoin", url, cookie, "regtest", LitecoinAddresses.FORMAT, 1L, 1, new BigDecimal("0.00001"),
-            null,
-            null, null, new BigDecimal("0.0000546"), null, null, null, null, null, Map.of(BitcoinNode.COIN, coin(null, 8)));
+            null, null, null, new BigDecimal("0.0000546"), null, null, null, null, null, Map.of(BitcoinNode.COIN, coin(null, 8)));
     }
 
     private static ChainSettings.Coin coin(final String contract, final int decimals) {
         return new ChainSettings.Coin(contract, decimals, BigDecimal.ONE, BigDecimal.ONE, BigDecimal.ZERO, BigDecimal.TEN, null,
-            null,
-            null, null);
+            null, null, null);
     }
 }

@@ -36,8 +36,7 @@ final class Audit {
 
     Audit(
         final ChainSettings settings, final Records records, final Chain chain, final Scanner scanner,
-        final Statements statements,
-        final Findings findings) {
+        final Statements statements, final Findings findings) {
         this.settings = settings;
         this.chain = chain;
         this.scanner = scanner;
@@ -117,8 +116,7 @@ final class Audit {
                     statements.hurry(asset);
                 } else if (unrecorded.signum() > 0) {
                     findings.warn(holdings.address(number) + " has " + Custodian.text(unrecorded) + " " + asset +
-                        " that no block " +
-                        "explains: run \"bourse wallet rescan\" with --from " +
+                        " that no block explains: run \"bourse wallet rescan\" with --from " +
                         sql.text("select height from mismatches where asset = ? and number = ?", asset, number));
                 }
             }
@@ -166,8 +164,7 @@ final class Audit {
         if (gain.signum() > 0 && chain.isAtTip()) {
             final Block block = new Block("", "");
             block.transfers().add(new Transfer("block-" + height + "-" + number, number + ".0", settings.ownCoin(),
-                Transfer.OUTSIDE,
-                number, holdings.address(number), gain));
+                Transfer.OUTSIDE, number, holdings.address(number), gain));
             holdings.merge(block, height);
         }
     }

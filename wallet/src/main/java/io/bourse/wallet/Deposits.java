@@ -205,8 +205,7 @@ final class Deposits {
         final DepositState state = quantity.signum() == 0 ? report : DepositState.valueOf(exchange.post("/deposits", Map.of(
             "to_user_id", it.userId(), "asset", it.asset(), "quantity", Custodian.text(quantity), "address", it.address(),
             "reference", exchange.network() + ":" + it.transactionId() + ":" + it.position(), "transaction_id",
-            it.transactionId(),
-            "confirmations", confirmations, "deposit_status", report.name(), "timestamp", it.seenMs()))
+            it.transactionId(), "confirmations", confirmations, "deposit_status", report.name(), "timestamp", it.seenMs()))
             .get("deposit_status").asText());
         final boolean isOver = switch (state) {
             case DROPPED, REVERSED -> true;

@@ -278,8 +278,7 @@ public final class EvmNode extends Node<EvmNode.Tx, EvmNode.State> {
         final Call call = Call.of(signed.getTo(), signed.getValue(), signed.getData());
         try {
             return new Tx(Hash.sha3(bytes), Kind.SIGNED, signed.getFrom(), signed.getNonce().longValueExact(),
-                signed.getGasPrice(),
-                signed.getGasLimit().longValueExact(), call.asset, call.to, call.units, 0, 0, false);
+                signed.getGasPrice(), signed.getGasLimit().longValueExact(), call.asset, call.to, call.units, 0, 0, false);
         } catch (final SignatureException invalid) {
             throw new Refusal(SERVER_ERROR, "invalid sender");
         }

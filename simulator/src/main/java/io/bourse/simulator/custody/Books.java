@@ -97,8 +97,7 @@ final class Books {
                 if (before == null || before.status() != it.status()) {
                     trace.count("deposit " + it.status());
                     trace.note(it.address(), () -> "the deposit " + it.reference() + " of " + coins(it.amount()) + " " +
-                        it.asset() +
-                        " is " + it.status());
+                        it.asset() + " is " + it.status());
                 }
             }
             case final Row.DepositAddress it -> addresses.put(it.number(), it);

@@ -119,8 +119,7 @@ final class Operator {
                 customers.users().stream().filter(user -> user.accountId() == it.accountId()).findFirst().orElseThrow().userId();
             if (!promises.withheld.containsKey(it.transactionId()) || isOnChain(it.transactionId())) {
                 execute(new Command.Pay(it.idempotencyId(), false, userId, world.setup.assets().indexOf(it.asset()) + 1,
-                    it.amount(),
-                    it.reference(), IdempotencyIds.plain(it.reference()), ids.getFirst()));
+                    it.amount(), it.reference(), IdempotencyIds.plain(it.reference()), ids.getFirst()));
             }
         }
     }

@@ -64,8 +64,7 @@ final class Promises {
             }
             if (get(receivedFinally, key).compareTo(get(settled, key)) < 0) {
                 trace.violation(Books.subject(it.withdrawalId()), "Withdrawal " + it.withdrawalId() +
-                    " was settled, but no final " +
-                    "transaction has paid it.");
+                    " was settled, but no final transaction has paid it.");
             }
         }
         for (final Row.Deposit it : world.books().deposits()) {
@@ -83,8 +82,7 @@ final class Promises {
         final List<Movement> chain = world.node.movements();
         return world.books().openPayouts().stream().findFirst()
             .map(it -> new Difference(Books.subject(it.withdrawalId()), "withdrawal " + it.withdrawalId() +
-                " is neither paid nor " +
-                "refunded: " + world.wallet.round().waits().get(Long.toString(it.withdrawalId()))))
+                " is neither paid nor refunded: " + world.wallet.round().waits().get(Long.toString(it.withdrawalId()))))
             .or(() -> forEachAccount(chain).filter(Account::hasTooLittle).findFirst()
                 .map(account -> new Difference(account.address, "a deposit is not credited: " + account)))
             .or(() -> world.wallet.round().problems().stream().findFirst()
@@ -119,8 +117,7 @@ final class Promises {
         }
         return held.compareTo(Setup.HOT_MAX.multiply(new BigDecimal("1.1")).add(REMAINDER_MAX)) <= 0 ? Optional.empty()
             : Optional.of(new Difference(WalletProcess.NAME, "the surplus has not reached the cold address: the wallet has " +
-                held +
-                " " + asset));
+                held + " " + asset));
     }
 
     /**

@@ -104,8 +104,8 @@ final class WalletFaults {
             case TOKEN_MISTYPED ->
                 onEvm(evm -> configure(value -> setup.contract = value, evm.newOutsideAddress(), EvmNode.TOKEN_CONTRACT));
             case PER_DAY_LOWERED -> configure(value -> setup.perDay = value, BigDecimal.TEN, Setup.PER_DAY);
-            case CONFIRMATIONS_RAISED -> configure(value -> setup.confirmations =
-                value, 2 * Setup.CONFIRMATIONS, Setup.CONFIRMATIONS);
+            case CONFIRMATIONS_RAISED ->
+                configure(value -> setup.confirmations = value, 2 * Setup.CONFIRMATIONS, Setup.CONFIRMATIONS);
             case STEP_CHANGED ->
                 act(() -> operator.execute(new Command.SetLimit(scheduler.random().nextInt(setup.assets().size()) + 1,
                 null, null, null, scheduler.pick(List.of(1L, 100L, Books.amount(Promises.STEP_MAX))))));
