@@ -14,6 +14,7 @@ import org.slf4j.LoggerFactory;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -114,6 +115,11 @@ public final class ClusterAgent implements AutoCloseable {
     }
 
     private static void onError(final Throwable failure) {
+        if (failure instanceof RejectedExecutionException) {
+            // A gateway stops its event loops before this agent, which must still take the cancels of closed connections.
+            LOGGER.info("a listener of the cluster agent has stopped: {}", failure.getMessage());
+            return;
+        }
         LOGGER.error("cluster agent", failure);
     }
 }
