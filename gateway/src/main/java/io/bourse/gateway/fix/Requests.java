@@ -227,9 +227,13 @@ final class Requests {
         }
     }
 
+    /** Whether it has been executed through another gateway. That can also happen while its order is looked up. */
+    private boolean isAnswered(final Message message) {
+        return !Queries.isQuery(message) && session.number(message) <= answeredNumber;
+    }
+
     private void send(final Message message, final RequestError refusal) throws FieldNotFound {
-        if (!Queries.isQuery(message) && session.number(message) <= answeredNumber) {
-            // It has already been executed through another gateway.
+        if (isAnswered(message)) {
             return;
         }
         final boolean mayRepeat = "Y".equals(message.getHeader().getOptionalString(PossResend.FIELD).orElse(""));
@@ -450,6 +454,9 @@ final class Requests {
         session.whenComplete(lookup, (found, failure) -> {
             isSearching = false;
             attempt(message, () -> {
+                if (isAnswered(message)) {
+                    return;
+                }
                 if (failure != null || found == null) {
                     throw notFound(failure);
                 }
