@@ -116,8 +116,15 @@ final class Requests {
         lastMsgSeqNum = 1;
     }
 
-    /** Consumes a number above those of all requests so far. */
+    /**
+     * Consumes a number above those of all requests so far. A restart of the numbers waits for the earlier requests. While they
+     * are stuck, the client may continue at another gateway, and a restart that arrives then would have its requests repeated.
+     */
     boolean mark() {
+        final boolean isRestart = RequestNumber.numbering(answeredNumber) != session.numbering();
+        if (isRestart && !unanswered.isEmpty()) {
+            return false;
+        }
         return publisher.skip(RequestNumber.of(session.numbering(), lastMsgSeqNum, RequestNumber.MARK));
     }
 
