@@ -122,7 +122,8 @@ final class ChaosCampaign {
         flowNs = System.nanoTime();
         startTraders(operator);
         customers =
-            new ChaosCustomers(ChaosExchange.GATEWAYS.stream().map(exchange::gatewayUrl).toList(), operator, chain, plan.seed());
+            new ChaosCustomers(ChaosExchange.GATEWAYS.stream().map(exchange::gatewayUrl).toList(), operator,
+                exchange.custodian(), chain, plan.seed());
         customerThread = Thread.ofPlatform().daemon().name("customers").start(customers);
         for (final String gateway : ChaosExchange.GATEWAYS) {
             final MarketWatch watch = new MarketWatch(exchange.gatewayUrl(gateway));

@@ -36,6 +36,7 @@ final class ChaosCustomers implements Runnable, AutoCloseable {
     private final ChaosWallet wallet = new ChaosWallet();
     private final List<String> urls;
     private final RestClient operator;
+    private final RestClient custodian;
     private final ChaosChain chain;
     private final Random random;
     private final List<Customer> customers = new ArrayList<>();
@@ -58,9 +59,11 @@ final class ChaosCustomers implements Runnable, AutoCloseable {
     }
 
     /** @param chain null for none */
-    ChaosCustomers(final List<String> urls, final RestClient operator, final ChaosChain chain, final long seed) {
+    ChaosCustomers(
+        final List<String> urls, final RestClient operator, final RestClient custodian, final ChaosChain chain, final long seed) {
         this.urls = urls;
         this.operator = operator;
+        this.custodian = custodian;
         this.chain = chain;
         random = new Random(seed);
         operator.post("/api/v1/admin/assets", Map.of("symbol", ASSET, "decimals", 0)).ok();
@@ -250,7 +253,7 @@ final class ChaosCustomers implements Runnable, AutoCloseable {
         for (final JsonNode event : wallet.takeUntold()) {
             final Map<String, ?> outcome =
                 Map.of("outcome", ChaosWallet.pays(event.path("quantity").asLong()) ? "settle" : "reject");
-            answer(at -> operator.at(at).post("/api/v1/admin/withdrawals/" + event.path("withdrawal_id").asText(), outcome),
+            answer(at -> custodian.at(at).post("/api/v1/admin/withdrawals/" + event.path("withdrawal_id").asText(), outcome),
                 200, 404);
         }
     }

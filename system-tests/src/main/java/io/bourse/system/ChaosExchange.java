@@ -184,6 +184,11 @@ final class ChaosExchange implements AutoCloseable {
         }
     }
 
+    /** A client with the key of the custodian, after {@link #setUp}. */
+    RestClient custodian() {
+        return RestClient.signed(gatewayUrl("g1"), OperatorAccount.USER_ID.toString(), custodian.apiKey(), custodian.apiSecret());
+    }
+
     /** Starts the wallet, after {@link #setUp}, with the text of its {@code chains.json}. It asks only the first gateway. */
     void startWallet(final String chains) throws IOException {
         final Path wallet = folder.resolve("wallet");
