@@ -52,7 +52,7 @@ abstract class DeadlineCases {
         }
         exchange.awaitReady();
         user.delete("/api/v1/orders?market=SOL_USDC").ok();
-        assertEquals(1, user.get("/api/v1/user/trades").ok().json().size());
+        assertEquals(1, user.get("/api/v1/user/trades?market=SOL_USDC").ok().json().size());
         seller.delete("/api/v1/orders?market=SOL_USDC").ok();
     }
 
