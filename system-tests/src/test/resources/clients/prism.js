@@ -77,6 +77,9 @@ const tests = {
     const { orders } = await api['POST /api/v1/orders']({ market, orders: [{ side: 'BUY', price: '40', quantity: '0.5' },
       { side: 'BUY', price: '0.001', quantity: '0.5' }] });
     assert.equal(orders[1].status, 'Failed to Create Order');
+    await api['PUT /api/v1/orders']({ orders: [{ order_id: orders[0].order_id, quantity: '0.4' }] });
+    const { stp_mode } = await api['GET /api/v1/user/self-trade-prevention']();
+    await api['POST /api/v1/user/self-trade-prevention']({ stp_mode });
     await api['POST /api/v1/orders/cancel']({ orders: [{ order_id: orders[0].order_id }, { order_id: '1' }] });
     const { order_list_id } = await api['POST /api/v1/order/list']({ market, list_type: 'OCO', orders: [
       { side: 'BUY', type: 'LIMIT_MAKER', price: '40', quantity: '0.5' },
@@ -169,6 +172,7 @@ const tests = {
     await api['POST /api/v1/admin/markets/{symbol}/reference-price']({ symbol: 'ETH_USDT', price: '3300' }, operator);
     assert.equal((await api['GET /api/v1/admin/totals']({ asset: 'USDC' }, operator)).is_balanced, true);
     await api['GET /api/v1/admin/state']({}, operator);
+    await api['GET /api/v1/admin/wallets']({}, operator);
     await api['GET /api/v1/assets/{symbol}']({ symbol: 'SOL' });
     const [{ name, value }] = await api['GET /api/v1/admin/limits']({}, operator);
     await api['POST /api/v1/admin/limits/{name}']({ name, value }, operator);
