@@ -73,7 +73,7 @@ public record Custody(Services services) {
             }
             if (refused.refusal() == Refusal.ABOVE_NETWORK_MAX) {
                 final Row.Network network = networkOf((Command.Withdraw) command, asset, refused);
-                final long max = NetworkTerms.read(services.registry()).withdrawalMax(network).orElseThrow(() -> refused);
+                final long max = NetworkTerms.readWithdrawalMax(services.registry(), network).orElseThrow(() -> refused);
                 throw RequestError.badRequest("INVALID_AMOUNT", max == 0
                     ? asset.symbol() + " is no longer listed on " + network.network() + "."
                     : "On " + network.network() + " the quantity must be at most " + terms.coins(max) + ".");

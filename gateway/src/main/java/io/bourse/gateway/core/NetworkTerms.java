@@ -16,6 +16,12 @@ public record NetworkTerms(List<Row.Network> all, List<Row.WithdrawalMax> maxima
             registry.list(Row.WithdrawalMax.class, Index.WITHDRAWAL_MAX.path()));
     }
 
+    /** Asks the cluster for the maximum of one network alone. It is empty if the wallet has set none. */
+    public static OptionalLong readWithdrawalMax(final Registry registry, final Row.Network network) {
+        return registry.get(Row.WithdrawalMax.class, Index.WITHDRAWAL_MAX.path(network.network(), network.asset())).stream()
+            .mapToLong(Row.WithdrawalMax::amount).findFirst();
+    }
+
     public List<Row.Network> of(final Asset asset) {
         return all.stream().filter(each -> each.asset().equals(asset.symbol())).toList();
     }

@@ -99,7 +99,7 @@ final class WalletResource {
                 "The withdrawal_fee must be below min_withdrawal, and a multiple of a withdrawal_step above zero.");
         }
         registry.execute(new Command.SetNetwork(asset.assetId(), terms));
-        return Network.of(asset, terms, NetworkTerms.read(registry).withdrawalMax(terms));
+        return Network.of(asset, terms, NetworkTerms.readWithdrawalMax(registry, terms));
     }
 
     private Done limit(final HttpCall call) {
