@@ -25,8 +25,7 @@ final class ControlChecks {
     void run() {
         try (ClusterOperator members = ConfigOption.connect(ConfigOption.operator(host))) {
             final Registry registry = Registry.of(members);
-            final boolean isStrict =
-                registry.get(Row.Controls.class, Index.CONTROLS.path()).filter(Row.Controls::isStrict).isPresent();
+            final boolean isStrict = registry.hasStrictControls();
             report.check(isStrict, WARNING, "controls", "strict controls are " + (isStrict ? "on" : "off"),
                 "one operator can take money or an account; turn them on with POST /api/v1/admin/controls?is_strict=true");
             for (final Row.Proposal each : registry.list(Row.Proposal.class, Index.PROPOSAL.path())) {

@@ -75,6 +75,11 @@ public final class Registry {
             it.lastEventSequence() != null && eventSequence > it.lastEventSequence() && eventSequence <= it.skippedId());
     }
 
+    /** Whether the strict controls are on. */
+    public boolean hasStrictControls() {
+        return get(Row.Controls.class, Index.CONTROLS.path()).filter(Row.Controls::isStrict).isPresent();
+    }
+
     /** Executes a command. */
     public Outcome execute(final Command command) {
         final byte[] encoded = Codec.encode(command);

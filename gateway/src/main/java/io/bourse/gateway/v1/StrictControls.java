@@ -37,7 +37,7 @@ final class StrictControls {
     }
 
     boolean areOn() {
-        return registry.get(Row.Controls.class, Index.CONTROLS.path()).filter(Row.Controls::isStrict).isPresent();
+        return registry.hasStrictControls();
     }
 
     /** Executes the command of an operator. If the members find that it loosens a control, it needs consent first. */
