@@ -90,7 +90,7 @@ final class Scanner {
                 try {
                     rescan(asset, each.getValue());
                 } catch (final Problem problem) {
-                    findings.warn("the rescan" + (asset.equals(EVERYTHING) ? "" : " for " + asset) + " waits at block " +
+                    findings.warn(rescanName(asset) + " waits at block " +
                         sql.text("select next from rescans where asset = ?", asset) + ": " + problem.getMessage());
                 }
             }
@@ -169,7 +169,7 @@ final class Scanner {
             sql.run("update rescans set next = ? where asset = ?", height + 1, asset);
         }
         if (last < holdings.tip()) {
-            findings.warn("the rescan" + (asset.equals(EVERYTHING) ? "" : " for " + asset) + " has reached block " + last);
+            findings.warn(rescanName(asset) + " has reached block " + last);
             return;
         }
         sql.atomically(() -> {
@@ -179,6 +179,10 @@ final class Scanner {
                 sql.setMark(Audit.CURSOR, 0);
             }
         });
+    }
+
+    private static String rescanName(final String asset) {
+        return asset.equals(EVERYTHING) ? "the rescan" : "the rescan for " + asset;
     }
 
     private void rescanEverything(final long from) {
