@@ -16,6 +16,7 @@ import io.bourse.engine.ExchangeKind;
 import io.bourse.engine.RejectReason;
 import io.bourse.engine.RuleLevel;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,6 +57,14 @@ public final class Bench {
         bench.run(new Command.Open());
         bench.run(new Command.SetControls(false));
         return bench;
+    }
+
+    static UUID id(final String text) {
+        return UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    static Command.Pay pay(final UUID operator, final UUID user, final long amount, final String reference) {
+        return new Command.Pay(id(reference), false, user, ASSET, amount, reference, reference.strip(), operator);
     }
 
     public CommandHeader next() {

@@ -7,7 +7,6 @@ import io.bourse.accounts.data.Row;
 import io.bourse.engine.Limit;
 import org.junit.jupiter.api.Test;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -15,6 +14,8 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 
 import static io.bourse.accounts.Bench.ASSET;
+import static io.bourse.accounts.Bench.id;
+import static io.bourse.accounts.Bench.pay;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -93,13 +94,5 @@ class MemoryTest {
 
     private void ok(final Command command) {
         assertEquals("OK", bench.run(command), command::toString);
-    }
-
-    private static UUID id(final String text) {
-        return UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8));
-    }
-
-    private static Command.Pay pay(final UUID operator, final UUID user, final long amount, final String reference) {
-        return new Command.Pay(id(reference), false, user, ASSET, amount, reference, reference.strip(), operator);
     }
 }
