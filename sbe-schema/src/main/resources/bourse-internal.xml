@@ -583,6 +583,9 @@
     <field name="header" id="1" type="commandHeader"/>
     <field name="mode" id="2" type="SelfTradePrevention"/>
   </sbe:message>
+  <sbe:message name="SkipWhileConnected" id="73" description="Consumes a request number, unless the client session is no longer connected to this gateway. The result is MALFORMED in both cases, and only a consumed number gets a report">
+    <field name="header" id="1" type="commandHeader"/>
+  </sbe:message>
 
   <!-- ======== queries: through the log, so that they see everything acknowledged before; change nothing ======== -->
 

@@ -24,6 +24,7 @@ import io.bourse.schema.QueryOrderDecoder;
 import io.bourse.schema.QueryPriceCheckDecoder;
 import io.bourse.schema.QueryStateHashDecoder;
 import io.bourse.schema.ResultCode;
+import io.bourse.schema.SkipWhileConnectedDecoder;
 import io.bourse.schema.WithDeadlineDecoder;
 import io.bourse.schema.WithNonceDecoder;
 import io.bourse.wire.MessageBatch;
@@ -244,7 +245,9 @@ final class IngressAdapter {
             return;
         }
         events.begin(header.logPosition);
-        if (isWhole && unwrap()) {
+        if (templateId == SkipWhileConnectedDecoder.TEMPLATE_ID) {
+            skipWhileConnected();
+        } else if (isWhole && unwrap()) {
             admitAndExecute();
         } else {
             counters.malformedMessages.increment();
@@ -257,6 +260,14 @@ final class IngressAdapter {
         }
         events.end();
         egress.keep(session);
+    }
+
+    private void skipWhileConnected() {
+        if (!engine.isConnected(header)) {
+            engine.rejectMalformed(header);
+        } else if (engine.admit(header)) {
+            engine.rejectMalformed(header);
+        }
     }
 
     private boolean isWhole(final int templateId) {
@@ -301,7 +312,8 @@ final class IngressAdapter {
 
     private boolean mayBeEnclosed(final int templateId) {
         return switch (templateId) {
-            case SchemaVersions.UNKNOWN, GatewayLogonDecoder.TEMPLATE_ID, WithDeadlineDecoder.TEMPLATE_ID -> false;
+            case SchemaVersions.UNKNOWN, GatewayLogonDecoder.TEMPLATE_ID, WithDeadlineDecoder.TEMPLATE_ID,
+                SkipWhileConnectedDecoder.TEMPLATE_ID -> false;
             case WithNonceDecoder.TEMPLATE_ID -> header.commandTemplateId == WithDeadlineDecoder.TEMPLATE_ID;
             default -> !SchemaVersions.isQuery(templateId);
         };

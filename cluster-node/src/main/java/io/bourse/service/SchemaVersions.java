@@ -47,6 +47,7 @@ import io.bourse.schema.SetInstrumentStateDecoder;
 import io.bourse.schema.SetLimitDecoder;
 import io.bourse.schema.SetReferencePriceDecoder;
 import io.bourse.schema.SetSelfTradePreventionDecoder;
+import io.bourse.schema.SkipWhileConnectedDecoder;
 import io.bourse.schema.TransferDecoder;
 import io.bourse.schema.UseNonceDecoder;
 import io.bourse.schema.WithDeadlineDecoder;
@@ -109,6 +110,7 @@ final class SchemaVersions {
         return switch (templateId) {
             case GatewayLogonDecoder.TEMPLATE_ID -> GatewayLogonDecoder.BLOCK_LENGTH;
             case OpenSessionDecoder.TEMPLATE_ID -> OpenSessionDecoder.BLOCK_LENGTH;
+            case SkipWhileConnectedDecoder.TEMPLATE_ID -> SkipWhileConnectedDecoder.BLOCK_LENGTH;
             case NewOrderListDecoder.TEMPLATE_ID -> NewOrderListDecoder.BLOCK_LENGTH;
             case CancelUnfilledOrderDecoder.TEMPLATE_ID -> CancelUnfilledOrderDecoder.BLOCK_LENGTH;
             case CancelOrderListDecoder.TEMPLATE_ID -> CancelOrderListDecoder.BLOCK_LENGTH;

@@ -67,9 +67,9 @@ public final class CommandSchema {
             final List<Message> messages = new ArrayList<>();
             for (final Element message : children(root, "sbe:message")) {
                 final List<Element> fields = children(message, "field");
-                // These carry the bytes of the module accounts or of another command, and have tests of their own.
-                final boolean isCarrier =
-                    message.getAttribute("name").matches("AccountsCommand|QueryAccounts|RowChanged|WithNonce|WithDeadline");
+                // These carry the bytes of the module accounts, another command or nothing, and have tests of their own.
+                final boolean isCarrier = message.getAttribute("name")
+                    .matches("AccountsCommand|QueryAccounts|RowChanged|WithNonce|WithDeadline|SkipWhileConnected");
                 if (!isCarrier && !fields.isEmpty() && List.of(firstTypes).contains(fields.getFirst().getAttribute("type"))) {
                     messages.add(message(message, fields, types));
                 }

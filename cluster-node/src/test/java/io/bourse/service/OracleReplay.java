@@ -58,6 +58,7 @@ import io.bourse.schema.SetInstrumentStateDecoder;
 import io.bourse.schema.SetLimitDecoder;
 import io.bourse.schema.SetReferencePriceDecoder;
 import io.bourse.schema.SetSelfTradePreventionDecoder;
+import io.bourse.schema.SkipWhileConnectedDecoder;
 import io.bourse.schema.StorageReportDecoder;
 import io.bourse.schema.TransferAppliedDecoder;
 import io.bourse.schema.TransferDecoder;
@@ -292,6 +293,10 @@ public final class OracleReplay {
             onNonce(gatewayId, timestampNs);
         } else if (templateId == WithDeadlineDecoder.TEMPLATE_ID) {
             onDeadline(gatewayId, timestampNs);
+        } else if (templateId == SkipWhileConnectedDecoder.TEMPLATE_ID) {
+            final boolean isConnected = lockstep.isConnected(header.accountId(), header.clientSessionId(), gatewayId);
+            execute(gatewayId, new Command(CommandKind.MALFORMED, timestampNs, header.accountId(), new long[0],
+                isConnected ? header.clientSessionId() : 0, header.correlationId()));
         } else {
             final Command command = command(templateId, timestampNs, header.accountId());
             execute(gatewayId, new Command(command.kind(), timestampNs, command.accountId(), command.fields(),

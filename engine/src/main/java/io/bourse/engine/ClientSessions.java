@@ -76,6 +76,11 @@ final class ClientSessions {
         return null;
     }
 
+    boolean isConnected(final Account account, final int sessionId, final int gatewayId) {
+        final ClientSession session = account == null ? null : find(account, sessionId);
+        return session != null && session.gatewayId == gatewayId;
+    }
+
     /** Disconnects a client from a gateway. Returns false if it is connected to another one. */
     boolean disconnect(final Account account, final long sessionId, final int gatewayId) {
         final ClientSession session = find(account, sessionId);

@@ -237,6 +237,11 @@ public final class Engine {
         return false;
     }
 
+    /** Whether the client session of a command is connected to the gateway that has sent the command. */
+    public boolean isConnected(final CommandHeader header) {
+        return clientSessions.isConnected(ledger.account(header.accountId), header.clientSessionId, header.gatewayId);
+    }
+
     /**
      * Uses a nonce like {@link #useNonce}, on behalf of the command that follows. Returns false if it is rejected: that result
      * has then been reported, and the command must not be executed.

@@ -487,6 +487,15 @@ public final class ClusterRequests {
         return sendOrSkip(message, message.capacity());
     }
 
+    /**
+     * Like {@link #skip}, but the number is not consumed if the client session has left this gateway by the time that the command
+     * arrives, or if the command cannot be sent in time.
+     */
+    public boolean skipWhileConnected(final long accountId, final int clientSessionId, final long request) {
+        final MutableDirectBuffer message = Skip.encodeWhileConnected(gatewayId, accountId, clientSessionId, request);
+        return sendNumbered(message, message.capacity());
+    }
+
     /** Returns a correlation id that no other message of this process has. */
     public long nextCorrelationId() {
         return queue.nextCorrelationId();

@@ -2,6 +2,7 @@ package io.bourse.client.cluster;
 
 import io.bourse.schema.CancelOrderEncoder;
 import io.bourse.schema.MessageHeaderEncoder;
+import io.bourse.schema.SkipWhileConnectedEncoder;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -18,6 +19,14 @@ final class Skip {
         final UnsafeBuffer message = new UnsafeBuffer(new byte[RequestQueue.DEADLINE_LENGTH + LENGTH]);
         new CancelOrderEncoder().wrapAndApplyHeader(message, RequestQueue.DEADLINE_LENGTH, new MessageHeaderEncoder()).header()
             .inSequence(0).correlationId(request).accountId(accountId).gatewayId(gatewayId).clientSessionId(clientSessionId);
+        return message;
+    }
+
+    /** The same as a SkipWhileConnected. It keeps the length of a cancel, so that it can become one for an older leader. */
+    static MutableDirectBuffer encodeWhileConnected(
+        final int gatewayId, final long accountId, final int clientSessionId, final long request) {
+        final MutableDirectBuffer message = encode(gatewayId, accountId, clientSessionId, request);
+        new MessageHeaderEncoder().wrap(message, RequestQueue.DEADLINE_LENGTH).templateId(SkipWhileConnectedEncoder.TEMPLATE_ID);
         return message;
     }
 }

@@ -34,6 +34,12 @@ public final class Lockstep {
         return deadlineNs < timestampNs || deadlineNs < oracle.state.nowNs;
     }
 
+    /** Whether a client session is connected to a gateway in the oracle. */
+    public boolean isConnected(final long accountId, final long sessionId, final int gatewayId) {
+        return oracle.state.sessions.stream()
+            .anyMatch(it -> it.accountId == accountId && it.id == sessionId && it.gateway == gatewayId);
+    }
+
     /** An order is looked up at a time. */
     public void lookUp(final long timestampNs) {
         if (oracle.state.rules >= 10 && timestampNs > oracle.state.nowNs) {

@@ -43,6 +43,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
+import java.util.function.LongPredicate;
 
 /**
  * The session of a connection that is logged on. QuickFIX/J handles the session layer. What a client has missed of earlier
@@ -65,6 +66,8 @@ final class FixSession extends ApplicationAdapter implements Responder {
     private static final int TICK_MS = 1_000;
     /** Ticks between two updates of the confirmed reports at the exchange. */
     private static final int SAVE_TICKS = 5;
+    /** Ticks for which requests wait until the exchange has stored a restart of the sequence numbers. */
+    private static final int RESTART_TICKS_MAX = 10;
     /** Bytes that may wait for a client beyond the socket's buffer. Reports pause much earlier, but answers cannot. */
     private static final int UNREAD_BYTES_MAX = 1024 * 1024;
 
@@ -79,6 +82,7 @@ final class FixSession extends ApplicationAdapter implements Responder {
     private final Requests requests;
     private final ReportFlow reports;
     private final Queries queries;
+    private final LongPredicate skipWhileConnected;
     private final boolean isAnew;
     /** The newest one. */
     private Logon logon;
@@ -89,6 +93,7 @@ final class FixSession extends ApplicationAdapter implements Responder {
     private int firstSentNumber;
     private Future<?> ticks;
     private int tickCount;
+    private int restartTicks;
     /** Orders or quotes of the last message. The next message waits until the budget has room for them. */
     private int weight = 1;
     private boolean isHandling;
@@ -126,6 +131,7 @@ final class FixSession extends ApplicationAdapter implements Responder {
         numbering = logon.numbering(lastRequest);
         budget = new RequestBudget(server.requestsPerSecond(), System.nanoTime());
         publisher = new OrderPublisher(server.services().cluster(), accountId, logon.sessionId());
+        skipWhileConnected = number -> server.clients().skipWhileConnected(connection, number);
         final Orders orders = new Orders(server.services(), accountId, context.executor());
         queries = new Queries(this, server.services(), accountId, new MarketData(this, server, connection));
         final SlowAnswers slowAnswers = new SlowAnswers(this);
@@ -230,8 +236,25 @@ final class FixSession extends ApplicationAdapter implements Responder {
                 save();
             }
             mark();
+            limitRestart();
         }
         context.flush();
+    }
+
+    /** The exchange ignores a restart if it has given up this connection, for example while the gateway was paused. */
+    private void limitRestart() {
+        restartTicks = requests.awaitsRestart() && !needsMark && reports.isPastResent() && hasRoom() ? restartTicks + 1 : 0;
+        if (restartTicks > RESTART_TICKS_MAX) {
+            end("The exchange has not stored the reset of the sequence numbers: log on with ResetSeqNumFlag (141)");
+        }
+    }
+
+    /**
+     * Consumes a request number without a request. The client may have continued on another connection when this arrives. The
+     * exchange then ignores it, because it would move the numbers of that connection, and requests would be executed twice.
+     */
+    boolean consume(final long number) {
+        return skipWhileConnected.test(number);
     }
 
     /**

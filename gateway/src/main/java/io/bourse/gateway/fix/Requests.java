@@ -117,15 +117,19 @@ final class Requests {
     }
 
     /**
-     * Consumes a number above those of all requests so far. A restart of the numbers waits for the earlier requests. While they
-     * are stuck, the client may continue at another gateway, and a restart that arrives then would have its requests repeated.
+     * Consumes a number above those of all requests so far. A restart of the numbers waits for the earlier requests, which keep
+     * their old numbers.
      */
     boolean mark() {
-        final boolean isRestart = RequestNumber.numbering(answeredNumber) != session.numbering();
-        if (isRestart && !unanswered.isEmpty()) {
+        if (awaitsRestart() && !unanswered.isEmpty()) {
             return false;
         }
-        return publisher.skip(RequestNumber.of(session.numbering(), lastMsgSeqNum, RequestNumber.MARK));
+        return session.consume(RequestNumber.of(session.numbering(), lastMsgSeqNum, RequestNumber.MARK));
+    }
+
+    /** Whether the exchange counts the restarts of the sequence numbers differently from this connection. */
+    boolean awaitsRestart() {
+        return RequestNumber.numbering(answeredNumber) != session.numbering();
     }
 
     /** The same up to the MsgSeqNum of another message, unless a request still has to be sent. */
@@ -188,8 +192,7 @@ final class Requests {
      * otherwise another gateway could take them for older requests and have them executed twice.
      */
     void sendWaiting() {
-        while (!isSearching && !waiting.isEmpty() && !session.isEnding() &&
-            RequestNumber.numbering(answeredNumber) == session.numbering()) {
+        while (!isSearching && !waiting.isEmpty() && !session.isEnding() && !awaitsRestart()) {
             waiting.remove().run();
         }
     }

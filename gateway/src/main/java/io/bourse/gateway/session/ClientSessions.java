@@ -198,6 +198,16 @@ public final class ClientSessions implements AutoCloseable {
     }
 
     /**
+     * Consumes a request number, unless the session has been opened by another connection before the command arrives.
+     *
+     * @return false if nothing was sent
+     */
+    public boolean skipWhileConnected(final ClientConnection connection, final long request) {
+        return registry.sendAsHolder(
+            connection, () -> requests.skipWhileConnected(connection.accountId(), connection.sessionId(), request));
+    }
+
+    /**
      * A connection has ended. Orders with cancel on disconnect are cancelled, unless the client is back within
      * {@code graceMs}.
      */

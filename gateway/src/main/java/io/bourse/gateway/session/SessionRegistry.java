@@ -42,13 +42,25 @@ final class SessionRegistry {
     /** Removes a connection. Returns null if it does not hold its session, for example after a takeover. */
     synchronized Disconnect release(final ClientConnection session) {
         logons.values().remove(session);
-        if (!List.of(of(session.accountId())).contains(session)) {
+        if (!holds(session)) {
             return null;
         }
         byAccount.remove(session.accountId(), session);
         final Disconnect disconnect = new Disconnect(session.accountId(), session.sessionId(), ++disconnectCount);
         disconnects.put(disconnect.key(), disconnect);
         return disconnect;
+    }
+
+    /** Sends a command, unless a later connection has taken the session. Returns whether it was sent. */
+    synchronized boolean sendAsHolder(final ClientConnection session, final BooleanSupplier send) {
+        if (!holds(session)) {
+            return false;
+        }
+        return send.getAsBoolean();
+    }
+
+    private boolean holds(final ClientConnection session) {
+        return List.of(of(session.accountId())).contains(session);
     }
 
     /** Runs an action unless a disconnect is void. No connection can be added meanwhile. */
