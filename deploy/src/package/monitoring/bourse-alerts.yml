@@ -87,12 +87,12 @@ groups:
           summary: 'Users hold more than 60 % of the memory that the members allow them'
           description: 'At two thirds, users who hold much are rejected. Raise the heap of the members, and then the limit accounts.'
       - alert: BoursePaymentMemoryHigh
-        expr: 'max(bourse_counter{what="memory: payments"}) > 500e6'
+        expr: 'max(bourse_counter{what="memory: payments"}) > 0.5 * max(bourse_counter{what="memory: limit of payments"})'
         for: 1m
         labels: {severity: ticket}
         annotations:
-          summary: 'The ids and references of past payments take more than 500 MB of each member'
-          description: 'They are kept so that nothing is paid twice. Raise the heap of the members, and then this threshold.'
+          summary: 'The ids and references of past payments take more than half of the memory that the members allow them'
+          description: 'At the limit, transfers are rejected. Raise the heap of the members, and then the limit transfer_ids.'
       - alert: BourseProposalWaits
         expr: max(bourse_counter{what="proposals waiting"}) > 0
         for: 10m

@@ -27,7 +27,8 @@ tests:
       - {series: 'jvm_gc_max_data_size_bytes{instance="a:9401",role="member"}', values: '100x90'}
       - {series: 'bourse_counter{instance="a:9401",what="memory: users"}', values: '61x90'}
       - {series: 'bourse_counter{instance="a:9401",what="memory: limit of users"}', values: '100x90'}
-      - {series: 'bourse_counter{instance="a:9401",what="memory: payments"}', values: '500000001x90'}
+      - {series: 'bourse_counter{instance="a:9401",what="memory: payments"}', values: '51x90'}
+      - {series: 'bourse_counter{instance="a:9401",what="memory: limit of payments"}', values: '100x90'}
       - {series: 'bourse_counter{instance="a:9401",what="proposals waiting"}', values: '1x90'}
       - {series: 'logback_events_total{instance="a:9401",level="error"}', values: '0+1x90'}
       - {series: 'bourse_gateway_unsent_mail_seconds{instance="a:9402"}', values: '0+10x90'}
@@ -87,7 +88,8 @@ tests:
       - {series: 'jvm_gc_max_data_size_bytes{instance="a:9401",role="member"}', values: '100x90'}
       - {series: 'bourse_counter{instance="a:9401",what="memory: users"}', values: '59x90'}
       - {series: 'bourse_counter{instance="a:9401",what="memory: limit of users"}', values: '100x90'}
-      - {series: 'bourse_counter{instance="a:9401",what="memory: payments"}', values: '499999999x90'}
+      - {series: 'bourse_counter{instance="a:9401",what="memory: payments"}', values: '49x90'}
+      - {series: 'bourse_counter{instance="a:9401",what="memory: limit of payments"}', values: '100x90'}
       - {series: 'bourse_counter{instance="a:9401",what="proposals waiting"}', values: '0x90'}
       - {series: 'logback_events_total{instance="a:9401",level="error"}', values: '1x90'}
       - {series: 'bourse_reconcile_differences{instance="a:9100"}', values: '0x90'}

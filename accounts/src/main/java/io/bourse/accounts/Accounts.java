@@ -160,10 +160,14 @@ public final class Accounts {
         return owners.lengthMax();
     }
 
-    /** The part of {@link #memory} that holds the references of payments and the corrections. */
+    /** About the memory for the ids and references of past payments, here and in the engine, in bytes. */
     public long memoryOfPayments() {
-        return rows.memory(Index.REFERENCE) + rows.memory(Index.SPELLING) + rows.memory(Index.CHAIN_CREDIT) +
-            rows.memory(Index.CORRECTION);
+        return owners.paymentsLength();
+    }
+
+    /** The value of {@link #memoryOfPayments} at which transfers are rejected. */
+    public long memoryOfPaymentsMax() {
+        return owners.paymentsLengthMax();
     }
 
     /** The number of requests that operators have proposed and not executed yet. */

@@ -138,9 +138,6 @@ final class Networks {
         if (isCreditedNow || wasCreditedByOperator) {
             add(rows, network, amount);
         }
-        if (isCreditedNow && isToOwnAddress(it) && owners.hasRules(RuleLevel.V0_10)) {
-            payments.onCreditedToOwnAddress(pay, network.asset());
-        }
         if (wasHeld && state != DepositState.HELD && !state.wasCredited() && owners.hasRules(RuleLevel.V0_10)) {
             // The wallet's approval said that the deposit was final.
             rows.list(Row.DepositApproval.class, Index.DEPOSIT_APPROVAL.path(id)).forEach(rows::remove);
@@ -154,11 +151,5 @@ final class Networks {
         requireShort(Stream.of(it.network(), it.asset()));
         rows.put(new Statement(it.network(), it.asset(), it.height(), it.onChain(), it.operatorFloat(), it.uncredited(),
             it.networkFees(), it.unsettled(), of(rows, it.network(), it.asset()).netDeposits(), rows.now()));
-    }
-
-    private boolean isToOwnAddress(final Command.NoteDeposit it) {
-        final DepositAddress address =
-            rows.get(DepositAddress.class, Index.DEPOSIT_ADDRESS_BY_TEXT.path(it.network(), it.address()));
-        return address != null && it.pay().userId().equals(address.userId());
     }
 }

@@ -27,6 +27,10 @@ final class Owners {
 
     /** The rows of users may take this many bytes for each account that the engine allows. */
     private static final long LENGTH_PER_ACCOUNT = 1_600;
+    /** Past payments may take this many bytes for each id that users may add in 30 days. */
+    private static final long PAYMENTS_LENGTH_PER_ID = 64;
+    /** Bytes that the engine needs at most for the id of an old payment. */
+    private static final int USED_ID_LENGTH_MAX = 16;
     private static final String FIRST_LOGIN = "operator:admin";
     private static final List<Index> OWNED = List.of(Index.KEY_OF_USER, Index.PASSKEY_OF_USER, Index.ADDRESS);
 
@@ -157,6 +161,20 @@ final class Owners {
 
     long lengthMax() {
         return accountsMax() * LENGTH_PER_ACCOUNT;
+    }
+
+    /** The memory for the ids and references of past payments, in bytes. */
+    long paymentsLength() {
+        return engine.usedTransferIdCount() * USED_ID_LENGTH_MAX + rows.memory(Index.REFERENCE) + rows.memory(Index.SPELLING) +
+            rows.memory(Index.RECENT_REFERENCE) + rows.memory(Index.FINGERPRINTS) + rows.memory(Index.CORRECTION);
+    }
+
+    long paymentsLengthMax() {
+        return engine.limit(Limit.TRANSFER_IDS) * PAYMENTS_LENGTH_PER_ID;
+    }
+
+    boolean hasRoomForPayments() {
+        return paymentsLength() < paymentsLengthMax() || !hasRules(RuleLevel.V0_10);
     }
 
     private long length(final Row owner) {

@@ -4,7 +4,6 @@ import io.bourse.accounts.data.Command;
 import io.bourse.accounts.data.Index;
 import io.bourse.accounts.data.Refusal;
 import io.bourse.accounts.data.Row;
-import io.bourse.accounts.data.Row.ChainCredit;
 import io.bourse.accounts.data.Row.Correction;
 import io.bourse.accounts.data.Row.CreditedAlone;
 import io.bourse.accounts.data.Row.DepositApproval;
@@ -24,21 +23,19 @@ final class Payments {
     /** Longest plain form of a reference, in characters. The history has an index of them. */
     private static final int PLAIN_LENGTH_MAX = 512;
     private static final long FEE_ACCOUNT = 0;
-    /** The reference of one deposit on a network is kept for so many accounts that the engine allows. */
-    private static final int ACCOUNTS_PER_CHAIN_CREDIT = 20;
-    /** More than one for each deposit, so that their number follows a limit that was lowered. */
-    private static final int EVICTIONS_MAX = 2;
 
     private final Rows rows;
     private final Owners owners;
     private final Assets assets;
     private final Notices notices;
+    private final References references;
 
     Payments(final Rows rows, final Owners owners, final Assets assets, final Notices notices) {
         this.notices = notices;
         this.rows = rows;
         this.owners = owners;
         this.assets = assets;
+        references = new References(rows, owners);
     }
 
     /** Who has sent a payment, which decides when it needs a second operator. */
@@ -67,14 +64,15 @@ final class Payments {
         if (isUsed(funds, accountId, id)) {
             move(it, accountId, funds);
             if (sender != Sender.WALLET || !owners.hasRules(RuleLevel.V0_10)) {
-                bind(it, asset, accountId);
+                references.bind(it, asset, accountId);
             }
             return 0;
         }
         if (!it.isOfFees()) {
             assets.requireStep(asset, it.amount());
         }
-        final Spelling spelling = rows.get(Spelling.class, spellingPath(it, asset));
+        final Spelling spelling = references.spelling(it, asset);
+        Refused.require(!references.wasPaidLongAgo(it, asset), Refusal.OTHER_USER);
         Refused.require(spelling == null || spelling.reference().equals(it.reference()), Refusal.OTHER_SPELLING);
         final boolean isFirstForUser = isFirstForUser(it, accountId, funds);
         final boolean isLarge = isLarge(it, sender, asset);
@@ -99,29 +97,9 @@ final class Payments {
             rows.put(new Row.Payee(id, it.userId(), it.isOfFees(), asset, it.reference(), rows.now()));
         } else {
             rows.list(Row.Payee.class, Index.PAYEE.path(id)).forEach(rows::remove);
-            bind(it, asset, accountId);
+            references.bind(it, asset, accountId);
         }
         return waits ? 1 : 0;
-    }
-
-    /**
-     * Keeps the references of only the newest deposits to the addresses of users. The address decides their user for good, and
-     * the engine never executes an id again for that user.
-     */
-    void onCreditedToOwnAddress(final Command.Pay it, final String asset) {
-        final ChainCredit last = rows.last(ChainCredit.class, Index.CHAIN_CREDIT);
-        final ChainCredit added = new ChainCredit(last == null ? 1 : last.number() + 1, it.idempotencyId(), asset, it.plain());
-        rows.put(added);
-        final long keptCount = Math.max(1, owners.accountsMax() / ACCOUNTS_PER_CHAIN_CREDIT);
-        for (int i = 0; i < EVICTIONS_MAX; i++) {
-            final ChainCredit oldest = rows.first(ChainCredit.class, Index.CHAIN_CREDIT.path());
-            if (added.number() - oldest.number() >= keptCount) {
-                rows.list(Row.class, Index.REFERENCE.path(oldest.idempotencyId())).forEach(rows::forget);
-                rows.list(Row.class, Index.SPELLING.path(Command.Pay.kind(false), oldest.asset(), oldest.plain()))
-                    .forEach(rows::forget);
-                rows.forget(oldest);
-            }
-        }
     }
 
     /** The first operator proposes a correction, and another one sends the same again. */
@@ -203,20 +181,6 @@ final class Payments {
             final CreditedAlone before = rows.get(CreditedAlone.class, Index.CREDITED_ALONE.path(person, asset, hour));
             rows.put(new CreditedAlone(person, asset, hour, it.amount() + (before == null ? 0 : before.amount()), rows.now()));
         }
-    }
-
-    /** Reserves the reference for its account and its spelling. */
-    private void bind(final Command.Pay it, final String asset, final long accountId) {
-        if (rows.get(Spelling.class, spellingPath(it, asset)) == null) {
-            rows.put(new Spelling(Command.Pay.kind(it.isOfFees()), asset, it.plain(), it.reference()));
-        }
-        if (rows.get(Reference.class, Index.REFERENCE.path(it.idempotencyId())) == null) {
-            rows.put(new Reference(it.idempotencyId(), accountId));
-        }
-    }
-
-    private static byte[] spellingPath(final Command.Pay it, final String asset) {
-        return Index.SPELLING.path(Command.Pay.kind(it.isOfFees()), asset, it.plain());
     }
 
     private static void move(final Command.Pay it, final long accountId, final Funds funds) {

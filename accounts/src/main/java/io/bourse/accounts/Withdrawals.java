@@ -96,8 +96,10 @@ final class Withdrawals {
         final String asset = owners.symbol(it.assetId());
         final long high = it.idempotencyId().getMostSignificantBits();
         final long low = it.idempotencyId().getLeastSignificantBits();
+        final boolean isNew = !funds.isUsed(user.accountId(), high, low);
+        Refused.require(!isNew || owners.hasRoomForPayments(), Refusal.STORE_FULL);
         // Otherwise a thief would avoid the rules of withdrawals by way of an own account.
-        final boolean isLimited = !(it.isPlay() && owners.isDemo()) && !funds.isUsed(user.accountId(), high, low) &&
+        final boolean isLimited = !(it.isPlay() && owners.isDemo()) && isNew &&
             owners.standing(user).masterAccountId() != owners.standing(payee).masterAccountId();
         final long addressId = isLimited ? addresses.ofUser(user.userId(), payee.userId(), asset).addressId() : 0;
         if (isLimited) {
@@ -271,6 +273,9 @@ final class Withdrawals {
 
     /** How many withdrawals and transfers the memory holds for a user. Even a full one lets everybody withdraw. */
     private int room() {
+        if (!owners.hasRoomForPayments()) {
+            return 1;
+        }
         if (!owners.isCrowded() || !owners.hasRules(RuleLevel.V0_10)) {
             return Target.PER_USER_MAX;
         }

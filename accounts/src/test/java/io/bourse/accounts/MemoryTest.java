@@ -34,22 +34,46 @@ class MemoryTest {
     }
 
     @Test
-    void shouldKeepOnlyTheNewestReferencesOfAWalletAndStillCreditEachOnce() {
+    void shouldKeepOnlyTheNewestReferencesAndStillCreditEachOnce() {
         ok(new Command.SetNetwork(ASSET, new Row.Network("NET", "A", "text", false, 1, 0, 1, 0, 1, true, 0)));
         ok(new Command.SupplyAddresses("NET", 1, List.of("of-alice")));
         ok(new Command.TakeAddress(alice, "NET"));
         ok(pay(operator, bob, 1, "bank"));
         IntStream.range(10, 20).forEach(this::report);
-        final long memory = bench.accounts.memoryOfPayments();
         IntStream.range(20, 60).forEach(this::report);
         bench.restart();
         IntStream.range(10, 60).forEach(this::report);
 
-        assertEquals(memory, bench.accounts.memoryOfPayments());
+        assertEquals(ACCOUNTS / 20, bench.find(Index.REFERENCE).size());
+        assertEquals(ACCOUNTS / 20, bench.find(Index.SPELLING).size());
         assertEquals(50, bench.engine.available(1, ASSET));
         assertEquals("OTHER_USER", bench.run(pay(operator, bob, 1, "t59")));
         assertEquals("OTHER_SPELLING", bench.run(pay(operator, alice, 1, "t59 ")));
-        assertEquals("OTHER_USER", bench.run(pay(operator, alice, 1, "bank")), "those of operators stay");
+        assertEquals("OTHER_USER", bench.run(pay(operator, alice, 1, "bank")));
+        assertEquals("OTHER_USER", bench.run(pay(operator, bob, 1, "bank ")));
+        assertEquals("OTHER_USER", bench.run(pay(operator, bob, 1, "t10")));
+        ok(pay(operator, bob, 1, "bank"));
+        assertEquals(1, bench.engine.available(2, ASSET));
+    }
+
+    @Test
+    void shouldRejectTransfersWhenPastPaymentsFillTheirMemory() {
+        ok(pay(operator, alice, 10_000, "a"));
+        ok(new Command.AddAddress(alice, ASSET, Row.Address.OF_USER + bob, "", 0));
+        ok(new Command.AddAddress(alice, ASSET, "outside", "", 0));
+        final long address = bench.result.subjectId;
+        bench.engine.markets().setLimit(bench.next(), Limit.TRANSFER_IDS.code(), 1_000);
+        for (int i = 0; bench.accounts.memoryOfPayments() < bench.accounts.memoryOfPaymentsMax(); i++) {
+            ok(pay(operator, bob, 1, "b" + i));
+        }
+
+        assertEquals("STORE_FULL", bench.run(new Command.Transfer(id("t"), alice, bob, ASSET, 1, false)));
+        ok(pay(operator, alice, 1, "another"));
+        ok(new Command.Withdraw(id("w"), alice, ASSET, 1, address, false));
+        assertEquals("STORE_FULL", bench.run(new Command.Withdraw(id("v"), alice, ASSET, 1, address, false)));
+
+        bench.engine.markets().setLimit(bench.next(), Limit.TRANSFER_IDS.code(), 2_000);
+        ok(new Command.Transfer(id("t"), alice, bob, ASSET, 1, false));
     }
 
     @Test

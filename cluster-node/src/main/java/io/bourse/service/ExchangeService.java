@@ -228,7 +228,7 @@ public final class ExchangeService implements ClusteredService, StateAuditListen
                 stream.verifyRecording();
                 view.eventPosition(stream.position());
                 view.lowStorageMembers(engine.lowStorageMembers());
-                counters.measure(engine, ingress.accounts());
+                counters.measure(ingress.accounts());
             } catch (final Throwable failure) {
                 throw failStop(failure);
             }

@@ -2,7 +2,6 @@ package io.bourse.service;
 
 import io.aeron.Aeron;
 import io.bourse.accounts.Accounts;
-import io.bourse.engine.Engine;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 import org.agrona.concurrent.status.CountersReader;
@@ -19,8 +18,6 @@ public final class ServiceCounters {
     private static final long NO_POSITION = -1;
     private static final int TYPE_ID_BASE = 1_500;
     private static final int ACCOUNTS_TYPE_ID_BASE = 1_512;
-    /** Bytes that the engine needs at most for the id of an old transfer. */
-    private static final int USED_ID_LENGTH_MAX = 32;
 
     final AtomicCounter events;
     final AtomicCounter suppressedEvents;
@@ -35,6 +32,7 @@ public final class ServiceCounters {
     private final AtomicCounter memoryOfUsers;
     private final AtomicCounter memoryOfUsersMax;
     private final AtomicCounter memoryOfPayments;
+    private final AtomicCounter memoryOfPaymentsMax;
     private final AtomicCounter proposals;
 
     ServiceCounters(final Aeron aeron) {
@@ -57,14 +55,16 @@ public final class ServiceCounters {
         memoryOfUsersMax = newCounter.apply(ACCOUNTS_TYPE_ID_BASE + 2, "bourse memory: limit of users");
         memoryOfPayments = newCounter.apply(ACCOUNTS_TYPE_ID_BASE + 3, "bourse memory: payments");
         proposals = newCounter.apply(ACCOUNTS_TYPE_ID_BASE + 4, "bourse proposals waiting");
+        memoryOfPaymentsMax = newCounter.apply(ACCOUNTS_TYPE_ID_BASE + 5, "bourse memory: limit of payments");
     }
 
     /** Shows the memory of users and custody in bytes, and the proposals of operators. */
-    void measure(final Engine engine, final Accounts accounts) {
+    void measure(final Accounts accounts) {
         memoryOfRows.setRelease(accounts.memory());
         memoryOfUsers.setRelease(accounts.memoryOfUsers());
         memoryOfUsersMax.setRelease(accounts.memoryOfUsersMax());
-        memoryOfPayments.setRelease(accounts.memoryOfPayments() + engine.usedTransferIdCount() * USED_ID_LENGTH_MAX);
+        memoryOfPayments.setRelease(accounts.memoryOfPayments());
+        memoryOfPaymentsMax.setRelease(accounts.memoryOfPaymentsMax());
         proposals.setRelease(accounts.proposalCount());
     }
 

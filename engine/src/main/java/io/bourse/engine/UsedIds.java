@@ -39,9 +39,10 @@ final class UsedIds {
 
     /** Adds an id that is not in the table yet. */
     void add(final long id) {
-        if (2 * count >= table.length) {
+        // The table stays between half and three quarters full, so an id takes at most 16 bytes.
+        if (4L * count >= 3L * table.length) {
             final long[] old = table;
-            table = new long[2 * old.length];
+            table = new long[old.length + old.length / 2];
             for (final long other : old) {
                 if (other != 0) {
                     table[place(other)] = other;
@@ -67,10 +68,9 @@ final class UsedIds {
 
     /** Index of an id, or of the free place where it would be added. */
     private int place(final long id) {
-        final int mask = table.length - 1;
-        int place = (int) hashing.hash(id) & mask;
+        int place = Math.floorMod(hashing.hash(id), table.length);
         while (table[place] != 0 && table[place] != id) {
-            place = place + 1 & mask;
+            place = (place + 1) % table.length;
         }
         return place;
     }

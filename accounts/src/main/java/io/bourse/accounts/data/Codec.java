@@ -54,8 +54,8 @@ public final class Codec {
         Command.SetWithdrawalMax.class, Command.NoteWalletReport.class, Command.PauseNetwork.class, Command.RescanNetwork.class,
         Command.PassBlock.class,
         Row.Controls.class, Row.Proposal.class, Row.Payee.class, Row.CreditedAlone.class, Row.CodeAttempts.class,
-        Row.ChainCredit.class, Command.SetControls.class, Command.Strictly.class, Command.Propose.class, Command.Retract.class,
-        Command.AttemptCode.class);
+        Row.RecentReference.class, Command.SetControls.class, Command.Strictly.class, Command.Propose.class,
+        Command.Retract.class, Command.AttemptCode.class, Row.Fingerprints.class);
 
     /** The end of the year 9999, so that sums of times do not overflow. */
     private static final long MICROS_MAX = 253_402_300_800_000_000L;

@@ -789,11 +789,19 @@ public sealed interface Row extends Message {
         }
     }
 
-    /** Names the {@link Reference} and {@link Spelling} of one of the newest deposits on a network. */
-    record ChainCredit(long number, UUID idempotencyId, String asset, String plain) implements Row {
+    /** Names the {@link Reference} and {@link Spelling} of one of the newest payments. */
+    record RecentReference(long number, UUID idempotencyId, boolean isOfFees, String asset, String plain) implements Row {
         @Override
         public List<byte[]> paths() {
-            return List.of(Index.CHAIN_CREDIT.path(number));
+            return List.of(Index.RECENT_REFERENCE.path(number));
+        }
+    }
+
+    /** Hashes of the {@link Spelling}s of old payments. */
+    record Fingerprints(long number, List<Long> values) implements Row {
+        @Override
+        public List<byte[]> paths() {
+            return List.of(Index.FINGERPRINTS.path(number));
         }
     }
 }

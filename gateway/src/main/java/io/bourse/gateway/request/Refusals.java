@@ -41,7 +41,8 @@ public final class Refusals {
             case NO_ADDRESS -> RequestError.conflict("NO_ADDRESS", "This withdrawal has no address: reject it.");
             case FROZEN ->
                 RequestError.conflict("ACCOUNT_BLOCKED", "The user is blocked: lift the block, or reject the withdrawal.");
-            case OTHER_USER -> RequestError.conflict("IDEMPOTENCY_MISMATCH", "This reference was used for another user.");
+            case OTHER_USER -> RequestError.conflict("IDEMPOTENCY_MISMATCH",
+                "This reference was used for another user, or long ago in another spelling.");
             case NOT_ERASABLE -> RequestError.conflict("NOT_ERASABLE",
                 "Block the user first, and pay out all balances, also of sub-accounts. A sub-account is erased with its master.");
             case OFF_STEP -> RequestError.badRequest("INVALID_AMOUNT", "The quantity must be a multiple of the transfer_step.");
