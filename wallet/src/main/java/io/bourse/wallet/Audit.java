@@ -23,6 +23,7 @@ final class Audit {
 
     private static final int ADDRESSES_PER_SECOND = 3;
     private static final int ADDRESSES_PER_ROUND_MAX = 10;
+    private static final BigDecimal ANY_QUANTITY = BigDecimal.valueOf(Double.MIN_VALUE);
 
     private final ChainSettings settings;
     private final Sql sql;
@@ -32,6 +33,7 @@ final class Audit {
     private final Statements statements;
     private final Findings findings;
     private long lastNs = System.nanoTime();
+    private long lastFunded;
     private boolean isResting;
 
     Audit(
@@ -57,9 +59,23 @@ final class Audit {
             if (count > 0) {
                 checkNext(count, assets);
             }
+            assets.stream().filter(this::hasUnexplainedSurplus).forEach(this::checkFunded);
             warnOfMismatches(assets);
         } catch (final Problem.Refused refused) {
             findings.warn("the audit of the addresses waits: " + refused.getMessage());
+        }
+    }
+
+    private boolean hasUnexplainedSurplus(final String asset) {
+        return statements.differences().getOrDefault(asset, BigDecimal.ZERO).signum() > 0 &&
+            sql.text("select 1 from mismatches where asset = ? limit 1", asset) == null;
+    }
+
+    /** A statement counts only funded addresses, so its surplus is at one of them. A whole pass could take hours to reach it. */
+    private void checkFunded(final String asset) {
+        for (final long number : holdings.holders(asset, ANY_QUANTITY, lastFunded, ADDRESSES_PER_SECOND)) {
+            check(number, asset);
+            lastFunded = number;
         }
     }
 
