@@ -18,6 +18,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class WalletSimulation {
     private static final long RECOVERY_NS_MAX = TimeUnit.MINUTES.toNanos(5);
+    private static final long AUDIT_NS_PER_ADDRESS = TimeUnit.SECONDS.toNanos(1) / 3;
     private static final long BLOCK_NS = TimeUnit.SECONDS.toNanos(2);
     private static final int ROUND_FAULTS_MAX = 50;
     /** Neither the wallet nor the exchange would know what was paid between the backup and the restore. */
@@ -91,13 +92,16 @@ public final class WalletSimulation {
         scheduler.runUntil(faults::areAllOver, RECOVERY_NS_MAX, () -> trace.violation("", "A fault does not end."));
         final long endNs = scheduler.nowNs();
         people.become(People.Mood.CARING);
-        scheduler.runUntil(() -> people.isIdle() && people.promises.difference().isEmpty(), RECOVERY_NS_MAX, this::onStuck);
+        // Coins that no block shows are found by a pass over all addresses, and each restore adds a hundred of those.
+        final long lastAddress = world.books().addresses.keySet().stream().max(Long::compare).orElse(0L);
+        final long limitNs = RECOVERY_NS_MAX + lastAddress * AUDIT_NS_PER_ADDRESS;
+        scheduler.runUntil(() -> people.isIdle() && people.promises.difference().isEmpty(), limitNs, () -> onStuck(limitNs));
         longestRecoveryNs = Math.max(longestRecoveryNs, scheduler.nowNs() - endNs);
     }
 
-    private void onStuck() {
+    private void onStuck(final long limitNs) {
         people.promises.difference().ifPresent(difference -> trace.violation(difference.subject(),
-            TimeUnit.NANOSECONDS.toMinutes(RECOVERY_NS_MAX) + " minutes after the last fault, " + difference.text() +
+            TimeUnit.NANOSECONDS.toMinutes(limitNs) + " minutes after the last fault, " + difference.text() +
             ". The wallet reports " + world.wallet.round() + "."));
     }
 }
