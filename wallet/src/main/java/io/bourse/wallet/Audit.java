@@ -56,6 +56,9 @@ final class Audit {
         final long paced = isResting ? 0 : pauseNs * ADDRESSES_PER_SECOND / TimeUnit.SECONDS.toNanos(1);
         final long count = isDue || isRescanned ? ADDRESSES_PER_ROUND_MAX : Math.min(paced, ADDRESSES_PER_ROUND_MAX);
         try {
+            if (isRescanned && sql.mark(CURSOR, 0) == 0) {
+                assets.forEach(this::checkMismatches);
+            }
             if (count > 0) {
                 checkNext(count, assets);
             }
@@ -111,18 +114,28 @@ final class Audit {
         if (sql.text("select 1 from mismatches where asset = ? and number = ?", asset, number) == null) {
             sql.run("insert into mismatches values (?, ?, ?)", asset, number, sql.mark("audit agreed", holdings.start()));
             statements.hurry(asset);
-        } else if (sql.mark(Scanner.RESCANNED) != null) {
-            // The rescan has not explained it, so the next one should go twice as far back.
-            sql.run("update mismatches set height = max(?, 2 * height - ?) where asset = ? and number = ?", holdings.start(),
-                holdings.tip(), asset, number);
         }
+    }
+
+    /** The operator has asked for the rescan because of these addresses, so they do not wait for their turn in the pass. */
+    private void checkMismatches(final String asset) {
+        for (final long number : newestMismatches(asset)) {
+            check(number, asset);
+            // If this rescan has not explained it, the next one should go twice as far back.
+            sql.run("update mismatches set height = max(?, 2 * height - ?) where asset = ? and number = ?",
+                scanner.earliest(), holdings.tip(), asset, number);
+        }
+    }
+
+    private List<Long> newestMismatches(final String asset) {
+        return sql.list(row -> row.getLong(1),
+            "select number from mismatches where asset = ? order by height desc limit ?", asset, ADDRESSES_PER_ROUND_MAX);
     }
 
     /** Only coins for a user call for a rescan. Missing coins show in the statement. */
     private void warnOfMismatches(final List<String> assets) {
         for (final String asset : assets) {
-            for (final long number : sql.list(row -> row.getLong(1),
-                "select number from mismatches where asset = ? order by height desc limit ?", asset, ADDRESSES_PER_ROUND_MAX)) {
+            for (final long number : newestMismatches(asset)) {
                 final BigDecimal unrecorded = unrecorded(number, asset, holdings.tip());
                 if (!chain.isAtTip()) {
                     return;

@@ -123,6 +123,11 @@ final class Scanner {
         holdings.merge(block, height);
     }
 
+    /** The first block that may matter. It lies before the start of the records if {@code first_block} was lowered since. */
+    long earliest() {
+        return Math.min(holdings.start(), settings.firstBlock());
+    }
+
     boolean isPassed(final long height) {
         return passed.contains(height);
     }
@@ -186,7 +191,7 @@ final class Scanner {
     }
 
     private void rescanEverything(final long from) {
-        final long first = from == 0 ? holdings.start() : from;
+        final long first = from == 0 ? earliest() : from;
         sql.setMark("rescan from", first);
         sql.run("replace into rescans values (?, ?)", EVERYTHING, first);
     }
