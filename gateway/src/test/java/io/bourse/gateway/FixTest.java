@@ -770,6 +770,25 @@ class FixTest {
     }
 
     @Test
+    void shouldAskForAGapThatFollowsAGapFill() throws Exception {
+        try (RawFixClient client = new RawFixClient(first.fixPort(), exchange.trader("FIX", "QUO"), 1)) {
+            client.logOn("");
+            client.continueWith(5);
+            client.send("1", "112=first");
+            client.await("35=2 7=2 16=0");
+            client.continueWith(2);
+            client.send("4", "123=Y 36=6");
+            client.continueWith(7);
+            client.send("1", "112=second");
+
+            client.await("35=2 7=6 16=0");
+            client.continueWith(6);
+            client.send("4", "123=Y 36=7");
+            client.await("35=0 112=second");
+        }
+    }
+
+    @Test
     void shouldIgnoreGarbledMessagesAndTakeAPaddedLength() throws Exception {
         final String logout = message("5", Map.of("34", "2", "49", "12", "56", "BOURSE"));
         final String test = message("1", Map.of("34", "2", "49", "12", "56", "BOURSE", "112", "x"));

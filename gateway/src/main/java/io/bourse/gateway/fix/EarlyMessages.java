@@ -8,9 +8,13 @@ final class EarlyMessages {
     /** Those that a SequenceReset has passed, which stay in its queue. */
     private int skippedCount;
     private int highestNumber;
+    private int newestNumber;
+    /** The MsgSeqNum from which messages were last asked for. */
+    private int requestedNumber;
 
     /** @param expected the MsgSeqNum that the session expects */
     void onReceived(final int msgSeqNum, final int expected) {
+        newestNumber = msgSeqNum;
         if (expected > highestNumber) {
             count = 0;
         }
@@ -23,6 +27,15 @@ final class EarlyMessages {
     void onSkipped() {
         skippedCount += count;
         count = 0;
+    }
+
+    void onRequested(final int expected) {
+        requestedNumber = expected;
+    }
+
+    /** Whether the newest message was early, and the gap before it was not asked for. */
+    boolean isUnrequested(final int expected) {
+        return newestNumber > expected && requestedNumber != expected;
     }
 
     void onNumbersRestarted() {

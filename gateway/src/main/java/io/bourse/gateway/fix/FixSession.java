@@ -336,6 +336,7 @@ final class FixSession extends ApplicationAdapter implements Responder {
                 end("The client does not read its answers");
             } else {
                 session.next(message);
+                askForMissing();
             }
         } catch (final InvalidMessage garbled) {
             // The session protocol ignores it. The next message shows the gap.
@@ -348,6 +349,17 @@ final class FixSession extends ApplicationAdapter implements Responder {
             end("Malformed message: field " + unfit.getField() + " is not a number, or is too large");
         } catch (final IOException impossible) {
             throw new IllegalStateException(impossible);
+        }
+    }
+
+    /** QuickFIX/J does not see that a gap fill has answered its ResendRequest, and never asks for a gap right behind that. */
+    private void askForMissing() {
+        final int expected = session.getExpectedTargetNum();
+        if (early.isUnrequested(expected) && session.isLoggedOn()) {
+            final Message request = Answers.of(MsgType.RESEND_REQUEST);
+            request.setInt(BeginSeqNo.FIELD, expected);
+            request.setInt(EndSeqNo.FIELD, 0);
+            session.send(request);
         }
     }
 
@@ -562,6 +574,14 @@ final class FixSession extends ApplicationAdapter implements Responder {
         isDuplicate = message.getHeader().isSetField(PossDupFlag.FIELD);
         session.send(message);
         isDuplicate = false;
+    }
+
+    /** A Logon with NextExpectedMsgSeqNum asks for the missing messages too. */
+    @Override
+    public void toAdmin(final Message message, final SessionID sessionId) {
+        if (MsgType.RESEND_REQUEST.equals(Answers.type(message)) || MsgType.LOGON.equals(Answers.type(message))) {
+            early.onRequested(session.getExpectedTargetNum());
+        }
     }
 
     /** QuickFIX/J has removed the flag from a message with a new number. */
