@@ -170,6 +170,11 @@ public final class Accounts {
         return owners.paymentsLengthMax();
     }
 
+    /** What the tools have reported about backups. */
+    public Row.Backups backups() {
+        return register.backups();
+    }
+
     /** The number of requests that operators have proposed and not executed yet. */
     public long proposalCount() {
         return rows.count(Index.PROPOSAL);
@@ -247,6 +252,9 @@ public final class Accounts {
             case final Command.Propose it -> result.count = proposals.propose(it);
             case final Command.Retract it -> proposals.retract(it, funds);
             case final Command.AttemptCode it -> credentials.attemptCode(it);
+            case final Command.SetMasterKeys it -> register.setMasterKeys(it);
+            case final Command.NoteBackup _ -> register.noteBackup();
+            case final Command.NoteVerification it -> register.noteVerification(it);
         }
     }
 

@@ -9,9 +9,10 @@ import io.bourse.accounts.data.Row.Counters;
 import io.bourse.accounts.data.Row.Status;
 import io.bourse.engine.RejectReason;
 
+import java.util.List;
 import java.util.Objects;
 
-/** What concerns the whole exchange: the import, the pause of withdrawals, ids and the audit log. */
+/** What concerns the whole exchange: the import, the pause of withdrawals, ids, keys, backups and the audit log. */
 final class Register {
     private static final int ONLY = 1;
 
@@ -54,6 +55,26 @@ final class Register {
         raise(restore.skippedId(), restore.skippedId());
         rows.put(restore);
         rows.put(new Status(ONLY, status().opened(), rows.now()));
+    }
+
+    void setMasterKeys(final Command.SetMasterKeys it) {
+        Refused.require(!it.fingerprints().isEmpty(), RejectReason.MALFORMED);
+        final Row.MasterKeys present = rows.get(Row.MasterKeys.class, Index.MASTER_KEYS.path());
+        Refused.require(it.former().equals(present == null ? List.of() : present.fingerprints()), Refusal.UNKNOWN);
+        rows.put(new Row.MasterKeys(it.fingerprints()));
+    }
+
+    Row.Backups backups() {
+        return Objects.requireNonNullElse(rows.get(Row.Backups.class, Index.BACKUPS.path()), Row.Backups.NONE);
+    }
+
+    void noteBackup() {
+        rows.put(new Row.Backups(rows.now(), backups().verified(), backups().faultCount()));
+    }
+
+    void noteVerification(final Command.NoteVerification it) {
+        Refused.require(it.faultCount() >= 0, RejectReason.MALFORMED);
+        rows.put(new Row.Backups(backups().completed(), rows.now(), it.faultCount()));
     }
 
     void resumeWithdrawals() {

@@ -2,6 +2,7 @@ package io.bourse.service;
 
 import io.aeron.Aeron;
 import io.bourse.accounts.Accounts;
+import io.bourse.accounts.data.Row;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 import org.agrona.concurrent.status.CountersReader;
@@ -34,6 +35,9 @@ public final class ServiceCounters {
     private final AtomicCounter memoryOfPayments;
     private final AtomicCounter memoryOfPaymentsMax;
     private final AtomicCounter proposals;
+    private final AtomicCounter backupCompleted;
+    private final AtomicCounter backupVerified;
+    private final AtomicCounter backupFaults;
 
     ServiceCounters(final Aeron aeron) {
         this(aeron::addCounter);
@@ -56,9 +60,12 @@ public final class ServiceCounters {
         memoryOfPayments = newCounter.apply(ACCOUNTS_TYPE_ID_BASE + 3, "bourse memory: payments");
         proposals = newCounter.apply(ACCOUNTS_TYPE_ID_BASE + 4, "bourse proposals waiting");
         memoryOfPaymentsMax = newCounter.apply(ACCOUNTS_TYPE_ID_BASE + 5, "bourse memory: limit of payments");
+        backupCompleted = newCounter.apply(ACCOUNTS_TYPE_ID_BASE + 6, "bourse backup: completed at");
+        backupVerified = newCounter.apply(ACCOUNTS_TYPE_ID_BASE + 7, "bourse backup: verified at");
+        backupFaults = newCounter.apply(ACCOUNTS_TYPE_ID_BASE + 8, "bourse backup: faults");
     }
 
-    /** Shows the memory of users and custody in bytes, and the proposals of operators. */
+    /** Shows the memory of users and custody in bytes, the proposals of operators, and the times of backups in seconds. */
     void measure(final Accounts accounts) {
         memoryOfRows.setRelease(accounts.memory());
         memoryOfUsers.setRelease(accounts.memoryOfUsers());
@@ -66,6 +73,10 @@ public final class ServiceCounters {
         memoryOfPayments.setRelease(accounts.memoryOfPayments());
         memoryOfPaymentsMax.setRelease(accounts.memoryOfPaymentsMax());
         proposals.setRelease(accounts.proposalCount());
+        final Row.Backups backups = accounts.backups();
+        backupCompleted.setRelease(backups.completed().getEpochSecond());
+        backupVerified.setRelease(backups.verified().getEpochSecond());
+        backupFaults.setRelease(backups.faultCount());
     }
 
     /** Counters that are not published. */

@@ -12,6 +12,7 @@ import io.bourse.deploy.process.Processes;
 import io.bourse.deploy.process.StartupException;
 import io.bourse.deploy.servers.RunFile;
 import io.bourse.gateway.users.AuditLog;
+import io.bourse.gateway.users.MasterKeyRotation;
 import io.bourse.gateway.users.Operators;
 import io.bourse.gateway.users.RefusedException;
 import io.bourse.gateway.users.Registry;
@@ -30,6 +31,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -110,14 +112,25 @@ final class OperatorCommand implements Runnable {
     @Command(name = "rotate-master-key", mixinStandardHelpOptions = true,
         description = "Replaces the key that encrypts API secrets and second factors, in two steps. The secrets stay valid.")
     int rotateMasterKey(@Mixin final TargetOption target,
-        @Option(names = "--finish", description = "The second step, after all gateways were restarted.") final boolean isFinish) {
+        @Option(names = "--finish", description = "The second step, after all gateways have the new file.")
+        final boolean isFinish,
+        @Option(names = "--hosts", paramLabel = "DIR", description = "Output of cluster init whose copies of the key are updated "
+            + "too. Give it once for each such folder, also for that of a second site.") final List<Path> hostFolders) {
         audited(target, isFinish ? "rotate-master-key --finish" : "rotate-master-key", null, users -> {
             try {
+                final List<Path> copies = MasterKeyCopies.find(target, hostFolders == null ? List.of() : hostFolders);
+                final MasterKeyRotation rotation = users.masterKeyRotation(copies);
                 System.out.println(isFinish ?
-                    "all secrets use the new key; copy the key file to the other gateways again, and move " +
-                        users.masterKeyRotation().finish() + " to the older backups, which need it" :
-                    users.masterKeyRotation().begin() + " has a new key; copy it to the other gateways, restart all " +
-                        "gateways, then run this command with --finish");
+                    "all secrets use the new key; copy the key file to the other gateways again, and keep " + rotation.finish() +
+                        " with the older backups, which need it" :
+                    rotation.begin() + " has a new key; copy it to the other gateways, restart all gateways, then run this " +
+                        "command with --finish");
+                copies.forEach(copy -> System.out.println("updated " + copy));
+                if (target.host().isPresent()) {
+                    System.out.println(copies.isEmpty()
+                        ? "the folder that cluster init wrote has an outdated key now: copy the file there, or use --hosts"
+                        : "bourse cluster install DIR --keys copies the key to the hosts");
+                }
             } catch (final IOException | IllegalStateException e) {
                 throw new StartupException("the master key was not replaced: " + e.getMessage(), e);
             }

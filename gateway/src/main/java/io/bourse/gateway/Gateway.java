@@ -220,6 +220,7 @@ public final class Gateway implements AutoCloseable {
             options.gatewayId(), backends.cluster(), ClusterAgentConfiguration.DEFAULT_REQUEST_DEADLINE_NS, cores.at(1)));
         final Registry registry = Registry.of(cluster.requests());
         final Users users = new Users(registry, options.masterKeyFile(), options.addressDelay());
+        open(users.watchMasterKey());
         final Workers workers = open(new Workers());
         final Catalogue catalogue = new Catalogue(reader, workers);
         open(new GatewayMetrics(cluster.requests(), registry, freshness, reader, backends.orders()));

@@ -55,7 +55,8 @@ public final class Codec {
         Command.PassBlock.class,
         Row.Controls.class, Row.Proposal.class, Row.Payee.class, Row.CreditedAlone.class, Row.CodeAttempts.class,
         Row.RecentReference.class, Command.SetControls.class, Command.Strictly.class, Command.Propose.class,
-        Command.Retract.class, Command.AttemptCode.class, Row.Fingerprints.class);
+        Command.Retract.class, Command.AttemptCode.class, Row.Fingerprints.class, Row.MasterKeys.class,
+        Command.SetMasterKeys.class, Row.Backups.class, Command.NoteBackup.class, Command.NoteVerification.class);
 
     /** The end of the year 9999, so that sums of times do not overflow. */
     private static final long MICROS_MAX = 253_402_300_800_000_000L;

@@ -344,4 +344,16 @@ public sealed interface Command extends Message {
     /** Counts an attempt at a code of an authenticator app as wrong until {@link UseFactor}, unless it has to wait. */
     record AttemptCode(UUID userId) implements Command {
     }
+
+    /** Replaces the {@link Row.MasterKeys}. It is refused with UNKNOWN unless they are still the former ones. */
+    record SetMasterKeys(List<String> former, List<String> fingerprints) implements Command {
+    }
+
+    /** A backup is complete. */
+    record NoteBackup() implements Command {
+    }
+
+    /** A store of backups was verified. */
+    record NoteVerification(long faultCount) implements Command {
+    }
 }

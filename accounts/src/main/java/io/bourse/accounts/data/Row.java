@@ -804,4 +804,27 @@ public sealed interface Row extends Message {
             return List.of(Index.FINGERPRINTS.path(number));
         }
     }
+
+    /** The fingerprints of the master keys with which secrets are encrypted. The first one encrypts new secrets. */
+    record MasterKeys(List<String> fingerprints) implements Row {
+        @Override
+        public List<byte[]> paths() {
+            return List.of(Index.MASTER_KEYS.path());
+        }
+    }
+
+    /**
+     * When the last backup was completed, and when a store of backups was last verified. Both are the epoch for never.
+     *
+     * @param faultCount the faults that this verification has found
+     */
+    record Backups(Instant completed, Instant verified, long faultCount) implements Row {
+        /** Before the first backup. */
+        public static final Backups NONE = new Backups(Instant.EPOCH, Instant.EPOCH, 0);
+
+        @Override
+        public List<byte[]> paths() {
+            return List.of(Index.BACKUPS.path());
+        }
+    }
 }

@@ -5,6 +5,7 @@ import io.bourse.client.cluster.ClusterUnavailableException;
 import io.bourse.client.cluster.Outcome;
 import io.bourse.client.cluster.RequestDeadline;
 import io.bourse.gateway.users.RefusedException;
+import io.bourse.gateway.users.WrongMasterKeyException;
 import io.bourse.marketdata.MarketDataException;
 import io.bourse.schema.ResultCode;
 
@@ -36,6 +37,7 @@ public final class RequestErrors {
             case final ClusterUnavailableException unavailable -> of(unavailable);
             case final RefusedException refused -> refused.refusal() == null ? of(refused.code())
                 : Refusals.of(refused.refusal());
+            case final WrongMasterKeyException wrong -> RequestError.unavailable("NOT_READY", wrong.getMessage());
             case final TimeoutException ignored -> RequestError.unavailable("OUTCOME_UNKNOWN",
                 "There was no response in time; the request may have been carried out.");
             case final MarketDataException ignored -> RequestError.unavailable("MARKET_DATA_UNAVAILABLE",

@@ -1,106 +1,120 @@
 package io.bourse.gateway.users;
 
-import io.bourse.persistence.database.SecretFile;
+import io.bourse.accounts.data.Command;
+import io.bourse.accounts.data.Index;
+import io.bourse.accounts.data.Refusal;
+import io.bourse.accounts.data.Row;
+import io.bourse.schema.ResultCode;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.SecureRandom;
-import java.util.ArrayList;
 import java.util.List;
-import javax.crypto.Cipher;
-import javax.crypto.Mac;
-import javax.crypto.SecretKey;
-import javax.crypto.spec.GCMParameterSpec;
-import javax.crypto.spec.SecretKeySpec;
+import java.util.Optional;
 
-/** Encrypts secrets with the master key of the instance: AES-256-GCM, with the owning row as associated data. */
+/** Encrypts secrets with the master key that the log names. Calls that need the log wait for the cluster. */
 final class SecretBox {
     /** Length of a master key in bytes. */
-    static final int KEY_LENGTH = 32;
+    static final int KEY_LENGTH = KeyRing.KEY_LENGTH;
 
-    private static final String CIPHER = "AES/GCM/NoPadding";
-    private static final String HMAC = "HmacSHA256";
-    private static final int NONCE_LENGTH = 12;
-    private static final int TAG_BITS = 128;
+    private static final Logger LOG = LoggerFactory.getLogger(SecretBox.class);
+    /** So many stored secrets are tried to find out whether a key belongs to an exchange whose log names none. */
+    private static final int SAMPLE_COUNT = 20;
 
-    private final SecureRandom random = new SecureRandom();
+    private final Registry registry;
     private final Path file;
-    /** The first key encrypts. During a {@link MasterKeyRotation} the previous key follows, which only decrypts. */
-    private final List<SecretKey> keys = new ArrayList<>();
-    private final SecretKey tagKey;
+    private volatile KeyRing ring;
+    private volatile Optional<String> problem = Optional.of("The master key has not been compared with the log yet.");
 
-    SecretBox(final Path masterKeyFile) throws IOException {
-        final byte[] content = SecretFile.read(masterKeyFile);
-        if (content.length != KEY_LENGTH && content.length != 2 * KEY_LENGTH) {
-            throw new IOException(
-                "master key file " + masterKeyFile + " has " + content.length + " bytes instead of " + KEY_LENGTH);
-        }
+    SecretBox(final Registry registry, final Path masterKeyFile) throws IOException {
+        this.registry = registry;
         file = masterKeyFile;
-        for (int offset = 0; offset < content.length; offset += KEY_LENGTH) {
-            keys.add(new SecretKeySpec(content, offset, KEY_LENGTH, "AES"));
-        }
-        // A separate derived key, so that each key has a single purpose.
-        tagKey = new SecretKeySpec(hmac(new SecretKeySpec(content, 0, KEY_LENGTH, HMAC), "tags"), HMAC);
-    }
-
-    boolean hasPreviousKey() {
-        return keys.size() > 1;
+        ring = new KeyRing(file);
     }
 
     Path file() {
         return file;
     }
 
-    /** Returns a 32-byte message authentication code of the text, which only holders of the master key can compute. */
-    byte[] tag(final String text) {
-        return hmac(tagKey, text);
+    KeyRing ring() {
+        return ring;
     }
 
-    private static byte[] hmac(final SecretKey key, final String text) {
-        try {
-            final Mac mac = Mac.getInstance(HMAC);
-            mac.init(key);
-            return mac.doFinal(text.getBytes(StandardCharsets.UTF_8));
-        } catch (final GeneralSecurityException failure) {
-            throw new IllegalStateException("this JDK has no " + HMAC, failure);
+    void readFileAgain() throws IOException {
+        ring = new KeyRing(file);
+    }
+
+    /** Empty if the last comparison has found all keys that the log names. It does not block. */
+    Optional<String> problem() {
+        return problem;
+    }
+
+    /**
+     * The fingerprints that the log names. If it names none, those of this file are entered.
+     *
+     * @throws WrongMasterKeyException if the file lacks one of them
+     */
+    List<String> requireExpected() {
+        final List<String> own = ring.fingerprints();
+        final List<String> expected = registry.get(Row.MasterKeys.class, Index.MASTER_KEYS.path())
+            .map(Row.MasterKeys::fingerprints).orElseGet(() -> declare(own));
+        if (!own.containsAll(expected)) {
+            throw mismatch("The file has the fingerprints " + own + ", and the log names " + expected + ".");
         }
+        problem = Optional.empty();
+        return expected;
+    }
+
+    /** Changes the fingerprints in the log. Returns false if they are no longer the former ones. */
+    boolean replaceExpected(final List<String> former, final List<String> fingerprints) {
+        try {
+            return registry.executeUnless(Refusal.UNKNOWN, new Command.SetMasterKeys(former, fingerprints));
+        } catch (final RefusedException refused) {
+            // Until all members are upgraded from 0.9, the log names no key, and the first key of the file encrypts.
+            if (refused.code() == ResultCode.MALFORMED) {
+                return true;
+            }
+            throw refused;
+        }
+    }
+
+    private List<String> declare(final List<String> own) {
+        final List<Row.Key> samples = registry.list(Row.Key.class, Index.KEY.path(), null, SAMPLE_COUNT);
+        final boolean opensAny = samples.stream().anyMatch(row -> ring.open(
+            new Sealed(row.secretNonce(), row.secretCiphertext()), ApiKeys.owner(row.apiKey(), row.userId())).isPresent());
+        if (!samples.isEmpty() && !opensAny) {
+            throw mismatch("The file has the fingerprints " + own + ", and opens no stored secret.");
+        }
+        return replaceExpected(List.of(), own) ? own : requireExpected();
+    }
+
+    private WrongMasterKeyException mismatch(final String detail) {
+        final WrongMasterKeyException wrong = new WrongMasterKeyException(detail);
+        final Optional<String> found = Optional.of(wrong.getMessage());
+        if (!found.equals(problem)) {
+            LOG.error("{}: {}", file, wrong.getMessage());
+        }
+        problem = found;
+        return wrong;
+    }
+
+    byte[] tag(final String text) {
+        return ring.tag(text);
     }
 
     /** Encrypts a secret. It can only be decrypted with the same master key and {@code owner}. */
     Sealed seal(final byte[] secret, final String owner) {
-        final byte[] nonce = new byte[NONCE_LENGTH];
-        random.nextBytes(nonce);
-        try {
-            return new Sealed(nonce, cipher(Cipher.ENCRYPT_MODE, keys.getFirst(), nonce, owner).doFinal(secret));
-        } catch (final GeneralSecurityException failure) {
-            throw new IllegalStateException("cannot encrypt: " + failure.getMessage(), failure);
-        }
+        return ring.seal(requireExpected().getFirst(), secret, owner);
     }
 
-    /**
-     * @throws IllegalStateException if the master key differs, or the row was tampered with
-     */
+    /** @throws IllegalStateException if the master key differs, or the row was tampered with */
     byte[] open(final Sealed sealed, final String owner) {
-        GeneralSecurityException failure = null;
-        for (final SecretKey key : keys) {
-            try {
-                return cipher(Cipher.DECRYPT_MODE, key, sealed.nonce, owner).doFinal(sealed.ciphertext);
-            } catch (final GeneralSecurityException wrongKey) {
-                failure = wrongKey;
-            }
-        }
-        throw new IllegalStateException("the secret of " + owner +
-            " does not open: it was encrypted with another master key, or its row was tampered with", failure);
-    }
-
-    private static Cipher cipher(final int mode, final SecretKey key, final byte[] nonce, final String owner)
-        throws GeneralSecurityException {
-        final Cipher cipher = Cipher.getInstance(CIPHER);
-        cipher.init(mode, key, new GCMParameterSpec(TAG_BITS, nonce));
-        cipher.updateAAD(owner.getBytes(StandardCharsets.UTF_8));
-        return cipher;
+        return ring.open(sealed, owner).orElseThrow(() -> {
+            requireExpected();
+            return new IllegalStateException("the secret of " + owner +
+                " does not open: it was encrypted with another master key, or its row was tampered with");
+        });
     }
 
     /** An encrypted secret. */

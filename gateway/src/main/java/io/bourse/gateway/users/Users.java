@@ -157,7 +157,7 @@ public final class Users {
      */
     public Users(final Registry registry, final Path masterKeyFile, final Duration addressDelay) {
         try {
-            secrets = new SecretBox(masterKeyFile);
+            secrets = new SecretBox(registry, masterKeyFile);
         } catch (final IOException failure) {
             throw new UncheckedIOException(failure.getMessage(), failure);
         }
@@ -195,7 +195,31 @@ public final class Users {
 
     /** Replacement of the master key. */
     public MasterKeyRotation masterKeyRotation() {
-        return new MasterKeyRotation(registry, secrets);
+        return masterKeyRotation(List.of());
+    }
+
+    /** Replacement of the master key that also rewrites copies of the key file. */
+    public MasterKeyRotation masterKeyRotation(final List<Path> copies) {
+        return new MasterKeyRotation(registry, secrets, copies);
+    }
+
+    /**
+     * Compares the master key with the log, and returns its fingerprint.
+     *
+     * @throws WrongMasterKeyException if the log names another one
+     */
+    public String checkMasterKey() {
+        return secrets.requireExpected().getFirst();
+    }
+
+    /** Empty if the master key is known to be the one that the log names. It does not block. */
+    public Optional<String> masterKeyProblem() {
+        return secrets.problem();
+    }
+
+    /** Begins to compare the master key with the log in the background. */
+    public MasterKeyWatch watchMasterKey() {
+        return new MasterKeyWatch(registry, secrets);
     }
 
     /** Sub-accounts of users. */

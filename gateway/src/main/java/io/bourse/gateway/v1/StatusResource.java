@@ -14,6 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -53,20 +54,25 @@ final class StatusResource {
         final Projection marketData = services.reader().isSubscribed()
             ? projection(services.reader()::appliedEventSequence) : Projection.UNREACHABLE;
         final Projection history = projection(services.orders()::appliedEventSequence);
-        final boolean isWell = isConnected && isOpen && marketData.isFresh() && history.isFresh() && areMarketsRead();
+        final Optional<String> keyProblem = services.users().masterKeyProblem().filter(problem -> isConnected && isOpen);
+        final boolean isWell =
+            isConnected && isOpen && keyProblem.isEmpty() && marketData.isFresh() && history.isFresh() && areMarketsRead();
         final String reason = isConnected && !isOpen && history.isFresh()
             ? "The users are not in the log yet; the log of the gateway says what that waits for."
-            : "A part of the exchange does not work or is behind; the other fields say which.";
+            : keyProblem.orElse("A part of the exchange does not work or is behind; the other fields say which.");
         return HttpAnswer.json(isWell ? 200 : 503, new Health(isWell ? "ok" : "unavailable", Version.TEXT,
             isConnected ? "connected" : "no leader", services.freshness().eventSequence(), marketData, history,
             isWell ? null : "UNHEALTHY", isWell ? null : reason));
     }
 
-    /** Orders need only the cluster and the definitions of the markets. Reads nothing, so it never waits. */
+    /** Orders need only the cluster, the master key and the definitions of the markets. Reads nothing, so it never waits. */
     private Ready ready(final HttpCall call) {
         if (!services.cluster().isConnected() || !services.registry().isKnownToBeOpen() || !services.catalogue().isRead()) {
             throw RequestError.unavailable("NOT_READY", "This gateway cannot take orders; /api/v1/health says why.");
         }
+        services.users().masterKeyProblem().ifPresent(problem -> {
+            throw RequestError.unavailable("NOT_READY", problem);
+        });
         return new Ready("ok");
     }
 
