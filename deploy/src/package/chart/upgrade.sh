@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# After helm upgrade, replaces the outdated pods: followers, the leader, consumers, gateways. It can be repeated.
+# After helm upgrade, replaces the outdated pods: broken ones, followers, the leader, consumers, gateways. It can be repeated.
 # Usage: upgrade.sh RELEASE [NAMESPACE]
 set -euo pipefail
 release="${1:?name the release}"
@@ -14,8 +14,8 @@ await() { # what, a command that must succeed in time
   local deadline=$((SECONDS + WAIT_SECONDS_MAX))
   "${@:2}" && return
   echo "waiting for $1"
-  until "${@:2}"; do
-    [ $SECONDS -lt $deadline ] || { echo "gave up waiting for $1; mend that, and run this again" >&2; exit 1; }
+  until "${@:2}" 2> /dev/null; do
+    [ $SECONDS -lt $deadline ] || "${@:2}" || { echo "gave up waiting for $1; mend that, and run this again" >&2; exit 1; }
     sleep 1
   done
 }
@@ -33,6 +33,10 @@ is_observed() { # kind
   [ "$(field "$1" .metadata.generation)" = "$(field "$1" .status.observedGeneration)" ]
 }
 
+are_ready() { # kind
+  [ "$(field "$1" .status.readyReplicas)" = "$(field "$1" .spec.replicas)" ]
+}
+
 is_replaced() { # kind, pod
   [ "$(k get pod "$2" --ignore-not-found --output \
     'jsonpath={.metadata.labels.controller-revision-hash} {.status.conditions[?(@.type=="Ready")].status}')" \
@@ -40,8 +44,22 @@ is_replaced() { # kind, pod
 }
 
 evict() { # pod: the disruption budget refuses this while another pod of its kind is not ready
-  k create --raw "/api/v1/namespaces/$namespace/pods/$1/eviction" --filename - > /dev/null 2>&1 \
+  k create --raw "/api/v1/namespaces/$namespace/pods/$1/eviction" --filename - > /dev/null \
     <<< "{\"apiVersion\": \"policy/v1\", \"kind\": \"Eviction\", \"metadata\": {\"name\": \"$1\"}}"
+}
+
+is_ready() { # pod
+  [ "$(k get pod "$1" --output 'jsonpath={.status.conditions[?(@.type=="Ready")].status}')" = True ]
+}
+
+replace_broken() { # kind: a pod that is not ready serves nobody, and the budget protects all others until it is replaced
+  local pod
+  for pod in $(outdated "$1"); do
+    if ! is_ready "$pod"; then
+      echo "replacing $pod"
+      k delete pod "$pod" > /dev/null
+    fi
+  done
 }
 
 replace() { # kind, pod
@@ -50,15 +68,20 @@ replace() { # kind, pod
   await "the new $2" is_replaced "$@"
 }
 
-find_leader() {
-  leader="$({ k exec "$release-gateway-0" --container gateway -- bourse status --json || true; } \
-    | sed -n 's/^ *"leader" *: *\([0-9]\).*/\1/p')"
-  [ -n "$leader" ]
+find_leader() { # any pod that runs can tell
+  local kind
+  for kind in gateway member; do
+    leader="$({ k exec "$release-$kind-0" --container "$kind" -- bourse status --json || true; } \
+      | sed -n 's/^ *"leader" *: *\([0-9]\).*/\1/p')"
+    [ -z "$leader" ] || return 0
+  done
+  return 1
 }
 
 for kind in member consumer gateway; do
   await "the StatefulSet of the kind $kind" is_observed $kind
 done
+replace_broken member
 # An older member ends under a newer leader.
 while pods="$(outdated member)"; [ -n "$pods" ]; do
   await 'a leader' find_leader
@@ -72,7 +95,11 @@ done
 for pod in $pods; do
   await "the new $pod" is_replaced consumer "$pod"
 done
+replace_broken gateway
 for pod in $(outdated gateway); do
   replace gateway "$pod"
+done
+for kind in member gateway; do
+  await "all pods of the kind $kind" are_ready $kind
 done
 echo 'all pods are up to date'

@@ -41,7 +41,7 @@ start_pods() {
   local pod
   while sleep 0.5; do
     for pod in $(kubectl get pods --field-selector status.phase=Pending --output 'jsonpath={.items[*].metadata.name}'); do
-      report "$pod" True || true
+      [ -e "hold-$pod" ] || report "$pod" True || true
     done
   done
 }
@@ -83,13 +83,15 @@ helm install bourse "$CHART" --values values.yaml
 start_pods > pods.log 2>&1 &
 await has poddisruptionbudgets '.items[*].status.currentHealthy' '2 2 3'
 has service/bourse '.spec.ports[*].port' '80 9080 9090'
+has cronjobs '.items[*].spec.jobTemplate.spec.template.spec.containers[0].args[0]' '--to verify'
 configure gateway bourse-gateway-1
 test "$(stat -c %a pod/etc/secrets/gw-2-key)" = 600
 test "$(grep -cxE 'trusted-proxies = 10.244.0.0/16,10.245.0.0/16|fix-port = 9090|log-history = 16777216' pod/etc/bourse.conf)" = 3
 
-echo '== an upgrade while a member is down'
+echo '== an upgrade while a member crashes in a loop'
 report bourse-member-2 False
 await has poddisruptionbudget/bourse-member .status.disruptionsAllowed 0
+touch hold-bourse-member-2
 helm upgrade bourse "$CHART" --values values.yaml --set image=bourse:next
 mkdir tools
 cat > tools/kubectl <<TOOL
@@ -101,11 +103,12 @@ chmod +x tools/kubectl
 PATH="$WORK/tools:$PATH" "$CHART/upgrade.sh" bourse > upgrade.log 2>&1 &
 upgrade=$!
 await grep -q 'waiting for all other pods' upgrade.log
-if kubectl get pods --output 'jsonpath={..image}' | grep next; then exit 1; fi
-report bourse-member-2 True
+await grep -q 'disruption budget' upgrade.log
+has pods '.items[?(@.spec.containers[0].image=="bourse:next")].metadata.name' bourse-member-2
+rm hold-bourse-member-2
 wait $upgrade
 cat upgrade.log
-test "$(sed -n 's/^replacing bourse-//p' upgrade.log | xargs)" = 'member-0 member-2 member-1 gateway-0 gateway-1'
+test "$(sed -n 's/^replacing bourse-//p' upgrade.log | xargs)" = 'member-2 member-0 member-1 gateway-0 gateway-1'
 test "$(kubectl get pods --output 'jsonpath={..image}' | xargs -n 1 | sort -u)" = bourse:next
 
 echo '== a chart with its hosts, as in release 0.8.0'

@@ -9,6 +9,7 @@ import io.bourse.deploy.config.Secrets;
 import io.bourse.deploy.config.Settings;
 import io.bourse.deploy.process.StartupException;
 import io.bourse.deploy.servers.PostgresServer;
+import io.bourse.gateway.users.MasterKeyRotation;
 import io.bourse.net.Authorities;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -155,6 +156,9 @@ final class InitCommand implements Callable<Integer> {
             for (final String host : hosts()) {
                 write(host, keys);
             }
+            if (keysFrom != null) {
+                copyRetiredKeys(keysFrom);
+            }
             if (tunnel != null) {
                 new Tunnel(tunnel).write(out, keysFrom);
             }
@@ -177,6 +181,16 @@ final class InitCommand implements Callable<Integer> {
         }
         Files.copy(member.file(HostRole.MEMBER, "cluster-key-file"), keys.clusterKeyFile(), StandardCopyOption.REPLACE_EXISTING);
         Files.copy(gateway.file(HostRole.GATEWAY, "master-key-file"), keys.masterKeyFile(), StandardCopyOption.REPLACE_EXISTING);
+    }
+
+    /** Older backups need them, so the newest output has every key. */
+    private void copyRetiredKeys(final Path from) throws IOException {
+        final Path masterKey = hostWith(from, HostRole.GATEWAY).file(HostRole.GATEWAY, "master-key-file");
+        for (final Path retired : MasterKeyRotation.retiredBeside(masterKey)) {
+            for (final String gateway : gateways) {
+                Files.copy(retired, out.resolve(gateway).resolve("secrets").resolve(retired.getFileName()));
+            }
+        }
     }
 
     private static HostFile hostWith(final Path from, final HostRole role) throws IOException {

@@ -11,6 +11,7 @@ import picocli.CommandLine.Parameters;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -35,6 +36,15 @@ final class InstallCommand implements Callable<Integer> {
         fi
         rm -r "$new"
         """;
+    /** A file that is replaced stays under another name, because it may be the only copy of a key. */
+    private static final String KEYS = """
+        umask 077; new=$(mktemp -d); tar -C "$new" -x; chown -R bourse: "$new"
+        for file in "$new"/*; do
+          cmp -s "$file" "/etc/bourse/secrets/${file##*/}" || mv --backup=numbered "$file" /etc/bourse/secrets
+        done
+        rm -r "$new"
+        """;
+    private static final String PEERS = "! test -e /etc/wireguard/bourse.conf || grep -v ^PrivateKey /etc/wireguard/bourse.conf";
     private static final String TUNNEL = """
         command -v wg-quick > /dev/null || { echo install the package wireguard-tools first; exit 1; }
         umask 077; mkdir -p /etc/wireguard; cat > /etc/wireguard/bourse.conf
@@ -56,6 +66,10 @@ final class InstallCommand implements Callable<Integer> {
     @Option(names = "--no-start", description = "Start no role, as before cluster replace.")
     private boolean isOnlyInstalling;
 
+    @Option(names = "--keys", description = "Also replaces the keys and passwords that hosts have by those in DIR, as after a "
+        + "rotation. Running roles keep the former ones until they are restarted.")
+    private boolean isReplacingKeys;
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (!Files.isDirectory(hosts) || !Files.isRegularFile(debian)) {
@@ -69,11 +83,13 @@ final class InstallCommand implements Callable<Integer> {
         if (folders.isEmpty()) {
             throw new StartupException(hosts + " has no folder of a host: name the output of cluster init");
         }
+        final List<String> installedPeers = installedPeers(all);
         for (final Path folder : all) {
             if (folders.contains(folder)) {
                 install(folder);
             }
             if (Tunnel.endpoint(folder).isPresent()) {
+                Tunnel.addPeers(folder, installedPeers);
                 require(folder, "tunnel", TUNNEL, "cat", "--", folder.resolve(Tunnel.FILE).toString());
             }
         }
@@ -89,27 +105,52 @@ final class InstallCommand implements Callable<Integer> {
     }
 
     private void install(final Path folder) throws IOException, InterruptedException {
-        if (run(folder, "test -x /usr/bin/bourse") != 0) {
+        if (run(folder, "test -x /usr/bin/bourse", ProcessBuilder.Redirect.INHERIT) != 0) {
             require(folder, "package", PACKAGE, "cat", "--", debian.toString());
         }
         require(folder, "configuration", CONFIGURATION, "tar", "-C", folder.toString(), "-c", ".");
+        if (isReplacingKeys) {
+            require(folder, "keys", KEYS, "tar", "-C", folder.resolve("secrets").toString(), "-c", ".");
+        }
+    }
+
+    /** The tunnel files of the hosts, without their private keys. They may have peers that were added from another folder. */
+    private List<String> installedPeers(final List<Path> folders) throws IOException, InterruptedException {
+        final List<String> files = new ArrayList<>();
+        final Path output = Files.createTempFile("bourse-peers", "");
+        try {
+            for (final Path folder : folders) {
+                if (Tunnel.endpoint(folder).isPresent()) {
+                    requireDone(folder, "peers", run(folder, PEERS, ProcessBuilder.Redirect.to(output.toFile())));
+                    files.add(Files.readString(output));
+                }
+            }
+        } finally {
+            Files.delete(output);
+        }
+        return files;
     }
 
     private void require(final Path folder, final String step, final String script, final String... input)
         throws IOException, InterruptedException {
         progress.step(folder.getFileName() + ": " + step);
-        if (run(folder, script, input) != 0) {
+        requireDone(folder, step, run(folder, script, ProcessBuilder.Redirect.INHERIT, input));
+    }
+
+    private static void requireDone(final Path folder, final String step, final int exitCode) {
+        if (exitCode != 0) {
             throw new StartupException("the step '" + step + "' has failed on " + folder.getFileName()
                 + "; mend what the lines above say, and repeat the command");
         }
     }
 
     /** Runs a script without single quotes on a host. It reads the output of a local command, if there is one. */
-    private int run(final Path folder, final String script, final String... input) throws IOException, InterruptedException {
+    private int run(final Path folder, final String script, final ProcessBuilder.Redirect output, final String... input)
+        throws IOException, InterruptedException {
         final ProcessBuilder ssh = new ProcessBuilder("ssh", "-o", "ConnectTimeout=10", "-l", user, "--",
             Tunnel.endpoint(folder).orElse(folder.getFileName().toString()),
             ("root".equals(user) ? "" : "sudo -n ") + "sh -ec 'cd /; " + script + "'")
-            .redirectOutput(ProcessBuilder.Redirect.INHERIT).redirectError(ProcessBuilder.Redirect.INHERIT);
+            .redirectOutput(output).redirectError(ProcessBuilder.Redirect.INHERIT);
         final ProcessBuilder source = new ProcessBuilder(input.length == 0 ? List.of("true") : List.of(input))
             .redirectError(ProcessBuilder.Redirect.INHERIT);
         final List<Process> both = ProcessBuilder.startPipeline(List.of(source, ssh));

@@ -11,8 +11,12 @@ import java.security.InvalidKeyException;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The WireGuard network of an installation, as files for wg-quick.
@@ -27,6 +31,7 @@ record Tunnel(Map<String, String> endpoints) {
     /** With it a new host announces itself. Its peers would otherwise send to its predecessor for 15 s. */
     private static final String KEEPALIVE = "PersistentKeepalive = 25\n";
     private static final String OCTET = "(25[0-4]|2[0-4]\\d|1?\\d?\\d)";
+    private static final Pattern ALLOWED = Pattern.compile("(?m)^AllowedIPs *= *([^/\\s]+)/");
     private static final int PORT = 51_820;
     /** Also holds the packets of a cluster from 0.8.0. With the 60 bytes of WireGuard over IPv4 it fills an Ethernet frame. */
     private static final int MTU = 1_440;
@@ -34,6 +39,18 @@ record Tunnel(Map<String, String> endpoints) {
     /** Where a host with this folder is reached while its tunnel is down; empty if it has none. */
     static Optional<String> endpoint(final Path folder) throws IOException {
         return line(folder, ENDPOINT);
+    }
+
+    /** Adds to the file of a host the peers of other files that it lacks, so that an older folder takes no peer away. */
+    static void addPeers(final Path folder, final List<String> otherFiles) throws IOException {
+        final StringBuilder text = new StringBuilder(Files.readString(folder.resolve(FILE)));
+        for (final String peer : otherFiles.stream().flatMap(file -> Stream.of(file.split("(?m)^\\[Peer]$")).skip(1)).toList()) {
+            final Matcher allowed = ALLOWED.matcher(peer);
+            if (allowed.find() && text.indexOf(" " + allowed.group(1) + "/") < 0) {
+                text.append("\n[Peer]\n").append(peer.strip()).append('\n');
+            }
+        }
+        DataFolder.writeAtomically(folder.resolve(FILE), text.toString(), "rw-------");
     }
 
     /** @throws StartupException unless the tunnel is one network that has all these hosts */

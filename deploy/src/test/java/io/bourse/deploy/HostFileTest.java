@@ -88,6 +88,21 @@ class HostFileTest {
     }
 
     @Test
+    void shouldKeepThePeersThatWereAddedAfterAFolderWasWritten() throws IOException {
+        final Path first = temporary.resolve("first");
+        final Path more = temporary.resolve("more");
+        final String peers = "10.0.0.11=a.example,10.0.0.12=b.example";
+        assertEquals(0, init(first, "10.0.0.11", "--wireguard", peers));
+        assertEquals(0, init(more, "10.0.0.11", "--keys-from", first.toString(), "--wireguard", peers + ",10.0.0.14=d.example"));
+
+        Tunnel.addPeers(first.resolve("10.0.0.12"), List.of(Files.readString(more.resolve("10.0.0.11").resolve(Tunnel.FILE))));
+
+        assertEquals(List.of("AllowedIPs = 10.0.0.11/32", "AllowedIPs = 10.0.0.14/32"),
+            Files.readAllLines(first.resolve("10.0.0.12").resolve(Tunnel.FILE)).stream()
+                .filter(line -> line.startsWith("AllowedIPs")).toList());
+    }
+
+    @Test
     void shouldGiveTheAuthoritiesToEachConnectionAlsoInAFileOfAnEarlierRelease() throws IOException {
         final String url = "jdbc:postgresql://p/b?sslmode=verify-full";
         final String java = "&sslfactory=org.postgresql.ssl.DefaultJavaSSLFactory";
