@@ -32,7 +32,7 @@ cp -r "$HERE"/{README.md,licences,monitoring,containers,chart,haproxy.cfg} "$tre
   "$ROOT/deploy/target/bom.json" "$HERE/components.json" "$ROOT/deploy/target/spdx/licenses" "$tree"
 cp -r "$ROOT"/docs/* "$tree/docs"
 mkdir "$tree/systemd"
-cp "$HERE"/bourse@* "$tree/systemd"
+cp "$HERE"/*.{service,timer} "$tree/systemd"
 chmod -R u+w,go-w,a+rX "$tree"
 tar -C "$OUT" --owner=0 --group=0 --numeric-owner -I 'gzip -3' -cf "$OUT/$archive" "$name"
 cp "$tree/bom.cdx.json" "$OUT/$name.cdx.json"
@@ -53,7 +53,7 @@ if command -v dpkg-deb > /dev/null; then
   ln -s ../lib/bourse/bourse "$root/usr/bin/bourse"
   ln -s ../../../lib/bourse/docs "$root/usr/share/doc/bourse/docs"
   cat "$tree"/{NOTICE,LICENSE} > "$root/usr/share/doc/bourse/copyright"
-  mv "$root/usr/lib/bourse/systemd/bourse@.service" "$root/usr/lib/systemd/system"
+  mv "$root"/usr/lib/bourse/systemd/* "$root/usr/lib/systemd/system"
   rmdir "$root/usr/lib/bourse/systemd"
   sed -e "s/@ARCHITECTURE@/$architecture/" \
     -e "s/@VERSION@/$version/" -e "s/@SIZE@/$(du -sk "$root/usr" | cut -f 1)/" "$HERE/debian/control" > "$root/DEBIAN/control"

@@ -28,6 +28,8 @@ backup:
   store: null
   schedule: '17 * * * *'
   keepDays: 30
+  # Reads every chunk of the store. With restore, it also starts the newest backup in its own pod, and reconciles it.
+  verify: {schedule: '47 3 * * *', restore: false}
   # An existing secret with AWS_ACCESS_KEY_ID and the other variables of docs/operate/backup.md, and BACKUP_KEY. Default: RELEASE-backup
   secret: null
 # Needs the Prometheus operator.

@@ -145,12 +145,28 @@ groups:
           summary: 'No reconciliation has completed for three hours, or none ever'
           description: 'Run bourse reconcile on that host to see why. Runbook: Reconcile.'
       - alert: BourseBackupOld
-        expr: time() - max(bourse_backup_timestamp_seconds) > 24 * 3600 or absent(bourse_backup_timestamp_seconds)
+        expr: >-
+          time() - max(bourse_backup_timestamp_seconds or bourse_counter{what="backup: completed at"}) > 24 * 3600
+          or absent(bourse_backup_timestamp_seconds or bourse_counter{what="backup: completed at"})
         for: 1h
         labels: {severity: ticket}
         annotations:
           summary: 'No backup has completed for 25 hours, or none ever'
-          description: 'Run bourse cluster backup with --metrics-file to see why. Runbook: Restore a backup.'
+          description: 'Run bourse cluster backup to see why. Runbook: Restore a backup.'
+      - alert: BourseBackupDamaged
+        expr: 'max(bourse_backup_faults or bourse_counter{what="backup: faults"}) > 0'
+        for: 1m
+        labels: {severity: ticket}
+        annotations:
+          summary: 'The last verification has found backups that cannot be restored'
+          description: 'Take a backup, which repairs what it can, and run bourse cluster backup verify. Runbook: Restore a backup.'
+      - alert: BourseBackupUnverified
+        expr: 'time() - max(bourse_backup_verified_timestamp_seconds or bourse_counter{what="backup: verified at"}) > 8 * 24 * 3600'
+        for: 1h
+        labels: {severity: ticket}
+        annotations:
+          summary: 'The backups were not verified for eight days, or never'
+          description: 'Run bourse cluster backup verify to see why. Runbook: Restore a backup.'
       - alert: BourseWithdrawalUnreported
         expr: max(bourse_gateway_unreported_withdrawal_seconds > 600)
         for: 1m

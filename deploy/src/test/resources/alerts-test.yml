@@ -36,13 +36,14 @@ tests:
       - {series: 'bourse_standby_behind_seconds{instance="s:9406"}', values: '0+10x90'}
       - {series: 'bourse_standby_stops_total{instance="s:9406"}', values: '1x90'}
       - {series: 'bourse_reconcile_differences{instance="a:9100"}', values: '2x90'}
+      - {series: 'bourse_counter{instance="a:9401",what="backup: faults"}', values: '1x90'}
       - {series: 'bourse_gateway_unreported_withdrawal_seconds{instance="a:9402"}', values: '0+10x90'}
       - {series: 'bourse_wallet_problems{instance="w:9405",network="ETH"}', values: '1x90'}
       - {series: 'bourse_wallet_difference{instance="w:9405",network="ETH",asset="ETH"}', values: '-0.000001x90'}
     promql_expr_test:
       - expr: count(count by (alertname) (ALERTS{alertstate="firing"}))
         eval_time: 12m
-        exp_samples: [{labels: '{}', value: 26}]
+        exp_samples: [{labels: '{}', value: 27}]
   - name: a reconciliation is old, and there has never been a backup
     interval: 1m
     input_series:
@@ -51,6 +52,15 @@ tests:
       - {expr: &jobs 'count(ALERTS{alertname=~"BourseBackupOld|BourseNotReconciled",alertstate="firing"})', eval_time: 59m, exp_samples: []}
       - {expr: *jobs, eval_time: 61m, exp_samples: [{labels: '{}', value: 1}]}
       - {expr: *jobs, eval_time: 182m, exp_samples: [{labels: '{}', value: 2}]}
+  - name: the members know of a recent backup, and the last verification is nine days old
+    interval: 1m
+    input_series:
+      - {series: 'bourse_counter{instance="a:9401",what="backup: completed at"}', values: '1x70'}
+      - {series: 'bourse_counter{instance="a:9401",what="backup: verified at"}', values: '-777600x70'}
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertname=~"BourseBackup.*",alertstate="firing"})
+        eval_time: 65m
+        exp_samples: [{labels: '{alertname="BourseBackupUnverified"}', value: 1}]
   - name: a wallet service fails for a quarter of an hour, and later receives a withdrawal that waited a day for approvals
     interval: 10s
     input_series:

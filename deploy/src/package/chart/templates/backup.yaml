@@ -1,12 +1,19 @@
 {{- if .Values.backup.store }}
+{{- $backup := .Values.backup }}
 {{- $context := list . "backup" }}
+{{- $jobs := dict "backup" (dict "schedule" $backup.schedule "args" (list "--to" "copy" "--keep-days" (toString $backup.keepDays))) }}
+{{- with $backup.verify }}
+{{- $_ := set $jobs "backup-verify" (dict "schedule" .schedule "args" (concat (list "verify" "--work-dir" ".") (ternary (list "--restore") (list) .restore))) }}
+{{- end }}
+{{- range $name, $job := $jobs }}
+---
 apiVersion: batch/v1
 kind: CronJob
 metadata:
-  name: {{ .Release.Name }}-backup
+  name: {{ $.Release.Name }}-{{ $name }}
   labels: {{ include "bourse.labels" $context }}
 spec:
-  schedule: {{ quote .Values.backup.schedule }}
+  schedule: {{ quote $job.schedule }}
   # Only one process may write to a store.
   concurrencyPolicy: Forbid
   jobTemplate:
@@ -21,18 +28,19 @@ spec:
           {{- include "bourse.pod" $context | nindent 10 }}
           containers:
             - name: backup
-              image: {{ .Values.image }}
-              envFrom: [{secretRef: {name: {{ .Values.backup.secret | default (printf "%s-backup" .Release.Name) }}}}]
+              image: {{ $.Values.image }}
+              envFrom: [{secretRef: {name: {{ $backup.secret | default (printf "%s-backup" $.Release.Name) }}}}]
               command:
                 - /bin/bash
                 - -euc
                 - |
                   umask 077
                   echo "$BACKUP_KEY" > /dev/shm/key
-                  exec bourse cluster backup --to copy --key-file /dev/shm/key "$@"
+                  exec bourse cluster backup "$@" --key-file /dev/shm/key
                 - backup
-              args: [--store, {{ quote .Values.backup.store }}, --keep-days, {{ quote .Values.backup.keepDays }}]
-              resources: {{ toJson .Values.resources.backup }}
+              args: {{ concat $job.args (list "--store" $backup.store) | toJson }}
+              resources: {{ toJson $.Values.resources.backup }}
               securityContext: {{ include "bourse.restricted" $context }}
               volumeMounts: {{- include "bourse.mounts" $context | nindent 16 }}
+{{- end }}
 {{- end }}

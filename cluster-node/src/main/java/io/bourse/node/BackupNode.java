@@ -21,11 +21,14 @@ import io.bourse.media.EmbeddedDriver;
 import io.bourse.media.Inputs;
 import io.bourse.media.MediaDriverSettings;
 import io.bourse.node.exit.NodeException;
+import io.bourse.node.recording.ArchiveExtent;
 import io.bourse.node.recording.ArchivePurge;
 import io.bourse.node.recording.EventReplication;
 import io.bourse.node.recording.KeptSnapshots;
+import io.bourse.node.recording.MemberArchives;
 import io.bourse.node.recording.RecordingCut;
 import org.agrona.CloseHelper;
+import org.agrona.IoUtil;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,10 +38,14 @@ import java.io.IOException;
 import java.net.BindException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -55,29 +62,45 @@ public final class BackupNode implements AutoCloseable {
     private static final long REMOVAL_INTERVAL_MS = TimeUnit.SECONDS.toMillis(10);
     private static final long COOL_DOWN_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long RESPONSE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
-    /** A single run gives up after this many errors, so that a schedule notices the failure. */
-    private static final int ERRORS_MAX = 30;
+    /** While the log is not copied, the members are asked this often whether they still have it. */
+    private static final long SOURCE_CHECK_MS = TimeUnit.SECONDS.toMillis(5);
     private static final int SEGMENT_LENGTH = 16 * 1024 * 1024;
 
     private final BackupOptions options;
     private final DataFolder folder;
     private final CredentialsSupplier credentials;
     private final CountDownLatch ended = new CountDownLatch(1);
-    private final AtomicInteger errorCount = new AtomicInteger();
+    private final Supplier<Retention> retention;
+    private final AtomicReference<CatchUp> catchUp = new AtomicReference<>(new CatchUp());
     private final Thread thread = new Thread(this::run, "backup");
     private EmbeddedDriver driver;
     private Archive archive;
     private ClusterBackup backup;
     private ClusterBackup.Context backupContext;
     private long nextRemovalMs;
+    private long nextSourceCheckMs;
     private long purgedKeptFrom = KeptSnapshots.NONE;
     /** Copy of the counter, whose memory is unmapped when the backup has ended. */
     private volatile long logPosition = -1;
+    private volatile long eventPosition = -1;
     private volatile boolean isClosing;
     private volatile boolean isComplete;
     private volatile Throwable failure;
 
-    private BackupNode(final BackupOptions options, final DataFolder folder, final PrincipalKey key) {
+    /**
+     * What a backup keeps in addition to its two newest snapshots and its history of events.
+     *
+     * @param time          every time from this one on can be restored
+     * @param eventPosition the events from this position on are needed
+     */
+    public record Retention(Instant time, long eventPosition) {
+        /** Nothing in addition. */
+        public static final Retention LEAST = new Retention(Instant.MAX, Long.MAX_VALUE);
+    }
+
+    private BackupNode(
+        final BackupOptions options, final DataFolder folder, final PrincipalKey key, final Supplier<Retention> retention) {
+        this.retention = retention;
         this.options = options;
         this.folder = folder;
         this.credentials = new MemberCredentials(key);
@@ -90,9 +113,14 @@ public final class BackupNode implements AutoCloseable {
      * @throws NodeException            if the folder is in use or damaged
      */
     public static BackupNode launch(final BackupOptions options) {
+        return launch(options, () -> Retention.LEAST);
+    }
+
+    /** Starts a backup that asks, on its own thread, what it must keep. */
+    public static BackupNode launch(final BackupOptions options, final Supplier<Retention> retention) {
         final PrincipalKey key = PrincipalKey.read(options.principalKeyFile(), Principal.ADMIN.prefix());
         final DataFolder folder = DataFolder.open(options.dataDir());
-        final BackupNode node = new BackupNode(options, folder, key);
+        final BackupNode node = new BackupNode(options, folder, key, retention);
         try {
             node.start();
             return node;
@@ -153,23 +181,40 @@ public final class BackupNode implements AutoCloseable {
             throw new NodeException(backupDir + " is not a backup: it has no log of a cluster");
         }
         try (DataFolder backup = DataFolder.open(backupDir)) {
+            // A member must never start from a part of the files.
+            final Path draft = memberDir.resolveSibling(memberDir.getFileName() + ".new");
+            IoUtil.delete(draft.toFile(), false);
+            DiskSpace.require(draft, DiskSpace.lengthOf(backup.archive().toPath()), "the folder of a member");
             for (final File part : List.of(backup.archive(), backup.cluster())) {
-                final Path target = memberDir.resolve(part.getName());
-                Files.createDirectories(target);
-                try (Stream<Path> files = Files.list(part.toPath())) {
-                    for (final Path file : files.filter(BackupNode::isContent).toList()) {
-                        Files.copy(file, target.resolve(file.getFileName()));
-                        // The member will treat the copied files as its own and as durable.
-                        FileSync.sync(target.resolve(file.getFileName()));
-                    }
-                }
-                FileSync.sync(target);
+                copyContent(part.toPath(), Files.createDirectories(draft.resolve(part.getName())));
             }
-            RecordingCut.eventsAtEndOfLog(memberDir);
-            FileSync.sync(memberDir);
+            RecordingCut.eventsAtEndOfLog(draft);
+            FileSync.sync(draft);
+            FileSync.sync(Files.move(draft, memberDir, StandardCopyOption.ATOMIC_MOVE).toAbsolutePath().getParent());
             backup.markClean();
         } catch (final IOException failure) {
             throw new NodeException("backup " + backupDir + " cannot be copied to " + memberDir + ": " + failure, failure);
+        }
+    }
+
+    private static void copyContent(final Path source, final Path target) throws IOException {
+        try (Stream<Path> files = Files.list(source)) {
+            for (final Path file : files.filter(BackupNode::isContent).toList()) {
+                // The member will treat the copied files as its own and as durable.
+                FileSync.sync(Files.copy(file, target.resolve(file.getFileName())));
+            }
+        }
+        FileSync.sync(target);
+    }
+
+    /**
+     * Reads all recordings of a backup that is not running, and repairs the effects of an unclean stop.
+     *
+     * @throws NodeException if it is in use or damaged
+     */
+    public static void verify(final Path backupDir) {
+        try (DataFolder backup = DataFolder.open(backupDir)) {
+            backup.markClean();
         }
     }
 
@@ -178,9 +223,22 @@ public final class BackupNode implements AutoCloseable {
         return Files.isRegularFile(file) && !file.getFileName().toString().contains("-mark");
     }
 
-    /** Whether the backup has been complete at any time since its start. */
+    /** Whether the backup has caught up at any time since its start. */
     public boolean isComplete() {
         return isComplete;
+    }
+
+    /**
+     * Completes when the copy has everything that the members have acknowledged so far. It fails if the copy stands still for
+     * too long or ends. Call it again only after that.
+     */
+    public CompletableFuture<Void> catchUp() {
+        final CatchUp next = new CatchUp();
+        catchUp.set(next);
+        if (hasEnded()) {
+            failCatchUp();
+        }
+        return next.done();
     }
 
     /** Whether the backup has stopped and released everything. */
@@ -191,6 +249,11 @@ public final class BackupNode implements AutoCloseable {
     /** Log position up to which the Raft log is copied; -1 before anything is. */
     public long logPosition() {
         return logPosition;
+    }
+
+    /** Position up to which the events are copied; -1 before anything is. */
+    public long eventPosition() {
+        return eventPosition;
     }
 
     /** Waits until the backup has ended. Returns the cause of a failure; null if it was closed or has completed a single run. */
@@ -213,8 +276,6 @@ public final class BackupNode implements AutoCloseable {
     private void start() {
         driver = EmbeddedDriver.launch(driverContext());
         archive = Archive.launch(archiveContext());
-        backupContext = backupContext();
-        backup = ClusterBackup.launch(backupContext);
         thread.start();
         LOGGER.info("backup started in {}", folder.path());
     }
@@ -225,25 +286,8 @@ public final class BackupNode implements AutoCloseable {
             .driverTimeoutMs(MemberContexts.DRIVER_TIMEOUT_MS)
             .awaitingIdleStrategy(new SleepingMillisIdleStrategy(1))
             .errorHandler(this::onError));
-            AeronArchive local = AeronArchive.connect(localArchive(EVENTS_RESPONSE_STREAM_ID).aeron(aeron));
-            EventReplication events = new EventReplication(aeron, local, options.endpoints(), credentials, options.host())) {
-            final ArchivePurge purge = new ArchivePurge("backup", local);
-            long wantedEventPosition = AeronArchive.NULL_POSITION;
-            while (!isClosing && failure == null && !(isComplete && options.isOnce())) {
-                events.poll();
-                removeOld(purge);
-                logPosition = backupContext.liveLogPositionCounter().get();
-                if (!isComplete && isLogThere()) {
-                    if (wantedEventPosition == AeronArchive.NULL_POSITION) {
-                        wantedEventPosition = events.sourcePosition();
-                    } else if (events.position() >= wantedEventPosition) {
-                        isComplete = true;
-                        LOGGER.info("the copy is complete up to log position={} and event position={}, and continues",
-                            logPosition(), events.position());
-                    }
-                }
-                Thread.sleep(LOOK_INTERVAL_MS);
-            }
+            AeronArchive local = AeronArchive.connect(localArchive(EVENTS_RESPONSE_STREAM_ID).aeron(aeron))) {
+            copy(local, new MemberArchives(aeron, options.endpoints(), credentials, options.host()));
         } catch (final InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         } catch (final IOException | RuntimeException stopped) {
@@ -253,35 +297,94 @@ public final class BackupNode implements AutoCloseable {
         }
     }
 
-    /** Removes old data as members do, except that no consumer confirms events here. */
+    private void copy(final AeronArchive local, final MemberArchives members) throws IOException, InterruptedException {
+        checkSource(local, members);
+        backupContext = backupContext();
+        backup = ClusterBackup.launch(backupContext);
+        final ArchivePurge purge = new ArchivePurge("backup", local);
+        try (EventReplication events = new EventReplication(local, members)) {
+            while (!isClosing && failure == null && !(isComplete() && options.isOnce())) {
+                events.poll();
+                eventPosition = events.position();
+                logPosition = backupContext.liveLogPositionCounter().get();
+                final ClusterBackup.State state = ClusterBackup.State.get(backupContext.stateCounter().get());
+                if (state == ClusterBackup.State.BACKING_UP) {
+                    removeOld(purge);
+                } else if (state != ClusterBackup.State.SNAPSHOT_RETRIEVE && System.currentTimeMillis() >= nextSourceCheckMs) {
+                    checkSource(local, members);
+                }
+                advance(catchUp.get(), state, members);
+                Thread.sleep(LOOK_INTERVAL_MS);
+            }
+        }
+    }
+
+    /** Ends the backup if no member has the log that follows the copy, or if what is missing does not fit on the disk. */
+    private void checkSource(final AeronArchive local, final MemberArchives members) throws IOException {
+        final List<ArchiveExtent> sources = members.extents();
+        nextSourceCheckMs = System.currentTimeMillis() + SOURCE_CHECK_MS;
+        if (sources.size() <= options.endpoints().memberCount() / 2) {
+            return;
+        }
+        final ArchiveExtent copy = ArchiveExtent.of(local);
+        final boolean hasLog = KeptSnapshots.read(folder.cluster().toPath()).logRecordingId() != Aeron.NULL_VALUE;
+        if (hasLog && sources.stream().allMatch(source -> source.log().start() > copy.log().end())) {
+            throw new LeftBehindException();
+        }
+        final ArchiveExtent source = sources.getFirst();
+        final long logLength = source.log().end() - (hasLog ? copy.log().end() : source.log().start());
+        final long eventsLength = source.events().end() - Math.max(copy.events().end(), source.events().start());
+        DiskSpace.require(folder.path(), source.snapshot().length() + logLength + eventsLength, "the copy of the members");
+    }
+
+    private void advance(final CatchUp wait, final ClusterBackup.State state, final MemberArchives members) {
+        if (!wait.done().isDone() && state == ClusterBackup.State.BACKING_UP) {
+            wait.onFollowing(logPosition, eventPosition, members);
+        } else if (!wait.done().isDone()) {
+            wait.onStarting(state == ClusterBackup.State.SNAPSHOT_RETRIEVE);
+        }
+        if (isComplete() || !wait.done().isDone()) {
+            return;
+        }
+        if (!wait.done().isCompletedExceptionally()) {
+            isComplete = true;
+            LOGGER.info("the copy is complete up to log position={} and event position={}", logPosition, eventPosition);
+        } else if (options.isOnce()) {
+            failure = wait.done().exceptionNow();
+        } else {
+            catchUp.compareAndSet(wait, new CatchUp());
+        }
+    }
+
+    private void failCatchUp() {
+        catchUp.get().done().completeExceptionally(failure == null ? new NodeException("the backup was stopped") : failure);
+    }
+
+    /** Removes old data as members do. A snapshot can be ahead of the copied log, and then it does not replace an older one. */
     private void removeOld(final ArchivePurge purge) throws IOException {
         final long nowMs = System.currentTimeMillis();
         if (nowMs < nextRemovalMs) {
             return;
         }
         nextRemovalMs = nowMs + REMOVAL_INTERVAL_MS;
-        final KeptSnapshots snapshots = KeptSnapshots.read(folder.cluster().toPath());
-        if (snapshots.keptFrom() > purgedKeptFrom) {
+        final Retention kept = retention.get();
+        final KeptSnapshots snapshots = KeptSnapshots.read(folder.cluster().toPath(), kept.time());
+        if (snapshots.keptFrom() > purgedKeptFrom && snapshots.keptFrom() <= logPosition) {
             snapshots.invalidateObsolete();
             if (purge.snapshots(snapshots.keptRecordingIds()) &&
                 purge.log(snapshots.logRecordingId(), snapshots.keptFrom(), Long.MAX_VALUE, 0, 0)) {
                 purgedKeptFrom = snapshots.keptFrom();
             }
         }
-        purge.events(Long.MAX_VALUE, options.eventHistory(), options.eventHistory());
-    }
-
-    private boolean isLogThere() {
-        return ClusterBackup.State.get(backupContext.stateCounter().get()) == ClusterBackup.State.BACKING_UP;
+        purge.events(kept.eventPosition(), options.eventHistory(), Long.MAX_VALUE);
     }
 
     private void onError(final Throwable error) {
         LOGGER.warn("backup: {}", error.toString());
         if (error instanceof Error) {
             failure = error;
-        } else if (options.isOnce() && errorCount.incrementAndGet() == ERRORS_MAX) {
-            failure = new NodeException("the members cannot be copied; if they have removed the log since the previous backup " +
-                "(--log-history), choose a new folder: " + error.getMessage(), error);
+        } else {
+            catchUp.get().onError(error);
         }
     }
 
@@ -295,6 +398,7 @@ public final class BackupNode implements AutoCloseable {
             folder.close();
             LOGGER.info("backup ended");
             ended.countDown();
+            failCatchUp();
         }
     }
 

@@ -291,7 +291,7 @@ public final class ClusterNode implements AutoCloseable {
             isRunning = !isClosing;
         }
         housekeeping = Housekeeping.start(options.members().housekeeping(), folder, contexts, driver, view, stuckJoin,
-            this::onLeftBehind, () -> checkElection(view));
+            this::onLeftBehind, () -> checkElection(view), this::isFollowing);
     }
 
     private void checkElection(final HousekeepingView view) {

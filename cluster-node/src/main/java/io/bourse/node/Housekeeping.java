@@ -11,6 +11,7 @@ import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /**
  * Limits the disk space that a member uses, on a thread of its own. It keeps the two newest snapshots, the Raft log after the
@@ -31,6 +32,7 @@ final class Housekeeping implements AutoCloseable {
     private final StalledJoinDetector stuckJoin;
     private final Runnable onLeftBehind;
     private final Runnable checkElection;
+    private final BooleanSupplier isFollowing;
     private final Thread thread;
     private long purgedKeptFrom = KeptSnapshots.NONE;
     private long purgedEvents;
@@ -38,7 +40,7 @@ final class Housekeeping implements AutoCloseable {
     private Housekeeping(
         final HousekeepingOptions options, final DataFolder folder, final MemberContexts contexts, final EmbeddedDriver driver,
         final HousekeepingView view, final StalledJoinDetector stuckJoin, final Runnable onLeftBehind,
-        final Runnable checkElection) {
+        final Runnable checkElection, final BooleanSupplier isFollowing) {
         this.options = options;
         this.folder = folder;
         this.contexts = contexts;
@@ -47,6 +49,7 @@ final class Housekeeping implements AutoCloseable {
         this.stuckJoin = stuckJoin;
         this.onLeftBehind = onLeftBehind;
         this.checkElection = checkElection;
+        this.isFollowing = isFollowing;
         memberLogs = new MemberLogs(contexts);
         storage = new DiskSpaceMonitor(options, folder, contexts, driver, view);
         thread = new Thread(this::run, contexts.name() + "-housekeeping");
@@ -59,13 +62,14 @@ final class Housekeeping implements AutoCloseable {
      * @param stuckJoin     tells when to ask the other members whether they still have the log that this member lacks
      * @param onLeftBehind  called if they do not
      * @param checkElection called at each check
+     * @param isFollowing   whether the member has replayed its log, and follows the live one
      */
     static Housekeeping start(
         final HousekeepingOptions options, final DataFolder folder, final MemberContexts contexts, final EmbeddedDriver driver,
         final HousekeepingView view, final StalledJoinDetector stuckJoin, final Runnable onLeftBehind,
-        final Runnable checkElection) {
+        final Runnable checkElection, final BooleanSupplier isFollowing) {
         final Housekeeping housekeeping =
-            new Housekeeping(options, folder, contexts, driver, view, stuckJoin, onLeftBehind, checkElection);
+            new Housekeeping(options, folder, contexts, driver, view, stuckJoin, onLeftBehind, checkElection, isFollowing);
         housekeeping.thread.start();
         return housekeeping;
     }
@@ -107,12 +111,14 @@ final class Housekeeping implements AutoCloseable {
         }
         try {
             final KeptSnapshots snapshots = KeptSnapshots.read(folder.cluster().toPath());
-            final long events = eventsRemovable();
+            // While the member replays its log, it sees confirmations that a restore at the end of that log may undo.
+            final long confirmed = isFollowing.getAsBoolean() ? view.confirmedPosition() : HousekeepingView.UNKNOWN;
+            final long events = eventsRemovable(confirmed);
             final boolean hasSnapshots = snapshots.keptFrom() > purgedKeptFrom;
             // Compares segment numbers, not the length since the last check: a segment that was incomplete then may be
             // complete now.
             if (hasSnapshots || events / options.segmentLength() > purgedEvents / options.segmentLength()) {
-                purge(snapshots, hasSnapshots, events);
+                purge(snapshots, hasSnapshots, events, confirmed);
             }
         } catch (final IOException | RuntimeException failure) {
             onFailure("nothing was removed", failure);
@@ -132,13 +138,13 @@ final class Housekeeping implements AutoCloseable {
     }
 
     /** Approximate position before which events can be removed; the archive determines the exact one. */
-    private long eventsRemovable() {
+    private long eventsRemovable(final long confirmed) {
         final long end = view.eventPosition();
-        return Math.max(
-            Math.min(view.confirmedPosition(), end - options.eventHistory()), end - options.eventHistoryMax());
+        return Math.max(Math.min(confirmed, end - options.eventHistory()), end - options.eventHistoryMax());
     }
 
-    private void purge(final KeptSnapshots snapshots, final boolean hasSnapshots, final long events) throws IOException {
+    private void purge(final KeptSnapshots snapshots, final boolean hasSnapshots, final long events, final long confirmed)
+        throws IOException {
         if (snapshots.hasObsolete()) {
             snapshots.invalidateObsolete();
         }
@@ -151,7 +157,7 @@ final class Housekeeping implements AutoCloseable {
                     options.logHistoryMax())) {
                 purgedKeptFrom = snapshots.keptFrom();
             }
-            if (purge.events(view.confirmedPosition(), options.eventHistory(), options.eventHistoryMax())) {
+            if (purge.events(confirmed, options.eventHistory(), options.eventHistoryMax())) {
                 purgedEvents = events;
             }
         }

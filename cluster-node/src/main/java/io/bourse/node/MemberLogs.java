@@ -2,8 +2,9 @@ package io.bourse.node;
 
 import io.aeron.Aeron;
 import io.aeron.archive.client.AeronArchive;
-import io.aeron.cluster.ConsensusModule;
 import io.aeron.exceptions.AeronException;
+import io.bourse.node.recording.ArchiveExtent;
+import io.bourse.node.recording.ArchiveExtent.Range;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -15,16 +16,10 @@ import java.util.stream.IntStream;
  */
 final class MemberLogs {
     private static final Logger LOGGER = LoggerFactory.getLogger(MemberLogs.class);
-    private static final int RECORDINGS_MAX = 10_000;
     /** Result for a member that does not answer: it may need the whole log. */
-    private static final Log UNKNOWN = new Log(-1, 0);
-    private static final Log NONE = new Log(0, 0);
+    private static final Range UNKNOWN = new Range(-1, 0);
 
     private final MemberContexts contexts;
-
-    /** Start and end position of a member's log. */
-    private record Log(long start, long end) {
-    }
 
     MemberLogs(final MemberContexts contexts) {
         this.contexts = contexts;
@@ -35,38 +30,24 @@ final class MemberLogs {
         long slowest = Long.MAX_VALUE;
         for (final int member : others().toArray()) {
             // The result cannot drop below 0. Stop there instead of waiting for other members that may not answer either.
-            slowest = slowest == 0 ? 0 : Math.min(slowest, log(aeron, member).end);
+            slowest = slowest == 0 ? 0 : Math.min(slowest, log(aeron, member).end());
         }
         return slowest;
     }
 
     /** Whether all other members report that they no longer have the log that follows this member's log. */
     boolean isLeftBehind(final Aeron aeron) {
-        final Log own = log(aeron, contexts.memberId());
-        return own != UNKNOWN && others().allMatch(member -> log(aeron, member).start > own.end);
+        final Range own = log(aeron, contexts.memberId());
+        return own != UNKNOWN && others().allMatch(member -> log(aeron, member).start() > own.end());
     }
 
     private IntStream others() {
         return IntStream.range(0, contexts.memberCount()).filter(member -> member != contexts.memberId());
     }
 
-    private Log log(final Aeron aeron, final int member) {
+    private Range log(final Aeron aeron, final int member) {
         try (AeronArchive archive = AeronArchive.connect(contexts.archiveClientOf(member).aeron(aeron))) {
-            final long[] newest = {Aeron.NULL_VALUE, 0, 0};
-            archive.listRecordings(0, RECORDINGS_MAX, (controlSessionId, correlationId, recordingId, startTimestamp,
-                stopTimestamp, startPosition, stopPosition, initialTermId, segmentFileLength, termBufferLength, mtuLength,
-                sessionId, streamId, strippedChannel, originalChannel, sourceIdentity) -> {
-                if (streamId == ConsensusModule.Configuration.logStreamId()) {
-                    newest[0] = recordingId;
-                    newest[1] = startPosition;
-                    newest[2] = stopPosition;
-                }
-            });
-            if (newest[0] == Aeron.NULL_VALUE) {
-                return NONE;
-            }
-            final long recorded = archive.getRecordingPosition(newest[0]);
-            return new Log(newest[1], Math.max(0, recorded != AeronArchive.NULL_POSITION ? recorded : newest[2]));
+            return ArchiveExtent.of(archive).log();
         } catch (final AeronException noAnswer) {
             LOGGER.debug("{}: member {} did not report its log position: {}", contexts.name(), member, noAnswer.getMessage());
             return UNKNOWN;

@@ -30,6 +30,12 @@ public final class HousekeepingView {
         return (lowStorageMembers & 1L << memberId) != 0;
     }
 
+    /** A restore replaces the consumers' stores by older ones, so what they have confirmed before it no longer holds. */
+    void forgetConsumers() {
+        marketDataPosition = UNKNOWN;
+        persistencePosition = UNKNOWN;
+    }
+
     void lowStorageMembers(final long members) {
         lowStorageMembers = members;
     }

@@ -176,6 +176,7 @@ final class IngressAdapter {
             final long lastEventSequence = events.eventSequence();
             final long skippedId = RestoreGap.lastId(Math.max(timestampNs, engine.timestampNs()));
             events.skipThrough(skippedId);
+            principalMessages.onRestored();
             accounts.onRestored(header, new Row.Restore(skippedId, lastEventSequence));
         } else {
             engine.onTimer(header);

@@ -50,6 +50,10 @@ final class PrincipalMessages {
         };
     }
 
+    void onRestored() {
+        view.forgetConsumers();
+    }
+
     private boolean onConsumerProgress(final ClientSession session) {
         consumerProgress.wrap(message, HEADER_LENGTH, messageHeader.blockLength(), messageHeader.version());
         final long nextPosition = consumerProgress.nextPosition();

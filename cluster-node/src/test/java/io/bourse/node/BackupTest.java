@@ -121,8 +121,8 @@ class BackupTest {
             backUpOnce(cluster);
             cluster.stopAll();
 
-            assertThrows(NodeException.class, () -> RecordingCut.atTime(backup(), until.minusSeconds(3_600)));
-            RecordingCut.atTime(backup(), until);
+            assertThrows(NodeException.class, () -> RecordingCut.atTime(backup(), until.minusSeconds(3_600), 0));
+            RecordingCut.atTime(backup(), until, 0);
             for (int member = 0; member < 3; member++) {
                 IoUtil.delete(cluster.dataDir(member).toFile(), false);
                 BackupNode.restore(backup(), cluster.dataDir(member));
@@ -137,6 +137,26 @@ class BackupTest {
             }
             cluster.stopAll();
             cluster.assertAudited();
+        }
+    }
+
+    /** Queries and rejected messages lengthen the log and cause no events. */
+    @Test
+    void shouldNotBeCompleteBeforeItHasTheWholeLog() throws IOException {
+        try (TestCluster cluster = new TestCluster(folder, 1).startAll();
+            TestGateway gateway = cluster.gateway(1)) {
+            gateway.connectAndLogon();
+            backUpOnce(cluster);
+            for (int i = 0; i < 200_000; i++) {
+                gateway.offer(new UnsafeBuffer(new byte[GARBAGE_LENGTH]), GARBAGE_LENGTH);
+            }
+            gateway.stateHash();
+            final long committed = cluster.node(0).commitPosition();
+
+            try (BackupNode backup = launch(cluster, "--once")) {
+                assertNull(backup.awaitEnd());
+                assertTrue(backup.logPosition() >= committed, () -> backup.logPosition() + " of " + committed);
+            }
         }
     }
 

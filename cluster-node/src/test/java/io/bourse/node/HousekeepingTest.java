@@ -8,6 +8,7 @@ import io.bourse.client.EventsRemovedException;
 import io.bourse.node.exit.MemberExit;
 import io.bourse.node.exit.NodeException;
 import io.bourse.node.recording.RecordedFiles;
+import io.bourse.node.recording.RestoreMark;
 import io.bourse.wire.EventFrame;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
@@ -18,11 +19,13 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -166,11 +169,7 @@ class HousekeepingTest {
             assertTrue(confirmed > 8 * MEGABYTE, () -> "position " + confirmed);
 
             marketData.confirm(confirmed);
-            final long endNs = System.nanoTime() + 4_000_000_000L;
-            while (System.nanoTime() < endNs) {
-                marketData.poll();
-                java.util.concurrent.locks.LockSupport.parkNanos(1_000_000);
-            }
+            pollFor(4, marketData);
             assertEquals(0, eventStart(cluster), "persistence has not confirmed");
 
             persistence.confirm(5 * MEGABYTE);
@@ -198,6 +197,56 @@ class HousekeepingTest {
             gateway.session();
             assertEquals(hash, gateway.stateHash());
             cluster.assertAudited();
+        }
+    }
+
+    /** The restored stores are older than the confirmations that the log holds. */
+    @Test
+    void shouldKeepAllEventsAfterARestoreUntilTheConsumersConfirmAgain() throws IOException {
+        final Path backup = folder.resolve("backup");
+        final Path key = folder.resolve("admin-key");
+        final long confirmed;
+        try (TestCluster cluster = new TestCluster(folder, 1).with("--segment-length", "4").startAll();
+            TestGateway gateway = cluster.gateway(1);
+            EventLog log = cluster.eventLog();
+            ConsumerSession marketData = session(cluster, "md-1");
+            ConsumerSession persistence = session(cluster, "persist-1")) {
+            setUp(gateway);
+            deposits(gateway, 28_000);
+            log.awaitCount(84_008);
+            confirmed = log.checkpoint.nextPosition();
+            TestCluster.await("a snapshot", () -> cluster.node(0).snapshot());
+            TestCluster.await("the snapshot", () -> cluster.node(0).snapshotCount() == 1);
+            marketData.confirm(confirmed);
+            persistence.confirm(confirmed);
+            pollFor(4, marketData, persistence);
+            cluster.key("admin-1").write(key);
+            try (BackupNode node = BackupNode.launch(BackupNode.parse("--cluster-hosts", cluster.endpoints.hosts().getFirst(),
+                "--cluster-port-base", "" + cluster.endpoints.portBase(), "--principal-key-file", key.toString(), "--data-dir",
+                backup.toString(), "--once"))) {
+                assertNull(node.awaitEnd());
+            }
+        }
+        try (TestCluster restored = new TestCluster(Files.createDirectory(folder.resolve("restored")), 1).with(SMALL)) {
+            BackupNode.restore(backup, restored.dataDir(0));
+            RestoreMark.append(restored.dataDir(0), Instant.now());
+            restored.startAll();
+            try (ConsumerSession marketData = session(restored, "md-1");
+                ConsumerSession persistence = session(restored, "persist-1")) {
+                pollFor(4, marketData, persistence);
+                assertEquals(0, eventStart(restored));
+                marketData.confirm(confirmed);
+                persistence.confirm(confirmed);
+                TestCluster.await("events to go", () -> marketData.poll() + persistence.poll() >= 0 && eventStart(restored) > 0);
+            }
+        }
+    }
+
+    private static void pollFor(final int seconds, final ConsumerSession... sessions) {
+        final long endNs = System.nanoTime() + seconds * 1_000_000_000L;
+        while (System.nanoTime() < endNs) {
+            List.of(sessions).forEach(ConsumerSession::poll);
+            java.util.concurrent.locks.LockSupport.parkNanos(1_000_000);
         }
     }
 

@@ -1,10 +1,13 @@
 package io.bourse.deploy;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.bourse.client.ClusterOperator;
 import io.bourse.deploy.coins.WalletCommand;
+import io.bourse.deploy.config.DataFolder;
 import io.bourse.deploy.config.HostRole;
 import io.bourse.deploy.config.TargetOption;
+import io.bourse.deploy.local.DeferredAudit;
 import io.bourse.deploy.servers.RunFile;
 import io.bourse.gateway.users.AuditLog;
 import io.bourse.gateway.users.Registry;
@@ -54,6 +57,8 @@ final class CommandAudit implements IExecutionStrategy {
             final boolean isDone = exitCode == CommandLine.ExitCode.OK;
             if (early.isPresent()) {
                 write(target, log -> end(log, early.get(), isDone));
+            } else if (isDone && isRestore && target.host().isEmpty()) {
+                DeferredAudit.add(DataFolder.at(target.path()), actor(target), action(parsed), request(parsed));
             } else if (isDone && write(target, log -> end(log, begin(log, target, parsed), true)).isEmpty()) {
                 command.getErr().println("bourse: this command is not in the audit log, because no leader responds");
                 command.getErr().flush();
@@ -72,8 +77,15 @@ final class CommandAudit implements IExecutionStrategy {
     }
 
     private static long begin(final AuditLog log, final TargetOption target, final ParseResult parsed) {
-        return log.begin(actor(target), parsed.asCommandLineList().getLast().getCommandSpec().qualifiedName(), null,
-            JsonNodeFactory.instance.objectNode().put("arguments", String.join(" ", parsed.originalArgs())).toString());
+        return log.begin(actor(target), action(parsed), null, request(parsed).toString());
+    }
+
+    private static String action(final ParseResult parsed) {
+        return parsed.asCommandLineList().getLast().getCommandSpec().qualifiedName();
+    }
+
+    private static ObjectNode request(final ParseResult parsed) {
+        return JsonNodeFactory.instance.objectNode().put("arguments", String.join(" ", parsed.originalArgs()));
     }
 
     /** Returns the id of the entry; empty if it was not written. */

@@ -28,6 +28,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
@@ -81,6 +82,9 @@ final class UpCommand implements Callable<Integer> {
         if (options.isReset()) {
             Servers.endOrphans(folder);
             folder.reset(progress);
+        }
+        if (Files.exists(folder.restoring())) {
+            throw new StartupException("a restore into " + folder.root() + " was interrupted: run bourse cluster restore again");
         }
         folder.prepare(options.membersFor(folder));
         final AutoCloseable lock = folder.lock();

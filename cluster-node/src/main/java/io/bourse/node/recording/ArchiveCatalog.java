@@ -55,11 +55,15 @@ public final class ArchiveCatalog implements AutoCloseable {
 
     /** The newest valid recording of a stream. The archive may be running. */
     public static Recording newest(final Path archive, final int streamId) {
+        return valid(archive, streamId).stream().reduce((older, newer) -> newer)
+            .orElseThrow(() -> new NodeException("archive " + archive + " has no recording of stream " + streamId));
+    }
+
+    /** The valid recordings of a stream, oldest first. The archive may be running. */
+    public static List<Recording> valid(final Path archive, final int streamId) {
         try (ArchiveCatalog catalog = open(archive, false)) {
             return catalog.recordings().stream()
-                .filter(each -> each.streamId() == streamId && each.state() == RecordingState.VALID)
-                .reduce((older, newer) -> newer)
-                .orElseThrow(() -> new NodeException("archive " + archive + " has no recording of stream " + streamId));
+                .filter(each -> each.streamId() == streamId && each.state() == RecordingState.VALID).toList();
         } catch (final IOException failure) {
             throw new NodeException("archive " + archive + " cannot be read: " + failure, failure);
         }
@@ -118,6 +122,13 @@ public final class ArchiveCatalog implements AutoCloseable {
         copy.putLong(RecordingDescriptorDecoder.stopPositionEncodingOffset(), AeronArchive.NULL_POSITION, BYTE_ORDER);
         copy.putLong(RecordingDescriptorDecoder.stopTimestampEncodingOffset(), AeronArchive.NULL_TIMESTAMP, BYTE_ORDER);
         return checksum.compute(copy.addressOffset(), 0, length) == storedChecksum(recording);
+    }
+
+    /** Marks a recording as removed. The checksum does not cover the state. */
+    void delete(final Recording recording) {
+        buffer.putInt(recording.catalogOffset() + RecordingDescriptorHeaderDecoder.stateEncodingOffset(),
+            RecordingState.DELETED.value(), BYTE_ORDER);
+        mapped.force();
     }
 
     /** Writes the stop position of a recording. */

@@ -4,10 +4,7 @@ import io.aeron.Aeron;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.archive.client.ReplicationParams;
 import io.aeron.exceptions.AeronException;
-import io.aeron.security.CredentialsSupplier;
-import io.bourse.config.ClusterEndpoints;
 import io.bourse.wire.EventFrame;
-import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,15 +19,11 @@ import java.util.concurrent.TimeUnit;
 public final class EventReplication implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(EventReplication.class);
     private static final int RECORDINGS_MAX = 1_000;
-    private static final long MESSAGE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
     /** Time that a new replication has to become active, in ns. */
     private static final long START_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
 
-    private final Aeron aeron;
     private final AeronArchive archive;
-    private final ClusterEndpoints endpoints;
-    private final CredentialsSupplier credentials;
-    private final String host;
+    private final MemberArchives members;
     private long recordingId = Aeron.NULL_VALUE;
     private long replicationId = Aeron.NULL_VALUE;
     private long startedNs;
@@ -40,14 +33,9 @@ public final class EventReplication implements AutoCloseable {
     }
 
     /** Nothing is copied before the first {@link #poll}. */
-    public EventReplication(
-        final Aeron aeron, final AeronArchive archive, final ClusterEndpoints endpoints, final CredentialsSupplier credentials,
-        final String host) {
-        this.aeron = aeron;
+    public EventReplication(final AeronArchive archive, final MemberArchives members) {
         this.archive = archive;
-        this.endpoints = endpoints;
-        this.credentials = credentials;
-        this.host = host;
+        this.members = members;
     }
 
     /** Starts a replication if none is running. Blocks for seconds if a member does not answer. */
@@ -56,7 +44,7 @@ public final class EventReplication implements AutoCloseable {
         if (isRunning()) {
             return;
         }
-        memberId = (memberId + 1) % endpoints.memberCount();
+        memberId = (memberId + 1) % members.endpoints().memberCount();
         try {
             begin();
         } catch (final AeronException failure) {
@@ -73,21 +61,6 @@ public final class EventReplication implements AutoCloseable {
         final Recording copy = copies.getLast();
         final long running = archive.getRecordingPosition(copy.recordingId);
         return running != AeronArchive.NULL_POSITION ? running : copy.stopPosition;
-    }
-
-    /** End position of the events on the member that is being copied; {@link AeronArchive#NULL_POSITION} if unknown. */
-    public long sourcePosition() {
-        if (replicationId == Aeron.NULL_VALUE) {
-            return AeronArchive.NULL_POSITION;
-        }
-        try (AeronArchive source = connect()) {
-            final List<Recording> recordings = list(source);
-            return recordings.isEmpty() ? AeronArchive.NULL_POSITION :
-                source.getRecordingPosition(recordings.getLast().recordingId);
-        } catch (final AeronException failure) {
-            LOGGER.info("member {} did not report its event position: {}", memberId, failure.getMessage());
-            return AeronArchive.NULL_POSITION;
-        }
     }
 
     @Override
@@ -113,7 +86,7 @@ public final class EventReplication implements AutoCloseable {
             replicationId = Aeron.NULL_VALUE;
         }
         final Recording source;
-        try (AeronArchive member = connect()) {
+        try (AeronArchive member = members.connect(memberId)) {
             final List<Recording> recordings = list(member);
             if (recordings.isEmpty()) {
                 return;
@@ -127,22 +100,12 @@ public final class EventReplication implements AutoCloseable {
             source.startPosition <= copy.stopPosition;
         recordingId = isExtending ? copy.recordingId : Aeron.NULL_VALUE;
         replicationId = archive.replicate(
-            source.recordingId, AeronArchive.Configuration.controlStreamId(), endpoints.archiveControlChannel(memberId),
-            new ReplicationParams().dstRecordingId(recordingId).replicationChannel("aeron:udp?endpoint=" + host + ":0"));
+            source.recordingId, AeronArchive.Configuration.controlStreamId(), members.endpoints().archiveControlChannel(memberId),
+            new ReplicationParams().dstRecordingId(recordingId)
+                .replicationChannel("aeron:udp?endpoint=" + members.host() + ":0"));
         startedNs = System.nanoTime();
         LOGGER.info("copies the events of member {}{}", memberId,
             isExtending ? " from position=" + copy.stopPosition + " on" : ", from position=" + source.startPosition + " on");
-    }
-
-    private AeronArchive connect() {
-        return AeronArchive.connect(new AeronArchive.Context()
-            .aeron(aeron)
-            .ownsAeronClient(false)
-            .controlRequestChannel(endpoints.archiveControlChannel(memberId))
-            .controlResponseChannel("aeron:udp?endpoint=" + host + ":0")
-            .messageTimeoutNs(MESSAGE_TIMEOUT_NS)
-            .idleStrategy(new SleepingMillisIdleStrategy(1))
-            .credentialsSupplier(credentials));
     }
 
     private static List<Recording> list(final AeronArchive archive) {

@@ -12,11 +12,12 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
 
 /**
  * The snapshots in a member's recording log, of which the newest are kept. The file is read and changed while the consensus
@@ -33,7 +34,8 @@ public final class KeptSnapshots {
 
     private final Path file;
     private final List<Entry> entries = new ArrayList<>();
-    private final TreeSet<Long> positions = new TreeSet<>();
+    /** Of the complete snapshots, by log position. */
+    private final TreeMap<Long, Instant> times = new TreeMap<>();
     private long logRecordingId = Aeron.NULL_VALUE;
     private long keptFrom = NONE;
 
@@ -46,14 +48,20 @@ public final class KeptSnapshots {
 
     /** Reads the recording log in a cluster folder. Without a file there are no snapshots. */
     public static KeptSnapshots read(final Path clusterDir) throws IOException {
+        return read(clusterDir, Instant.MAX);
+    }
+
+    /** Like {@link #read(Path)}, but it also keeps what a restore to a time needs. */
+    public static KeptSnapshots read(final Path clusterDir, final Instant restorable) throws IOException {
         final KeptSnapshots snapshots = new KeptSnapshots(clusterDir.resolve(RecordingLog.RECORDING_LOG_FILE_NAME));
         if (Files.exists(snapshots.file)) {
             final ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(snapshots.file)).order(ByteOrder.LITTLE_ENDIAN);
             for (int offset = 0; offset + RecordingLog.ENDPOINT_OFFSET <= bytes.limit(); offset += ENTRY_LENGTH) {
                 snapshots.onEntry(offset, bytes);
             }
-            snapshots.positions.descendingSet().stream().skip(SNAPSHOTS_KEPT - 1).findFirst()
-                .ifPresent(position -> snapshots.keptFrom = position);
+            snapshots.times.descendingMap().entrySet().stream().skip(SNAPSHOTS_KEPT - 1)
+                .filter(snapshot -> !snapshot.getValue().isAfter(restorable)).findFirst()
+                .ifPresent(snapshot -> snapshots.keptFrom = snapshot.getKey());
         }
         return snapshots;
     }
@@ -104,7 +112,7 @@ public final class KeptSnapshots {
                 entries.add(new Entry(offset, recordingId, logPosition));
                 if (bytes.getInt(offset + RecordingLog.SERVICE_ID_OFFSET) == ConsensusModule.Configuration.SERVICE_ID) {
                     // The entry of the consensus module is written last, so the snapshot is complete.
-                    positions.add(logPosition);
+                    times.put(logPosition, Instant.EPOCH.plusNanos(bytes.getLong(offset + RecordingLog.TIMESTAMP_OFFSET)));
                 }
             }
             default -> {

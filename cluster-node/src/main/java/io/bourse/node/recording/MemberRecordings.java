@@ -7,6 +7,7 @@ import io.aeron.cluster.RecordingLog;
 import io.aeron.cluster.codecs.MessageHeaderDecoder;
 import io.aeron.cluster.codecs.NewLeadershipTermEventDecoder;
 import io.aeron.cluster.codecs.SnapshotMarkerDecoder;
+import io.bourse.schema.snapshot.SnapshotBeginDecoder;
 import io.bourse.service.ApplicationVersion;
 import io.bourse.wire.EventFrame;
 import org.agrona.DirectBuffer;
@@ -167,6 +168,28 @@ final class MemberRecordings {
             }));
         }
         return ApplicationVersion.hasEarlierRules(version[0]);
+    }
+
+    /** The end of the newest event at a snapshot. It reads only the beginning of the snapshot. */
+    long eventPosition(final Snapshot snapshot) throws IOException {
+        final Recording recording = snapshot.recording();
+        final var header = new io.bourse.schema.snapshot.MessageHeaderDecoder();
+        final long[] position = {0};
+        try (RecordingReader reader = reader(recording)) {
+            long next = recording.startPosition();
+            long previous = -1;
+            // The sessions of the cluster's clients come first.
+            while (position[0] == 0 && next > previous && next < recording.stopPosition()) {
+                previous = next;
+                next = reader.read(next, next + 1, assembling((buffer, offset, length, end) -> {
+                    if (header.wrap(buffer, offset).schemaId() == SnapshotBeginDecoder.SCHEMA_ID &&
+                        header.templateId() == SnapshotBeginDecoder.TEMPLATE_ID) {
+                        position[0] = new SnapshotBeginDecoder().wrapAndApplyHeader(buffer, offset, header).eventPosition();
+                    }
+                }));
+            }
+        }
+        return position[0];
     }
 
     /** Messages of a snapshot. */

@@ -1,5 +1,6 @@
 package io.bourse.node.recording;
 
+import io.aeron.archive.client.AeronArchive;
 import io.aeron.archive.codecs.RecordingState;
 
 /**
@@ -20,4 +21,8 @@ import io.aeron.archive.codecs.RecordingState;
 public record Recording(
     int catalogOffset, long id, RecordingState state, long startPosition, long stopPosition, int initialTermId,
     int segmentLength, int termLength, int mtuLength, int streamId, String channel) {
+    /** Whether it has the frame at a position. One that is still open, or whose process was killed, has no known end. */
+    public boolean contains(final long position) {
+        return startPosition <= position && (stopPosition == AeronArchive.NULL_POSITION || position < stopPosition);
+    }
 }

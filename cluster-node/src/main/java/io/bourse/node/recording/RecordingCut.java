@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -46,23 +47,67 @@ public final class RecordingCut {
     /**
      * Ends the log before the first command that is later than a time, and removes later snapshots and events.
      *
-     * @param folder a member's folder that no process uses
+     * @param folder        a member's folder that no process uses
+     * @param until         {@link Instant#MAX} for the end of the log
+     * @param eventPosition where persistence will resume. If the events have a gap after it, those behind the gap are removed,
+     *                      and the member records them again when it replays the log.
      * @throws NodeException if the folder has neither a snapshot from before that time nor the complete log; nothing is changed
      */
-    public static void atTime(final Path folder, final Instant until) throws IOException {
+    public static void atTime(final Path folder, final Instant until, final long eventPosition) throws IOException {
         final Path archive = folder.resolve("archive");
         final Recording log = ArchiveCatalog.newest(archive, ConsensusModule.Configuration.LOG_STREAM_ID_DEFAULT);
         final RecordingCut cut =
             new RecordingCut(TimeUnit.NANOSECONDS.convert(Duration.between(Instant.EPOCH, until)), log.startPosition());
         read(archive, log, log.startPosition(), log.stopPosition(), MemberRecordings.assembling(cut::onEntry));
-        final List<RecordingLog.Entry> snapshots = cut.readRecordingLog(folder.resolve("cluster"));
+        final List<Recording> allEvents = ArchiveCatalog.valid(archive, EventFrame.STREAM_ID);
+        final Recording events = allEvents.reversed().stream().filter(each -> each.contains(eventPosition)).findFirst()
+            .orElse(allEvents.getLast());
+        final long snapshotLimit = firstSnapshotAhead(folder, events.stopPosition());
+        final List<RecordingLog.Entry> snapshots =
+            cut.readRecordingLog(folder.resolve("cluster")).stream().filter(each -> each.logPosition < snapshotLimit).toList();
         if (log.startPosition() > 0 && snapshots.stream()
             .noneMatch(each -> each.timestamp <= cut.untilNs && each.logPosition >= log.startPosition())) {
-            throw new NodeException("the backup has no snapshot from before " + until + ": choose a later time");
+            throw new NodeException(until.equals(Instant.MAX) ? "the backup has no snapshot that its log and events follow"
+                : "the backup has no snapshot from before " + until + ": choose a later time");
         }
         cut.writeRecordingLog(folder.resolve("cluster"), log.id(), snapshots);
         truncate(archive, log, cut.endPosition);
+        for (final Recording later : allEvents.subList(allEvents.indexOf(events) + 1, allEvents.size())) {
+            remove(archive, later);
+        }
         eventsAtEndOfLog(folder);
+    }
+
+    /** The earliest time for {@link #atTime}; {@link Instant#MAX} for none. It reads only the catalog and the recording log. */
+    public static Instant earliestTime(final Path folder) {
+        final long logStart =
+            ArchiveCatalog.newest(folder.resolve("archive"), ConsensusModule.Configuration.LOG_STREAM_ID_DEFAULT).startPosition();
+        try (RecordingLog recordingLog = new RecordingLog(folder.resolve("cluster").toFile(), false)) {
+            return logStart == 0 ? Instant.EPOCH : recordingLog.entries().stream()
+                .filter(each -> each.isValid && each.type == RecordingLog.ENTRY_TYPE_SNAPSHOT && each.logPosition >= logStart)
+                .map(each -> Instant.EPOCH.plusNanos(each.timestamp)).min(Comparator.naturalOrder()).orElse(Instant.MAX);
+        }
+    }
+
+    /** The log position of the first snapshot whose events are not all there. A member cannot start from it. */
+    private static long firstSnapshotAhead(final Path folder, final long eventsEnd) throws IOException {
+        final MemberRecordings member = MemberRecordings.find(0, folder);
+        for (final MemberRecordings.Snapshot snapshot : member.snapshots()) {
+            if (member.eventPosition(snapshot) > eventsEnd) {
+                return snapshot.logPosition();
+            }
+        }
+        return Long.MAX_VALUE;
+    }
+
+    private static void remove(final Path archive, final Recording recording) throws IOException {
+        try (RecordingReader reader = new RecordingReader(archive, recording);
+            ArchiveCatalog catalog = ArchiveCatalog.open(archive, true)) {
+            catalog.delete(recording);
+            for (final Path file : reader.filesBehind(-1)) {
+                Files.delete(file);
+            }
+        }
     }
 
     /**

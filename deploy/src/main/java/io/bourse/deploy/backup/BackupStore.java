@@ -1,6 +1,7 @@
 package io.bourse.deploy.backup;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import org.agrona.collections.MutableLong;
 import org.apache.commons.compress.compressors.gzip.GzipCompressorOutputStream;
 import org.apache.commons.compress.compressors.gzip.GzipParameters;
 
@@ -17,14 +18,18 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -42,13 +47,24 @@ public final class BackupStore {
     private static final String MANIFESTS = "backups/";
     private static final DateTimeFormatter NAME =
         DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss.SSSSSSSSS'Z.json.gz'", Locale.ROOT).withZone(ZoneOffset.UTC);
+    /** Work on all chunks handles so many at a time, so that its memory does not grow with the store. */
+    private static final int BATCH_COUNT = 100_000;
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final ObjectStore objects;
     private final Seal seal;
+    /** The chunks of the backups that this process has written or extracted. Those need not be read again. */
+    private final Set<String> soundChunks = new HashSet<>();
 
     /** The hashes of the chunks of each file, by its relative path. */
     record Manifest(String origin, Map<String, List<String>> files) {
+        Stream<String> hashes() {
+            return files.values().stream().flatMap(List::stream).distinct();
+        }
+    }
+
+    private interface BatchListener {
+        void onBatch(Set<String> hashes) throws IOException;
     }
 
     /**
@@ -63,13 +79,17 @@ public final class BackupStore {
     public BackupStore(final String location, final Map<String, String> environment, final Path keyFile, final Path caFile)
         throws IOException {
         seal = new Seal(keyFile);
-        objects = location.startsWith(S3Objects.SCHEME) ? new S3Objects(location, environment, caFile)
-            : new FolderObjects(Path.of(location));
+        objects = isBucket(location) ? new S3Objects(location, environment, caFile) : new FolderObjects(Path.of(location));
     }
 
     /** Whether a location is a bucket, or a folder to which a backup was added. */
     public static boolean isStore(final String location) {
-        return location.startsWith(S3Objects.SCHEME) || Files.isDirectory(Path.of(location, MANIFESTS));
+        return isBucket(location) || Files.isDirectory(Path.of(location, MANIFESTS));
+    }
+
+    /** Whether a location is not on a disk of this host. */
+    public static boolean isBucket(final String location) {
+        return location.startsWith(S3Objects.SCHEME);
     }
 
     /** Times of all backups. */
@@ -79,29 +99,95 @@ public final class BackupStore {
     }
 
     /**
-     * Adds all files of a folder as a backup.
+     * The time of the newest backup whose manifest can be read; empty if the store is empty.
      *
      * @param origin identifies the exchange
-     * @return bytes of the chunks that were added
      * @throws IOException also if the store has backups of another origin, which a restore to a time would mix with these
      */
-    public long add(final Path folder, final Instant time, final String origin) throws IOException {
-        final NavigableSet<Instant> times = times();
-        if (!times.isEmpty() && !manifest(times.last()).origin.equals(origin)) {
+    public Optional<Instant> newest(final String origin) throws IOException {
+        final Optional<Instant> newest = requireReadable();
+        if (newest.isPresent() && !manifest(newest.get()).origin.equals(origin)) {
             throw new IOException("the store has backups of another exchange, or from before a restore: choose a new one");
         }
-        final Set<String> stored = new HashSet<>(objects.list(CHUNKS));
-        final Manifest manifest = new Manifest(origin, new TreeMap<>());
-        long addedLength = 0;
-        try (Stream<Path> files = Files.walk(folder.toRealPath())) {
-            for (final Path file : files.filter(Files::isRegularFile).toList()) {
-                final List<String> hashes = new ArrayList<>();
-                addedLength += addChunks(file, stored, hashes);
-                manifest.files.put(folder.toRealPath().relativize(file).toString(), hashes);
+        return newest;
+    }
+
+    /** The newest backup that can be read. If the store has only others, the key is probably wrong, and this fails. */
+    private Optional<Instant> requireReadable() throws IOException {
+        DamagedObjectException failure = null;
+        for (final Instant time : times().descendingSet()) {
+            try {
+                manifest(time);
+                return Optional.of(time);
+            } catch (final DamagedObjectException damaged) {
+                failure = damaged;
             }
         }
+        if (failure != null) {
+            throw failure;
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Adds all files of a folder as a backup. A chunk that the store has already is read, and replaced if it is damaged.
+     *
+     * @param origin see {@link #newest}
+     * @return bytes of the chunks that were written
+     */
+    public long add(final Path folder, final Instant time, final String origin) throws IOException {
+        newest(origin);
+        final Manifest manifest = new Manifest(origin, new TreeMap<>());
+        final long addedLength = putChunks(folder, hash -> true, manifest.files);
         put(MANIFESTS + NAME.format(time), JSON.writeValueAsBytes(manifest));
         return addedLength;
+    }
+
+    /** Replaces those damaged chunks of a backup that a folder still has. Returns the bytes that were written. */
+    public long repair(final Instant time, final Path folder) throws IOException {
+        return putChunks(folder, manifest(time).hashes().collect(Collectors.toSet())::contains, new HashMap<>());
+    }
+
+    /** The most bytes that {@link #extract} writes. */
+    public long length(final Instant time, final Predicate<String> isWanted) throws IOException {
+        return manifest(time).files.entrySet().stream().filter(file -> isWanted.test(file.getKey()))
+            .mapToLong(file -> file.getValue().size()).sum() * CHUNK_LENGTH;
+    }
+
+    /** The first chunk of a file of a backup; empty if there is no such file. */
+    public Optional<byte[]> beginning(final Instant time, final String name) throws IOException {
+        final List<String> hashes = manifest(time).files.getOrDefault(name, List.of());
+        return hashes.isEmpty() ? Optional.empty() : Optional.of(chunk(hashes.getFirst()));
+    }
+
+    /**
+     * Reads every chunk. Another process may add and remove backups meanwhile.
+     *
+     * @param progress receives the number of chunks that were read so far
+     * @return the times of the backups, each with the number of its objects that are damaged or missing
+     */
+    public NavigableMap<Instant, Long> verify(final LongConsumer progress) throws IOException {
+        requireReadable();
+        final NavigableMap<Instant, Long> faults = new TreeMap<>();
+        for (final Instant time : times()) {
+            faults.put(time, readable(time).map(manifest -> manifest.hashes().count()).orElse(1L));
+        }
+        final MutableLong readCount = new MutableLong();
+        forEachBatch(hashes -> {
+            final Set<String> sound = new HashSet<>();
+            for (final String hash : hashes) {
+                if (isSound(hash)) {
+                    sound.add(hash);
+                }
+                progress.accept(readCount.incrementAndGet());
+            }
+            for (final Map.Entry<Instant, Long> each : faults.entrySet()) {
+                each.setValue(each.getValue() -
+                    readable(each.getKey()).map(manifest -> manifest.hashes().filter(sound::contains).count()).orElse(0L));
+            }
+        });
+        faults.keySet().retainAll(times());
+        return faults;
     }
 
     /**
@@ -120,11 +206,8 @@ public final class BackupStore {
             Files.createDirectories(file.getParent());
             Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
             for (final String hash : files.get(name)) {
-                final byte[] chunk = get(CHUNKS + hash);
-                if (!seal.nameOf(chunk).equals(hash)) {
-                    throw new IOException(CHUNKS + hash + " is damaged");
-                }
-                Files.write(file, chunk, StandardOpenOption.APPEND);
+                Files.write(file, chunk(hash), StandardOpenOption.APPEND);
+                soundChunks.add(hash);
             }
         }
     }
@@ -136,20 +219,53 @@ public final class BackupStore {
         if (oldestKept == null || oldestKept.equals(times.first())) {
             return 0;
         }
-        final Set<String> unused = new HashSet<>(objects.list(CHUNKS));
-        for (final Instant kept : times.tailSet(oldestKept)) {
-            manifest(kept).files.values().forEach(hashes -> hashes.forEach(unused::remove));
-        }
         for (final Instant old : times.headSet(oldestKept)) {
-            objects.delete(MANIFESTS + NAME.format(old));
+            remove(old);
         }
-        for (final String hash : unused) {
-            objects.delete(CHUNKS + hash);
-        }
+        forEachBatch(unused -> {
+            for (final Instant kept : times.tailSet(oldestKept)) {
+                readable(kept).ifPresent(manifest -> manifest.hashes().forEach(unused::remove));
+            }
+            for (final String hash : unused) {
+                objects.delete(CHUNKS + hash);
+            }
+        });
+        soundChunks.clear();
         return times.headSet(oldestKept).size();
     }
 
-    private long addChunks(final Path file, final Set<String> stored, final List<String> hashes) throws IOException {
+    /** Removes one backup. Its chunks remain until {@link #removeBefore} removes another one. */
+    public void remove(final Instant time) throws IOException {
+        objects.delete(MANIFESTS + NAME.format(time));
+    }
+
+    private void forEachBatch(final BatchListener listener) throws IOException {
+        final Set<String> batch = new HashSet<>();
+        objects.forEach(CHUNKS, hash -> {
+            batch.add(hash);
+            if (batch.size() == BATCH_COUNT) {
+                listener.onBatch(batch);
+                batch.clear();
+            }
+        });
+        listener.onBatch(batch);
+    }
+
+    private long putChunks(final Path folder, final Predicate<String> isWanted, final Map<String, List<String>> hashesByFile)
+        throws IOException {
+        long addedLength = 0;
+        try (Stream<Path> files = Files.walk(folder.toRealPath())) {
+            for (final Path file : files.filter(Files::isRegularFile).toList()) {
+                final List<String> hashes = new ArrayList<>();
+                addedLength += putChunksOfFile(file, isWanted, hashes);
+                hashesByFile.put(folder.toRealPath().relativize(file).toString(), hashes);
+            }
+        }
+        return addedLength;
+    }
+
+    private long putChunksOfFile(final Path file, final Predicate<String> isWanted, final List<String> hashes)
+        throws IOException {
         // Closing any descriptor of a file releases the lock that this process has on it, so empty lock files stay unopened.
         if (Files.size(file) == 0) {
             return 0;
@@ -157,13 +273,40 @@ public final class BackupStore {
         long addedLength = 0;
         try (InputStream content = Files.newInputStream(file)) {
             for (byte[] chunk = content.readNBytes(CHUNK_LENGTH); chunk.length > 0; chunk = content.readNBytes(CHUNK_LENGTH)) {
-                hashes.add(seal.nameOf(chunk));
-                if (stored.add(hashes.getLast())) {
-                    addedLength += put(CHUNKS + hashes.getLast(), chunk);
+                final String hash = seal.nameOf(chunk);
+                hashes.add(hash);
+                if (isWanted.test(hash) && !soundChunks.contains(hash)) {
+                    addedLength += isSound(hash) ? 0 : put(CHUNKS + hash, chunk);
+                    soundChunks.add(hash);
                 }
             }
         }
         return addedLength;
+    }
+
+    private boolean isSound(final String hash) throws IOException {
+        try {
+            chunk(hash);
+            return true;
+        } catch (final DamagedObjectException damaged) {
+            return false;
+        }
+    }
+
+    private byte[] chunk(final String hash) throws IOException {
+        final byte[] chunk = get(CHUNKS + hash);
+        if (!seal.nameOf(chunk).equals(hash)) {
+            throw new DamagedObjectException(CHUNKS + hash + " is damaged", null);
+        }
+        return chunk;
+    }
+
+    private Optional<Manifest> readable(final Instant time) throws IOException {
+        try {
+            return Optional.of(manifest(time));
+        } catch (final DamagedObjectException damaged) {
+            return Optional.empty();
+        }
     }
 
     private Manifest manifest(final Instant time) throws IOException {
@@ -186,7 +329,7 @@ public final class BackupStore {
         try (InputStream gzip = new GZIPInputStream(new ByteArrayInputStream(compressed))) {
             return gzip.readAllBytes();
         } catch (final IOException e) {
-            throw new IOException(key + " is damaged", e);
+            throw new DamagedObjectException(key + " is damaged", e);
         }
     }
 }

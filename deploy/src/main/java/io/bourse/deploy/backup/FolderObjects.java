@@ -3,12 +3,12 @@ package io.bourse.deploy.backup;
 import io.bourse.config.FileSync;
 
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.List;
-import java.util.stream.Stream;
 
 /** Objects as files in folders that only their owner may read. */
 record FolderObjects(Path root) implements ObjectStore {
@@ -29,16 +29,22 @@ record FolderObjects(Path root) implements ObjectStore {
 
     @Override
     public byte[] get(final String key) throws IOException {
-        return Files.readAllBytes(root.resolve(key));
+        try {
+            return Files.readAllBytes(root.resolve(key));
+        } catch (final NoSuchFileException missing) {
+            throw new DamagedObjectException(key + " is missing", missing);
+        }
     }
 
     @Override
-    public List<String> list(final String folder) throws IOException {
+    public void forEach(final String folder, final NameListener listener) throws IOException {
         if (!Files.isDirectory(root.resolve(folder))) {
-            return List.of();
+            return;
         }
-        try (Stream<Path> files = Files.list(root.resolve(folder))) {
-            return files.map(file -> file.getFileName().toString()).toList();
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(root.resolve(folder))) {
+            for (final Path file : files) {
+                listener.onName(file.getFileName().toString());
+            }
         }
     }
 

@@ -20,7 +20,6 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -63,7 +62,12 @@ final class S3Objects implements ObjectStore {
             .retryMaxAttempts(ATTEMPTS_MAX)
             .httpClient((url, method, headers, body, connectMs, readMs) -> call(http, url, method, headers, body));
         final String endpoint = environment.get("AWS_ENDPOINT_URL");
-        client = (endpoint == null ? builder : builder.baseUrlFactory((service, region) -> endpoint)).build();
+        client = (endpoint == null ? builder : builder.baseUrlFactory((service, region) -> baseUrl(endpoint))).build();
+    }
+
+    /** The library signs the host with any port that the URL names, and Java's client leaves out a default port. */
+    static String baseUrl(final String endpoint) {
+        return endpoint.replaceFirst("(?i)^(http://[^/]+):80(?=/|$)", "$1").replaceFirst("(?i)^(https://[^/]+):443(?=/|$)", "$1");
     }
 
     @Override
@@ -75,12 +79,18 @@ final class S3Objects implements ObjectStore {
 
     @Override
     public byte[] get(final String key) throws IOException {
-        return send(object(key)::responseAsBytes);
+        try {
+            return send(object(key)::responseAsBytes);
+        } catch (final IOException failure) {
+            if (failure.getMessage().contains("(NoSuchKey)")) {
+                throw new DamagedObjectException(key + " is missing", failure);
+            }
+            throw failure;
+        }
     }
 
     @Override
-    public List<String> list(final String folder) throws IOException {
-        final List<String> names = new ArrayList<>();
+    public void forEach(final String folder, final NameListener listener) throws IOException {
         XmlElement page = null;
         do {
             final Request request = client.path(bucket).query("list-type", "2").query("prefix", prefix + folder);
@@ -88,10 +98,10 @@ final class S3Objects implements ObjectStore {
                 request.query("continuation-token", page.content("NextContinuationToken"));
             }
             page = send(request::responseAsXml);
-            page.childrenWithName("Contents")
-                .forEach(object -> names.add(object.content("Key").substring(prefix.length() + folder.length())));
+            for (final XmlElement object : page.childrenWithName("Contents")) {
+                listener.onName(object.content("Key").substring(prefix.length() + folder.length()));
+            }
         } while ("true".equals(page.content("IsTruncated")));
-        return names;
     }
 
     @Override

@@ -56,13 +56,14 @@ final class Seal {
     byte[] open(final String name, final byte[] stored) throws IOException {
         final boolean isEncrypted = stored.length > MARK.length && Arrays.equals(stored, 0, MARK.length, MARK, 0, MARK.length);
         if (isEncrypted != (key != null)) {
-            throw new IOException(isEncrypted ? "the store is encrypted: name its key with --key-file"
-                : name + " is not encrypted. If the store was made without a key, leave out --key-file or begin a new store");
+            throw new DamagedObjectException(isEncrypted ? "the store is encrypted: name its key with --key-file"
+                : name + " is not encrypted. If the store was made without a key, leave out --key-file or begin a new store",
+                null);
         }
         try {
             return key == null ? stored : cipher(name).decrypt(Arrays.copyOfRange(stored, MARK.length, stored.length), MARK);
         } catch (final GeneralSecurityException e) {
-            throw new IOException(name + " is damaged, or --key-file is not the key of this store", e);
+            throw new DamagedObjectException(name + " is damaged, or --key-file is not the key of this store", e);
         }
     }
 

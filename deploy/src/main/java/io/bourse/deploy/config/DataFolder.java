@@ -107,6 +107,16 @@ public final class DataFolder {
         return root.resolve("secrets");
     }
 
+    /** Exists from the first change of a restore until its end. */
+    public Path restoring() {
+        return root.resolve("restoring");
+    }
+
+    /** Has the commands that ran while the exchange was down, until they are in its audit log. */
+    public Path deferredAudit() {
+        return root.resolve("audit-deferred.jsonl");
+    }
+
     public PidFile pidFile(final String role) {
         return new PidFile(run().resolve(role + ".pid"));
     }
@@ -331,6 +341,13 @@ public final class DataFolder {
             channel.force(true);
         }
         Files.move(temporary, path, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    }
+
+    /** Copies a file with its permissions. Readers see the old or the new content, never a part. */
+    public static void copyAtomically(final Path source, final Path target) throws IOException {
+        final Path temporary = target.resolveSibling("." + target.getFileName() + ".new");
+        FileSync.sync(Files.copy(source, temporary, StandardCopyOption.REPLACE_EXISTING));
+        Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE);
     }
 
     /** Removes a file or a folder with its content. Does not follow links. */

@@ -3,6 +3,7 @@ package io.bourse.deploy.doctor;
 import io.bourse.deploy.config.ConfigOption;
 import io.bourse.deploy.config.HostFile;
 import io.bourse.deploy.config.HostRole;
+import io.bourse.deploy.config.KeptItem;
 import io.bourse.deploy.process.StartupException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -12,8 +13,8 @@ import java.util.concurrent.Callable;
 /** Checks a host, before its roles start or while they run. */
 @Command(name = "doctor", mixinStandardHelpOptions = true,
     description = "Checks this host of an installation and says what to do: options, names, ports and MTU to the members, "
-        + "disk, shared memory, PostgreSQL, the clock, Redis, certificates, the nodes of the wallet and the strict controls. "
-        + "It changes nothing.",
+        + "disk, shared memory, PostgreSQL, the clock, Redis, certificates, the nodes of the wallet, the master key, backups "
+        + "and the strict controls. It lists what you must keep besides the backups, and changes nothing.",
     footer = "%nThe exit code is 1 if a check fails, and otherwise 0.")
 public final class DoctorCommand implements Callable<Integer> {
     @Mixin
@@ -35,6 +36,8 @@ public final class DoctorCommand implements Callable<Integer> {
             if (machine.hasReachedMember()) {
                 new ControlChecks(host, report).run();
             }
+            KeptItem.outsideBackupOfInstallation().stream().filter(item -> item.isOn(host)).forEach(item ->
+                report.remind("keep", "no backup has " + item.title() + "; keep a copy from " + item.placeInInstallation()));
         } catch (final IllegalArgumentException wrong) {
             throw new StartupException(wrong.getMessage(), wrong);
         }

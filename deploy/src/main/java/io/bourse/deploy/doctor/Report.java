@@ -23,6 +23,11 @@ final class Report {
         out.printf("%-8s %-12s %s%s%n", level, subject, fact, isGood ? "" : ": " + advice);
     }
 
+    /** Prints what no check can confirm. */
+    void remind(final String subject, final String text) {
+        out.printf("%-8s %-12s %s%n", "NOTE", subject, text.replace("`", ""));
+    }
+
     /** Prints the totals, and returns whether nothing has failed. */
     boolean end() {
         out.printf("%d failures, %d warnings%n", failureCount, warningCount);

@@ -10,10 +10,13 @@ import io.bourse.marketdata.MarketDataException;
 import io.bourse.marketdata.MarketDataReader;
 import io.bourse.net.Authorities;
 import io.bourse.persistence.database.Postgres;
+import io.bourse.persistence.query.History;
+import io.bourse.persistence.query.Overview;
 import io.bourse.wallet.WalletFolder;
 import io.bourse.wallet.chain.ChainSettings;
 import io.bourse.wallet.chain.JsonRpc;
 import io.bourse.wallet.chain.Problem;
+import org.postgresql.PGConnection;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -33,6 +36,9 @@ import static io.bourse.deploy.doctor.Report.Level.WARNING;
 /** The services that the roles of this host use, and its certificates. */
 final class ServiceChecks {
     private static final long CLOCK_DIFFERENCE_MS_MAX = 500;
+    private static final int CONNECTIONS_PER_GATEWAY = History.CONNECTIONS_MAX + Overview.CONNECTIONS_MAX;
+    /** For two hosts with persistence and market-data, a backup, a standby and commands. */
+    private static final int OTHER_CONNECTIONS = 14;
     private static final Duration RENEWAL = Duration.ofDays(14);
 
     private final HostFile host;
@@ -79,6 +85,7 @@ final class ServiceChecks {
                 report.check(Postgres.number(statement, "select has_schema_privilege('public', 'create')::int") == 1, FAILURE,
                     "PostgreSQL", "the right to create tables", "make the role of persistence the owner of the database");
             }
+            checkConnections(connection, statement);
             final long beforeMs = System.currentTimeMillis();
             final long thereMs = Postgres.number(statement, "select (extract(epoch from clock_timestamp()) * 1000)::bigint");
             final long differenceMs = Math.abs(Math.clamp(thereMs, beforeMs, System.currentTimeMillis()) - thereMs);
@@ -87,6 +94,19 @@ final class ServiceChecks {
         } catch (final IOException | SQLException e) {
             report.check(false, FAILURE, "PostgreSQL", String.valueOf(e.getMessage()).lines().findFirst().orElse(""),
                 "check postgres-url, user, password, ca-file and pg_hba.conf");
+        }
+    }
+
+    /** A pooler gives its clients another process id than the server's, and does not tell them the size of its pool. */
+    private void checkConnections(final Connection connection, final Statement statement) throws SQLException {
+        final int gatewayCount = host.value(HostRole.OPERATOR, "gateway-urls").orElse("").split(",").length;
+        final int needed = gatewayCount * CONNECTIONS_PER_GATEWAY + OTHER_CONNECTIONS;
+        final String fact = "this exchange needs up to " + needed + " connections";
+        final long allowed = Postgres.number(statement, "select current_setting('max_connections')::int");
+        report.check(allowed >= needed, WARNING, "PostgreSQL", fact + ", and max_connections is " + allowed, "raise it");
+        if (connection.unwrap(PGConnection.class).getBackendPID() != Postgres.number(statement, "select pg_backend_pid()")) {
+            report.check(false, WARNING, "PostgreSQL", "a pooler is in front of it, and " + fact,
+                "make sure that PgBouncer has pool_mode = session and default_pool_size = " + needed + " or more");
         }
     }
 

@@ -16,6 +16,7 @@ import io.bourse.marketdata.StoredBooks;
 import io.bourse.node.exit.NodeException;
 import io.bourse.node.recording.StateAtEvent;
 import io.bourse.persistence.admin.StoredState;
+import io.bourse.persistence.database.Postgres;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -88,6 +89,17 @@ public final class ReconcileCommand implements Callable<Integer> {
             writeMetrics(reconciliation.checks().stream().mapToLong(Reconciliation.Check::differentCount).sum());
         }
         return reconciliation.isEqual() ? 0 : DIFFERENT;
+    }
+
+    /** Compares only PostgreSQL with the engine, and returns the checks that have failed. Persistence must not run. */
+    public static List<String> differences(final Postgres postgres, final List<Path> members) throws SQLException {
+        final StoredState stored = StoredState.read(postgres);
+        final Reconciliation reconciliation = new Reconciliation();
+        reconciliation.checkTables(stored.consistency());
+        StateAtEvent.visit(members, List.of(stored.consistency().eventSequence()),
+            (wanted, eventSequence, engine) -> reconciliation.checkDatabase(engine, stored));
+        return reconciliation.checks().stream().filter(check -> check.differentCount() > 0)
+            .map(check -> check.name() + ": " + check.differentCount() + " differ").toList();
     }
 
     private List<WalletHealth> wallets() {

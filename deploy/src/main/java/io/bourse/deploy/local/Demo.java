@@ -37,6 +37,7 @@ final class Demo implements AutoCloseable {
             final DemoCredentials credentials = DemoCredentials.open(settings.folder().credentials());
             final DemoSetup setup = new DemoSetup(RestClient.anonymous(settings.httpUrl()), credentials);
             FolderKind.markIfMissing(settings, servers);
+            DeferredAudit.write(settings);
             OperatorAccount.ensure(credentials, settings);
             if (!credentials.isComplete()) {
                 if (settings.identity() == Identity.DEMO) {

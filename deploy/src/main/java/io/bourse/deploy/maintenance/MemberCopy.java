@@ -14,11 +14,12 @@ import io.bourse.deploy.process.Progress;
 import io.bourse.deploy.process.StartupException;
 import io.bourse.deploy.servers.RunFile;
 import io.bourse.node.BackupNode;
+import io.bourse.node.BackupOptions;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * Copies the snapshot, log and events of a running cluster over the network.
@@ -27,7 +28,8 @@ import java.util.concurrent.TimeUnit;
  * @param progress receives the progress messages
  */
 record MemberCopy(List<String> access, Progress progress) {
-    private static final long FOR_EVER_MS = TimeUnit.DAYS.toMillis(10_000);
+    /** A backup keeps as many events as a member does by default, and all that its export of PostgreSQL needs. */
+    private static final String EVENT_HISTORY = "--event-history=1024";
 
     /** Copies from a cluster on this machine. */
     static MemberCopy of(final DataFolder folder, final Progress progress) {
@@ -65,31 +67,12 @@ record MemberCopy(List<String> access, Progress progress) {
     }
 
     /**
-     * Copies into a folder and keeps the copy up to date until this process ends. With {@code isOnce} it stops when the copy
-     * is complete.
-     */
-    void follow(final Path target, final boolean isOnce, final Runnable onComplete) {
-        final BackupNode backup = launch(target, isOnce);
-        final Thread stop = new Thread(backup::close, "backup-stop");
-        Runtime.getRuntime().addShutdownHook(stop);
-        Processes.await(() -> backup.isComplete() || backup.hasEnded(), FOR_EVER_MS);
-        if (backup.isComplete()) {
-            onComplete.run();
-            progress.step("the copy in " + target + " is complete" + (isOnce ? "" : ", and goes on until Ctrl-C"));
-        }
-        final Throwable failure = backup.awaitEnd();
-        if (failure != null) {
-            throw new StartupException("the backup has ended: " + failure, failure);
-        }
-    }
-
-    /**
      * Copies the current state into a folder.
      *
      * @throws StartupException if the copy fails or is not complete in time; only the target folder has changed then
      */
     void once(final Path target, final long timeoutMs) {
-        final BackupNode backup = launch(target, true);
+        final BackupNode backup = launchOnce(target);
         try {
             if (!Processes.await(backup::hasEnded, timeoutMs)) {
                 throw new StartupException("the copy did not complete within " + timeoutMs / 1000
@@ -105,16 +88,22 @@ record MemberCopy(List<String> access, Progress progress) {
         progress.step("copied snapshot, log and events of the others, log position " + backup.logPosition());
     }
 
-    BackupNode launch(final Path target, final boolean isOnce) {
-        final List<String> arguments = new ArrayList<>(access);
-        arguments.addAll(List.of("--data-dir", target.toString()));
-        if (isOnce) {
-            arguments.add("--once");
-        }
+    /** Follows the members until it is closed. It fails like {@link BackupNode#launch}. */
+    BackupNode launch(final Path target, final Supplier<BackupNode.Retention> retention) {
+        return BackupNode.launch(options(target, EVENT_HISTORY), retention);
+    }
+
+    private BackupNode launchOnce(final Path target) {
         try {
-            return BackupNode.launch(BackupNode.parse(arguments.toArray(String[]::new)));
+            return BackupNode.launch(options(target, "--once"));
         } catch (final RuntimeException e) {
             throw new StartupException("cannot copy to " + target + ": " + e.getMessage(), e);
         }
+    }
+
+    private BackupOptions options(final Path target, final String option) {
+        final List<String> arguments = new ArrayList<>(access);
+        arguments.addAll(List.of("--data-dir", target.toString(), option));
+        return BackupNode.parse(arguments.toArray(String[]::new));
     }
 }

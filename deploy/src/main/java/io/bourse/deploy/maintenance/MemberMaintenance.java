@@ -122,7 +122,11 @@ final class MemberMaintenance {
             return Optional.empty();
         }
         final String time = LocalDateTime.now().format(DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss"));
-        return Optional.of(Files.move(path, path.resolveSibling(path.getFileName() + ".replaced-" + time)));
+        Path aside = path.resolveSibling(path.getFileName() + ".replaced-" + time);
+        for (int number = 2; Files.exists(aside); number++) {
+            aside = path.resolveSibling(path.getFileName() + ".replaced-" + time + "-" + number);
+        }
+        return Optional.of(Files.move(path, aside));
     }
 
     private void takeSnapshot() {

@@ -2,14 +2,18 @@ package io.bourse.deploy.maintenance;
 
 import io.bourse.config.ClusterKey;
 import io.bourse.config.FileSync;
+import io.bourse.config.Principal;
 import io.bourse.deploy.config.DataFolder;
 import io.bourse.deploy.config.HostFile;
 import io.bourse.deploy.config.HostRole;
+import io.bourse.deploy.process.Processes;
 import io.bourse.deploy.process.Progress;
 import io.bourse.deploy.process.StartupException;
 import io.bourse.deploy.roles.ControlPort;
 import io.bourse.deploy.roles.MemberState;
+import io.bourse.deploy.roles.RemoteMembers;
 import io.bourse.node.ClusterNode;
+import io.bourse.node.DiskSpace;
 import io.bourse.node.NodeOptions;
 import io.bourse.node.exit.MemberExit;
 import io.bourse.node.exit.NodeException;
@@ -38,6 +42,7 @@ import java.util.stream.Stream;
 public final class MemberProcess {
     /** Longest time for copying the data of the other members. */
     private static final long COPY_TIMEOUT_MS = TimeUnit.HOURS.toMillis(6);
+    private static final long START_TIMEOUT_MS = 60_000;
     /** Time in which the answer to the last command is sent. */
     private static final long EXIT_DELAY_MS = 100;
     /** The exit code after SIGKILL. */
@@ -67,6 +72,7 @@ public final class MemberProcess {
             .description("1 if the member has found its data damaged and waits for a repair").register(Metrics.globalRegistry);
         final ClusterKey key = ClusterKey.read(options.clusterKeyFile());
         try (ControlPort _ = new ControlPort(options.endpoints(), options.memberId(), key, this::onCommand)) {
+            Thread.ofVirtual().name("cluster-key").start(() -> endIfRefused(key));
             final Throwable failure = isStopped ? null : runMember();
             if (failure != null) {
                 final int code = (failure instanceof NodeException known ? known.exit() : MemberExit.FAILED).code();
@@ -81,6 +87,15 @@ public final class MemberProcess {
         } catch (final IOException e) {
             throw new StartupException("cannot listen at " + options.endpoints().controlAddress(options.memberId()) + " ("
                 + e.getMessage() + "): check cluster-hosts, and that the member is not running already", e);
+        }
+    }
+
+    /** Aeron lets a member with another key vote, and as the leader it would refuse every client. */
+    private void endIfRefused(final ClusterKey key) {
+        if (new RemoteMembers(options.endpoints(), key.principal(Principal.ADMIN.named(1))).isKeyRefused()) {
+            LOGGER.error("most members do not accept the cluster key in {}: copy the file of another member",
+                options.clusterKeyFile());
+            Runtime.getRuntime().halt(MemberExit.WRONG_OPTIONS.code());
         }
     }
 
@@ -112,27 +127,35 @@ public final class MemberProcess {
         return state::write;
     }
 
-    private MemberState state() {
+    private MemberState state() throws IOException {
         final ClusterNode member = node;
         final boolean isActive = member != null && member.isFollowing();
         return new MemberState(SemanticVersion.toString(ApplicationVersion.CURRENT), startedMs, isActive,
-            isActive && member.isLeader(), member == null ? -1 : member.commitPosition(), damage);
+            isActive && member.isLeader(), member == null ? -1 : member.commitPosition(), damage,
+            Files.exists(options.dataDir()), DiskSpace.free(options.dataDir()));
     }
 
     private synchronized void receiveBackup(final DataInputStream content) throws IOException {
+        final Path draft = received().resolveSibling(received().getFileName() + ".new");
         DataFolder.deleteTree(received());
-        RecordingTransfer.receive(content, received());
-        // The member will treat these files as durable.
-        try (Stream<Path> files = Files.walk(received())) {
-            for (final Path file : files.toList()) {
-                FileSync.sync(file);
+        DataFolder.deleteTree(draft);
+        try {
+            RecordingTransfer.receive(content, draft);
+            // The member will treat these files as durable.
+            try (Stream<Path> files = Files.walk(draft)) {
+                for (final Path file : files.toList()) {
+                    FileSync.sync(file);
+                }
             }
+            Files.move(draft, received());
+        } finally {
+            DataFolder.deleteTree(draft);
         }
     }
 
     /** Stops the member. The process stays, so that its supervisor starts no other. */
     private void stop() {
-        if (isStarting()) {
+        if (!awaitStart()) {
             throw new StartupException("it is starting; try again later");
         }
         final ClusterNode member = node;
@@ -156,8 +179,9 @@ public final class MemberProcess {
         });
     }
 
-    private boolean isStarting() {
-        return node == null && damage.isEmpty() && !isStopped;
+    /** A command that is repeated after an interruption may find the member starting. Returns false if that takes too long. */
+    private boolean awaitStart() {
+        return Processes.await(() -> node != null || !damage.isEmpty() || isStopped, START_TIMEOUT_MS);
     }
 
     private Path received() {
@@ -166,8 +190,11 @@ public final class MemberProcess {
 
     /** Stops the member, does the work, and ends the process. Its supervisor then starts the installed version. */
     private void restartAfter(final Runnable work) {
-        if (isStarting() || !isEnding.compareAndSet(false, true)) {
-            throw new StartupException("it is starting, restarting or being replaced; try again later");
+        if (!awaitStart()) {
+            throw new StartupException("it is starting; try again later");
+        }
+        if (!isEnding.compareAndSet(false, true)) {
+            throw new StartupException(ControlPort.BUSY);
         }
         try {
             stop();

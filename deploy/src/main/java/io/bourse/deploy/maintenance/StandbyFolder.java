@@ -3,8 +3,10 @@ package io.bourse.deploy.maintenance;
 import io.bourse.deploy.config.DataFolder;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -29,7 +31,17 @@ record StandbyFolder(Path root) {
         return new BackupFolder(root);
     }
 
-    /** Exists from the start of a promotion on. */
+    /** The file that a promotion locks while it runs. The standby releases its copy meanwhile. */
+    FileChannel openPromotionLock() throws IOException {
+        return FileChannel.open(root.resolve("promotion.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+    }
+
+    /** Exists once a promotion has found the database of this site empty. Whatever it holds later is from the copy. */
+    Path databaseClaimed() {
+        return root.resolve("database-claimed");
+    }
+
+    /** Exists from the moment on at which members of this site may trade. */
     Path promoted() {
         return root.resolve("promoted");
     }

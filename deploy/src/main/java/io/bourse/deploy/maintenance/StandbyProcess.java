@@ -7,14 +7,14 @@ import io.bourse.deploy.config.StandbyOptions;
 import io.bourse.deploy.maintenance.StandbyFolder.Reach;
 import io.bourse.deploy.process.Processes;
 import io.bourse.deploy.process.Progress;
-import io.bourse.deploy.process.StartupException;
 import io.bourse.deploy.roles.MemberState;
 import io.bourse.deploy.roles.RemoteMembers;
 import io.bourse.deploy.servers.Stores;
 import io.bourse.node.BackupNode;
-import io.bourse.persistence.admin.DatabaseExport;
+import io.bourse.node.LeftBehindException;
+import io.bourse.node.exit.NodeException;
 import io.bourse.persistence.admin.ExportHeader;
-import io.bourse.persistence.query.History;
+import io.bourse.persistence.database.Postgres;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Metrics;
@@ -22,18 +22,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.CancellationException;
 
 /**
  * The role that follows the first site. After a promotion it stops every member of that site that takes part in a cluster
@@ -43,9 +42,7 @@ public final class StandbyProcess {
     private static final Logger LOGGER = LoggerFactory.getLogger(StandbyProcess.class);
     private static final long LOOK_MS = 500;
     private static final long COPY_LOOK_MS = 100;
-    private static final long EXPORT_LOOK_MS = 10_000;
-    /** After a promotion persistence applies the events since the export. */
-    private static final Duration EXPORT_AGE_MAX = Duration.ofDays(1);
+    private static final long RETRY_MS = 5_000;
     private static final int MARKS_MAX = 1_000;
 
     /** The leader of the first site had committed this position, which includes all that it had at this time. */
@@ -55,10 +52,13 @@ public final class StandbyProcess {
     private final Queue<Mark> uncopied = new ArrayBlockingQueue<>(MARKS_MAX);
     private final Counter stops = Counter.builder("bourse.standby.stops")
         .description("Members of the first site that ran after the promotion").register(Metrics.globalRegistry);
+    private final Progress progress = new Progress(System.out);
     private final StandbyOptions options;
     private final StandbyFolder folder;
     private final RemoteMembers firstSite;
+    private BackupNode marked;
     private Mark recorded;
+    private volatile long copiedPosition;
     private volatile Mark newest;
     private volatile Instant completeUntil = Instant.EPOCH;
 
@@ -79,10 +79,9 @@ public final class StandbyProcess {
             Thread.sleep(LOOK_MS);
         }
         if (role == HostRole.PERSISTENCE) {
-            try (History history = new History(Stores.of(host).postgres(), InstantSource.system())) {
-                while (!holdsEvents(history)) {
-                    Thread.sleep(LOOK_MS);
-                }
+            final Postgres postgres = Stores.of(host).postgres();
+            while (!holdsEvents(postgres)) {
+                Thread.sleep(LOOK_MS);
             }
         }
     }
@@ -98,75 +97,82 @@ public final class StandbyProcess {
             final int member = i;
             repeat("standby-member-" + member, LOOK_MS, () -> look(member));
         }
-        if (!isPromoted()) {
-            follow();
-        }
-        LOGGER.info("this site is promoted; members of the first site are stopped if they come back");
-        new CountDownLatch(1).await();
-    }
-
-    private void follow() throws IOException, InterruptedException {
-        try (FileChannel lock = folder.backup().openLock()) {
-            lock.lock();
-            try (BackupNode copy =
-                MemberCopy.of(options, options.host(), new Progress(System.out)).launch(folder.root(), false)) {
-                Runtime.getRuntime().addShutdownHook(new Thread(copy::close, "standby-stop"));
-                repeat("standby-export", EXPORT_LOOK_MS, this::export);
-                while (!isPromoted()) {
-                    if (copy.hasEnded()) {
-                        throw new StartupException("the copy has ended: " + copy.awaitEnd());
-                    }
-                    recordReach(copy);
-                    Thread.sleep(COPY_LOOK_MS);
+        try (FileChannel promotion = folder.openPromotionLock();
+            BackupWriter writer = new BackupWriter(MemberCopy.of(options, options.host(), progress), options.postgres(), progress,
+                () -> isTakenOver(promotion))) {
+            Runtime.getRuntime().addShutdownHook(new Thread(writer::close, "standby-stop"));
+            repeat("standby-reach", COPY_LOOK_MS, () -> writer.follower().ifPresent(this::recordReach));
+            while (true) {
+                if (!isTakenOver(promotion)) {
+                    follow(writer);
                 }
+                Thread.sleep(LOOK_MS);
             }
         }
     }
 
-    private void recordReach(final BackupNode copy) throws IOException {
+    private void follow(final BackupWriter writer) throws IOException {
+        try (FileChannel lock = folder.backup().openLock()) {
+            lock.lock();
+            folder.backup().finishAdoption();
+            try {
+                writer.follow(folder.backup());
+            } catch (final BackupWriter.OtherExchangeException restored) {
+                progress.step("the first site or its database was restored, so the copy begins again");
+                writer.renew(folder.backup());
+            }
+        } catch (final CancellationException released) {
+            LOGGER.info("the copy is released for a promotion; after that, members of the first site are stopped if they return");
+        } catch (final IOException | NodeException | LeftBehindException failure) {
+            LOGGER.error("the copy has ended, and starts again: {}", Failures.text(failure));
+            Processes.pause(RETRY_MS);
+        }
+    }
+
+    /** A promotion holds the lock only while its process runs, so the standby goes on by itself after one that was killed. */
+    private boolean isTakenOver(final FileChannel promotion) {
+        try (FileLock free = promotion.tryLock()) {
+            return free == null || isPromoted();
+        } catch (final IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+
+    private void recordReach(final BackupNode copy) {
+        if (copy != marked) {
+            // The positions of earlier marks may be of a log that a restore has replaced.
+            uncopied.clear();
+            marked = copy;
+        }
         final Instant before = completeUntil;
         final long copied = copy.logPosition();
+        copiedPosition = copied;
         while (copy.isComplete() && !uncopied.isEmpty() && uncopied.peek().logPosition <= copied) {
             completeUntil = uncopied.remove().time;
         }
         final Mark mark = newest;
         if (mark != null && !completeUntil.equals(Instant.EPOCH) && (!completeUntil.equals(before) || mark != recorded)) {
             recorded = mark;
-            folder.write(new Reach(completeUntil, mark.time, Math.max(0, mark.logPosition - copied)));
+            try {
+                folder.write(new Reach(completeUntil, mark.time, Math.max(0, mark.logPosition - copied)));
+            } catch (final IOException failure) {
+                throw new UncheckedIOException(failure);
+            }
         }
     }
 
     private void look(final int member) {
         final Instant time = Instant.now();
+        final long copied = copiedPosition;
         final Optional<MemberState> state = firstSite.state(member).filter(MemberState::isActive);
         if (state.isPresent() && isPromoted()) {
             stops.increment();
             LOGGER.error("member {} of the first site runs beside this one, and is stopped; disable the roles there", member);
             firstSite.stop(member);
-        } else if (state.filter(MemberState::isLeader).isPresent()) {
+        } else if (state.filter(MemberState::isLeader).filter(leader -> leader.logPosition() >= copied).isPresent()) {
+            // A leader with less log than the copy was restored or deposed, and says nothing about how current the copy is.
             newest = new Mark(time, state.get().logPosition());
             uncopied.offer(newest);
-        }
-    }
-
-    /** An export counts only when the copy of the log has passed it. */
-    private void export() {
-        final Path database = folder.backup().database();
-        final Path export = folder.root().resolve("export.new");
-        try {
-            if (isPromoted() || ExportHeader.of(database).filter(it -> it.time().plus(EXPORT_AGE_MAX).isAfter(Instant.now()))
-                .isPresent()) {
-                return;
-            }
-            Files.deleteIfExists(export);
-            final ExportHeader header = DatabaseExport.write(options.postgres(), export);
-            final Instant end = Instant.now();
-            if (Processes.await(() -> completeUntil.isAfter(end), EXPORT_AGE_MAX.toMillis())) {
-                Files.move(export, database, StandardCopyOption.ATOMIC_MOVE);
-                LOGGER.info("copied PostgreSQL of the first site at event {}", header.eventSequence());
-            }
-        } catch (final IOException | SQLException e) {
-            throw new StartupException("cannot copy PostgreSQL of the first site: " + e.getMessage(), e);
         }
     }
 
@@ -174,10 +180,10 @@ public final class StandbyProcess {
         return Files.exists(folder.promoted());
     }
 
-    private static boolean holdsEvents(final History history) {
+    static boolean holdsEvents(final Postgres postgres) {
         try {
-            return history.appliedEventSequence() > 0;
-        } catch (final RuntimeException noTables) {
+            return ExportHeader.of(postgres).eventSequence() > 0;
+        } catch (final SQLException noTables) {
             return false;
         }
     }

@@ -1,6 +1,7 @@
 package io.bourse.deploy.process;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.bourse.gateway.users.WrongMasterKeyException;
 
 import java.util.HashMap;
 import java.util.List;
@@ -34,6 +35,9 @@ public final class StartWait {
                 return true;
             }
             final JsonNode answer = health.get().json();
+            if (answer.path("reason").asText().startsWith(WrongMasterKeyException.CAUSE)) {
+                throw new StartupException(answer.path("reason").asText());
+            }
             for (final String consumer : CONSUMERS) {
                 final long sequence = answer.path(consumer).path("event_sequence").asLong();
                 final boolean isStale = "stale".equals(answer.path(consumer).path("status").asText());

@@ -40,6 +40,8 @@ import java.util.stream.Stream;
  * the reason of a refusal, or with an empty text and the result.
  */
 public final class ControlPort implements AutoCloseable {
+    /** The refusal of a member that still executes an earlier command. */
+    public static final String BUSY = "it is restarting or being replaced; try again later";
     /** Time limit for connecting and for authentication. */
     static final int HANDSHAKE_TIMEOUT_MS = 3_000;
     static final int CONNECTIONS_PER_ADDRESS_MAX = 8;

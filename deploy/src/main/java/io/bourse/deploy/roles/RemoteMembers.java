@@ -9,6 +9,7 @@ import io.bourse.deploy.config.HostFile;
 import io.bourse.deploy.process.Processes;
 import io.bourse.deploy.process.Progress;
 import io.bourse.deploy.process.StartupException;
+import io.bourse.node.DiskSpace;
 import io.bourse.node.recording.RecordingTransfer;
 import io.bourse.service.ApplicationVersion;
 import org.agrona.SemanticVersion;
@@ -44,6 +45,12 @@ public final class RemoteMembers {
         this(() -> options);
     }
 
+    /** @param key of an {@code admin-N} */
+    public RemoteMembers(final ClusterEndpoints endpoints, final PrincipalKey key) {
+        this.endpoints = endpoints;
+        this.key = key;
+    }
+
     private RemoteMembers(final Supplier<ClientOptions> source) {
         try {
             final ClientOptions options = source.get();
@@ -57,6 +64,16 @@ public final class RemoteMembers {
     /** The states of all members that answer. They are asked at the same time. */
     public Stream<MemberState> states() {
         return members().boxed().gather(Gatherers.mapConcurrent(endpoints.memberCount(), this::state)).flatMap(Optional::stream);
+    }
+
+    /** The states of all members, by id. It waits for those that are restarting. */
+    public List<MemberState> allStates() {
+        return members().mapToObj(this::awaitState).toList();
+    }
+
+    /** Whether a majority of the members refuses the key. */
+    public boolean isKeyRefused() {
+        return members().filter(this::refusesKey).count() > endpoints.memberCount() / 2;
     }
 
     /** Stops a member until its process is restarted. */
@@ -101,24 +118,42 @@ public final class RemoteMembers {
         maintain(member, ControlPort.Action.RESTART, TIMEOUT_MS);
     }
 
-    /**
-     * Gives all members the same folder and restarts them. They keep their old folders under another name. No member starts with
-     * the new folder while another runs with its old one, because that one would win the election.
-     */
-    public void restore(final Path folder) {
+    /** Gives all members the same folder, which they keep for {@link #restore}. */
+    public void send(final Path folder) throws IOException {
+        final long length = DiskSpace.lengthOf(folder);
+        for (final int member : members().toArray()) {
+            DiskSpace.require("member " + member, awaitState(member).freeBytes(), length, "the backup");
+        }
         members().forEach(member -> {
             call(member, ControlPort.Action.RECEIVE_BACKUP, TIMEOUT_MS, out -> RecordingTransfer.sendFolder(folder, out),
                 MemberState::read);
             progress.step("member " + member + " has received the backup");
         });
+    }
+
+    /**
+     * Restarts all members with the folder that was sent. They keep their old folders under another name. No member starts with
+     * the new folder while another runs with its old one, because that one would win the election.
+     */
+    public void restore() {
         try {
             members().forEach(this::stop);
-            final List<MemberState> before =
-                members().mapToObj(member -> call(member, ControlPort.Action.RESTORE, TIMEOUT_MS, MemberState::read)).toList();
-            members().forEach(member -> awaitRestart(member, before.get(member)));
+            restore(members().boxed().toList());
         } catch (final StartupException e) {
             throw new StartupException("the restore is incomplete; repeat it before you start a gateway: " + e.getMessage(), e);
         }
+    }
+
+    /** Starts those members of a second site that have no data yet with the folder that was sent, and waits for a leader. */
+    public void startRemaining() {
+        restore(members().filter(member -> !awaitState(member).hasData()).boxed().toList());
+        awaitLeader(state -> true);
+    }
+
+    private void restore(final List<Integer> stopped) {
+        final List<MemberState> before =
+            stopped.stream().map(member -> call(member, ControlPort.Action.RESTORE, TIMEOUT_MS, MemberState::read)).toList();
+        IntStream.range(0, stopped.size()).forEach(i -> awaitRestart(stopped.get(i), before.get(i)));
     }
 
     public void replace(final int member, final int timeoutMs) {
@@ -171,7 +206,32 @@ public final class RemoteMembers {
             throw new StartupException("a cluster of one member has no other copy of its data: restore a backup");
         }
         requireOthersActive(member);
-        awaitRestart(member, call(member, action, timeoutMs, MemberState::read));
+        final MemberState before = awaitState(member);
+        try {
+            awaitRestart(member, call(member, action, timeoutMs, MemberState::read));
+        } catch (final StartupException refused) {
+            if (!refused.getMessage().endsWith(ControlPort.BUSY)) {
+                throw refused;
+            }
+            progress.step("member " + member + " still executes an earlier command");
+            awaitRestart(member, before);
+            awaitRestart(member, call(member, action, timeoutMs, MemberState::read));
+        }
+    }
+
+    private MemberState awaitState(final int member) {
+        requireMember(member);
+        Processes.await(() -> state(member).isPresent(), ELECTION_TIMEOUT_MS);
+        return call(member, ControlPort.Action.STATE, ControlPort.HANDSHAKE_TIMEOUT_MS, MemberState::read);
+    }
+
+    private boolean refusesKey(final int member) {
+        try {
+            state(member);
+            return false;
+        } catch (final StartupException refusal) {
+            return true;
+        }
     }
 
     private void awaitRestart(final int member, final MemberState before) {
@@ -204,14 +264,18 @@ public final class RemoteMembers {
     private <T> T call(
         final int member, final ControlPort.Action action, final int timeoutMs, final ControlPort.Content content,
         final ControlPort.ResultReader<T> result) {
-        if (member < 0 || member >= endpoints.memberCount()) {
-            throw new StartupException("there is no member " + member + ": valid ids are 0 to " + (endpoints.memberCount() - 1));
-        }
+        requireMember(member);
         try {
             return ControlPort.call(endpoints, member, key, action, timeoutMs, content, result);
         } catch (final IOException e) {
             throw new StartupException("no complete response from member " + member + " at " + endpoints.controlAddress(member)
                 + " (" + e + "); see its log, and check that this TCP port is open", e);
+        }
+    }
+
+    private void requireMember(final int member) {
+        if (member < 0 || member >= endpoints.memberCount()) {
+            throw new StartupException("there is no member " + member + ": valid ids are 0 to " + (endpoints.memberCount() - 1));
         }
     }
 

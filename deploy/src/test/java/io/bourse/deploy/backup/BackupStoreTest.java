@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.function.ThrowingSupplier;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.ByteArrayInputStream;
@@ -30,6 +31,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.zip.GZIPInputStream;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -48,7 +50,7 @@ class BackupStoreTest {
     @Test
     void shouldKeepBackupsInAFolder() throws IOException {
         final Path store = folder.resolve("store");
-        assertKeepsBackups(new BackupStore(store.toString(), Map.of(), null, null), new FolderObjects(store));
+        assertKeepsBackups(() -> new BackupStore(store.toString(), Map.of(), null, null), new FolderObjects(store));
     }
 
     @Test
@@ -56,7 +58,7 @@ class BackupStoreTest {
         final Path store = folder.resolve("store");
         final FolderObjects objects = new FolderObjects(store);
         final BackupStore sealed = new BackupStore(store.toString(), Map.of(), key("a"), null);
-        assertKeepsBackups(sealed, objects);
+        assertKeepsBackups(() -> new BackupStore(store.toString(), Map.of(), key("a"), null), objects);
         final String manifest = "backups/" + objects.list("backups/").getFirst();
         assertThrows(IOException.class, () -> new GZIPInputStream(new ByteArrayInputStream(objects.get(manifest))));
         assertRefused("not the key", () -> extract(new BackupStore(store.toString(), Map.of(), key("b"), null), TUESDAY));
@@ -110,7 +112,7 @@ class BackupStoreTest {
                 .retryMaxAttempts(600).retryMaxInterval(200, TimeUnit.MILLISECONDS).build()
                 .path("backups").method(HttpMethod.PUT).requestBody("").execute();
             final S3Objects objects = new S3Objects("s3://backups/a/b", environment, null);
-            assertKeepsBackups(new BackupStore("s3://backups/a/b/", environment, key("a"), null), objects);
+            assertKeepsBackups(() -> new BackupStore("s3://backups/a/b/", environment, key("a"), null), objects);
 
             for (int i = 0; i <= S3_PAGE_LENGTH; i++) {
                 objects.put("many/" + i, new byte[1]);
@@ -124,12 +126,21 @@ class BackupStoreTest {
     }
 
     @Test
+    void shouldSignTheHostWithoutADefaultPort() {
+        assertEquals("https://s3.example/a", S3Objects.baseUrl("https://s3.example:443/a"));
+        assertEquals("http://s3.example", S3Objects.baseUrl("http://s3.example:80"));
+        assertEquals("http://s3.example:443", S3Objects.baseUrl("http://s3.example:443"));
+        assertEquals("http://s3.example:8080/", S3Objects.baseUrl("http://s3.example:8080/"));
+    }
+
+    @Test
     void shouldRefuseAMalformedBucketAndMissingKeys() {
         assertRefused("s3://BUCKET", () -> new BackupStore("s3://backups/../other", Map.of(), null, null));
         assertRefused("AWS_ACCESS_KEY_ID", () -> new BackupStore("s3://backups", Map.of(), null, null));
     }
 
-    private void assertKeepsBackups(final BackupStore store, final ObjectStore objects) throws IOException {
+    private void assertKeepsBackups(final ThrowingSupplier<BackupStore> opener, final ObjectStore objects) throws IOException {
+        final BackupStore store = assertDoesNotThrow(opener);
         final Path source = folder.resolve("source");
         final Path file = Files.createDirectories(source.resolve("archive")).resolve("log");
         final byte[] content = new byte[BackupStore.CHUNK_LENGTH + 100];
@@ -150,6 +161,14 @@ class BackupStoreTest {
         assertEquals(2, chunks.size());
         objects.put("chunks/" + chunks.getFirst(), objects.get("chunks/" + chunks.getLast()));
         assertRefused("is damaged", () -> extract(store, TUESDAY));
+        assertEquals(Map.of(TUESDAY, 1L), store.verify(count -> { }));
+
+        final Instant later = TUESDAY.plusSeconds(1);
+        assertDoesNotThrow(opener).add(source, later, "one");
+        assertEquals(Map.of(TUESDAY, 0L, later, 0L), store.verify(count -> { }), "a backup writes a damaged chunk again");
+        assertArrayEquals(Files.readAllBytes(file), extract(store, TUESDAY));
+        objects.delete("chunks/" + chunks.getLast());
+        assertEquals(Map.of(TUESDAY, 1L, later, 1L), store.verify(count -> { }));
     }
 
     private byte[] extract(final BackupStore store, final Instant time) throws IOException {

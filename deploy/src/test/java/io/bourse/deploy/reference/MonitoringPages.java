@@ -36,8 +36,10 @@ final class MonitoringPages {
             .table(List.copyOf(rows.values()), "Metric", "Type", "Labels", "Meaning").paragraph("""
             Every role also exports Aeron's counters of traffic and lost packets as `bourse_aeron_*`, and the usual `jvm_*`,
             `process_*`, `disk_*` and `logback_*` metrics. With `--metrics-file`, `bourse reconcile` writes
-            `bourse_reconcile_differences` and `bourse_reconcile_timestamp_seconds`, and `bourse cluster backup` writes
-            `bourse_backup_timestamp_seconds`.""").toString();
+            `bourse_reconcile_differences` and `bourse_reconcile_timestamp_seconds`, `bourse cluster backup` writes
+            `bourse_backup_timestamp_seconds`, and its `verify` writes `bourse_backup_faults` and
+            `bourse_backup_verified_timestamp_seconds`. The members serve these three values as `bourse_counter` too, with
+            labels that begin with `backup`.""").toString();
     }
 
     private static Stream<List<String>> metric(final Sources.Call call) {

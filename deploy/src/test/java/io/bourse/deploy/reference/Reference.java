@@ -27,7 +27,7 @@ public final class Reference {
 
     /** The text of each page, by its file name. */
     static Map<String, String> pages(final Path root) throws IOException {
-        return new TreeMap<>(Map.of(
+        final Map<String, String> pages = new TreeMap<>(Map.of(
             "commands.md", CommandPages.commands(),
             "role-options.md", CommandPages.roles(),
             "rest.md", RestPage.text(),
@@ -38,5 +38,7 @@ public final class Reference {
             "packages.md", PackagePage.text(root),
             "metrics.md", MonitoringPages.metrics(root),
             "alerts.md", MonitoringPages.alerts(root)));
+        pages.put("what-to-keep.md", KeepPage.text());
+        return pages;
     }
 }

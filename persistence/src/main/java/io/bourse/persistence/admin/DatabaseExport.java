@@ -42,7 +42,26 @@ public final class DatabaseExport {
     private static final String FORMAT = " (format csv, header)";
     private static final int BUFFER_LENGTH = 1 << 16;
 
+    /** An export is about this much smaller than the database with its indexes. */
+    private static final int COMPRESSION = 10;
+    /** A restored database with its indexes and its write-ahead log is about this much larger than the text of its rows. */
+    private static final int EXPANSION = 4;
+
     private DatabaseExport() {
+    }
+
+    /** About the length that an export would have now, in bytes. */
+    public static long expectedLength(final Postgres postgres) throws SQLException {
+        try (Connection connection = postgres.open("bourse-export"); Statement statement = connection.createStatement()) {
+            return number(statement, "select pg_database_size(current_database())") / COMPRESSION;
+        }
+    }
+
+    /** About the disk space that the server needs for a restore of an export, in bytes. */
+    public static long restoredLength(final Path file) throws IOException {
+        try (ZipFile zip = new ZipFile(file.toFile())) {
+            return zip.stream().mapToLong(ZipEntry::getSize).sum() * EXPANSION;
+        }
     }
 
     /** Writes all tables to a new file that only its owner may read. Persistence may keep writing. */

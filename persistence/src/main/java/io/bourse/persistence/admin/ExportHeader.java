@@ -1,9 +1,13 @@
 package io.bourse.persistence.admin;
 
+import io.bourse.persistence.database.Postgres;
+
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -11,6 +15,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import java.util.zip.ZipInputStream;
 
 /**
  * Describes the database at the time of a {@link DatabaseExport}.
@@ -34,10 +39,28 @@ public record ExportHeader(String origin, String revision, long eventSequence, l
             if (entry == null) {
                 return Optional.empty();
             }
-            final String[] lines = new String(zip.getInputStream(entry).readAllBytes(), StandardCharsets.UTF_8).split("\n");
-            return Optional.of(new ExportHeader(
-                lines[0], lines[1], Long.parseLong(lines[2]), Long.parseLong(lines[3]), Instant.parse(lines[4])));
+            return Optional.of(decode(zip.getInputStream(entry).readAllBytes()));
         }
+    }
+
+    /** Like {@link #of(Path)}, from the first bytes of an export. */
+    public static Optional<ExportHeader> ofBeginning(final byte[] beginning) throws IOException {
+        try (ZipInputStream zip = new ZipInputStream(new ByteArrayInputStream(beginning))) {
+            final ZipEntry first = zip.getNextEntry();
+            return first != null && first.getName().equals(ENTRY) ? Optional.of(decode(zip.readAllBytes())) : Optional.empty();
+        }
+    }
+
+    /** The header that an export would have now. */
+    public static ExportHeader of(final Postgres postgres) throws SQLException {
+        try (Connection connection = postgres.open("bourse-export"); Statement statement = connection.createStatement()) {
+            return of(statement);
+        }
+    }
+
+    private static ExportHeader decode(final byte[] encoded) {
+        final String[] lines = new String(encoded, StandardCharsets.UTF_8).split("\n");
+        return new ExportHeader(lines[0], lines[1], Long.parseLong(lines[2]), Long.parseLong(lines[3]), Instant.parse(lines[4]));
     }
 
     static ExportHeader of(final Statement statement) throws SQLException {

@@ -54,7 +54,8 @@ public final class History implements AutoCloseable {
     /** Names of the intervals of bars, shortest first. */
     public static final List<String> INTERVALS = Arrays.stream(KlineInterval.values()).map(KlineInterval::text).toList();
 
-    private static final int CONNECTIONS_MAX = 8;
+    /** The size of its pool. */
+    public static final int CONNECTIONS_MAX = 8;
     /** Withdrawals that must not be paid now. */
     private static final Condition HELD = WITHDRAWAL_TARGETS.NEEDS_APPROVAL.isNotDistinctFrom(true).or(ACCOUNTS.BLOCKED)
         .orExists(DSL.selectOne().from(ACCOUNTS_STATUS).where(ACCOUNTS_STATUS.WITHDRAWALS_PAUSED.isNotNull()));

@@ -52,7 +52,8 @@ public final class Overview implements AutoCloseable {
     /** Maximum number of entries of the audit log per call. */
     public static final int ENTRIES_MAX = 1_000;
 
-    private static final int CONNECTIONS_MAX = 4;
+    /** The size of its pool. */
+    public static final int CONNECTIONS_MAX = 4;
     /** Inline, as in the index of the account ids. */
     private static final Condition HAS_ACCOUNT = USERS.ACCOUNT_ID.gt(DSL.inline(0L));
 
