@@ -1,11 +1,16 @@
 package io.bourse.system;
 
+import io.bourse.client.rest.RestClient;
 import io.bourse.config.Durability;
 import io.bourse.config.ProfileOption;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
 
 import java.io.IOException;
 import java.io.PrintStream;
@@ -28,11 +33,18 @@ import java.util.stream.Stream;
 final class ChaosCommand implements Callable<Integer> {
     private static final int SHORTEST_HISTORIES = 3;
 
+    @Spec
+    private CommandSpec spec;
+
     @Option(names = "--seed", paramLabel = "N", description = "Random seed for faults and orders. Default: from the clock")
     private Long seed;
 
     @Option(names = "--faults", paramLabel = "K", defaultValue = "25", description = "Default: ${DEFAULT-VALUE}")
     private int faults;
+
+    @Option(names = "--procedures", paramLabel = "K", description = "In place of faults, runs this many procedures of the manual "
+        + "on an aged installation with two sites, and kills some of their commands. --kinds then selects procedures.")
+    private Integer procedures;
 
     @Option(names = "--minutes", paramLabel = "M", defaultValue = "60",
         description = "Time limit for injecting faults; the run fails if any remain. Default: ${DEFAULT-VALUE}")
@@ -103,7 +115,7 @@ final class ChaosCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
+    public Integer call() throws IOException, InterruptedException {
         durability = profile.durability(durability);
         ChaosNetwork.requireOwnNamespaces();
         final PrintStream progress = isJson ? System.err : System.out;
@@ -111,6 +123,9 @@ final class ChaosCommand implements Callable<Integer> {
         final Path folder = (data == null ? Path.of(System.getProperty("bourse.root", "."), "system-tests", "target", "chaos",
             "seed-" + drawn) : data).toAbsolutePath().normalize();
         renew(folder);
+        if (procedures != null) {
+            return recover(drawn, folder, progress);
+        }
         final List<FaultKind> wanted = wanted();
         final List<FaultKind> possible = wanted.stream().filter(ChaosFaults::isPossible).toList();
         if (!kinds.isEmpty() && possible.size() < wanted.size()) {
@@ -140,6 +155,32 @@ final class ChaosCommand implements Callable<Integer> {
             System.out.println(report.toJson());
         }
         return report.violations().isEmpty() ? 0 : 1;
+    }
+
+    private int recover(final long drawn, final Path folder, final PrintStream progress)
+        throws IOException, InterruptedException {
+        final List<String> others = spec.commandLine().getParseResult().matchedOptions().stream().map(OptionSpec::longestName)
+            .filter(name -> !List.of("--procedures", "--seed", "--kinds", "--data", "--json").contains(name)).toList();
+        if (!others.isEmpty() || procedures < 1) {
+            throw new ParameterException(spec.commandLine(), "--procedures is 1 or more, and goes only with --seed, --kinds, " +
+                "--data and --json");
+        }
+        final List<String> names = Stream.of(Procedure.values()).map(Procedure::text).toList();
+        if (!names.containsAll(kinds)) {
+            throw new ParameterException(spec.commandLine(), "--kinds: there are " + String.join(", ", names));
+        }
+        progress.println("chaos: seed " + drawn + ", " + procedures + " procedures; logs: " + folder.resolve("log"));
+        final RecoveryCampaign.Result result = new RecoveryCampaign(drawn, folder, progress::println).run(procedures,
+            Stream.of(Procedure.values()).filter(each -> kinds.isEmpty() || kinds.contains(each.text())).toList());
+        progress.println("chaos: " + result.procedureCount() + " procedures, " + result.killCount() + " killed commands, " +
+            result.orderCount() + " acknowledged orders, " + result.violations().size() + " violations");
+        result.violations().forEach(text -> progress.println("VIOLATION in " + text + "\nchaos: FAILED; repeat with ./bourse " +
+            "chaos --seed " + drawn + " --procedures " + procedures +
+            (kinds.isEmpty() ? "" : " --kinds " + String.join(",", kinds))));
+        if (isJson) {
+            System.out.println(RestClient.JSON.writeValueAsString(result));
+        }
+        return result.violations().isEmpty() ? 0 : 1;
     }
 
     /** The requested kinds of fault; by default all that the durability setting must survive. */

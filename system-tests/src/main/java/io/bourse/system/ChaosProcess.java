@@ -23,8 +23,13 @@ final class ChaosProcess {
     private long startedNs;
 
     ChaosProcess(final String name, final List<String> command, final Path logFile) {
+        this(name, name, command, logFile);
+    }
+
+    /** One of several processes on a host. */
+    ChaosProcess(final String host, final String name, final List<String> command, final Path logFile) {
         this.name = name;
-        this.command = new ArrayList<>(ChaosNetwork.prefix(name));
+        this.command = new ArrayList<>(ChaosNetwork.prefix(host));
         this.command.addAll(command);
         this.logFile = logFile;
     }

@@ -253,7 +253,7 @@ final class Trader implements ChaosTrader {
         return answer;
     }
 
-    private static Answer answerOf(final Supplier<Answer> request) {
+    static Answer answerOf(final Supplier<Answer> request) {
         try {
             return request.get();
         } catch (final UncheckedIOException ex) {

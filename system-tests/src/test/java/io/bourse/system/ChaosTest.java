@@ -54,6 +54,16 @@ final class ChaosTest {
         check("all-kinds", Seeds.seed(), 12);
     }
 
+    /** The other procedures take longer, and {@link ThreeHostsSystemTest} follows their runbooks. */
+    @Test
+    @Tag("alone")
+    void shouldRecoverAnAgedExchangeSeveralTimes() throws IOException, InterruptedException {
+        final ChaosRun run = ChaosRun.of("recovery", 14, "--seed", Long.toString(Seeds.seed()), "--procedures", "8", "--kinds",
+            "backup,repair-store,restore-to-time,rotate-key,standby-away,promote");
+        assertEquals(List.of(), run.violations(), run::progress);
+        assertEquals(8, run.report().path("procedureCount").asInt());
+    }
+
     private static void check(final String name, final long seed, final int faults, final String... more)
         throws IOException, InterruptedException {
         final List<String> options = new ArrayList<>(List.of("--seed", Long.toString(seed), "--faults",
