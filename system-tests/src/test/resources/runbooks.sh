@@ -304,6 +304,35 @@ lose_quorum() { # a network that first loses packets and then isolates one membe
   nsenter --net=/run/netns/10.0.0.13 nft delete table ip faults
 }
 
+keep_master_key() {
+  on 10.0.0.13 <<< 'cp -a /etc/bourse/secrets/master-key former-key'
+}
+
+names_master_key() {
+  [[ "$(http http://10.0.0.13:8080/api/v1/ready)" == *'another master key'* ]]
+}
+
+start_with_former_master_key() {
+  on 10.0.0.13 <<< 'mv /etc/bourse/secrets/master-key present-key; mv former-key /etc/bourse/secrets/master-key
+    systemctl restart bourse@gateway'
+  await names_master_key
+  on 10.0.0.13 <<< 'mv present-key /etc/bourse/secrets/master-key; bourse status --wait 120'
+  on 10.0.0.11 <<< 'bourse api GET /api/v1/user/balances --key bob.json --url http://10.0.0.13:8080'
+}
+
+damage_store() { # and repair it as the manual says
+  expect BackupDamaged
+  on 10.0.0.11 <<'STEP'
+truncate --size 10 /var/backups/bourse/chunks/*
+bourse cluster backup verify --store /var/backups/bourse --key-file backup-key && exit 1 || [ $? = 4 ]
+STEP
+  fired BackupDamaged
+  on 10.0.0.11 <<'STEP'
+bourse cluster backup --to /var/lib/bourse/backup --store /var/backups/bourse --key-file backup-key
+bourse cluster backup verify --store /var/backups/bourse --key-file backup-key --remove-damaged
+STEP
+}
+
 restore_too_early() {
   on 10.0.0.11 <<'STEP'
 if bourse cluster restore --from /var/backups/bourse --key-file backup-key --only members 2> refusal; then exit 1; fi
@@ -382,13 +411,13 @@ delay_second_site() {
   done
 }
 
-is_close_behind() {
-  http http://10.0.0.21:9406/metrics | grep -E '^bourse_standby_behind_seconds.* [01]\.[0-9]*$'
+is_close_behind() { # address
+  http "http://$1:9406/metrics" | grep -E '^bourse_standby_behind_seconds.* [01]\.[0-9]*$'
 }
 
-await_copy() {
-  await test -e "$WORK/10.0.0.21/root/var/lib/bourse/standby/postgres.zip"
-  await is_close_behind
+await_copy() { # address of the standby
+  await test -e "$WORK/$1/root/var/lib/bourse/standby/postgres.zip"
+  await is_close_behind "$1"
 }
 
 promote_too_early() {
@@ -464,4 +493,32 @@ return_first_site() {
   signal_first_site CONT
   await has_stopped_first_site
   await eval "! http $GATEWAY/ready"
+}
+
+empty_first_site() { # and end the delay between the sites
+  nsenter --net=/run/netns/10.0.0.21 nft insert rule inet firewall input iifname eth0 udp dport 51820 accept
+  DATABASE_HOST=10.0.0.20
+  empty_stores
+}
+
+note_last_order() {
+  on 10.0.0.21 <<'STEP'
+bourse api POST /api/v1/order '{"market":"SOL_USDC","side":"BUY","price":"146","quantity":"0.1","client_order_id":"last"}' --key bob.json
+STEP
+}
+
+reaches() { # time in ms
+  [ "$(date -d "$(cut -d ' ' -f 1 "$WORK/10.0.0.11/root/var/lib/bourse/standby/reach")" +%s%3N)" -gt "$1" ]
+}
+
+await_reach() {
+  await reaches $((${EPOCHREALTIME/./} / 1000))
+}
+
+assert_returned() {
+  [ "$(sql "select count(*) from orders where client_order_id = 'last'")" = 1 ] || fail 'the return has lost an order'
+  on 10.0.0.11 <<'STEP'
+bourse api POST /api/v1/order '{"market":"SOL_USDC","side":"BUY","price":"145","quantity":"0.1"}' --key bob.json
+STEP
+  echo 'figure: the first site trades again'
 }

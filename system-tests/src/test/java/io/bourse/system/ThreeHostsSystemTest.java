@@ -72,11 +72,12 @@ final class ThreeHostsSystemTest {
     @Test
     @ResourceLock(Hosts.MACHINE)
     @Tag("alone")
-    void shouldTakeOverAtASecondSite() throws IOException, InterruptedException {
+    void shouldTakeOverAtASecondSiteAndReturn() throws IOException, InterruptedException {
         final Guide guide = new Guide(ROOT, Guide.RUNBOOKS);
         final String said = Guide.follow(TARGET.resolve("second-site"), Packages.file(".deb"), "",
             installation() + guide.stepsFrom(SECOND_SITE));
         assertTrue(said.contains("figure: second site at "), said);
+        assertTrue(said.contains("figure: the first site trades again"), said);
     }
 
     private static String installation() throws IOException {
