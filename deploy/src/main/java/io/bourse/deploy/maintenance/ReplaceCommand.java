@@ -71,7 +71,9 @@ public final class ReplaceCommand implements Callable<Integer> {
         try {
             final NodeOptions options = ClusterNode.parse(host.arguments(HostRole.MEMBER));
             folder = options.dataDir();
-            new RemoteMembers(host).requireOthersActive(options.memberId());
+            final RemoteMembers members = new RemoteMembers(host);
+            members.requireOthersActive(options.memberId());
+            members.awaitLeader();
             SnapshotCommand.ask(host);
             final Path copy = folder.resolveSibling(folder.getFileName() + ".copy");
             DataFolder.deleteTree(copy);

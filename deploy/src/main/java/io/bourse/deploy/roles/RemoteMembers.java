@@ -147,7 +147,7 @@ public final class RemoteMembers {
     /** Starts those members of a second site that have no data yet with the folder that was sent, and waits for a leader. */
     public void startRemaining() {
         restore(members().filter(member -> !awaitState(member).hasData()).boxed().toList());
-        awaitLeader(state -> true);
+        awaitLeader();
     }
 
     private void restore(final List<Integer> stopped) {
@@ -242,6 +242,11 @@ public final class RemoteMembers {
         final MemberState after = state(member).filter(now -> isBack && now.damage().isEmpty()).orElseThrow(() ->
             new StartupException("member " + member + " has not rejoined; see its log on " + endpoints.host(member)));
         progress.step("member " + member + " is active with version " + after.version());
+    }
+
+    /** Waits for the end of an election, as after the leader was stopped. */
+    public void awaitLeader() {
+        awaitLeader(state -> true);
     }
 
     private int awaitLeader(final Predicate<MemberState> condition) {
