@@ -75,6 +75,7 @@ final class RecoveryOperator {
             case PROMOTE -> {
                 return Optional.of(promote());
             }
+            default -> throw new IllegalArgumentException(procedure.text());
         }
         return Optional.empty();
     }

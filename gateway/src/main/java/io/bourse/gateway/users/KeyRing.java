@@ -3,10 +3,6 @@ package io.bourse.gateway.users;
 import io.bourse.persistence.database.SecretFile;
 
 import java.io.ByteArrayOutputStream;
-import javax.crypto.Cipher;
-import javax.crypto.Mac;
-import javax.crypto.spec.GCMParameterSpec;
-import javax.crypto.spec.SecretKeySpec;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -18,6 +14,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import javax.crypto.Cipher;
+import javax.crypto.Mac;
+import javax.crypto.spec.GCMParameterSpec;
+import javax.crypto.spec.SecretKeySpec;
 
 /** The master keys of a file, newest first. They encrypt with AES-256-GCM, and the owning row is the associated data. */
 final class KeyRing {
