@@ -122,7 +122,7 @@ public final class StandbyProcess {
                 writer.renew(folder.backup());
             }
         } catch (final CancellationException released) {
-            LOGGER.info("the copy is released for a promotion; after that, members of the first site are stopped if they return");
+            LOGGER.info("the copy is released; after a promotion, members of the first site are stopped if they return");
         } catch (final IOException | NodeException | LeftBehindException failure) {
             LOGGER.error("the copy has ended, and starts again: {}", Failures.text(failure));
             Processes.pause(RETRY_MS);
