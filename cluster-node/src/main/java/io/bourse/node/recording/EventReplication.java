@@ -40,8 +40,11 @@ public final class EventReplication implements AutoCloseable {
 
     /** Starts a replication if none is running. Blocks for seconds if a member does not answer. */
     public void poll() {
-        archive.checkForErrorResponse();
-        if (isRunning()) {
+        // A member can end, or purge the first events, after it has listed them.
+        final String error = archive.pollForErrorResponse();
+        if (error != null) {
+            LOGGER.info("the copy of the events of member {} begins again: {}", memberId, error);
+        } else if (isRunning()) {
             return;
         }
         memberId = (memberId + 1) % members.endpoints().memberCount();
