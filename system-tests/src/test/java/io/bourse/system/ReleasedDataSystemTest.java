@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The folders and backups that earlier releases stored open in this one. */
+/** The folders, backups and stores that earlier releases stored open in this one. */
 @Tag("gate")
 @Order(ExchangeProcess.MANY_PROCESSES)
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
@@ -94,6 +94,7 @@ final class ReleasedDataSystemTest {
             clean.down();
             assertOpens(killed, atKill);
             killed.down();
+            assertStoreRestores(killed);
             present(restored, "cluster", "restore", "--from", backup(killed).toString()).ok();
             assertOpens(restored, atKill);
             restored.down();
@@ -123,6 +124,7 @@ final class ReleasedDataSystemTest {
 
             assertOpens(killed, atKill);
             killed.down();
+            assertStoreRestores(running);
             present(restored, "cluster", "restore", "--from", backup(running).toString()).ok();
             assertOpens(restored, atKill);
             restored.down();
@@ -220,8 +222,19 @@ final class ReleasedDataSystemTest {
     }
 
     private Path backUp(final ExchangeProcess exchange) {
-        earlier(exchange, "cluster", "backup", "--once", "--to", backup(exchange).toString());
+        final String onceOrStore = release == Release.V0_4_0 ? "--once" : "--store=" + store(exchange);
+        earlier(exchange, "cluster", "backup", onceOrStore, "--to", backup(exchange).toString());
         return backup(exchange);
+    }
+
+    private static void assertStoreRestores(final ExchangeProcess exchange) {
+        final String said =
+            present(exchange, "cluster", "backup", "verify", "--store", store(exchange), "--restore").ok().output();
+        assertTrue(said.contains("restored and reconciled the backup"), said);
+    }
+
+    private static String store(final ExchangeProcess exchange) {
+        return exchange.data().resolveSibling("store").toString();
     }
 
     private static Path backup(final ExchangeProcess exchange) {
