@@ -54,7 +54,7 @@ start_second_site() {
   echo 'create database bourse' | unshare -U "$cache"/postgresql-*/bin/postgres --single -D postgres postgres
   unshare -U "$cache"/postgresql-*/bin/postgres -D postgres -p $POSTGRES_PORT -c unix_socket_directories= &
   roles+=($!)
-  "$cache"/redis-*/redis-server --bind $host --port $REDIS_PORT --save '' &
+  env "$cache"/redis-*/redis-server --bind $host --port $REDIS_PORT --save '' &
   roles+=($!)
   "$BOURSE" cluster init --members $SECOND_SITE --standby-of first --cluster-port-base 19000 --http-port $HTTP_PORT --out second \
     --postgres-url jdbc:postgresql://$host:$POSTGRES_PORT/bourse --postgres-password-file data/secrets/postgres-password \

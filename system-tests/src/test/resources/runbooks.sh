@@ -515,6 +515,20 @@ await_reach() {
   await reaches $((${EPOCHREALTIME/./} / 1000))
 }
 
+fail_promotion() { # first on a full disk, and then as if it had been killed before it started a member
+  local disk="$WORK/10.0.0.13/root/var/lib/bourse"
+  fallocate --length "$(($(df -k --output=avail "$disk" | tail -n 1) - 100))K" "$disk/filler"
+  on 10.0.0.11 <<'STEP'
+if bourse cluster promote 2> refusal; then exit 1; fi
+grep 'member 2' refusal
+test ! -e /var/lib/bourse/standby/promoted
+touch /var/lib/bourse/standby/promoted
+bourse cluster promote --undo
+test ! -e /var/lib/bourse/standby/promoted
+STEP
+  rm "$disk/filler"
+}
+
 assert_returned() {
   [ "$(sql "select count(*) from orders where client_order_id = 'last'")" = 1 ] || fail 'the return has lost an order'
   on 10.0.0.11 <<'STEP'
