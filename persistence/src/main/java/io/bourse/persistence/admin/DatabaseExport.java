@@ -113,9 +113,7 @@ public final class DatabaseExport {
         try (ZipFile zip = new ZipFile(file.toFile()); ZipFile later = new ZipFile(users.toFile());
             Connection connection = postgres.openForLongWork("bourse-restore");
             Statement statement = connection.createStatement()) {
-            if (!tables(statement).isEmpty() && number(statement,
-                "select event_sequence + (select count(*) from users) + (select count(*) from audit_log) from " +
-                    Layout.CHECKPOINT) > 0) {
+            if (holdsExchange(statement)) {
                 throw new IllegalStateException("the database " + postgres + " holds an exchange: restore into an empty one");
             }
             Migrations.migrate(postgres, version(zip));
@@ -156,6 +154,21 @@ public final class DatabaseExport {
                 }
             }
         }
+    }
+
+    /** A restore that was interrupted between two migrations has left only some of the tables. */
+    private static boolean holdsExchange(final Statement statement) throws SQLException {
+        for (final String table : tables(statement)) {
+            final String rows = switch (table) {
+                case Layout.CHECKPOINT -> table + " where event_sequence > 0";
+                case "users", "audit_log" -> table;
+                default -> null;
+            };
+            if (rows != null && !texts(statement, "select 1 from " + rows + " limit 1").isEmpty()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Replaces the rows of tables of the current schema. */

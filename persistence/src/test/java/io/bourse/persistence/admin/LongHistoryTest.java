@@ -162,6 +162,18 @@ class LongHistoryTest {
     }
 
     @Test
+    void shouldRestoreAgainAfterAnInterruptionBetweenMigrations() throws Exception {
+        final Path export = folder.resolve("export.zip");
+        DatabaseExport.write(database, export);
+        final Postgres restored = TestPostgres.shared().newEmptyDatabase();
+        Migrations.migrate(restored, "2");
+
+        DatabaseExport.restore(restored, export, export);
+
+        assertEquals(digest(database), digest(restored));
+    }
+
+    @Test
     void shouldRestoreAndMigrateAnExportOfAnEarlierVersion() throws Exception {
         final Postgres earlier = TestPostgres.shared().newEmptyDatabase();
         Migrations.migrate(earlier, "490");
