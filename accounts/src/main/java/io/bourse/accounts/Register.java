@@ -17,6 +17,7 @@ final class Register {
     private static final int ONLY = 1;
 
     private final Rows rows;
+    private Row.Backups backups = Row.Backups.NONE;
 
     Register(final Rows rows) {
         this.rows = rows;
@@ -64,17 +65,23 @@ final class Register {
         rows.put(new Row.MasterKeys(it.fingerprints()));
     }
 
+    /** The member's thread asks for this regularly, and must not allocate. */
     Row.Backups backups() {
-        return Objects.requireNonNullElse(rows.get(Row.Backups.class, Index.BACKUPS.path()), Row.Backups.NONE);
+        if (backups == Row.Backups.NONE && rows.count(Index.BACKUPS) > 0) {
+            backups = rows.get(Row.Backups.class, Index.BACKUPS.path());
+        }
+        return backups;
     }
 
     void noteBackup() {
-        rows.put(new Row.Backups(rows.now(), backups().verified(), backups().faultCount()));
+        backups = new Row.Backups(rows.now(), backups().verified(), backups().faultCount());
+        rows.put(backups);
     }
 
     void noteVerification(final Command.NoteVerification it) {
         Refused.require(it.faultCount() >= 0, RejectReason.MALFORMED);
-        rows.put(new Row.Backups(backups().completed(), rows.now(), it.faultCount()));
+        backups = new Row.Backups(backups().completed(), rows.now(), it.faultCount());
+        rows.put(backups);
     }
 
     void resumeWithdrawals() {
