@@ -32,7 +32,8 @@ class ServiceAllocationTest {
     private static final int MEASURED = 500_000;
     private static final int ACCOUNTS = 64;
     private static final int INSTRUMENTS = 4;
-    private static final int USED_IDS = 2_100;
+    /** The table of an account grows at 2,310 ids, and next at 3,464. */
+    private static final int USED_IDS = 2_400;
     /** Several times the pages that the random orders occupy, and a distance that puts each price on its own. */
     private static final int PRICE_PAGES = 512;
     private static final int PAGE_DISTANCE = 16;
