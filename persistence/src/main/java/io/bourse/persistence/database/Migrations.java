@@ -4,6 +4,8 @@ import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.MigrationInfo;
 import org.flywaydb.core.api.MigrationState;
+import org.flywaydb.core.api.configuration.FluentConfiguration;
+import org.flywaydb.database.postgresql.PostgreSQLConfigurationExtension;
 import org.jooq.exception.DataAccessException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -59,14 +61,17 @@ public final class Migrations {
     /** Migrates the database to a version, and throws like {@link #run}. */
     public static void migrate(final Postgres postgres, final String version) {
         try {
-            final Flyway flyway = Flyway.configure(Migrations.class.getClassLoader())
+            final FluentConfiguration configuration = Flyway.configure(Migrations.class.getClassLoader())
                 .dataSource(postgres.url(), postgres.user(), postgres.password())
                 .locations("classpath:db/migration")
                 .connectRetries(CONNECT_RETRIES)
                 .connectRetriesInterval(RETRY_PAUSE_SECONDS_MAX)
                 .target(version)
-                .cleanDisabled(true)
-                .load();
+                .cleanDisabled(true);
+            // With a transactional lock, a second connection records a migration after its commit, and a kill between the two
+            // leaves tables that no later start can migrate.
+            configuration.getConfigurationExtension(PostgreSQLConfigurationExtension.class).setTransactionalLock(false);
+            final Flyway flyway = configuration.load();
             refuse(flyway, postgres);
             final int count = flyway.migrate().migrationsExecuted;
             if (count > 0) {

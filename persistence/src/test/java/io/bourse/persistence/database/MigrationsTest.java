@@ -30,6 +30,33 @@ class MigrationsTest {
     }
 
     @Test
+    void shouldRepeatEveryMigrationWhoseRecordWasNotCommitted() throws Exception {
+        final Postgres database = TestPostgres.shared().newEmptyDatabase();
+        final String recorded = "select count(*) from flyway_schema_history";
+        final long all = TestPostgres.count(TestPostgres.shared().newDatabase(), recorded);
+        Migrations.migrate(database, "1");
+        // Every second commit of a record ends its connection, as a kill at that moment would.
+        TestPostgres.execute(database, """
+            create sequence commits;
+            create function interrupt() returns trigger language plpgsql as $$ begin
+                if nextval('commits') % 2 = 1 then
+                    perform pg_terminate_backend(pg_backend_pid()), pg_sleep(10);
+                end if;
+                return null;
+            end $$;
+            create constraint trigger interrupt after insert on flyway_schema_history initially deferred
+                for each row execute function interrupt()""");
+
+        for (long applied = 1; applied < all; applied++) {
+            final IllegalStateException failure = assertThrows(IllegalStateException.class, () -> Migrations.run(database));
+            assertEquals(applied, TestPostgres.count(database, recorded), failure.getMessage());
+        }
+        Migrations.run(database);
+
+        assertEquals(all, TestPostgres.count(database, recorded));
+    }
+
+    @Test
     void shouldMoveExistingTradesIntoPartitions() throws Exception {
         final Postgres database = TestPostgres.shared().newEmptyDatabase();
         Migrations.migrate(database, "321");
