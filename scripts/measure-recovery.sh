@@ -12,7 +12,8 @@ BACKLOG=${3:-30000000}
 POSTGRES_PORT=15432
 REDIS_PORT=16379
 HTTP_PORT=18080
-WAIT_SECONDS_MAX=600
+WAIT_SECONDS_MAX=1200
+HISTORY_MB=16384
 SECOND_SITE=127.0.0.2
 mkdir "$1"
 cd "$1"
@@ -41,6 +42,11 @@ measure() { # name, and a command
 
 last_event() {
   "$BOURSE" sql --data data 'select max(event_sequence) from consumer_checkpoint' | tr -d , | grep -Eo -m 1 '[0-9]+'
+}
+
+is_stored() { # the number of events that PostgreSQL may lack
+  curl --noproxy '*' --silent "$(jq -r .httpUrl data/run.json)/api/v1/health" \
+    | jq -e ".event_sequence - .persistence.event_sequence < $1" > /dev/null
 }
 
 # The standby follows the data folder as if that were the first site.
@@ -100,24 +106,27 @@ stop_second_site() {
   wait
 }
 
-trap 'stop_second_site; "$BOURSE" down --data data >> commands.log 2>&1' EXIT
+trap 'stop_second_site; "$BOURSE" cluster down --data data >> commands.log 2>&1' EXIT
 {
-  "$BOURSE" up --detach --no-demo --members 1 --heap 6g --data data
+  # The members must keep the whole backlog, or the second backup would start again from a new export.
+  "$BOURSE" cluster up --no-demo --members 1 --heap 6g --event-history $HISTORY_MB --log-history $HISTORY_MB --data data
   "$BOURSE" load fill --accounts "$ACCOUNTS" --data data
-  "$BOURSE" reconcile --data data
+  await is_stored 1000
 } >> commands.log 2>&1
 backup=("$BOURSE" cluster backup --data data --to backup --store store --full-after $((2 * BACKLOG)))
 measure "first backup into a store" "${backup[@]}"
 start_second_site >> commands.log 2>&1
 first_event=$(last_event)
 while [ $(($(last_event) - first_event)) -lt "$BACKLOG" ]; do
-  "$BOURSE" load run --data data --pending 256 --warm-up 0 --duration $((1 + BACKLOG / 1000000)) >> commands.log 2>&1
+  # A full garbage collection of so large a member can end the session of the load.
+  await "$BOURSE" load run --data data --pending 256 --warm-up 0 --duration $((1 + BACKLOG / 2000000)) >> commands.log 2>&1
+  await is_stored 2000000
 done
-"$BOURSE" reconcile --data data >> commands.log 2>&1
+await is_stored 1000
 echo "backlog: $(($(last_event) - first_event)) events"
 measure "backup of the backlog" "${backup[@]}"
 du -sm data backup store
-"$BOURSE" down --data data >> commands.log 2>&1
+"$BOURSE" cluster down --data data >> commands.log 2>&1
 confirm_copy >> commands.log 2>&1
 measure "verification" "$BOURSE" cluster backup verify --data data --store store
 measure "verification with --restore" "$BOURSE" cluster backup verify --data data --store store --restore --work-dir .
