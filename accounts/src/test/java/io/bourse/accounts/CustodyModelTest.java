@@ -35,15 +35,15 @@ class CustodyModelTest {
         Withdrawals # other.status() != Target.State.REJECTED # true
         Withdrawals # Refused.require(left >= 0 # Refused.require(left > 0
         Withdrawals # other.requested().plus(Target.COUNTED).isAfter(rows.now()) # true
-        Withdrawals # before.size() + 1 >= Approval.NEEDED # true
-        Withdrawals # each.userId().equals(it.operatorId()) # false
+        Withdrawals # .count() + 1 >= Approval.NEEDED # .count() >= 0
+        Withdrawals # owners.isSamePerson(each.userId(), it.operatorId()) # false
         Withdrawals # account.block() != AccountBlock.FROZEN, Refusal.NOT_DUE # true, Refusal.NOT_DUE
         Withdrawals # !(it.isPlay() && owners.isDemo()) # !it.isPlay()
         Addresses # !address.usable().isAfter(rows.now()) # true
         Addresses # each.usable().isBefore(usable) # true
-        Payments # !each.equals(it.operatorId()) # true
-        Payments # reference.accountId() == accountId # true
-        Payments # first.proposedBy().equals(it.operatorId()) # false
+        Payments # !owners.isSamePerson(other, it.operatorId()) # true
+        Payments # if (reference.accountId() == accountId) # if (reference != null)
+        Payments # owners.isSamePerson(first.proposedBy(), it.operatorId()) # false
         """)
     @SuppressWarnings("unchecked")
     void shouldFindAPlantedDefect(final String file, final String original, final String replacement) throws Exception {
