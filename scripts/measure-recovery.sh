@@ -119,7 +119,8 @@ start_second_site >> commands.log 2>&1
 first_event=$(last_event)
 while [ $(($(last_event) - first_event)) -lt "$BACKLOG" ]; do
   # A full garbage collection of so large a member can end the session of the load.
-  await "$BOURSE" load run --data data --pending 256 --warm-up 0 --duration $((1 + BACKLOG / 2000000)) >> commands.log 2>&1
+  await "$BOURSE" load run --data data --accounts 20 --pending 256 --warm-up 0 --duration $((1 + BACKLOG / 1000000)) \
+    >> commands.log 2>&1
   await is_stored 2000000
 done
 await is_stored 1000
