@@ -60,7 +60,7 @@ final class Detached {
         // Wait for the last output, which the process may not have written yet.
         Processes.await(() -> {
             tail.show();
-            return tail.hasSeen("Ctrl-C") || !process.isAlive();
+            return tail.hasSeen(UpCommand.LAST_LINE) || !process.isAlive();
         }, WELCOME_TIMEOUT_MS);
         progress.say("It runs as process " + process.pid() + "; ./bourse down --data " + folder.root() + " stops it.");
         return 0;
@@ -116,9 +116,7 @@ final class Detached {
                 final int end = text.lastIndexOf('\n') + 1;
                 position += text.substring(0, end).getBytes(StandardCharsets.UTF_8).length;
                 seen.append(text, 0, end);
-                if (end > 0) {
-                    progress.say(text.substring(0, end - 1));
-                }
+                text.substring(0, end).lines().filter(line -> !line.equals(UpCommand.LAST_LINE)).forEach(progress::say);
                 return end > 0;
             } catch (final IOException e) {
                 throw new StartupException("cannot read " + file + ": " + e, e);

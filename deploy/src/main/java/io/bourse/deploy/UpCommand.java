@@ -39,6 +39,8 @@ import java.util.concurrent.CountDownLatch;
     mixinStandardHelpOptions = true,
     description = "Starts everything in one process; Ctrl-C stops it. A restart resumes from the saved state.")
 final class UpCommand implements Callable<Integer> {
+    static final String LAST_LINE = "Ctrl-C stops it; ./bourse up goes on from there.";
+
     @Mixin
     private ExchangeOptions options;
 
@@ -130,13 +132,13 @@ final class UpCommand implements Callable<Integer> {
               PostgreSQL  %s (user %s, password in %s)
               Redis       %s
 
-            %s
-            Ctrl-C stops it; ./bourse up goes on from there.""",
+            %s""",
             progress.elapsedMs() / 1000.0, url, OperatorAccount.howToLogIn(settings),
             Settings.HOST, settings.binaryPort(), Settings.HOST, settings.fixPort(1),
             settings.folder().credentials(), servers.postgresUrl(), PostgresServer.USER,
             new Secrets(settings.folder().secrets()).postgresPasswordFile(), servers.redisUrl(),
             settings.identity() == Identity.DEMO ? trade(settings, url) : FirstMarket.howToList(settings).orElse(signUp(url))));
+        progress.say(LAST_LINE);
     }
 
     private static String trade(final Settings settings, final String url) throws IOException {

@@ -2,6 +2,7 @@ package io.bourse.tools.load;
 
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
@@ -13,6 +14,10 @@ import picocli.CommandLine.Spec;
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {RunCommand.class, ReplayCommand.class, VerifyCommand.class, FillCommand.class})
 public final class LoadCommand implements Runnable {
+    @Option(names = {"-h", "--help"}, usageHelp = true, scope = CommandLine.ScopeType.INHERIT,
+        description = "Show this help message and exit.")
+    private boolean isHelpWanted;
+
     @Spec
     private CommandLine.Model.CommandSpec spec;
 
