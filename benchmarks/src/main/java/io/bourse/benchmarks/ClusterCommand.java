@@ -45,6 +45,7 @@ final class ClusterCommand implements Callable<Integer> {
     private static final String SYMBOL = "LOADBASE_QUOTE";
     private static final long MIDDLE_TICKS = 10_000;
     private static final int REST_ACCOUNTS = 20;
+    private static final int REST_WARM_UP_SECONDS = 15;
     private static final long CONNECT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
 
     @Option(names = "--runs", paramLabel = "N", defaultValue = "5",
@@ -55,12 +56,12 @@ final class ClusterCommand implements Callable<Integer> {
         description = "Duration of each measurement. Default: ${DEFAULT-VALUE}")
     private int seconds;
 
-    @Option(names = "--warm-up", paramLabel = "S", defaultValue = "30",
-        description = "Seconds of unmeasured warm-up at the maximum rate. Default: ${DEFAULT-VALUE}")
+    @Option(names = "--warm-up", paramLabel = "S", defaultValue = "120",
+        description = "The longest warm-up. It ends earlier when the maximum rate is steady. Default: ${DEFAULT-VALUE}")
     private int warmUpSeconds;
 
     @Option(names = "--sustain", paramLabel = "S", defaultValue = "0",
-        description = "Also send for this long at the highest rate at which the consumers keep up. Default: ${DEFAULT-VALUE}")
+        description = "Also send for this long at four fifths of the highest stored rate. Default: ${DEFAULT-VALUE}")
     private int sustainSeconds;
 
     @Option(names = "--window", paramLabel = "N", defaultValue = "512",
@@ -71,12 +72,15 @@ final class ClusterCommand implements Callable<Integer> {
         description = "Durability mode of all members. Default: ${DEFAULT-VALUE}")
     private String durability;
 
-    @Option(names = "--subjects", split = ",", paramLabel = "NAME", defaultValue = "echo,members,everything,binary",
+    @Option(names = "--subjects", split = ",", paramLabel = "NAME", defaultValue = "echo,members,everything,binary,pipelined",
         description = "What to measure; there are also live, wide, spinning_echo and spinning. Default: ${DEFAULT-VALUE}")
     private List<ClusterSubject> subjects;
 
     @Option(names = "--json", description = "Print one JSON object on standard output, progress on standard error.")
     private boolean isJson;
+
+    @Option(names = "--plot", paramLabel = "FILE", description = "Also draw the latency by percentile into this SVG file.")
+    private Path plot;
 
     @Option(names = "--no-cache", description = "Run without the startup cache, like the first start after a build.")
     private boolean isUncached;
@@ -104,8 +108,8 @@ final class ClusterCommand implements Callable<Integer> {
             for (final ClusterSubject subject : subjects) {
                 final Results measured = measure(subject).results();
                 all.computeIfAbsent(subject, key -> new ArrayList<>()).add(measured);
-                progress.printf("run %d of %d: %-13s %,8.0f messages/s%n", run, runs, subject.text(),
-                    measured.figures().get(Figure.RATE));
+                progress.printf("run %d of %d: %-13s %,8.0f messages/s, %.1f us of CPU each%n", run, runs, subject.text(),
+                    measured.figures().get(Figure.RATE), measured.figures().get(Figure.CPU));
                 progress.flush();
             }
         }
@@ -115,6 +119,9 @@ final class ClusterCommand implements Callable<Integer> {
             new ClusterReport(all).print(out);
         }
         out.flush();
+        if (plot != null) {
+            Files.writeString(plot, new ClusterReport(all).plot());
+        }
         return 0;
     }
 
@@ -134,7 +141,7 @@ final class ClusterCommand implements Callable<Integer> {
             if (subject == ClusterSubject.BINARY) {
                 try (LoadClient rest = RestLoadClient.openSigned(processes.data(), SYMBOL, REST_ACCOUNTS)) {
                     measurement.signedRest(new LoadGenerator(rest, mix(REST_ACCOUNTS)),
-                        TimeUnit.SECONDS.toNanos(warmUpSeconds) / 2);
+                        TimeUnit.SECONDS.toNanos(Math.min(warmUpSeconds, REST_WARM_UP_SECONDS)));
                 }
             }
             return measurement;

@@ -2,8 +2,10 @@ package io.bourse.benchmarks;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.bourse.benchmarks.ProcessorTime.PerMessage;
 import io.bourse.tools.load.LoadGenerator;
 import io.bourse.tools.load.LoadResult;
+import org.HdrHistogram.Histogram;
 
 import java.io.IOException;
 import java.net.URI;
@@ -14,6 +16,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -25,7 +28,12 @@ final class ClusterMeasurement {
     private static final int FAST_RATE = 10_000;
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long COLD_NS = 10 * SECOND_NS;
-    /** A sustained load looks at the consumers after each such step, and waits while they are more than one step behind. */
+    private static final long WARM_UP_WINDOW_NS = 10 * SECOND_NS;
+    /** The rate is steady when so many windows in a row have not exceeded the best one by this factor. */
+    private static final int STEADY_WINDOWS = 2;
+    private static final double STEADY_GAIN = 1.05;
+    private static final double SUSTAINED_SHARE = 0.8;
+    /** A sustained load looks at the consumers after each such step. */
     private static final long STEP_NS = SECOND_NS / 5;
     private static final long CATCH_UP_TIMEOUT_NS = TimeUnit.MINUTES.toNanos(10);
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(20);
@@ -33,12 +41,13 @@ final class ClusterMeasurement {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Map<Figure, Double> figures = new EnumMap<>(Figure.class);
-    private final Map<String, Double> cpuUsByRole = new LinkedHashMap<>();
+    private final Map<String, PerMessage> cpuByRole = new LinkedHashMap<>();
     private final ClusterSubject subject;
     private final LoadGenerator load;
     private final int window;
     private final long durationNs;
     private double coldP50Us;
+    private Histogram latencyNs;
 
     ClusterMeasurement(final ClusterSubject subject, final LoadGenerator load, final int window, final long durationNs) {
         this.subject = subject;
@@ -49,7 +58,7 @@ final class ClusterMeasurement {
 
     /** What has been measured, without the clients and their buffers. */
     Results results() {
-        return new Results(figures, cpuUsByRole);
+        return new Results(figures, cpuByRole, latencyNs);
     }
 
     /** To be called first. */
@@ -57,37 +66,52 @@ final class ClusterMeasurement {
         coldP50Us = load.atRate(SLOW_RATE, COLD_NS).percentileUs(50);
     }
 
-    /** The members are faster than PostgreSQL. Short steps keep the backlog small. */
-    void warmUp(final long lengthNs) throws IOException {
-        final long endNs = System.nanoTime() + lengthNs;
-        while (System.nanoTime() - endNs < 0) {
-            load.withWindow(window, SECOND_NS);
-            awaitStored();
+    /** Sends at the highest rate until that has stopped rising. */
+    void warmUp(final long lengthNsMax) throws IOException {
+        final long startNs = System.nanoTime();
+        double bestRate = 0;
+        int steadyCount = 0;
+        long leftNs = lengthNsMax;
+        while (leftNs > 0 && steadyCount < STEADY_WINDOWS) {
+            final double rate = rateInSteps(Math.min(WARM_UP_WINDOW_NS, leftNs));
+            steadyCount = rate > bestRate * STEADY_GAIN ? 0 : steadyCount + 1;
+            bestRate = Math.max(bestRate, rate);
+            leftNs = lengthNsMax - (System.nanoTime() - startNs);
         }
+        figures.put(Figure.WARM_UP, (System.nanoTime() - startNs) / 1e9);
     }
 
     void highest(final ClusterProcesses processes) throws IOException {
-        final Map<String, Long> before = processes.cpuUs();
+        settleDisk();
+        final Map<String, ProcessorTime> before = processes.processorTimes();
         final LoadResult result = load.withWindow(window, durationNs);
         final long endNs = System.nanoTime();
         awaitStored();
         figures.put(Figure.STORED_RATE, result.answered() / (result.seconds() + (System.nanoTime() - endNs) / 1e9));
-        processes.cpuUs().forEach((role, us) ->
-            cpuUsByRole.put(role, (double) (us - before.getOrDefault(role, 0L)) / result.answered()));
-        figures.put(Figure.CPU, cpuUsByRole.values().stream().mapToDouble(Double::doubleValue).sum());
+        processes.processorTimes().forEach((role, time) -> cpuByRole.put(role, time.since(before.get(role), result.answered())));
+        final double cpuUs = cpuByRole.values().stream().mapToDouble(PerMessage::totalUs).sum();
+        figures.put(Figure.CPU_WITH_LOAD, cpuUs);
+        figures.put(Figure.CPU, cpuUs - cpuByRole.get(ClusterProcesses.LOAD_GENERATOR).totalUs());
+        figures.put(Figure.REJECTED, 100.0 * (result.answered() - result.accepted()) / result.answered());
         figures.put(Figure.RATE, result.rate());
         figures.put(Figure.RATE_P50, result.percentileUs(50));
         figures.put(Figure.RATE_P99, result.percentileUs(99));
     }
 
     void latencies() throws IOException {
+        settleDisk();
         final LoadResult slow = load.atRate(SLOW_RATE, durationNs);
+        final List<Double> p99sUs = slow.windowsNs().stream().map(each -> each.getValueAtPercentile(99) / 1e3).sorted().toList();
+        latencyNs = slow.latencyNs();
+        figures.put(Figure.WINDOW_P99, p99sUs.get(p99sUs.size() / 2));
+        figures.put(Figure.WORST_P99, p99sUs.getLast());
         figures.put(Figure.P50, slow.percentileUs(50));
         figures.put(Figure.P99, slow.percentileUs(99));
         figures.put(Figure.P999, slow.percentileUs(99.9));
         if (coldP50Us > 0) {
             figures.put(Figure.COLD_P50, coldP50Us / slow.percentileUs(50));
         }
+        settleDisk();
         final MachineCounts before = MachineCounts.read();
         final LoadResult quiet = load.atRate(QUIET_RATE, durationNs);
         final MachineCounts after = MachineCounts.read();
@@ -102,23 +126,21 @@ final class ClusterMeasurement {
         }
     }
 
-    /** Sends at the highest rate at which the consumers keep up. */
+    /** Sends at 80 % of the highest stored rate, however far the consumers fall behind. */
     void sustained(final long lengthNs) throws IOException {
+        settleDisk();
+        final double perNs = SUSTAINED_SHARE * figures.get(Figure.STORED_RATE) / SECOND_NS;
         final Deque<Step> unstored = new ArrayDeque<>();
         final long startNs = System.nanoTime();
         long answered = 0;
         long lagNsMax = 0;
         while (System.nanoTime() - startNs < lengthNs) {
             final long stepNs = System.nanoTime();
-            if (unstored.size() < 2) {
-                answered += load.withWindow(window, STEP_NS).answered();
-            } else {
-                pause();
-            }
+            // A step makes up for the time between steps, at no more than the highest rate.
+            final double dueCount = Math.min(perNs * (stepNs + STEP_NS - startNs) - answered, perNs * STEP_NS / SUSTAINED_SHARE);
+            answered += load.atRate((int) (dueCount * SECOND_NS / STEP_NS), STEP_NS).answered();
             final JsonNode health = health();
-            if (unstored.size() < 2) {
-                unstored.add(new Step(stepNs, health.path("event_sequence").asLong()));
-            }
+            unstored.add(new Step(stepNs, health.path("event_sequence").asLong()));
             lagNsMax = Math.max(lagNsMax, System.nanoTime() - unstored.getFirst().beganNs);
             unstored.removeIf(step -> step.eventSequence <= storedSequence(health));
         }
@@ -130,6 +152,30 @@ final class ClusterMeasurement {
     void signedRest(final LoadGenerator rest, final long warmUpNs) {
         rest.atRate(SLOW_RATE, warmUpNs);
         figures.put(Figure.SIGNED_REST, rest.atRate(QUIET_RATE, durationNs).percentileUs(50) / figures.get(Figure.QUIET_P50));
+    }
+
+    /** The members are faster than PostgreSQL. Short steps keep the backlog small. */
+    private double rateInSteps(final long lengthNs) throws IOException {
+        final long startNs = System.nanoTime();
+        long answered = 0;
+        while (System.nanoTime() - startNs < lengthNs) {
+            answered += load.withWindow(window, SECOND_NS).answered();
+            awaitStored();
+        }
+        return answered * 1e9 / (System.nanoTime() - startNs);
+    }
+
+    /** Writes out what earlier phases have left in the page cache, so that a phase pays only for its own writes. */
+    private void settleDisk() throws IOException {
+        awaitStored();
+        final long startNs = System.nanoTime();
+        final Process sync = new ProcessBuilder("sync").start();
+        while (sync.isAlive()) {
+            if (System.nanoTime() - startNs > CATCH_UP_TIMEOUT_NS) {
+                throw new BenchException("the disk does not finish its writes");
+            }
+            pause();
+        }
     }
 
     private void awaitStored() throws IOException {
@@ -167,8 +213,8 @@ final class ClusterMeasurement {
         }
     }
 
-    /** @param cpuUsByRole processor time per message at the highest rate, in us */
-    record Results(Map<Figure, Double> figures, Map<String, Double> cpuUsByRole) {
+    /** The processor time is that at the highest rate, and the latency that at 1,000 messages per second. */
+    record Results(Map<Figure, Double> figures, Map<String, PerMessage> cpuByRole, Histogram latencyNs) {
     }
 
     private record Step(long beganNs, long eventSequence) {

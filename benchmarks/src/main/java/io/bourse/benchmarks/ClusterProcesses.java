@@ -21,12 +21,12 @@ import java.util.stream.Stream;
 /** The processes of one subject, on loopback, with a folder that is deleted on close. */
 final class ClusterProcesses implements AutoCloseable {
     static final int HTTP_PORT = 18_080;
+    static final String LOAD_GENERATOR = "load generator";
 
     private static final int PORT_BASE = 19_000;
     private static final String HOST = "127.0.0.1";
     private static final int READY_TIMEOUT_SECONDS = 200;
     private static final int STOP_TIMEOUT_SECONDS = 10;
-    private static final long TICKS_PER_SECOND = 100;
     /** With fewer, two spinning threads leave too little to the other threads of the order path, the consumers and the load. */
     private static final int CORES_FOR_SPINNING_GATEWAY = 4;
 
@@ -77,13 +77,18 @@ final class ClusterProcesses implements AutoCloseable {
         return subject.hasGateway() ? data().resolve("secrets/cluster-key") : folder.resolve("cluster-key");
     }
 
-    /** Total processor time of each role and its child processes, in us. */
-    Map<String, Long> cpuUs() {
-        final Map<String, Long> times = new LinkedHashMap<>();
-        // The infra process is the parent of PostgreSQL and Redis, which count as infra, and of the other roles, which do not.
-        processes.forEach((name, process) -> times.merge(name.replaceAll("-\\d+$", "s"), Stream.concat(Stream.of(process),
-            process.descendants().filter(child -> !processes.containsValue(child))).mapToLong(ClusterProcesses::cpuUs).sum(),
-            Long::sum));
+    /** The processor time of each role with its child processes, and that of the load generator. */
+    Map<String, ProcessorTime> processorTimes() {
+        final Map<String, List<ProcessHandle>> roles = new LinkedHashMap<>();
+        processes.forEach((name, process) -> {
+            final List<ProcessHandle> own = roles.computeIfAbsent(name.replaceAll("-\\d+$", "s"), _ -> new ArrayList<>());
+            own.add(process);
+            // The infra process is the parent of PostgreSQL and Redis, which count as infra, and of roles that it has restarted.
+            process.descendants().filter(child -> !processes.containsValue(child)).forEach(own::add);
+        });
+        roles.put(LOAD_GENERATOR, List.of(ProcessHandle.current()));
+        final Map<String, ProcessorTime> times = new LinkedHashMap<>();
+        roles.forEach((role, own) -> times.put(role, ProcessorTime.read(own)));
         return times;
     }
 
@@ -205,17 +210,6 @@ final class ClusterProcesses implements AutoCloseable {
                 .redirectOutput(folder.resolve(name + ".log").toFile()).start();
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot start " + mainClass + ": " + e.getMessage(), e);
-        }
-    }
-
-    private static long cpuUs(final ProcessHandle process) {
-        try {
-            final String stat = Files.readString(Path.of("/proc", Long.toString(process.pid()), "stat"));
-            // The fields follow the process name, which may contain any character. State is field 3, utime 14, stime 15.
-            final String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
-            return (Long.parseLong(fields[11]) + Long.parseLong(fields[12])) * 1_000_000 / TICKS_PER_SECOND;
-        } catch (final IOException ended) {
-            return 0;
         }
     }
 }

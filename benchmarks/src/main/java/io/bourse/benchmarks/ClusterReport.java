@@ -1,10 +1,16 @@
 package io.bourse.benchmarks;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.bourse.benchmarks.ClusterMeasurement.Results;
+import io.bourse.benchmarks.ProcessorTime.PerMessage;
+import io.bourse.tools.load.PercentilePlot;
+import org.HdrHistogram.Histogram;
 
 import java.io.PrintWriter;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -29,8 +35,19 @@ final class ClusterReport {
             row(out, figure.title, run -> run.figures().get(figure),
                 run -> figure.isCompared ? run.figures().get(compared) : null);
         }
-        runs.values().stream().flatMap(list -> list.getFirst().cpuUsByRole().keySet().stream()).distinct().forEach(role ->
-            row(out, "  " + role, run -> run.cpuUsByRole().get(role), run -> run.cpuUsByRole().get(role)));
+        out.printf("%n%-15s%-17s%14s  %-18s%14s%24s%n", "subject", "role", "us per message", "busiest thread", "us per message",
+            "calculated ceiling, /s");
+        runs.keySet().forEach(subject -> roles(subject).forEach((role, cpu) ->
+            out.printf(Locale.ROOT, "%-15s%-17s%14.1f  %-18s%14.1f%,24.0f%n", subject.text(), role, cpu.totalUs(),
+                cpu.busiestThread(), cpu.busiestUs(), 1e6 / cpu.busiestUs())));
+    }
+
+    /** Draws the latencies of all runs of each subject. */
+    String plot() {
+        final Map<String, Histogram> curves = new LinkedHashMap<>();
+        runs.forEach((subject, all) -> all.forEach(run ->
+            curves.computeIfAbsent(subject.text(), _ -> new Histogram(run.latencyNs())).add(run.latencyNs())));
+        return PercentilePlot.svg("Latency by percentile at 1,000 requests/s", curves);
     }
 
     ObjectNode json() {
@@ -45,8 +62,21 @@ final class ClusterReport {
                     figures.put(figure.key, Math.round(10 * value) / 10.0);
                 }
             }
+            figures.set("cpuPerMessageByRole", new ObjectMapper().valueToTree(roles(subject)));
         }
         return report;
+    }
+
+    /** For each role that has worked, the run in which its processor time is the median. */
+    private Map<String, PerMessage> roles(final ClusterSubject subject) {
+        final List<Results> all = runs.get(subject);
+        final Map<String, PerMessage> medians = new LinkedHashMap<>();
+        for (final String role : all.getFirst().cpuByRole().keySet()) {
+            medians.put(role, all.stream().map(run -> run.cpuByRole().get(role))
+                .sorted(Comparator.comparingDouble(PerMessage::totalUs)).toList().get(all.size() / 2));
+        }
+        medians.values().removeIf(cpu -> cpu.busiestUs() == 0);
+        return medians;
     }
 
     private void row(

@@ -14,6 +14,8 @@ enum ClusterSubject {
     EVERYTHING,
     /** Everything, with the load sent through the gateway's binary protocol. */
     BINARY,
+    /** Like binary, with the same requests in flight on ten connections instead of 100. */
+    PIPELINED,
     /** Everything, with 200 markets and 10,000 accounts instead of one and 100. */
     WIDE,
     /** An echo of one member, whose consensus thread spins. */
@@ -36,7 +38,7 @@ enum ClusterSubject {
 
     /** Whether the load goes through the gateway. */
     boolean isBinary() {
-        return this == BINARY || this == SPINNING;
+        return this == BINARY || this == PIPELINED || this == SPINNING;
     }
 
     int memberCount() {
@@ -48,7 +50,11 @@ enum ClusterSubject {
     }
 
     int accountCount() {
-        return this == WIDE ? 10_000 : 100;
+        return switch (this) {
+            case WIDE -> 10_000;
+            case PIPELINED -> 10;
+            default -> 100;
+        };
     }
 
     /** Whether the subject is started by {@code cluster up}. */

@@ -2,14 +2,18 @@ package io.bourse.benchmarks;
 
 /** The figures of one start of a {@link ClusterSubject}, in the order of the report. */
 enum Figure {
+    WARM_UP("warm-up, s", "warmUpSeconds", false),
     RATE("messages/s", "messagesPerSecond", true),
     STORED_RATE("  until all are stored", "storedPerSecond", true),
+    REJECTED("  rejected, %", "rejectedPercent", false),
     SUSTAINED_RATE("  sustained", "sustainedPerSecond", true),
     SUSTAINED_LAG("    consumers behind, most ms", "sustainedLagMs", false),
     RATE_P50("at that rate: p50 us", "highestP50Us", true),
     RATE_P99("at that rate: p99 us", "highestP99Us", true),
     P50("at 1,000/s: p50 us", "p50Us", true),
     P99("at 1,000/s: p99 us", "p99Us", true),
+    WINDOW_P99("  in the median window", "medianWindowP99Us", true),
+    WORST_P99("  in the worst window", "worstWindowP99Us", true),
     P999("at 1,000/s: p99.9 us", "p999Us", true),
     COLD_P50("  p50 after the start, to warm", "coldToWarm", false),
     FAST_P50("at 10,000/s: p50 us", "fastP50Us", true),
@@ -18,7 +22,8 @@ enum Figure {
     SIGNED_REST("  p50 of signed REST, to this", "signedRestToBinary", false),
     FLUSHES("  disk flushes per message", "flushesPerMessage", false),
     SWITCHES("  context switches/s", "contextSwitchesPerSecond", true),
-    CPU("CPU us per message", "cpuUsPerMessage", true);
+    CPU("CPU us per message", "cpuUsPerMessage", true),
+    CPU_WITH_LOAD("  with the load generator", "cpuUsPerMessageWithLoad", true);
 
     final String title;
     final String key;

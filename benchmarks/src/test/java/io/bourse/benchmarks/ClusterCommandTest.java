@@ -34,6 +34,12 @@ final class ClusterCommandTest {
             assertTrue(measured.path("messagesPerSecond").asLong() > 0, report::toString);
             assertTrue(measured.path("p99Us").asLong() >= measured.path("p50Us").asLong(), report::toString);
             assertTrue(measured.path("cpuUsPerMessage").asDouble() > 0, report::toString);
+            assertTrue(measured.path("worstWindowP99Us").asLong() >= measured.path("p50Us").asLong(), report::toString);
+            for (final String role : new String[]{"members", "load generator"}) {
+                assertTrue(measured.at("/cpuPerMessageByRole/" + role + "/busiestUs").asDouble() > 0, report::toString);
+            }
+            // Only the cancels of orders that have traded are rejected.
+            assertTrue(measured.get("rejectedPercent").asDouble() < 20, report::toString);
             figures.append(' ').append(subject).append(' ').append(measured);
         }
         Files.writeString(Path.of("target/figures.txt"), figures.append('\n').toString());

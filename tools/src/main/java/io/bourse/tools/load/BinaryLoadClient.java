@@ -109,7 +109,7 @@ public final class BinaryLoadClient implements LoadClient {
         if (request.orderId == 0) {
             account.client.newOrder().instrumentId(instrumentId).side(Side.get(request.side.value()))
                 .timeInForce(request.isImmediate ? TimeInForce.IOC : TimeInForce.GTC)
-                .price(request.priceTicks).quantity(request.quantityLots);
+                .price(request.priceTicks).quantity(request.quantityLots).clientOrderId(requestId + 1);
         } else {
             account.client.cancelOrder().orderId(request.orderId);
         }

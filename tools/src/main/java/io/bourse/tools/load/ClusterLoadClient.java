@@ -24,6 +24,7 @@ import io.bourse.schema.SelfTradePrevention;
 import io.bourse.schema.TimeInForce;
 import io.bourse.wire.EventFrame;
 import io.bourse.wire.MessageBatch;
+import io.bourse.wire.PackedAscii;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.IdleStrategy;
@@ -53,6 +54,7 @@ public final class ClusterLoadClient implements LoadClient, EgressListener {
     private final CommandResultDecoder result = new CommandResultDecoder();
     private final NewOrderDecoder echo = new NewOrderDecoder();
     private final MessageBatch batch = new MessageBatch();
+    private final StringBuilder clientOrderId = new StringBuilder();
     private final IdleStrategy idle;
     private final AeronCluster cluster;
     private final int gatewayId;
@@ -125,7 +127,10 @@ public final class ClusterLoadClient implements LoadClient, EgressListener {
         command.inSequence(inSequence + 1).correlationId(requestId).accountId(accountIds[request.account])
             .gatewayId(gatewayId).clientSessionId(0);
         if (request.orderId == 0) {
-            newOrder.clientOrderId().word0(0).word1(0).word2(0).word3(0);
+            clientOrderId.setLength(0);
+            clientOrderId.append(requestId + 1);
+            newOrder.clientOrderId().word0(PackedAscii.pack(clientOrderId, 0)).word1(PackedAscii.pack(clientOrderId, 1))
+                .word2(0).word3(0);
             newOrder.priceTicks(request.priceTicks).quantityLots(request.quantityLots).quoteAmount(0)
                 .instrumentId(instrumentIds.length == 0 ? 0 : instrumentIds[request.account % instrumentIds.length])
                 .side(request.side).orderType(OrderType.LIMIT)

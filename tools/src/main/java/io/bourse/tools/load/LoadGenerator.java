@@ -3,8 +3,10 @@ package io.bourse.tools.load;
 import org.HdrHistogram.Histogram;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 
 /**
  * Sends requests through a {@link LoadClient} on the calling thread. With a rate it is an open loop: each request has a scheduled
@@ -32,6 +34,7 @@ public final class LoadGenerator {
     private static final long ANSWER_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
     /** Longest time between polls of the client, which sends heartbeats. */
     private static final long IDLE_POLL_NS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final int WINDOW_COUNT = 10;
     private static final int BURST = 64;
     private static final int NO_ACCOUNT = -1;
 
@@ -43,6 +46,9 @@ public final class LoadGenerator {
     private final OrderMix mix;
     private final Observer observer;
     private Histogram latencyNs = new Histogram(LATENCY_NS_MAX, 3);
+    private List<Histogram> windowsNs = List.of();
+    private long startNs;
+    private long windowNs;
     private boolean isRequestPending;
     private long requestId;
     private long sent;
@@ -69,8 +75,8 @@ public final class LoadGenerator {
      * @throws LoadException if no answer arrives for 30 s
      */
     public LoadResult atRate(final int perSecond, final long durationNs) {
-        begin();
-        final long startNs = System.nanoTime();
+        windowNs = durationNs / WINDOW_COUNT + 1;
+        begin(WINDOW_COUNT);
         final long total = (long) (perSecond * (durationNs / 1e9));
         final double intervalNs = 1e9 / perSecond;
         while (answered < total) {
@@ -89,7 +95,7 @@ public final class LoadGenerator {
                 waitForAnswers(nextNs);
             }
         }
-        return result(startNs, perSecond);
+        return result(perSecond);
     }
 
     /**
@@ -99,8 +105,7 @@ public final class LoadGenerator {
      * @throws LoadException if no answer arrives for 30 s
      */
     public LoadResult withWindow(final int window, final long durationNs) {
-        begin();
-        final long startNs = System.nanoTime();
+        begin(0);
         long nowNs = startNs;
         while (nowNs - startNs < durationNs || answered < sent) {
             int work = 0;
@@ -113,7 +118,7 @@ public final class LoadGenerator {
             }
             nowNs = System.nanoTime();
         }
-        return result(startNs, 0);
+        return result(0);
     }
 
     /** Keeps the session open between two measurements. To be called at least once a second. */
@@ -121,12 +126,14 @@ public final class LoadGenerator {
         client.poll(listener);
     }
 
-    private void begin() {
+    private void begin(final int windowCount) {
+        windowsNs = Stream.generate(() -> new Histogram(LATENCY_NS_MAX, 2)).limit(windowCount).toList();
         latencyNs = new Histogram(LATENCY_NS_MAX, 3);
         sent = 0;
         answered = 0;
         accepted = 0;
-        lastAnswerNs = System.nanoTime();
+        startNs = System.nanoTime();
+        lastAnswerNs = startNs;
     }
 
     private boolean send(final long intendedNs) {
@@ -167,7 +174,11 @@ public final class LoadGenerator {
     private void onAnswer(final long id, final boolean isAccepted, final long orderId) {
         final int slot = (int) id & (IN_FLIGHT_MAX - 1);
         lastAnswerNs = System.nanoTime();
-        latencyNs.recordValue(Math.clamp(lastAnswerNs - beginNs[slot], 0, LATENCY_NS_MAX));
+        final long elapsedNs = Math.clamp(lastAnswerNs - beginNs[slot], 0, LATENCY_NS_MAX);
+        latencyNs.recordValue(elapsedNs);
+        if (!windowsNs.isEmpty()) {
+            windowsNs.get((int) ((beginNs[slot] - startNs) / windowNs)).recordValue(elapsedNs);
+        }
         answered++;
         accepted += isAccepted ? 1 : 0;
         observer.onAnswer(beginNs[slot], lastAnswerNs, isAccepted, orderId);
@@ -177,7 +188,7 @@ public final class LoadGenerator {
         accounts[slot] = NO_ACCOUNT;
     }
 
-    private LoadResult result(final long startNs, final int wantedRate) {
-        return new LoadResult(wantedRate, sent, answered, accepted, (lastAnswerNs - startNs) / 1e9, latencyNs);
+    private LoadResult result(final int wantedRate) {
+        return new LoadResult(wantedRate, sent, answered, accepted, (lastAnswerNs - startNs) / 1e9, latencyNs, windowsNs);
     }
 }

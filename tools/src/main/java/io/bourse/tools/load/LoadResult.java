@@ -2,6 +2,8 @@ package io.bourse.tools.load;
 
 import org.HdrHistogram.Histogram;
 
+import java.util.List;
+
 /**
  * Measurements of one run of the load generator.
  *
@@ -11,9 +13,10 @@ import org.HdrHistogram.Histogram;
  * @param accepted   number of requests accepted
  * @param seconds    time from the first request to the last answer
  * @param latencyNs  latency from the scheduled time of a request to its answer, in ns
+ * @param windowsNs  the same for each tenth of the schedule; empty without a target rate
  */
 public record LoadResult(
-    int wantedRate, long sent, long answered, long accepted, double seconds, Histogram latencyNs) {
+    int wantedRate, long sent, long answered, long accepted, double seconds, Histogram latencyNs, List<Histogram> windowsNs) {
     /** Minimum ratio of the measured to the target rate. */
     private static final double REACHED = 0.98;
 

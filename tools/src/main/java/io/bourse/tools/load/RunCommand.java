@@ -179,8 +179,8 @@ final class RunCommand implements Callable<Integer> {
             latency.outputPercentileDistribution(file, US_PER_MS);
         }
         final Path plot = folder.resolve(name + ".svg");
-        Files.writeString(plot, PercentilePlot.svg(String.format(Locale.ROOT, "Responses to %,d requests/s, %s",
-            Math.round(result.rate()), protocol.name().toLowerCase(Locale.ROOT)), latency));
+        Files.writeString(plot, PercentilePlot.svg(String.format(Locale.ROOT, "Responses to %,d requests/s",
+            Math.round(result.rate())), Map.of(protocol.name().toLowerCase(Locale.ROOT), latency)));
         final PrintWriter out = spec.commandLine().getOut();
         if (isJson) {
             final ObjectNode json = JSON.createObjectNode().put("sent", result.sent()).put("answered", result.answered())
