@@ -58,6 +58,7 @@ initContainers:
           {{ $option }} = {{ $value }}
           {{- end }}
           {{- end }}
+          [all]
           {{- range $option, $value := $.Values.options }}
           {{ $option }} = {{ kindIs "string" $value | ternary $value (toJson $value) }}
           {{- end }}

@@ -9,6 +9,8 @@ import io.bourse.deploy.config.Secrets;
 import io.bourse.persistence.database.Postgres;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -149,6 +151,32 @@ class HostFileTest {
 
         Files.writeString(file, text, StandardCharsets.UTF_16LE);
         assertTrue(assertThrows(IllegalArgumentException.class, () -> HostFile.read(file)).getMessage().contains("UTF-16"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        data-dir     | ` "/var/lib/bourse"`     | /var/lib/bourse
+        data-dir     | ` '/disk #2' # ours`     | /disk #2
+        data-dir     | ` “/var/lib/bourse”`     | /var/lib/bourse
+        data-dir     | `\u00a0/var/lib/bourse` | /var/lib/bourse
+        brand-colour | ` #7a3cff # violet`      | #7a3cff
+        brand-name   | ` Exchange #1 # ours`    | Exchange #1
+        http-port    | ` 8081 #2nd`             | 8081
+        mail-from    | ` "A, B" <a@b.example>`  | "A, B" <a@b.example>""")
+    void shouldTakeThePlainMeaningOfAValue(final String option, final String text, final String value) throws IOException {
+        final Path file = Files.writeString(temporary.resolve("host.conf"), "[all]\n" + option + " =" + text);
+
+        assertEquals(value, HostFile.read(file).value(HostRole.GATEWAY, option).orElseThrow());
+    }
+
+    @Test
+    void shouldRefuseAValueWithTwoMeaningsButLetALaterSectionReplaceOne() throws IOException {
+        assertWrong("line 3: http-port has another value in line 2", "[gateway]\nhttp-port = 1\nhttp-port = 2\n");
+        assertWrong("line 2: quotes must enclose the whole value", "[all]\ndata-dir = \"/var/lib\n");
+        assertWrong("line 2: the # may be part of the path", "[all]\ndata-dir = /disk #2\n");
+        final Path file = Files.writeString(temporary.resolve("host.conf"), "[all]\nhttp-port = 1\n[all]\nhttp-port = 2\n");
+
+        assertEquals("2", HostFile.read(file).value(HostRole.GATEWAY, "http-port").orElseThrow());
     }
 
     private void assertWrong(final String message, final String text) throws IOException {

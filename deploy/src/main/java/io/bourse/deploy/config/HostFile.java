@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +21,8 @@ import java.util.regex.Pattern;
 /**
  * The configuration of one host: one section per role, and {@code [all]} for options that several roles share. A line has
  * the form {@code option = value} and takes the documented options of the role. Relative paths are resolved against the
- * folder of the file. A {@code #} at the start of a line or after a blank begins a comment.
+ * folder of the file. A {@code #} at the start of a line or after a blank begins a comment, see {@link HostValue}.
+ * A section may be opened again, to replace earlier values.
  *
  * @param path     of the file
  * @param sections option values by section name and option
@@ -52,8 +54,9 @@ public record HostFile(Path path, Map<String, Map<String, String>> sections) {
     /** Share of the commands that are traced, 0 to 1. */
     public static final String TRACES_RATIO = "traces-ratio";
 
-    /** A byte-order mark, and a comment. The start script removes the same from the lines that it reads. */
-    private static final Pattern NO_CONTENT = Pattern.compile("^\\uFEFF|(?<![^\\s\\uFEFF])#.*");
+    /** The start script removes the same from the lines that it reads. */
+    private static final Pattern COMMENT = Pattern.compile("(?<!\\S)#.*");
+    private static final Pattern INVISIBLE = Pattern.compile("[\\uFEFF\\u200B]");
     private static final List<String> OUR_OPTIONS =
         List.of(JAVA_OPTIONS, CA_FILE, METRICS_HOST, METRICS_PORT, LOG_FORMAT, LOG_LEVEL, TRACES_URL, TRACES_RATIO,
             SECOND_SITE);
@@ -81,14 +84,17 @@ public record HostFile(Path path, Map<String, Map<String, String>> sections) {
             throw new IllegalArgumentException("cannot read the configuration " + file + ": " + e
                 + "; ./bourse cluster init writes one for each host, --config FILE names it", e);
         }
+        final Map<String, Integer> lineOfOption = new HashMap<>();
         String section = "";
         for (int i = 0; i < lines.size(); i++) {
-            final String line = NO_CONTENT.matcher(lines.get(i)).replaceAll("").strip();
+            final String whole = INVISIBLE.matcher(lines.get(i)).replaceAll("").replaceAll("\\p{Zs}", " ").strip();
+            final String line = COMMENT.matcher(whole).replaceAll("").strip();
             final String place = file + ", line " + (i + 1) + ": ";
             if (line.startsWith("[") && line.endsWith("]")) {
                 section = line.substring(1, line.length() - 1).strip();
                 requireSection(section, place);
                 sections.putIfAbsent(section, new LinkedHashMap<>());
+                lineOfOption.clear();
             } else if (!line.isEmpty()) {
                 final int end = line.indexOf('=');
                 if (end < 1 || section.isEmpty()) {
@@ -96,7 +102,13 @@ public record HostFile(Path path, Map<String, Map<String, String>> sections) {
                 }
                 final String option = line.substring(0, end).strip();
                 requireOption(section, option, place);
-                sections.get(section).put(option, line.substring(end + 1).strip());
+                final String value = HostValue.read(option, whole.substring(end + 1), place);
+                if (lineOfOption.containsKey(option) && !value.equals(sections.get(section).get(option))) {
+                    throw new IllegalArgumentException(
+                        place + option + " has another value in line " + lineOfOption.get(option) + ": remove one of them");
+                }
+                lineOfOption.put(option, i + 1);
+                sections.get(section).put(option, value);
             }
         }
         return new HostFile(file, sections);
