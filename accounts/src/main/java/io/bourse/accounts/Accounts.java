@@ -49,6 +49,9 @@ public final class Accounts {
     private final Mailboxes mailboxes;
     private final Controls controls;
     private final Proposals proposals;
+    private final Settlements settlements;
+    private final Banks banks;
+    private final Imports imports;
 
     /** Creates the state without rows. */
     public Accounts(final Engine engine, final AccountsListener listener) {
@@ -71,6 +74,9 @@ public final class Accounts {
         wallets = new Wallets(rows);
         controls = new Controls(rows, owners, register, assets);
         proposals = new Proposals(rows, owners);
+        settlements = new Settlements(rows, owners, notices);
+        banks = new Banks(rows, owners, register, assets);
+        imports = new Imports(rows, owners, users, levels, assets, notices);
     }
 
     /**
@@ -87,7 +93,7 @@ public final class Accounts {
                 Refused.require(isInForce(command), RejectReason.MALFORMED);
                 Refused.require(register.isOpen() != command instanceof Command.Import || command instanceof Command.Open,
                     Refusal.NOT_OPEN);
-                execute(command, funds);
+                execute(command, funds, funds.result());
                 return null;
             } catch (final Refused refused) {
                 funds.result().count = refused.count;
@@ -190,8 +196,7 @@ public final class Accounts {
         rows.expire();
     }
 
-    private void execute(final Command command, final Funds funds) {
-        final CommandResult result = funds.result();
+    private void execute(final Command command, final Funds funds, final CommandResult result) {
         switch (command) {
             case final Command.Import it -> register.take(it);
             case final Command.Open _ -> open();
@@ -255,6 +260,11 @@ public final class Accounts {
             case final Command.SetMasterKeys it -> register.setMasterKeys(it);
             case final Command.NoteBackup _ -> register.noteBackup();
             case final Command.NoteVerification it -> register.noteVerification(it);
+            case final Command.OfImport it -> imports.execute(it, funds);
+            case final Command.RehashPassword it -> users.rehash(it);
+            case final Command.SetPreference it -> mailboxes.set(it.preference());
+            case final Command.ExportPayouts it -> banks.export(it, funds);
+            case final Command.CancelWithdrawal it -> settlements.cancel(it, funds);
         }
     }
 
@@ -264,7 +274,9 @@ public final class Accounts {
             case final Command.SetLevel it -> levels.define(it.level());
             case final Command.SetLevelLimit it -> levels.setLimit(it);
             case final Command.Verify it -> levels.verify(it);
-            case final Command.Finish it -> withdrawals.finish(it, funds);
+            case final Command.Finish it -> settlements.finish(it, funds);
+            case final Command.Reject it -> settlements.reject(it, funds);
+            case final Command.SetBankTerms it -> banks.setTerms(it);
             case final Command.Pay it -> funds.result().count = payments.pay(it, Payments.Sender.OPERATOR, funds);
             case final Command.ResumeWithdrawals _ -> register.resumeWithdrawals();
             case final Command.SetControls it -> controls.set(it);
@@ -274,7 +286,10 @@ public final class Accounts {
     private void executeStrictly(final Command.Controlled command, final Funds funds) {
         Refused.require(!controls.loosens(command), Refusal.LOOSENS);
         if (command instanceof final Command.Finish it) {
-            withdrawals.requireOperatorMay(it);
+            settlements.requireOperatorMay(it);
+        }
+        if (command instanceof final Command.Reject it) {
+            settlements.requireOperatorMay(it.finish());
         }
         if (command instanceof final Command.Pay it) {
             funds.result().count = payments.pay(it, Payments.Sender.STRICT_OPERATOR, funds);

@@ -40,8 +40,15 @@ final class Controls {
             case final Command.Verify it -> isLooser(it);
             case final Command.ResumeWithdrawals _ -> register.areWithdrawalsPaused();
             case final Command.SetControls it -> !it.isStrict();
-            case final Command.Pay _, final Command.Finish _ -> false;
+            case final Command.SetBankTerms it -> isRedirected(it);
+            case final Command.Pay _, final Command.Finish _, final Command.Reject _ -> false;
         };
+    }
+
+    /** One operator could otherwise have the customers pay into an account of its own. */
+    private boolean isRedirected(final Command.SetBankTerms it) {
+        final Row.BankTerms was = rows.get(Row.BankTerms.class, Index.BANK_TERMS.path(owners.symbol(it.assetId())));
+        return was == null || !was.destination().equals(it.terms().destination());
     }
 
     private boolean isLooser(final Command.SetLimit it) {

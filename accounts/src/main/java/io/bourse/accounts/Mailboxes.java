@@ -54,6 +54,11 @@ final class Mailboxes {
         sendCode(new MailCode(user.userId(), Notice.Kind.RESET.name(), it.codeId(), mailbox.address(), rows.now()));
     }
 
+    void set(final Row.Preference preference) {
+        owners.requireRoom(owners.trader(preference.userId()));
+        rows.put(preference);
+    }
+
     /** Uses up a code. */
     MailCode use(final UUID userId, final Notice.Kind kind, final UUID codeId) {
         final MailCode code = rows.get(MailCode.class, Index.MAIL_CODE.path(userId, kind.name()));

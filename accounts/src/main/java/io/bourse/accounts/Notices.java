@@ -51,7 +51,7 @@ final class Notices {
         }
     }
 
-    /** Tells of a change of the ways to log in. */
+    /** Tells of something for which members of release 0.9.0 write no notice. */
     void announce(final UUID userId, final Notice.Kind kind, final String... details) {
         final Row.User user = rows.get(Row.User.class, Index.USER.path(userId));
         if (user != null && owners.hasRules(RuleLevel.V0_10)) {

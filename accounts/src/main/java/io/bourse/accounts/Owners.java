@@ -120,6 +120,12 @@ final class Owners {
         return BigDecimal.valueOf(amount, engine.asset(assetId).decimals()).stripTrailingZeros().toPlainString();
     }
 
+    /** The same for an asset that somebody holds. */
+    String coins(final String symbol, final long amount) {
+        return coins(IntStream.rangeClosed(1, engine.assetCount()).filter(assetId -> engine.asset(assetId) != null)
+            .filter(assetId -> symbol(assetId).equals(symbol)).findFirst().orElseThrow(), amount);
+    }
+
     boolean isReal() {
         return engine.exchangeKind() == ExchangeKind.REAL;
     }

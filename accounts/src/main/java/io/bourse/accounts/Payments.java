@@ -125,6 +125,7 @@ final class Payments {
             : funds.debit(accountId, it.assetId(), -it.amount(), high, low));
         rows.put(new Correction(it.idempotencyId(), accountId, asset, it.amount(), it.reason(), first.reference(),
             first.proposedBy(), first.proposed(), it.operatorId(), rows.now()));
+        notices.announce(it.userId(), Row.Notice.Kind.CORRECTION, owners.coins(it.assetId(), it.amount()), asset);
         return 0;
     }
 

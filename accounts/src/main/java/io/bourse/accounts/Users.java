@@ -40,13 +40,7 @@ final class Users {
     }
 
     void create(final Command.CreateUser it, final Funds funds) {
-        Refused.require(ROLES.contains(it.role()) && (it.username() == null) == (it.usernameKey() == null) &&
-            (it.usernameKey() == null || it.usernameKey().length() <= NAME_LENGTH_MAX) &&
-            (it.key() == null || it.key().userId().equals(it.userId())), RejectReason.MALFORMED);
-        Refused.require(it.mailAddress() == null || it.mailAddress().length() <= Row.Mailbox.LENGTH_MAX &&
-            it.username() != null && it.role().equals(User.TRADER), RejectReason.MALFORMED);
-        Refused.require(it.usernameKey() == null || rows.get(User.class, Index.USER_BY_NAME.path(it.usernameKey())) == null,
-            Refusal.USERNAME_TAKEN);
+        requireValid(it);
         requireNew(it.userId());
         if (it.key() != null) {
             credentials.requireNew(it.key());
@@ -61,9 +55,23 @@ final class Users {
         if (it.key() != null) {
             credentials.add(it.key());
         }
-        if (it.mailAddress() != null) {
-            rows.put(new Row.Mailbox(it.userId(), it.mailAddress(), rows.now()));
-        }
+        addMailbox(it);
+    }
+
+    /** Gives an erased trader a name, a password and an email address again. */
+    void recreate(final Command.CreateUser it) {
+        requireValid(it);
+        final User erased = owners.trader(it.userId());
+        rows.put(new User(it.userId(), it.username(), it.usernameKey(), it.passwordHash(), erased.accountId(), User.TRADER,
+            it.isDemo(), rows.now(), erased.sessionEpoch(), null, null));
+        addMailbox(it);
+    }
+
+    void rehash(final Command.RehashPassword it) {
+        final User was = owners.user(it.userId());
+        Refused.require(it.formerHash().equals(was.passwordHash()), Refusal.USED);
+        rows.put(new User(was.userId(), was.username(), was.usernameKey(), it.passwordHash(), was.accountId(), was.role(),
+            was.demo(), was.created(), was.sessionEpoch(), was.masterUserId(), was.subAccountName()));
     }
 
     void createSubAccount(final Command.CreateSubAccount it, final Funds funds) {
@@ -141,10 +149,29 @@ final class Users {
             addresses.removeAll(user.userId());
             mailboxes.erase(user.userId());
             levels.erase(user);
+            for (final Index index : List.of(Index.ORIGIN, Index.PREFERENCE, Index.REJECTION)) {
+                rows.list(Row.class, index.path(user.userId())).forEach(rows::remove);
+            }
             // While the history still has the name, by which it finds the attempts to log in.
             rows.put(new Row.Erasure(user.userId(), rows.now()));
             rows.put(new User(user.userId(), null, null, null, user.accountId(), user.role(), user.demo(), user.created(),
                 user.sessionEpoch() + 1, user.masterUserId(), user == master ? null : "erased " + user.accountId()));
+        }
+    }
+
+    private void requireValid(final Command.CreateUser it) {
+        Refused.require(ROLES.contains(it.role()) && (it.username() == null) == (it.usernameKey() == null) &&
+            (it.usernameKey() == null || it.usernameKey().length() <= NAME_LENGTH_MAX) &&
+            (it.key() == null || it.key().userId().equals(it.userId())), RejectReason.MALFORMED);
+        Refused.require(it.mailAddress() == null || it.mailAddress().length() <= Row.Mailbox.LENGTH_MAX &&
+            it.username() != null && it.role().equals(User.TRADER), RejectReason.MALFORMED);
+        Refused.require(it.usernameKey() == null || rows.get(User.class, Index.USER_BY_NAME.path(it.usernameKey())) == null,
+            Refusal.USERNAME_TAKEN);
+    }
+
+    private void addMailbox(final Command.CreateUser it) {
+        if (it.mailAddress() != null) {
+            rows.put(new Row.Mailbox(it.userId(), it.mailAddress(), rows.now()));
         }
     }
 

@@ -15,10 +15,8 @@ import io.bourse.engine.AccountBlock;
 import io.bourse.engine.Funds;
 import io.bourse.engine.RejectReason;
 import io.bourse.engine.RuleLevel;
-import io.bourse.engine.WithdrawalOutcome;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -65,28 +63,31 @@ final class Withdrawals {
         }
         Refused.require(it.addressId() != 0 || owners.isDemo(), Refusal.UNKNOWN_ADDRESS);
         assets.requireStep(asset, it.amount());
-        final boolean hasAddress = it.addressId() != 0;
-        final Row.Address address = hasAddress ? addresses.external(user.userId(), it.addressId(), asset) : null;
-        final Row.Network network = hasAddress && address.network() != null ? Networks.of(rows, address.network(), asset) : null;
-        if (hasAddress) {
-            requirePayable(network, asset, it.amount());
-            requireWithinLimit(id, user, asset, it.amount());
+        if (it.addressId() == 0) {
+            Refused.requireDone(withdraw(it, user, it.settleAtOnce(), funds));
+            funds.result().count = it.settleAtOnce() ? 1 : 0;
+        } else {
+            requestTo(addresses.external(user.userId(), it.addressId(), asset), it, user, funds);
         }
-        final boolean needsApproval = hasAddress && needsApproval(user, asset, it.amount());
-        final boolean isSettled = it.settleAtOnce() && network == null && !needsApproval &&
-            !(hasAddress && register.areWithdrawalsPaused());
+    }
+
+    private void requestTo(final Row.Address address, final Command.Withdraw it, final User user, final Funds funds) {
+        final String asset = address.asset();
+        final Route route = route(address, it.amount());
+        requireWithinLimit(it.idempotencyId(), user, asset, it.amount());
+        final boolean needsApproval = needsApproval(user, asset, it.amount());
+        final boolean isByCustodian = route.equals(Route.CUSTODIAN);
+        final boolean isSettled = it.settleAtOnce() && isByCustodian && !needsApproval && !register.areWithdrawalsPaused();
         Refused.requireDone(withdraw(it, user, isSettled, funds));
         funds.result().count = isSettled ? 1 : 0;
-        if (hasAddress) {
-            rows.put(new Target(id, user.userId(), it.addressId(), asset, it.amount(), rows.now(), needsApproval, 0,
-                network == null ? rows.now() : null, funds.result().subjectId,
-                isSettled ? Target.State.SETTLED : Target.State.PENDING));
-            notices.tell(user, Row.Notice.Kind.WITHDRAWAL, owners.coins(it.assetId(), it.amount()), asset, address.address());
-        }
-        if (network != null) {
-            rows.put(new Payout(funds.result().subjectId, user.accountId(), network.network(), asset, it.amount(),
-                network.withdrawalFee(), address.address(), address.memo(), rows.now(),
-                needsApproval ? PaymentState.HELD : PaymentState.WAITING, null, List.of(), null));
+        final long withdrawalId = funds.result().subjectId;
+        rows.put(new Target(it.idempotencyId(), user.userId(), it.addressId(), asset, it.amount(), rows.now(), needsApproval, 0,
+            isByCustodian ? rows.now() : null, withdrawalId, isSettled ? Target.State.SETTLED : Target.State.PENDING));
+        notices.tell(user, Row.Notice.Kind.WITHDRAWAL, owners.coins(it.assetId(), it.amount()), asset, address.address());
+        if (!isByCustodian || owners.hasRules(RuleLevel.V0_10)) {
+            final PaymentState pending = needsApproval ? PaymentState.HELD : PaymentState.WAITING;
+            rows.put(new Payout(withdrawalId, user.accountId(), route.network, asset, it.amount(), route.fee, address.address(),
+                address.memo(), rows.now(), isSettled ? PaymentState.SETTLED : pending, null, List.of(), null));
         }
     }
 
@@ -114,6 +115,8 @@ final class Withdrawals {
                 Target.State.SETTLED));
             notices.tell(user, Row.Notice.Kind.WITHDRAWAL, owners.coins(it.assetId(), it.amount()), asset,
                 Row.Address.OF_USER + payee.userId());
+            notices.announce(payee.userId(), Row.Notice.Kind.DEPOSIT, owners.coins(it.assetId(), it.amount()), asset,
+                Row.Address.OF_USER + user.userId());
         }
     }
 
@@ -129,7 +132,7 @@ final class Withdrawals {
         Refused.require(target.needsApproval(), Refusal.NO_APPROVAL_NEEDED);
         rows.put(new Approval(target.idempotencyId(), it.operatorId(), rows.now()));
         if (before.stream().filter(each -> owners.isInOffice(each.userId())).count() + 1 >= Approval.NEEDED) {
-            change(target, false, target.reportAttempts(), target.nextReport(), target.status());
+            rows.put(target.with(false, target.reportAttempts(), target.nextReport(), target.status()));
             final Payout payout = payout(it.withdrawalId());
             if (payout != null) {
                 rows.put(payout.with(PaymentStep.APPROVE.target(), null, List.of(), null));
@@ -137,63 +140,11 @@ final class Withdrawals {
         }
     }
 
-    /** Refuses an outcome that only a wallet can know, and the refund of what a custodian may have paid. */
-    void requireOperatorMay(final Command.Finish it) {
-        final Payout payout = payout(it.withdrawalId());
-        if (payout == null) {
-            Refused.require(it.isSettled() || !isWithCustodian(target(it.withdrawalId())), Refusal.LOOSENS);
-            return;
-        }
-        final PaymentStep step = PaymentStep.ofOutcome(payout.status(), it.isSettled(), it.transactionId() != null);
-        Refused.require(step.party() != PaymentStep.Party.WALLET, Refusal.WALLET_ONLY);
-        if (step == PaymentStep.SETTLE_UNSIGNED) {
-            Refused.require(payout.status() != PaymentState.HELD, Refusal.APPROVAL_NEEDED);
-            Refused.require(it.transactionId() != null, Refusal.TRANSACTION_NEEDED);
-        }
-    }
-
-    private static boolean isWithCustodian(final Target target) {
-        return target != null && target.status() == Target.State.PENDING && target.reportAttempts() > 0;
-    }
-
-    /** A pause does not prevent it: after a restore, operators settle what the wallet has paid. */
-    void finish(final Command.Finish it, final Funds funds) {
-        final Account account = funds.accountOfPending(it.withdrawalId());
-        Refused.require(account != null, RejectReason.UNKNOWN_WITHDRAWAL);
-        final Target target = target(it.withdrawalId());
-        final Payout payout = payout(it.withdrawalId());
-        Networks.requireShort(Stream.ofNullable(it.transactionId()));
-        final PaymentStep step = PaymentStep.ofOutcome(payout == null ? PaymentState.WAITING : payout.status(), it.isSettled(),
-            it.transactionId() != null);
-        if (step == PaymentStep.CANCEL) {
-            rows.put(payout.with(step.target(), payout.slot(), payout.transactionIds(), payout.transactionId()));
-            funds.result().count = 1;
-            return;
-        }
-        // What is signed leaves, whatever has happened to the account since.
-        if (step == PaymentStep.SETTLE_UNSIGNED) {
-            Refused.require(account.block() != AccountBlock.FROZEN, Refusal.FROZEN);
-            Refused.require(target != null || it.isPlay() && owners.isDemo(), Refusal.NO_ADDRESS);
-            Refused.require(target == null || !target.needsApproval(), Refusal.APPROVAL_NEEDED);
-        }
-        Refused.requireDone(
-            funds.finishWithdrawal(it.withdrawalId(), it.isSettled() ? WithdrawalOutcome.SETTLED : WithdrawalOutcome.REJECTED));
-        if (target != null) {
-            change(target, target.needsApproval(), target.reportAttempts(), target.nextReport(),
-                it.isSettled() ? Target.State.SETTLED : Target.State.REJECTED);
-        }
-        if (payout != null) {
-            funds.result().count = 0;
-            rows.put(payout.with(step.target(), payout.slot(), payout.transactionIds(),
-                it.transactionId() == null ? payout.transactionId() : it.transactionId()));
-            Networks.add(rows, Networks.of(rows, payout.network(), payout.asset()), it.isSettled() ? -payout.amount() : 0);
-        }
-    }
-
     /** The first transaction claims the payout. Each further one replaces the newest, so two wallets cannot both pay. */
     void noteTransaction(final Command.NoteTransaction it, final Funds funds) {
         final Payout payout = payout(it.withdrawalId());
         Refused.require(payout != null, RejectReason.UNKNOWN_WITHDRAWAL);
+        Refused.require(payout.isOnChain(), RejectReason.UNKNOWN_WITHDRAWAL);
         Networks.requireShort(Stream.of(it.transactionId(), it.slot()));
         if (payout.transactionIds().contains(it.transactionId())) {
             return;
@@ -224,30 +175,46 @@ final class Withdrawals {
         Refused.require(!register.areWithdrawalsPaused(), Refusal.NOT_DUE);
         Refused.require(target.nextReport() != null, Refusal.NOT_DUE);
         Refused.require(!target.nextReport().isAfter(rows.now()), Refusal.NOT_DUE);
-        change(target, false, target.reportAttempts() + 1, rows.now().plus(SENDING), target.status());
+        rows.put(target.with(false, target.reportAttempts() + 1, rows.now().plus(SENDING), target.status()));
         return target.reportAttempts() + 1;
     }
 
     void endReport(final Command.EndReport it) {
         final Target target = target(it.withdrawalId());
         if (target != null && target.nextReport() != null) {
-            change(target, target.needsApproval(), target.reportAttempts(),
-                it.pauseMs() == null ? null : Addresses.after(rows.now(), it.pauseMs()), target.status());
+            rows.put(target.with(target.needsApproval(), target.reportAttempts(),
+                it.pauseMs() == null ? null : Addresses.after(rows.now(), it.pauseMs()), target.status()));
         }
     }
 
-    /** @param network null if the address has none */
-    private void requirePayable(final Row.Network network, final String asset, final long amount) {
-        if (network == null) {
-            final boolean hasNetwork =
-                rows.list(Row.Network.class, Index.NETWORK.path()).stream().anyMatch(each -> each.asset().equals(asset));
-            Refused.require(!hasNetwork || !owners.hasRules(RuleLevel.V0_10), Refusal.ADDRESS_WITHOUT_NETWORK);
-            return;
+    /** Who pays a withdrawal, and for which fee. */
+    private record Route(String network, long fee) {
+        static final Route CUSTODIAN = new Route(Payout.CUSTODIAN, 0);
+    }
+
+    /** Refuses an amount that cannot be paid to the address. */
+    private Route route(final Row.Address address, final long amount) {
+        final String asset = address.asset();
+        if (address.network() != null) {
+            return onChain(Networks.of(rows, address.network(), asset), asset, amount);
         }
+        final boolean hasNetwork =
+            rows.list(Row.Network.class, Index.NETWORK.path()).stream().anyMatch(each -> each.asset().equals(asset));
+        Refused.require(!hasNetwork || !owners.hasRules(RuleLevel.V0_10), Refusal.ADDRESS_WITHOUT_NETWORK);
+        final Row.BankTerms bank = rows.get(Row.BankTerms.class, Index.BANK_TERMS.path(asset));
+        if (bank == null) {
+            return Route.CUSTODIAN;
+        }
+        Refused.require(amount >= bank.minWithdrawal(), Refusal.BELOW_BANK_MINIMUM);
+        return new Route(Payout.BANK, bank.withdrawalFee());
+    }
+
+    private Route onChain(final Row.Network network, final String asset, final long amount) {
         Refused.require(amount >= network.minWithdrawal(), Refusal.OFF_NETWORK_TERMS);
         Refused.require(amount % network.step() == 0, Refusal.OFF_NETWORK_TERMS);
         final Row.WithdrawalMax max = rows.get(Row.WithdrawalMax.class, Index.WITHDRAWAL_MAX.path(network.network(), asset));
         Refused.require(max == null || amount <= max.amount(), Refusal.ABOVE_NETWORK_MAX);
+        return new Route(network.network(), network.withdrawalFee());
     }
 
     private void requireWithinLimit(final UUID id, final User user, final String asset, final long amount) {
@@ -311,11 +278,5 @@ final class Withdrawals {
 
     private Target target(final long withdrawalId) {
         return rows.get(Target.class, Index.TARGET_BY_WITHDRAWAL.path(withdrawalId));
-    }
-
-    private void change(
-        final Target was, final boolean needsApproval, final int attempts, final Instant nextReport, final Target.State status) {
-        rows.put(new Target(was.idempotencyId(), was.userId(), was.addressId(), was.asset(), was.amount(), was.requested(),
-            needsApproval, attempts, nextReport, was.withdrawalId(), status));
     }
 }

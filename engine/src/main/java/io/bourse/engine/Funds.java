@@ -52,6 +52,11 @@ public final class Funds {
         return accountCommands.create(externalIdHigh, externalIdLow, masterAccountId, cycle.result);
     }
 
+    /** Sets the block of an account and its sub-accounts. */
+    public RejectReason block(final long accountId, final AccountBlock block) {
+        return accountCommands.blockAccount(accountId, block.code(), cycle.result);
+    }
+
     /** Adds minor units to an account. */
     public RejectReason deposit(final long accountId, final int assetId, final long amount, final long high, final long low) {
         return transfers.deposit(ledger.account(accountId), assetId, amount, high, low, false, cycle.result);

@@ -56,7 +56,11 @@ public final class Codec {
         Row.Controls.class, Row.Proposal.class, Row.Payee.class, Row.CreditedAlone.class, Row.CodeAttempts.class,
         Row.RecentReference.class, Command.SetControls.class, Command.Strictly.class, Command.Propose.class,
         Command.Retract.class, Command.AttemptCode.class, Row.Fingerprints.class, Row.MasterKeys.class,
-        Command.SetMasterKeys.class, Row.Backups.class, Command.NoteBackup.class, Command.NoteVerification.class);
+        Command.SetMasterKeys.class, Row.Backups.class, Command.NoteBackup.class, Command.NoteVerification.class,
+        Row.Origin.class, Command.ImportUser.class, Command.UndoUserImport.class, Command.ImportBalance.class,
+        Command.UndoBalanceImport.class, Command.RehashPassword.class, Row.Preference.class, Command.SetPreference.class,
+        Row.BankTerms.class, Row.Rejection.class, Command.SetBankTerms.class, Command.ExportPayouts.class, Command.Reject.class,
+        Command.CancelWithdrawal.class, Command.ImportLevel.class);
 
     /** The end of the year 9999, so that sums of times do not overflow. */
     private static final long MICROS_MAX = 253_402_300_800_000_000L;

@@ -356,4 +356,56 @@ public sealed interface Command extends Message {
     /** A store of backups was verified. */
     record NoteVerification(long faultCount) implements Command {
     }
+
+    /** Adds a trader of another exchange with its verification level, its block and its id there. */
+    record ImportUser(CreateUser user, long level, boolean isFrozen, @Nullable String formerId) implements Command, OfImport {
+    }
+
+    /** Defines a level with the rights and limits of level 0, unless it exists. */
+    record ImportLevel(long level) implements Command, OfImport {
+    }
+
+    /** Freezes and erases an imported user who has no money. The user can then be imported again. */
+    record UndoUserImport(UUID userId) implements Command, OfImport {
+    }
+
+    /** Credits a balance of another exchange, once for each attempt. {@link ImportIds} explains the ids. */
+    record ImportBalance(UUID firstId, int attempt, UUID userId, int assetId, long amount) implements Command, OfImport {
+    }
+
+    /** Takes an imported balance back, once, if the user still has it. */
+    record UndoBalanceImport(ImportBalance balance) implements Command, OfImport {
+    }
+
+    /** Replaces the hash of an unchanged password, unless the user no longer has the former hash. */
+    record RehashPassword(UUID userId, String formerHash, String passwordHash) implements Command {
+    }
+
+    /** Sets the language of a user's emails. */
+    record SetPreference(Row.Preference preference) implements Command {
+    }
+
+    /** Lets an asset move through a bank. */
+    record SetBankTerms(int assetId, Row.BankTerms terms) implements Command, Controlled {
+    }
+
+    /** Puts the bank withdrawals that may be paid into a batch, unless a batch of this name is still open. */
+    record ExportPayouts(int assetId, String batch) implements Command {
+    }
+
+    /** Rejects a withdrawal like {@link Finish}, with a reason for its owner. */
+    record Reject(long withdrawalId, String reason) implements Command, Controlled {
+        /** The same without the reason. */
+        public Finish finish() {
+            return new Finish(withdrawalId, false, false);
+        }
+    }
+
+    /** A user takes back a withdrawal that nobody has begun to pay. */
+    record CancelWithdrawal(UUID userId, long withdrawalId) implements Command {
+    }
+
+    /** A command of the import from another exchange. */
+    sealed interface OfImport extends Message {
+    }
 }

@@ -1,15 +1,15 @@
 package io.bourse.accounts.data;
 
 /**
- * The state of a withdrawal that a wallet pays. Only a {@link PaymentStep} changes it. The names are part of the API, the log and
+ * The state of the payment of a withdrawal. Only a {@link PaymentStep} changes it. The names are part of the API, the log and
  * the database.
  */
 public enum PaymentState {
     /** It needs the approval of two operators. */
     HELD,
-    /** The wallet may sign it. */
+    /** It may be paid. */
     WAITING,
-    /** A transaction is signed, so only the chain can decide the outcome. */
+    /** It is signed or exported, so only the chain or the bank can decide the outcome. */
     PAYING,
     /** An operator has rejected it after it was signed, and the wallet tries to replace the transaction. */
     CANCELLING,

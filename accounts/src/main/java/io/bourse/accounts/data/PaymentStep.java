@@ -24,14 +24,22 @@ public enum PaymentStep {
     /** A final transaction has paid the recipient. */
     SETTLE(Party.WALLET, List.of(PAYING, CANCELLING), SETTLED),
     /** A final transaction has used the slot without paying the recipient. */
-    REFUND(Party.WALLET, List.of(PAYING, CANCELLING), REJECTED);
+    REFUND(Party.WALLET, List.of(PAYING, CANCELLING), REJECTED),
+    /** Its owner takes it back. */
+    RETRACT(Party.OWNER, List.of(HELD, WAITING), REJECTED),
+    /** It is put into a batch for the bank. */
+    EXPORT(Party.OPERATOR, List.of(WAITING), PAYING),
+    /** The bank has paid it. */
+    SETTLE_EXPORTED(Party.OPERATOR, List.of(PAYING), SETTLED),
+    /** The bank has not paid it. Nothing proves that, so the strict controls ask for a second operator. */
+    REFUND_EXPORTED(Party.OPERATOR, List.of(PAYING), REJECTED);
 
     private final Party party;
     private final List<PaymentState> sources;
     private final PaymentState target;
 
     /** Who may cause a step. Those of the wallet state what the chain shows, which an operator could invent. */
-    public enum Party { OPERATOR, WALLET, EITHER }
+    public enum Party { OPERATOR, WALLET, EITHER, OWNER }
 
     PaymentStep(final Party party, final List<PaymentState> sources, final PaymentState target) {
         this.party = party;

@@ -63,5 +63,9 @@ public enum Refusal {
     /** The step states what a chain shows, so only a wallet may cause it. */
     WALLET_ONLY,
     /** An operator settles a withdrawal on a network only with the transaction that has paid it. */
-    TRANSACTION_NEEDED
+    TRANSACTION_NEEDED,
+    /** The amount is below {@link Row.BankTerms#minWithdrawal}. */
+    BELOW_BANK_MINIMUM,
+    /** Somebody may have begun to pay the withdrawal. */
+    NOT_CANCELLABLE
 }

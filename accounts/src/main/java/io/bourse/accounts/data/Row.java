@@ -276,6 +276,12 @@ public sealed interface Row extends Message {
         /** The state in the engine. */
         public enum State { PENDING, SETTLED, REJECTED }
 
+        /** The same in another state. */
+        public Target with(final boolean isHeldBack, final int attempts, final Instant next, final State newStatus) {
+            return new Target(
+                idempotencyId, userId, addressId, asset, amount, requested, isHeldBack, attempts, next, withdrawalId, newStatus);
+        }
+
         @Override
         public List<byte[]> paths() {
             final byte[] own = Index.TARGET.path(idempotencyId);
@@ -458,10 +464,10 @@ public sealed interface Row extends Message {
     }
 
     /**
-     * A withdrawal that a wallet pays. Members hold it until it is settled or rejected.
+     * The payment of a withdrawal by a wallet, a bank or a custodian. Members hold it until it is settled or rejected.
      *
      * @param fee            part of the amount that the exchange keeps
-     * @param slot           the nonce or coin that all its transactions use, so that at most one is executed
+     * @param slot           the nonce or coin that all its transactions use, so that at most one is executed; or its bank batch
      * @param transactionIds all that were signed, oldest first
      * @param transactionId  the newest, and in the end the one that has paid
      */
@@ -471,6 +477,29 @@ public sealed interface Row extends Message {
         @Nullable String transactionId) implements Row {
         /** Maximum number of transactions of one payout. */
         public static final int TRANSACTIONS_MAX = 20;
+        /** In place of a network, whose name has no small letters: operators pay it on the {@link BankTerms}. */
+        public static final String BANK = "bank";
+        /** In place of a network: a custodian or an operator pays it, and need not say when that begins. */
+        public static final String CUSTODIAN = "custodian";
+        /** In the path of a bank payout that has not been exported. */
+        public static final String NO_BATCH = "";
+        /** Maximum number of payouts that are exported together. */
+        public static final int PER_BATCH_MAX = 200;
+
+        /** Whether operators export it to a bank. */
+        public boolean isByBank() {
+            return BANK.equals(network);
+        }
+
+        /** Whether a wallet pays it. */
+        public boolean isOnChain() {
+            return !isByBank() && !CUSTODIAN.equals(network);
+        }
+
+        /** Whether nobody can have begun to pay it. Except at a bank, one that waits may be paid by hand at any time. */
+        public boolean isCancellable() {
+            return isByBank() ? PaymentStep.RETRACT.leaves(status) : status == PaymentState.HELD;
+        }
 
         /** The same in another state. */
         public Payout with(final PaymentState newStatus, final String newSlot, final List<String> ids, final String id) {
@@ -480,7 +509,9 @@ public sealed interface Row extends Message {
 
         @Override
         public List<byte[]> paths() {
-            return List.of(Index.PAYOUT.path(withdrawalId), Index.PAYOUT_OF_NETWORK.path(network, withdrawalId));
+            return List.of(Index.PAYOUT.path(withdrawalId), isByBank()
+                ? Index.BANK_PAYOUT.path(asset, slot == null ? NO_BATCH : slot, withdrawalId)
+                : Index.PAYOUT_OF_NETWORK.path(network, withdrawalId));
         }
 
         @Override
@@ -596,9 +627,14 @@ public sealed interface Row extends Message {
         /** Longest address, by RFC 5321. */
         public static final int LENGTH_MAX = 254;
 
+        /** The form by which addresses are compared. Several users may have the same one. */
+        public static String keyOf(final String address) {
+            return address.toLowerCase(Locale.ROOT);
+        }
+
         @Override
         public List<byte[]> paths() {
-            return List.of(Index.MAILBOX.path(userId));
+            return List.of(Index.MAILBOX.path(userId), Index.MAILBOX_BY_ADDRESS.path(keyOf(address), confirmed, userId));
         }
     }
 
@@ -673,7 +709,15 @@ public sealed interface Row extends Message {
             /** Name. */
             PASSKEY_ADDED,
             /** Name. */
-            PASSKEY_REMOVED
+            PASSKEY_REMOVED,
+            /** Quantity, asset, and the transaction or bank reference, which may be empty. */
+            PAID,
+            /** Quantity, asset, and the reason, which may be empty. */
+            REJECTED,
+            /** Quantity and asset. */
+            CANCELLED,
+            /** Quantity, which is negative for a debit, and asset. */
+            CORRECTION
         }
 
         @Override
@@ -825,6 +869,65 @@ public sealed interface Row extends Message {
         @Override
         public List<byte[]> paths() {
             return List.of(Index.BACKUPS.path());
+        }
+    }
+
+    /**
+     * Where an imported user comes from. Files of several exchanges may give two users the same former id.
+     *
+     * @param isUndone whether the import was undone, so that another one may fill the account again
+     */
+    record Origin(UUID importedUserId, @Nullable String formerId, boolean isUndone) implements Row {
+        @Override
+        public List<byte[]> paths() {
+            final byte[] own = Index.ORIGIN.path(importedUserId);
+            return formerId == null ? List.of(own) : List.of(own, Index.ORIGIN_BY_FORMER_ID.path(formerId, importedUserId));
+        }
+    }
+
+    /** The language of a user's emails. */
+    record Preference(UUID userId, Language language) implements Row {
+        /** The languages of the pages, by their codes in ISO 639. */
+        public enum Language { EN, DE, ZH }
+
+        @Override
+        public List<byte[]> paths() {
+            return List.of(Index.PREFERENCE.path(userId));
+        }
+    }
+
+    /** The bank account to which customers send an asset, and the terms of its payments. Optional texts are empty. */
+    record BankTerms(
+        String asset, String accountHolder, String accountNumber, String bankCode, String instructions, long minDeposit,
+        long minWithdrawal, long withdrawalFee) implements Row {
+        /** All that tells a customer where to send money. */
+        public List<String> destination() {
+            return List.of(accountHolder, accountNumber, bankCode, instructions);
+        }
+
+        @Override
+        public List<byte[]> paths() {
+            return List.of(Index.BANK_TERMS.path(asset));
+        }
+    }
+
+    /** Why an operator has rejected a withdrawal. The audit log keeps the reason for longer. */
+    record Rejection(UUID userId, long withdrawalId, String reason, Instant rejected) implements Row {
+        /** Maximum number of a user; another one replaces the oldest. */
+        public static final int PER_USER_MAX = 20;
+        /** Longest reason, in characters. */
+        public static final int REASON_LENGTH_MAX = 200;
+        /** Time for which the user can read it. */
+        public static final Duration LIFE = Duration.ofDays(90);
+
+        @Override
+        public List<byte[]> paths() {
+            return List.of(Index.REJECTION.path(userId, withdrawalId));
+        }
+
+        @Override
+        public Instant expires() {
+            return rejected.plus(LIFE);
         }
     }
 }

@@ -32,6 +32,14 @@ public final class Brand {
     @Option(names = "--support-url", paramLabel = "URL", description = "Where users get help; also mailto:. Default: none")
     private URI support;
 
+    @Option(names = "--site-url", paramLabel = "URL",
+        description = "Where users open the trading page. With it, emails have links instead of codes. Default: none")
+    private URI site;
+
+    public Optional<URI> site() {
+        return Optional.ofNullable(site);
+    }
+
     public String name() {
         return name == null ? OWN_NAME : name;
     }
@@ -74,6 +82,7 @@ public final class Brand {
         Optional.ofNullable(colour).ifPresent(it -> arguments.add("--brand-colour=" + it));
         terms().ifPresent(it -> arguments.add("--terms-url=" + it));
         support().ifPresent(it -> arguments.add("--support-url=" + it));
+        site().ifPresent(it -> arguments.add("--site-url=" + it));
         return arguments;
     }
 
@@ -85,8 +94,8 @@ public final class Brand {
     public void validate() {
         // An authenticator app takes what follows a colon for the name of the user.
         require(name().matches("[^:\\p{C}]{1,40}") && !name().isBlank(), "--brand-name has 1 to 40 characters, and no colon");
-        require(colour == null || colour.matches("#?\\p{XDigit}{6}"),
-            "--brand-colour must be like 1d5fd0; in a file, a # would begin a comment");
+        require(colour == null || colour.matches("#?\\p{XDigit}{6}"), "--brand-colour must be like 1d5fd0");
+        require(site == null || site.toString().matches("https?://[^?#@]+"), "--site-url must be like https://example.org");
         require(terms == null || terms.toString().matches("https?://.+"), "--terms-url must begin with https:// or http://");
         require(support == null || support.toString().matches("(https?://|mailto:).+"),
             "--support-url must begin with https://, http:// or mailto:");

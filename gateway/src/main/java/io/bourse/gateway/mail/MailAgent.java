@@ -4,6 +4,7 @@ import io.bourse.accounts.data.Codec;
 import io.bourse.accounts.data.Command;
 import io.bourse.accounts.data.Index;
 import io.bourse.accounts.data.Refusal;
+import io.bourse.accounts.data.Row;
 import io.bourse.accounts.data.Row.Notice;
 import io.bourse.client.cluster.ClusterEventListener;
 import io.bourse.gateway.core.Brand;
@@ -204,7 +205,10 @@ public final class MailAgent implements ClusterEventListener, AutoCloseable {
     }
 
     private MimeMessage message(final Notice notice) throws MessagingException {
-        final Letter letter = Letter.of(notice, mailboxes::code, brand);
+        final Letter.Reader reader = new Letter.Reader(
+            registry.get(Row.User.class, Index.USER.path(notice.userId())).map(Row.User::username).orElse(""),
+            mailboxes.language(notice.userId()));
+        final Letter letter = Letter.of(notice, reader, mailboxes::code, brand);
         final InternetAddress sender = options.sender();
         final MimeMessage message = new MimeMessage(session) {
             @Override

@@ -64,6 +64,10 @@ public final class Refusals {
                 "Under strict controls, only the key of a wallet service may state what a chain shows.");
             case TRANSACTION_NEEDED -> RequestError.badRequest("MISSING_FIELD",
                 "Give the transaction_id with which this withdrawal was paid on its network.");
+            case BELOW_BANK_MINIMUM ->
+                RequestError.badRequest("INVALID_AMOUNT", "The quantity is below the min_withdrawal that /api/v1/banks shows.");
+            case NOT_CANCELLABLE -> RequestError.conflict("NOT_CANCELLABLE",
+                "The payment of this withdrawal may have begun, so only the exchange can stop it.");
             case ALREADY_KNOWN, TOO_MANY, UNKNOWN, USED, NOT_DUE, OTHER_SPELLING, LOOSENS ->
                 RequestError.conflict("INVALID_STATE", "That is not possible in the present state: " + refusal + ".");
         };

@@ -4,6 +4,7 @@ import io.bourse.accounts.data.Command;
 import io.bourse.accounts.data.Index;
 import io.bourse.accounts.data.Refusal;
 import io.bourse.accounts.data.Row;
+import io.bourse.accounts.data.Row.Preference.Language;
 
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -31,6 +32,21 @@ public final class Mailboxes {
     /** Whether mail can be sent to it. */
     public static boolean isAddress(final String text) {
         return text.length() <= Row.Mailbox.LENGTH_MAX && ADDRESS.matcher(text).matches();
+    }
+
+    /** The language in which a user gets emails. */
+    public Language language(final UUID userId) {
+        return registry.get(Row.Preference.class, Index.PREFERENCE.path(userId)).map(Row.Preference::language)
+            .orElse(Language.EN);
+    }
+
+    /** The username that a person means by a name or an email address. A name comes first, then the first user of the address. */
+    public String username(final String given) {
+        if (!isAddress(given) || users.isTaken(given)) {
+            return given;
+        }
+        return registry.owned(Index.MAILBOX_BY_ADDRESS.path(Row.Mailbox.keyOf(given))).map(page -> page.owner().username())
+            .orElse(given);
     }
 
     /** The code of an id. */

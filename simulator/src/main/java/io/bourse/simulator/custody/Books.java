@@ -26,6 +26,7 @@ final class Books {
     /** By network and number. */
     final Map<Long, Row.DepositAddress> addresses = new TreeMap<>();
     final Map<String, Row.Statement> statements = new TreeMap<>();
+    final Map<Long, Row.Payout> bankPayouts = new TreeMap<>();
     private final Map<Long, Row.Payout> payouts = new TreeMap<>();
     private final Map<String, Row.Deposit> deposits = new TreeMap<>();
     private final Set<Long> forgotten = new HashSet<>();
@@ -85,6 +86,7 @@ final class Books {
 
     private void onRow(final Row row) {
         switch (row) {
+            case final Row.Payout it when it.isByBank() -> bankPayouts.put(it.withdrawalId(), it);
             case final Row.Payout it -> {
                 payouts.put(it.withdrawalId(), it);
                 trace.count("payment " + it.status());

@@ -20,6 +20,7 @@ final class People {
     final Customers customers;
     final Promises promises;
     final Operator operator;
+    final BankDesk bank;
     private final ArrayDeque<Runnable> asked = new ArrayDeque<>();
     private final World world;
     private final Scheduler scheduler;
@@ -39,6 +40,7 @@ final class People {
         customers = new Customers(world);
         promises = new Promises(world, customers);
         operator = new Operator(world, customers, promises);
+        bank = new BankDesk(world);
         host = new Host(scheduler, "people");
         host.threads().start(this::run);
     }
@@ -103,6 +105,7 @@ final class People {
             operator.release();
         } else if (mood == Mood.BUSY && scheduler.chance(0.85)) {
             useExchange();
+            bank.act();
         } else if (mood != Mood.QUIET) {
             operator.doRoutine();
         }

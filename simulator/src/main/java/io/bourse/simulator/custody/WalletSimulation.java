@@ -65,6 +65,7 @@ public final class WalletSimulation {
         world.exchange().open(() -> {
             people.operator.setUp();
             people.customers.signUp();
+            people.bank.setUp();
             scheduler.after(0, world.wallet::restart);
         });
         if (scheduler.runUntil(() -> world.hotAddress() != null, RECOVERY_NS_MAX, () -> trace.violation(WalletProcess.NAME,

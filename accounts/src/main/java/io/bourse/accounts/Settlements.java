@@ -1,0 +1,156 @@
+package io.bourse.accounts;
+
+import io.bourse.accounts.data.Command;
+import io.bourse.accounts.data.Index;
+import io.bourse.accounts.data.PaymentState;
+import io.bourse.accounts.data.PaymentStep;
+import io.bourse.accounts.data.Refusal;
+import io.bourse.accounts.data.Row;
+import io.bourse.accounts.data.Row.Notice;
+import io.bourse.accounts.data.Row.Payout;
+import io.bourse.accounts.data.Row.Rejection;
+import io.bourse.accounts.data.Row.Target;
+import io.bourse.engine.Account;
+import io.bourse.engine.AccountBlock;
+import io.bourse.engine.Funds;
+import io.bourse.engine.RejectReason;
+import io.bourse.engine.WithdrawalOutcome;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/** How a pending withdrawal ends: it is settled, rejected, or cancelled by its owner. */
+final class Settlements {
+    private final Rows rows;
+    private final Owners owners;
+    private final Notices notices;
+
+    Settlements(final Rows rows, final Owners owners, final Notices notices) {
+        this.rows = rows;
+        this.owners = owners;
+        this.notices = notices;
+    }
+
+    /** Refuses an outcome that only a wallet can know, and the refund of what a custodian or a bank may have paid. */
+    void requireOperatorMay(final Command.Finish it) {
+        final Payout payout = payout(it.withdrawalId());
+        final PaymentStep step = step(it);
+        Refused.require(step.party() != PaymentStep.Party.WALLET, Refusal.WALLET_ONLY);
+        Refused.require(step != PaymentStep.REFUND_EXPORTED, Refusal.LOOSENS);
+        if (step == PaymentStep.REJECT) {
+            Refused.require(!isWithCustodian(target(it.withdrawalId())), Refusal.LOOSENS);
+        }
+        if (step == PaymentStep.SETTLE_UNSIGNED && isOnChain(payout)) {
+            Refused.require(payout.status() != PaymentState.HELD, Refusal.APPROVAL_NEEDED);
+            Refused.require(it.transactionId() != null, Refusal.TRANSACTION_NEEDED);
+        }
+    }
+
+    /** A pause does not prevent it: after a restore, operators settle what the wallet has paid. */
+    void finish(final Command.Finish it, final Funds funds) {
+        final Account account = funds.accountOfPending(it.withdrawalId());
+        Refused.require(account != null, RejectReason.UNKNOWN_WITHDRAWAL);
+        Networks.requireShort(Stream.ofNullable(it.transactionId()));
+        final PaymentStep step = step(it);
+        if (step == PaymentStep.CANCEL) {
+            final Payout payout = payout(it.withdrawalId());
+            rows.put(payout.with(step.target(), payout.slot(), payout.transactionIds(), payout.transactionId()));
+            funds.result().count = 1;
+            return;
+        }
+        // What is signed or exported leaves, whatever has happened to the account since.
+        if (step == PaymentStep.SETTLE_UNSIGNED) {
+            final Target target = target(it.withdrawalId());
+            Refused.require(account.block() != AccountBlock.FROZEN, Refusal.FROZEN);
+            Refused.require(target != null || it.isPlay() && owners.isDemo(), Refusal.NO_ADDRESS);
+            Refused.require(target == null || !target.needsApproval(), Refusal.APPROVAL_NEEDED);
+        }
+        end(it.withdrawalId(), step, it.transactionId(), funds);
+    }
+
+    /** The reason is kept, because a signed payment ends only when its wallet has replaced it. */
+    void reject(final Command.Reject it, final Funds funds) {
+        Refused.require(it.reason().length() <= Rejection.REASON_LENGTH_MAX, RejectReason.MALFORMED);
+        Refused.require(funds.accountOfPending(it.withdrawalId()) != null, RejectReason.UNKNOWN_WITHDRAWAL);
+        final Target target = target(it.withdrawalId());
+        if (target != null) {
+            final List<Rejection> earlier = rows.list(Rejection.class, Index.REJECTION.path(target.userId()));
+            if (earlier.size() >= Rejection.PER_USER_MAX) {
+                rows.remove(earlier.getFirst());
+            }
+            rows.put(new Rejection(target.userId(), it.withdrawalId(), it.reason(), rows.now()));
+        }
+        finish(it.finish(), funds);
+    }
+
+    void cancel(final Command.CancelWithdrawal it, final Funds funds) {
+        final Account account = funds.accountOfPending(it.withdrawalId());
+        Refused.require(account != null, RejectReason.UNKNOWN_WITHDRAWAL);
+        Refused.require(account.accountId() == owners.trader(it.userId()).accountId(), RejectReason.UNKNOWN_WITHDRAWAL);
+        final Payout payout = Refused.found(payout(it.withdrawalId()), Refusal.NOT_CANCELLABLE);
+        Refused.require(payout.isCancellable(), Refusal.NOT_CANCELLABLE);
+        // The log that a restore has lost may have had its export.
+        final Row.Restore restore = rows.last(Row.Restore.class, Index.RESTORE);
+        Refused.require(restore == null || it.withdrawalId() > restore.skippedId(), Refusal.NOT_CANCELLABLE);
+        end(it.withdrawalId(), PaymentStep.RETRACT, null, funds);
+    }
+
+    private void end(final long withdrawalId, final PaymentStep step, final String transactionId, final Funds funds) {
+        final boolean isSettled = step.target() == PaymentState.SETTLED;
+        final Target target = target(withdrawalId);
+        final Payout payout = payout(withdrawalId);
+        final String finalId = transactionId == null && payout != null ? payout.transactionId() : transactionId;
+        Refused.requireDone(
+            funds.finishWithdrawal(withdrawalId, isSettled ? WithdrawalOutcome.SETTLED : WithdrawalOutcome.REJECTED));
+        if (target != null) {
+            rows.put(target.with(target.needsApproval(), target.reportAttempts(), target.nextReport(),
+                isSettled ? Target.State.SETTLED : Target.State.REJECTED));
+            announce(target, step, finalId);
+        }
+        if (payout != null) {
+            funds.result().count = 0;
+            rows.put(payout.with(step.target(), payout.slot(), payout.transactionIds(), finalId));
+        }
+        if (isOnChain(payout)) {
+            Networks.add(rows, Networks.of(rows, payout.network(), payout.asset()), isSettled ? -payout.amount() : 0);
+        }
+    }
+
+    private void announce(final Target target, final PaymentStep step, final String transactionId) {
+        final String coins = owners.coins(target.asset(), target.amount());
+        if (step.target() == PaymentState.SETTLED) {
+            notices.announce(target.userId(), Notice.Kind.PAID, coins, target.asset(), Objects.toString(transactionId, ""));
+        } else if (step == PaymentStep.RETRACT) {
+            notices.announce(target.userId(), Notice.Kind.CANCELLED, coins, target.asset());
+        } else {
+            final Rejection why = rows.get(Rejection.class, Index.REJECTION.path(target.userId(), target.withdrawalId()));
+            notices.announce(target.userId(), Notice.Kind.REJECTED, coins, target.asset(), why == null ? "" : why.reason());
+        }
+    }
+
+    private PaymentStep step(final Command.Finish it) {
+        final Payout payout = payout(it.withdrawalId());
+        final PaymentState state = payout == null ? PaymentState.WAITING : payout.status();
+        if (state == PaymentState.PAYING && payout.isByBank()) {
+            return it.isSettled() ? PaymentStep.SETTLE_EXPORTED : PaymentStep.REFUND_EXPORTED;
+        }
+        return PaymentStep.ofOutcome(state, it.isSettled(), it.transactionId() != null);
+    }
+
+    private static boolean isOnChain(final Payout payout) {
+        return payout != null && payout.isOnChain();
+    }
+
+    private static boolean isWithCustodian(final Target target) {
+        return target != null && target.status() == Target.State.PENDING && target.reportAttempts() > 0;
+    }
+
+    private Payout payout(final long withdrawalId) {
+        return rows.get(Payout.class, Index.PAYOUT.path(withdrawalId));
+    }
+
+    private Target target(final long withdrawalId) {
+        return rows.get(Target.class, Index.TARGET_BY_WITHDRAWAL.path(withdrawalId));
+    }
+}

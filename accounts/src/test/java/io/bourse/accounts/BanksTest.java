@@ -1,0 +1,113 @@
+package io.bourse.accounts;
+
+import io.bourse.accounts.data.Command;
+import io.bourse.accounts.data.Index;
+import io.bourse.accounts.data.Row;
+import io.bourse.engine.AccountBlock;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
+import java.util.UUID;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+final class BanksTest {
+    private static final UUID USER = new UUID(1, 1);
+
+    private final Bench bench = Bench.open();
+    private long addressId;
+
+    @BeforeEach
+    void fund() {
+        bench.run(new Command.CreateUser(USER, "anna", "anna", "hash", Row.User.TRADER, false, null, "anna@example.org"));
+        bench.run(Bench.pay(bench.user(2, "OPERATOR"), USER, 100, "in"));
+        bench.run(new Command.AddAddress(USER, Bench.ASSET, "DE89", "", 0));
+        addressId = bench.result.subjectId;
+    }
+
+    @Test
+    void shouldLetTheOwnerCancelOnlyUntilTheExport() {
+        bench.run(terms("1", 2));
+        final long cancelled = withdraw(10);
+        final long paid = withdraw(20);
+
+        assertEquals("UNKNOWN_WITHDRAWAL", bench.run(new Command.CancelWithdrawal(bench.user(3, "USER"), cancelled)));
+        assertEquals("OK", bench.run(new Command.CancelWithdrawal(USER, cancelled)));
+        assertEquals("CANCELLED [10, A]", lastNotice());
+        assertEquals(List.of(paid), export("a"));
+        assertEquals("NOT_CANCELLABLE", bench.run(new Command.CancelWithdrawal(USER, paid)));
+        assertEquals("LOOSENS", bench.run(new Command.Strictly(new Command.Reject(paid, "returned"))));
+        assertEquals("OK", bench.run(new Command.Strictly(new Command.Finish(paid, true, false, "REF-1"))));
+
+        assertEquals("PAID [20, A, REF-1]", lastNotice());
+        assertEquals(80, bench.engine.available(1, Bench.ASSET));
+    }
+
+    @Test
+    void shouldExportAWithdrawalOnceAndOnlyIfItMayBePaid() {
+        bench.run(terms("1", 2));
+        bench.run(new Command.SetLimit(Bench.ASSET, null, 30L, null, null));
+        withdraw(31);
+        final long first = withdraw(10);
+        bench.block(1, AccountBlock.FROZEN);
+        assertEquals(List.of(), export("a"));
+        bench.block(1, AccountBlock.NONE);
+        assertEquals(List.of(first), export("a"));
+        final long second = withdraw(11);
+        bench.restart();
+
+        assertEquals(List.of(first), export("a"));
+        assertEquals("NOT_DUE", bench.run(new Command.BeginReport(second)));
+        assertEquals("UNKNOWN_WITHDRAWAL", bench.run(new Command.NoteTransaction(second, "tx", "0", null)));
+        assertEquals(List.of(second), export("b"));
+    }
+
+    @Test
+    void shouldNotLetTheOwnerCancelWhatACustodianOrALostExportMayHavePaid() {
+        final long ofCustodian = withdraw(10);
+        assertEquals("NOT_CANCELLABLE", bench.run(new Command.CancelWithdrawal(USER, ofCustodian)));
+        bench.run(terms("1", 2));
+        final long restored = withdraw(11);
+        bench.accounts.onRestored(bench.next(), new Row.Restore(1_000, null));
+
+        assertEquals("NOT_DUE", bench.run(new Command.ExportPayouts(Bench.ASSET, "a")));
+        assertEquals("NOT_CANCELLABLE", bench.run(new Command.CancelWithdrawal(USER, restored)));
+        assertEquals("OK", bench.run(new Command.CancelWithdrawal(USER, withdraw(12))));
+        assertEquals("OK", bench.run(new Command.Reject(ofCustodian, "wrong name")));
+        assertEquals("REJECTED [10, A, wrong name]", lastNotice());
+    }
+
+    @Test
+    void shouldEnforceTheTermsAndLetNoSingleOperatorRedirectDeposits() {
+        assertEquals("LOOSENS", bench.run(new Command.Strictly(terms("1", 2))));
+        assertEquals("INVALID_AMOUNT", bench.run(terms("1", 10)));
+        assertEquals("OK", bench.run(terms("1", 2)));
+        assertEquals("LOOSENS", bench.run(new Command.Strictly(terms("2", 2))));
+        final long earlier = withdraw(10);
+        assertEquals("OK", bench.run(new Command.Strictly(terms("1", 3))));
+
+        assertEquals(2, ((Row.Payout) bench.find(Index.PAYOUT, earlier).getFirst()).fee());
+        assertEquals("BELOW_BANK_MINIMUM",
+            bench.run(new Command.Withdraw(Bench.id("9"), USER, Bench.ASSET, 9, addressId, false)));
+    }
+
+    private static Command.SetBankTerms terms(final String accountNumber, final long fee) {
+        return new Command.SetBankTerms(Bench.ASSET, new Row.BankTerms("A", "Exchange", accountNumber, "", "", 0, 10, fee));
+    }
+
+    private long withdraw(final long amount) {
+        assertEquals("OK", bench.run(new Command.Withdraw(Bench.id("w" + amount), USER, Bench.ASSET, amount, addressId, false)));
+        return bench.result.subjectId;
+    }
+
+    private List<Long> export(final String batch) {
+        assertEquals("OK", bench.run(new Command.ExportPayouts(Bench.ASSET, batch)));
+        return bench.find(Index.BANK_PAYOUT, "A", batch).stream().map(row -> ((Row.Payout) row).withdrawalId()).toList();
+    }
+
+    private String lastNotice() {
+        final Row.Notice notice = (Row.Notice) bench.find(Index.NOTICE, USER).getLast();
+        return notice.kind() + " " + notice.details();
+    }
+}
