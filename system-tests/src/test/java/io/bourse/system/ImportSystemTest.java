@@ -82,6 +82,8 @@ final class ImportSystemTest {
         assertImports("users", users, "2 users can be imported, 0 were imported before", "--dry-run");
         assertRefused("balances", BALANCES, "there is no user anna: import the users first");
         assertImports("users", users, "2 users imported, 0 were imported before");
+        assertImports("users", users, "2 users removed", "--undo");
+        assertImports("users", users, "2 users imported, 0 were imported before");
         assertImports("users", users, "0 users imported, 2 were imported before");
 
         assertRefused("balances", BALANCES + "anna;EUR;0,00001;\n", "line 4, column Available: 0.00001 is no multiple of 0.0001");
@@ -105,6 +107,8 @@ final class ImportSystemTest {
         assertEquals(List.of("EUR 0 0 20 -0.02 19.98", "TIN 0 1001 -10 0 991"), statement(anna, cutMs - DAY_MS, cutMs));
         assertEquals(List.of("EUR 19.98 0 40 -0.04 59.94", "TIN 991 0 -20 0 971"), statement(anna, cutMs, cutMs + DAY_MS));
         assertEquals(List.of("EUR 480 0 -40 0 440", "TIN 9.98 0 20 -0.04 29.94"), statement(ben, cutMs, cutMs + DAY_MS));
+        assertTrue(run("balances", BALANCES, "--undo").output().contains("only 440 of 500 is available"));
+        assertTrue(run("users", users, "--undo").output().contains("the user has money"));
         assertReported(cutMs / DAY_MS * DAY_MS);
         assertTrue(exchange.command("export", "orders").ok().output().contains(",'-A1-B1,"));
         exchange.command("reconcile").ok();

@@ -1,154 +1,177 @@
 package io.bourse.deploy.importing;
 
 import io.bourse.accounts.data.Command;
+import io.bourse.accounts.data.ImportIds;
 import io.bourse.accounts.data.Index;
-import io.bourse.accounts.data.Refusal;
 import io.bourse.accounts.data.Row;
 import io.bourse.client.Asset;
-import io.bourse.deploy.importing.Sheet.Column;
-import io.bourse.deploy.importing.Sheet.Line;
-import io.bourse.deploy.local.OperatorAccount;
 import io.bourse.gateway.core.AssetTerms;
 import io.bourse.gateway.core.IdempotencyIds;
-import io.bourse.persistence.database.Postgres;
-import io.bourse.persistence.query.History;
-import io.bourse.persistence.query.Overview;
+import io.bourse.gateway.sheets.Column;
+import io.bourse.gateway.sheets.Problems;
+import io.bourse.gateway.sheets.Sheet.Line;
+import io.bourse.persistence.query.Holdings;
 
-import java.math.BigDecimal;
-import java.nio.file.Path;
-import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** The balances of a file. Each is a deposit whose reference names the user, so the members credit it once for each asset. */
+/** Credits the balances of a file, or takes them back. The members credit a user once for each asset, until that is undone. */
 final class BalanceImport {
-    private static final Column ASSET = Column.required("asset currency currencyid coin symbol");
-    private static final Column BALANCE = Column.required("balance available amount quantity total");
-    private static final Column LOCKED = Column.optional("locked");
-    private static final Column TOTAL = Column.optional("total");
-
-    private final Sheet sheet;
-    private final Numbers numbers;
+    private final BalanceFile file;
+    private final Problems problems;
+    private final BalanceOwners owners;
     private final Batches batches;
-    private final Postgres postgres;
-    private final Map<String, Asset> assets = new HashMap<>();
+    private final Holdings holdings;
     private final Map<String, Row.Limit> limits = new HashMap<>();
-    private final Map<String, Long> totals = new TreeMap<>();
-    private long rowCount;
-    private long newCount;
+    private final Map<Asset, Long> totals = new TreeMap<>(Comparator.comparing(Asset::symbol));
+    private long changeCount;
     private long earlierCount;
 
-    BalanceImport(final Path file, final Spellings spellings, final Batches batches, final Postgres postgres) {
-        sheet = new Sheet(file, List.of(UserImport.NAME, ASSET, BALANCE, LOCKED, TOTAL), cells -> null);
-        numbers = new Numbers(sheet, spellings);
+    /** @param credited what this attempt has imported; 0 if it is still to be made */
+    private record Balance(Line line, Row.User user, Asset asset, long amount, UUID firstId, int attempt, long credited) {
+        Balance at(final int otherAttempt, final long otherCredited) {
+            return new Balance(line, user, asset, amount, firstId, otherAttempt, otherCredited);
+        }
+
+        Command.ImportBalance command(final long units) {
+            return new Command.ImportBalance(firstId, attempt, user.userId(), asset.assetId(), units);
+        }
+    }
+
+    /** PostgreSQL must have all earlier imports. */
+    BalanceImport(final BalanceFile file, final Batches batches, final Holdings holdings) {
+        this.file = file;
         this.batches = batches;
-        this.postgres = postgres;
+        this.holdings = holdings;
+        problems = file.sheet.problems();
+        owners = new BalanceOwners(file, batches);
     }
 
     String run(final boolean isDryRun) {
-        try (Overview overview = new Overview(postgres)) {
-            overview.assets().forEach(asset -> assets.put(asset.symbol(), asset));
-        }
         batches.registry().list(Row.Limit.class, Index.LIMIT.path()).forEach(limit -> limits.put(limit.asset(), limit));
-        sheet.forEach("read", line -> {
-            rowCount++;
-            List.of(BALANCE, LOCKED, TOTAL).forEach(column -> numbers.survey(line, column));
-        });
-        try (SeenKeys seen = new SeenKeys(rowCount); History history = new History(postgres, InstantSource.system())) {
-            Batches.forEach(sheet, "checked", lines -> {
-                lines.forEach(line ->
-                    seen.requireNew(line, ASSET, UserImport.key(line) + " " + asset(line).symbol(), "user and asset"));
-                check(payments(lines), history);
+        final long rowCount = check(balances -> balances.forEach(each -> problems.check(() -> checkCredit(each))));
+        if (!isDryRun && changeCount > 0) {
+            execute("imported", each -> each.credited == 0 && each.amount > 0, each -> each.command(each.amount));
+        }
+        return String.format(Locale.ROOT, "%,d balances %s, %,d were imported before, %,d are zero", changeCount,
+            isDryRun ? "can be imported" : "imported", earlierCount, rowCount - changeCount - earlierCount) + totals();
+    }
+
+    String undo(final boolean isDryRun) {
+        final long rowCount = check(this::checkUndo);
+        if (!isDryRun && changeCount > 0) {
+            execute("undone", each -> each.credited > 0, each -> new Command.UndoBalanceImport(each.command(each.credited)));
+        }
+        return String.format(Locale.ROOT, "%,d balances %s, %,d are not imported", changeCount,
+            isDryRun ? "can be taken back" : "taken back", rowCount - changeCount) + totals();
+    }
+
+    /** Returns the number of rows, if none is wrong. */
+    private long check(final Consumer<List<Balance>> action) {
+        final long rowCount = file.survey();
+        try (SeenKeys seen = new SeenKeys(rowCount)) {
+            Batches.forEach(file.sheet, "checked", lines -> {
+                final List<Balance> balances = read(lines);
+                balances.forEach(each -> problems.check(() ->
+                    seen.requireNew(each.line, BalanceFile.ASSET, each.firstId.toString(), "user and asset")));
+                action.accept(balances);
             });
         }
-        if (!isDryRun && newCount > 0) {
-            batches.registry().executeUnless(Refusal.ALREADY_KNOWN,
-                new Command.CreateUser(OperatorAccount.USER_ID, null, null, null, "OPERATOR", false, null));
-            Batches.forEach(sheet, "imported", lines -> batches.execute(() -> payments(lines)));
-        }
-        return String.format(Locale.ROOT, "%,d balances %s, %,d were imported before, %,d are zero", newCount,
-            isDryRun ? "can be imported" : "imported", earlierCount, rowCount - newCount - earlierCount) +
-            totals.entrySet().stream().map(total -> String.format("%n%-12s %s", total.getKey(),
-                assets.get(total.getKey()).amountText(total.getValue()))).collect(Collectors.joining());
+        file.requireNoProblems();
+        return rowCount;
     }
 
-    private void check(final Map<Line, Command.Pay> payments, final History history) {
-        final List<Line> lines = List.copyOf(payments.keySet());
-        final List<Row.Reference> known = batches.get(Row.Reference.class,
-            payments.values().stream().map(pay -> Index.REFERENCE.path(pay.idempotencyId())).toList());
-        for (int i = 0; i < lines.size(); i++) {
-            final Line line = lines.get(i);
-            final Command.Pay pay = payments.get(line);
-            final Asset asset = asset(line);
-            if (known.get(i) != null) {
-                earlierCount++;
-                history.transfer(pay.idempotencyId()).filter(row -> row.amount() != pay.amount()).ifPresent(row -> {
-                    throw line.wrong(BALANCE, asset.amountText(row.amount()) + " was imported before: a correction changes that");
-                });
-            } else if (totals.merge(asset.symbol(), pay.amount(), Long::sum) > AssetTerms.EXCHANGE_HOLDING_MAX) {
-                throw line.wrong(BALANCE, "the sum is too large. " + AssetTerms.exchangeHolding(asset));
-            } else {
-                newCount++;
+    private void checkCredit(final Balance it) {
+        final Column column = file.amountColumn();
+        if (it.credited > 0) {
+            if (it.credited != it.amount) {
+                throw it.line.wrong(column,
+                    it.asset.amountText(it.credited) + " was imported before: a correction changes that, or --undo");
             }
+            earlierCount++;
+            return;
+        }
+        final Long approvalAbove = limits.getOrDefault(it.asset.symbol(), Row.Limit.none("")).depositApprovalAbove();
+        if (approvalAbove != null && it.amount > approvalAbove) {
+            throw it.line.wrong(column,
+                "a deposit of this size needs two operators: raise deposit_approval_above for the import");
+        }
+        if (it.amount > AssetTerms.EXCHANGE_HOLDING_MAX - totals.getOrDefault(it.asset, 0L)) {
+            throw it.line.wrong(column, "the sum is too large. " + AssetTerms.exchangeHolding(it.asset));
+        }
+        count(it.asset, it.amount);
+    }
+
+    private void checkUndo(final List<Balance> balances) {
+        final Map<Holdings.Key, Long> available = holdings.available(balances.stream().map(it -> it.user.accountId()).toList());
+        for (final Balance it : balances) {
+            final long left = available.getOrDefault(new Holdings.Key(it.user.accountId(), it.asset.assetId()), 0L);
+            if (left < it.credited) {
+                problems.add(it.line.wrong(file.amountColumn(), "the balance is in use: only " + it.asset.amountText(left) +
+                    " of " + it.asset.amountText(it.credited) + " is available, so it needs a correction"));
+            }
+            count(it.asset, it.credited);
         }
     }
 
-    /** Leaves out the balances that are zero. */
-    private Map<Line, Command.Pay> payments(final List<Line> lines) {
-        final List<Row.User> users = UserImport.users(batches, lines);
-        final Map<Line, Command.Pay> payments = new LinkedHashMap<>();
-        for (int i = 0; i < lines.size(); i++) {
-            final Line line = lines.get(i);
-            if (users.get(i) == null) {
-                throw line.wrong(UserImport.NAME, "there is no user " + line.text(UserImport.NAME) + ": import the users first");
-            }
-            if (!users.get(i).userId().equals(UserImport.userId(line))) {
-                throw line.wrong(UserImport.NAME, line.text(UserImport.NAME) + " has registered here, and was not imported");
-            }
-            final Asset asset = asset(line);
-            final long amount = amount(line, asset);
-            final String reference = "import:" + users.get(i).userId();
-            if (amount > 0) {
-                payments.put(line, new Command.Pay(IdempotencyIds.of(Command.Pay.kind(false), asset.symbol(), reference), false,
-                    users.get(i).userId(), asset.assetId(), amount, reference, reference, OperatorAccount.USER_ID));
-            }
+    private void count(final Asset asset, final long amount) {
+        if (amount > 0) {
+            changeCount++;
+            totals.merge(asset, amount, Long::sum);
         }
-        return payments;
     }
 
-    private Asset asset(final Line line) {
-        final Asset asset = assets.get(line.required(ASSET).toUpperCase(Locale.ROOT));
-        if (asset == null) {
-            throw line.wrong(ASSET, "there is no asset " + line.text(ASSET) + ": list it first");
-        }
-        return asset;
+    private void execute(final String verb, final Predicate<Balance> isDue, final Function<Balance, Command> command) {
+        batches.executeAll(file.sheet, verb, lines -> {
+            final Map<Line, Command> commands = new LinkedHashMap<>();
+            read(lines).stream().filter(isDue).forEach(each -> commands.put(each.line, command.apply(each)));
+            return commands;
+        });
     }
 
-    /** Orders do not move here, so what they had locked is part of the balance. */
-    private long amount(final Line line, final Asset asset) {
-        final Column column = sheet.has(TOTAL) ? TOTAL : BALANCE;
-        if (Numbers.mayBeShortened(line.text(column))) {
-            throw line.wrong(column, line.text(column) + " may have been shortened by a spreadsheet: write all digits");
+    private List<Balance> read(final List<Line> lines) {
+        final Map<Line, Row.User> users = owners.find(lines);
+        final List<Balance> balances = new ArrayList<>();
+        lines.forEach(line -> problems.check(() -> {
+            final Asset asset = file.asset(line);
+            final long amount = file.amount(line, asset);
+            final Row.User user = users.get(line);
+            if (user != null) {
+                final UUID firstId = IdempotencyIds.of(Command.Pay.kind(false), asset.symbol(), "import:" + user.userId());
+                balances.add(new Balance(line, user, asset, amount, firstId, 0, 0));
+            }
+        }));
+        return withHistory(balances);
+    }
+
+    /** Moves each balance on to its first attempt that was not undone. */
+    private List<Balance> withHistory(final List<Balance> balances) {
+        final Map<UUID, Long> paid = holdings.payments(balances.stream()
+            .flatMap(it -> Stream.of(ImportIds.ofCredit(it.firstId, it.attempt), ImportIds.ofUndo(it.firstId, it.attempt)))
+            .toList());
+        final Predicate<Balance> wasUndone = it -> paid.containsKey(ImportIds.ofUndo(it.firstId, it.attempt));
+        if (balances.stream().anyMatch(wasUndone)) {
+            return withHistory(balances.stream().map(it -> wasUndone.test(it) ? it.at(it.attempt + 1, 0) : it).toList());
         }
-        final BigDecimal coins = numbers.read(line, column)
-            .add(column == TOTAL || line.text(LOCKED).isEmpty() ? BigDecimal.ZERO : numbers.read(line, LOCKED));
-        final BigDecimal units = coins.movePointRight(asset.decimals());
-        final Row.Limit limit = limits.getOrDefault(asset.symbol(), Row.Limit.none(asset.symbol()));
-        if (units.compareTo(BigDecimal.valueOf(AssetTerms.EXCHANGE_HOLDING_MAX)) > 0) {
-            throw line.wrong(column, AssetTerms.exchangeHolding(asset));
-        }
-        if (units.remainder(BigDecimal.valueOf(limit.step())).signum() != 0) {
-            throw line.wrong(column, coins.toPlainString() + " is no multiple of " + asset.amountText(limit.step()) + " " +
-                asset.symbol() + ", and money is not rounded");
-        }
-        if (limit.depositApprovalAbove() != null && units.longValueExact() > limit.depositApprovalAbove()) {
-            throw line.wrong(column, "a deposit of this size needs two operators: raise deposit_approval_above for the import");
-        }
-        return units.longValueExact();
+        return balances.stream().map(it -> it.at(it.attempt, paid.getOrDefault(ImportIds.ofCredit(it.firstId, it.attempt), 0L)))
+            .toList();
+    }
+
+    private String totals() {
+        return totals.entrySet().stream()
+            .map(total -> String.format("%n%-12s %s", total.getKey().symbol(), total.getKey().amountText(total.getValue())))
+            .collect(Collectors.joining());
     }
 }

@@ -1,8 +1,14 @@
 package io.bourse.deploy.importing;
 
 import io.bourse.client.Instrument;
-import io.bourse.deploy.importing.Sheet.Column;
-import io.bourse.deploy.importing.Sheet.Line;
+import io.bourse.gateway.sheets.Column;
+import io.bourse.gateway.sheets.Column.Use;
+import io.bourse.gateway.sheets.Heading;
+import io.bourse.gateway.sheets.Numbers;
+import io.bourse.gateway.sheets.Sheet;
+import io.bourse.gateway.sheets.Sheet.Line;
+import io.bourse.gateway.sheets.Spellings;
+import io.bourse.gateway.sheets.Times;
 import io.bourse.persistence.admin.PastBars;
 import io.bourse.persistence.database.KlineInterval;
 import io.bourse.persistence.query.History.KlineRow;
@@ -14,25 +20,25 @@ import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 import static io.bourse.persistence.database.KlineInterval.DAY_1;
 import static io.bourse.persistence.database.KlineInterval.MINUTE_1;
 
 /** The bars of a file: Bourse's own export, the dumps of Binance and Kraken, or any table that names its columns. */
-final class BarImport implements PastBars.Source {
-    private static final Column START = Column.required("start opentime starttime timestamp unix datetime date time");
-    private static final Column CLOCK = Column.optional("time");
-    private static final Column OPEN = Column.required("open openprice o");
-    private static final Column HIGH = Column.required("high highprice h");
-    private static final Column LOW = Column.required("low lowprice l");
-    private static final Column CLOSE = Column.required("close closeprice closelast c");
-    private static final Column VOLUME = Column.required("volume basevolume vol v");
-    private static final Column VALUE = Column.optional("quotevolume quoteassetvolume turnover");
-    private static final Column COUNT = Column.optional("tradecount count trades numberoftrades");
-    private static final Column SYMBOL = Column.optional("symbol market pair");
-    private static final Column INTERVAL = Column.optional("barinterval interval");
-    private static final List<Column> NUMBERS = List.of(OPEN, HIGH, LOW, CLOSE, VOLUME, VALUE, COUNT);
+final class BarImport implements PastBars.Source, Sheet.Form {
+    private static final Column START = Column.of(Use.REQUIRED,
+        "start opentime starttime timestamp unix unixtimestamp datetime date dateutc time timeutc gmttime localtime");
+    private static final Column CLOCK = Column.of(Use.OPTIONAL, "time");
+    private static final Column OPEN = Column.of(Use.REQUIRED, "open openprice o");
+    private static final Column HIGH = Column.of(Use.REQUIRED, "high highprice h");
+    private static final Column LOW = Column.of(Use.REQUIRED, "low lowprice l");
+    private static final Column CLOSE = Column.of(Use.REQUIRED, "close closeprice closelast c");
+    private static final Column COUNT = Column.of(Use.OPTIONAL, "trade_count count trades numberoftrades");
+    private static final Column SYMBOL = Column.of(Use.OPTIONAL, "symbol market pair");
+    private static final Column INTERVAL = Column.of(Use.OPTIONAL, "interval barinterval");
+    private static final List<Column> PRICES = List.of(OPEN, HIGH, LOW, CLOSE);
     private static final List<Sheet.Layout> HEADLESS = List.of(
         new Sheet.Layout("Binance's klines", List.of("open_time", "open", "high", "low", "close", "volume", "close_time",
             "quote_volume", "count", "taker_buy_volume", "taker_buy_quote_volume", "ignore")),
@@ -42,12 +48,17 @@ final class BarImport implements PastBars.Source {
     /** A price that the grid of the market changes by more than this share is hardly of this market. */
     private static final BigDecimal ROUNDING_MAX = new BigDecimal("0.01");
 
-    private final Sheet sheet;
-    private final Numbers numbers;
+    private final Path file;
+    private final Spellings spellings;
     private final Times times;
     private final String named;
     private final boolean isDryRun;
     private Instrument market;
+    private Sheet sheet;
+    private Numbers numbers;
+    /** Their headings may name the assets of the market. */
+    private Column baseVolume;
+    private Column quoteVolume;
     private long rowCount;
     private long barCount;
     private long roundedCount;
@@ -59,10 +70,8 @@ final class BarImport implements PastBars.Source {
 
     /** @param named what the file may call the market; null for its symbol */
     BarImport(final Path file, final Spellings spellings, final String named, final boolean isDryRun) {
-        sheet = new Sheet(file, List.of(START, CLOCK, OPEN, HIGH, LOW, CLOSE, VOLUME, VALUE, COUNT, SYMBOL, INTERVAL),
-            cells -> HEADLESS.stream().filter(each -> each.header().size() == cells.size() &&
-                cells.getFirst().matches("[0-9]{9,19}")).findFirst().orElse(null));
-        numbers = new Numbers(sheet, spellings);
+        this.file = file;
+        this.spellings = spellings;
         times = new Times(spellings);
         this.named = named;
         this.isDryRun = isDryRun;
@@ -71,10 +80,20 @@ final class BarImport implements PastBars.Source {
     @Override
     public void read(final Instrument target, final long endMs, final String why, final Consumer<KlineRow> store) {
         market = target;
-        sheet.forEach("read", line -> {
-            rowCount++;
+        final String base = market.base().symbol().toLowerCase(Locale.ROOT);
+        final String quote = market.quote().symbol().toLowerCase(Locale.ROOT);
+        baseVolume = new Column("volume", Use.REQUIRED,
+            List.of("volume" + base, base + "volume", "basevolume", "volumebase", "volumefrom", "volume", "vol", "v"));
+        quoteVolume = Column.of(Use.OPTIONAL,
+            "quote_volume quoteassetvolume volumequote volumeto turnover volume" + quote + " " + quote + "volume");
+        sheet = new Sheet(new LocalFile(file), spellings, this);
+        numbers = new Numbers(sheet, spellings);
+        rowCount = sheet.survey(line -> {
             times.survey(timeText(line));
-            NUMBERS.forEach(column -> numbers.survey(line, column));
+            List.of(OPEN, HIGH, LOW, CLOSE, baseVolume, quoteVolume, COUNT).forEach(column -> numbers.survey(line.text(column)));
+            line.requireUnit(baseVolume, market.base().symbol());
+            line.requireUnit(quoteVolume, market.quote().symbol());
+            PRICES.forEach(column -> line.requireUnit(column, market.quote().symbol()));
         });
         final Line[] newest = new Line[1];
         try (SeenKeys seen = new SeenKeys(rowCount)) {
@@ -85,10 +104,30 @@ final class BarImport implements PastBars.Source {
                 add(line, startMs, store);
             });
         }
-        interval = rowCount == 1 && !sheet.has(INTERVAL) && DAY_1.startMs(lastMs) != lastMs ? MINUTE_1 : interval;
-        if (interval.plusMs(lastMs, 1) > endMs) {
-            throw newest[0].wrong(START, why);
+        interval = rowCount == 1 && !sheet.header().has(INTERVAL) && DAY_1.startMs(lastMs) != lastMs ? MINUTE_1 : interval;
+        if (newest[0] != null && interval.plusMs(lastMs, 1) > endMs) {
+            sheet.problems().add(newest[0].wrong(START, why));
         }
+        sheet.problems().requireNone();
+    }
+
+    @Override
+    public List<Column> columns() {
+        return List.of(START, CLOCK, OPEN, HIGH, LOW, CLOSE, baseVolume, quoteVolume, COUNT, SYMBOL, INTERVAL);
+    }
+
+    /** A plain "volume" beside one of an unknown kind could be that of either asset. */
+    @Override
+    public Optional<String> doubt(final Heading heading, final Line line) {
+        final boolean isVolume = heading.name().matches("(?!.*(taker|buy|sell|ma$)).*volume.*");
+        final boolean isSettled = sheet.header().has(quoteVolume) || sheet.header().isChosen(baseVolume);
+        return isVolume && !isSettled && Numbers.mayBeMoney(line.text(heading)) ? Optional.of("the volume") : Optional.empty();
+    }
+
+    @Override
+    public Optional<Sheet.Layout> headless(final List<String> cells) {
+        return HEADLESS.stream().filter(each -> each.header().size() == cells.size())
+            .filter(_ -> cells.getFirst().matches("[0-9]{9,19}")).findFirst();
     }
 
     String summary() {
@@ -108,11 +147,11 @@ final class BarImport implements PastBars.Source {
     private long startMs(final Line line) {
         final String symbol = line.text(SYMBOL);
         if (!symbol.isEmpty() && !letters(symbol).equals(letters(named == null ? market.symbol() : named))) {
-            throw line.wrong(SYMBOL, "the bar is of " + symbol + ", not of " + market.symbol() +
-                ". If that is the same market, say --named " + symbol);
+            throw line.unclear(line.heading(SYMBOL), "the bar is of " + symbol + ", not of " + market.symbol(),
+                "if that is the same market, say --named " + symbol);
         }
         line.required(START);
-        final long startMs = times.read(line, START, timeText(line));
+        final long startMs = times.read(line, line.heading(START), timeText(line));
         if (startMs <= 0 || MINUTE_1.startMs(startMs) != startMs) {
             throw line.wrong(START, "a bar starts at a full minute after 1970; shorter bars cannot be imported");
         }
@@ -130,7 +169,7 @@ final class BarImport implements PastBars.Source {
 
     /** A bar without trades is not stored: queries give it the close before it. */
     private void add(final Line line, final long startMs, final Consumer<KlineRow> store) {
-        if (List.of(OPEN, HIGH, LOW, CLOSE).stream().allMatch(column -> line.text(column).matches("(?i)|null|nan"))) {
+        if (PRICES.stream().allMatch(column -> line.text(column).matches("(?i)|null|nan"))) {
             return;
         }
         final long open = ticks(line, OPEN);
@@ -140,16 +179,16 @@ final class BarImport implements PastBars.Source {
         if (low > Math.min(open, close) || high < Math.max(open, close)) {
             throw line.wrong(low > Math.min(open, close) ? LOW : HIGH, "open and close must be from low to high");
         }
-        if (low == high && numbers.read(line, VOLUME).signum() == 0) {
+        if (low == high && numbers.read(line, line.heading(baseVolume)).signum() == 0) {
             return;
         }
         final BigDecimal lot = BigDecimal.valueOf(market.lotBaseUnits(), market.base().decimals());
-        final long lots = steps(line, VOLUME, lot);
-        final long value = line.text(VALUE).isEmpty()
+        final long lots = steps(line, baseVolume, lot);
+        final long value = line.text(quoteVolume).isEmpty()
             ? BigDecimal.valueOf(close).multiply(BigDecimal.valueOf(lots))
                 .multiply(BigDecimal.valueOf(market.quoteUnitsPerTickLot()))
                 .min(BigDecimal.valueOf(Long.MAX_VALUE)).longValueExact()
-            : steps(line, VALUE, BigDecimal.valueOf(1, market.quote().decimals()));
+            : steps(line, quoteVolume, BigDecimal.valueOf(1, market.quote().decimals()));
         final long tradeCount = line.text(COUNT).isEmpty() ? 1 : steps(line, COUNT, BigDecimal.ONE);
         barCount++;
         volume = volume.add(lot.multiply(BigDecimal.valueOf(lots)));
@@ -160,7 +199,7 @@ final class BarImport implements PastBars.Source {
 
     private long ticks(final Line line, final Column column) {
         final BigDecimal tick = BigDecimal.valueOf(market.tickQuoteUnits(), market.quote().decimals());
-        final BigDecimal price = numbers.read(line, column);
+        final BigDecimal price = numbers.read(line, line.heading(column));
         final long ticks = steps(line, column, price, tick);
         if (tick.multiply(BigDecimal.valueOf(ticks)).subtract(price).abs().compareTo(price.multiply(ROUNDING_MAX)) > 0) {
             throw line.wrong(column,
@@ -170,7 +209,7 @@ final class BarImport implements PastBars.Source {
     }
 
     private long steps(final Line line, final Column column, final BigDecimal step) {
-        return steps(line, column, numbers.read(line, column), step);
+        return steps(line, column, numbers.read(line, line.heading(column)), step);
     }
 
     /** Rounds to the nearest step, but to no less than one. */

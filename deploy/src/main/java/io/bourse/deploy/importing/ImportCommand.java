@@ -5,8 +5,10 @@ import io.bourse.deploy.config.TargetOption;
 import io.bourse.deploy.process.StartupException;
 import io.bourse.deploy.servers.RunFile;
 import io.bourse.deploy.servers.Stores;
+import io.bourse.gateway.sheets.Spellings;
 import io.bourse.persistence.admin.PastBars;
 import io.bourse.persistence.database.Postgres;
+import io.bourse.persistence.query.Overview;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -55,22 +57,24 @@ public final class ImportCommand implements Callable<Integer> {
     @Option(names = "--named", paramLabel = "SYMBOL", description = "For candles: what the file calls that market.")
     private String named;
 
-    @Option(names = "--undo", description = "For candles, in place of a file: remove all that were imported for the market.")
+    @Option(names = "--undo", description = "Take back the users or balances of the file, while their money is unused. " +
+        "For candles, give no file: all that were imported for the market are removed.")
     private boolean isUndo;
 
     @Override
     public Integer call() {
         requireFittingOptions();
+        final String verb = isUndo ? "undone" : "imported";
         final Postgres postgres = Stores.of(target).postgres();
         try {
-            System.out.println(isUndo
+            System.out.println(file == null
                 ? String.format(Locale.ROOT, "%,d imported bars removed", PastBars.removeAll(postgres, symbol)) : run(postgres));
             return 0;
         } catch (final IllegalArgumentException wrong) {
-            throw new StartupException((isUndo ? "" : file + ": ") + wrong.getMessage() + "; nothing was imported", wrong);
+            throw new StartupException((file == null ? "" : file + ":\n") + wrong.getMessage() + "; nothing was " + verb, wrong);
         } catch (final IllegalStateException interrupted) {
-            throw new StartupException(file + ": " + interrupted.getMessage() + "; other lines may have been imported. " +
-                "The same command again imports the rest", interrupted);
+            throw new StartupException(file + ": " + interrupted.getMessage() + "; other lines may have been " + verb +
+                ". The same command again does the rest", interrupted);
         } catch (final SQLException e) {
             throw new StartupException("PostgreSQL rejected the request: " + e.getMessage() + "; nothing was imported", e);
         } catch (final UncheckedIOException e) {
@@ -80,12 +84,12 @@ public final class ImportCommand implements Callable<Integer> {
 
     private void requireFittingOptions() {
         final String wrong;
-        if (kind != Kind.BARS && (symbol != null || named != null || isUndo || spellings.isOfTimes())) {
-            wrong = "--market, --named, --undo, --time-zone and --date-order are only for bars";
+        if (kind != Kind.BARS && (symbol != null || named != null || spellings.isOfTimes())) {
+            wrong = "--market, --named, --time-zone and --date-order are only for bars";
         } else if (kind == Kind.BARS && symbol == null) {
             wrong = "bars need --market";
-        } else if (isUndo) {
-            wrong = file != null || isDryRun ? "--undo takes neither a file nor --dry-run" : null;
+        } else if (isUndo && kind == Kind.BARS) {
+            wrong = file != null || isDryRun ? "for bars, --undo takes neither a file nor --dry-run" : null;
         } else {
             wrong = file == null ? "the file is missing" : null;
         }
@@ -102,8 +106,18 @@ public final class ImportCommand implements Callable<Integer> {
         }
         try (ClusterOperator members = RunFile.connect(target)) {
             final Batches batches = new Batches(members);
-            return kind == Kind.USERS ? new UserImport(file, batches).run(isDryRun)
-                : new BalanceImport(file, spellings, batches, postgres).run(isDryRun);
+            try (Overview overview = new Overview(postgres)) {
+                if (isUndo || kind == Kind.BALANCES) {
+                    batches.awaitStored(postgres);
+                }
+                if (kind == Kind.USERS) {
+                    final UserImport users = new UserImport(new UserFile(file, spellings), batches);
+                    return isUndo ? users.undo(overview.holdings(), isDryRun) : users.run(isDryRun);
+                }
+                final BalanceImport balances =
+                    new BalanceImport(new BalanceFile(file, spellings, overview.assets()), batches, overview.holdings());
+                return isUndo ? balances.undo(isDryRun) : balances.run(isDryRun);
+            }
         }
     }
 }

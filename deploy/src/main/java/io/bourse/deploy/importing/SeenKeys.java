@@ -1,5 +1,9 @@
 package io.bourse.deploy.importing;
 
+import io.bourse.gateway.sheets.Column;
+import io.bourse.gateway.sheets.Sheet;
+import io.bourse.gateway.sheets.Sheet.Line;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.foreign.Arena;
@@ -31,7 +35,7 @@ final class SeenKeys implements AutoCloseable {
     }
 
     /** Refuses a line whose key an earlier one has. */
-    void requireNew(final Sheet.Line line, final Sheet.Column column, final String key, final String what) {
+    void requireNew(final Sheet.Line line, final Column column, final String key, final String what) {
         final UUID hash = UUID.nameUUIDFromBytes(key.getBytes(StandardCharsets.UTF_8));
         long index = Math.floorMod(hash.getLeastSignificantBits(), slots) * WORDS;
         while (word(index + 2) != 0) {
@@ -42,7 +46,7 @@ final class SeenKeys implements AutoCloseable {
         }
         table.setAtIndex(ValueLayout.JAVA_LONG, index, hash.getMostSignificantBits());
         table.setAtIndex(ValueLayout.JAVA_LONG, index + 1, hash.getLeastSignificantBits());
-        table.setAtIndex(ValueLayout.JAVA_LONG, index + 2, line.number);
+        table.setAtIndex(ValueLayout.JAVA_LONG, index + 2, line.number());
     }
 
     private long word(final long index) {

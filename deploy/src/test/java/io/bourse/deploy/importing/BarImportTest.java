@@ -2,6 +2,9 @@ package io.bourse.deploy.importing;
 
 import io.bourse.client.Asset;
 import io.bourse.client.Instrument;
+import io.bourse.gateway.sheets.Numbers;
+import io.bourse.gateway.sheets.Sheet;
+import io.bourse.gateway.sheets.Spellings;
 import io.bourse.persistence.query.History.KlineRow;
 import io.bourse.schema.InstrumentState;
 import org.junit.jupiter.api.Test;
@@ -56,6 +59,11 @@ final class BarImportTest {
             "Trades,Note,Quote Volume,VOLUME,Close,Low,High,Open,Date,Time\n" +
                 "17,\"a, b\",26900.25,1300.5,20.9,19.8,21.25,20.1,06.05.2024,09:00+02:00",
             HEADER + ROW.replace("2024-05-06 07:00:00+00", "\"May 6, 2024 7:00 AM UTC\"").replace("TIN_EUR", "tin/eur"),
+            HEADER.replace("start", "Date(UTC)") + ROW.replace(":00+00", ":00"),
+            HEADER.replace("start", "Time (UTC+8)") + ROW.replace("07:00:00+00", "15:00"),
+            HEADER.replace("start", "Local time") + ROW.replace("2024-05-06 07:00:00+00", "06.05.2024 08:00:00.000 GMT+0100"),
+            HEADER.replace("volume,quote_volume", "Volume TIN,Volume EUR") + ROW,
+            HEADER.replace("volume,quote_volume", "Volume (€),Volume") + ROW.replace("1300.5,26900.25", "26900.25,1300.5"),
             START_MS + BINANCE,
             START_MS + "000" + BINANCE,
             "open_time,open,high,low,close,volume,close_time,quote_volume,count,taker_buy_volume,taker_buy_quote_volume," +
@@ -103,6 +111,9 @@ final class BarImportTest {
         1300.5     | 1,300.5      | line 2 has 11 cells, the header 10
         1300.5     | "1300.5      | line 2: a quote is not closed
         high       | top          | a header must name the columns start, open, high, low, close, volume, but line 1 lacks high
+        ,volume    | ,Vol (EUR)   | line 2, column Vol (EUR): its unit is EUR, but TIN is needed
+        close      | Close (USD)  | line 2, column Close (USD): its unit is USD, but EUR is needed
+        quote_     | coin_        | line 2, column coin_volume: it is not used, but could hold the volume
         symbol     | open         | line 1 has two columns open""")
     void shouldNameLineColumnAndCause(final String right, final String wrong, final String message) {
         assertRefused((HEADER + ROW).replace(right, wrong), message);

@@ -32,13 +32,25 @@ final class Passwords {
     private static final Pattern ARGON2 =
         Pattern.compile("[$]argon2(?:id|i)[$]v=19[$]m=([0-9]{2,6}),t=(?:[1-9]|10),p=[1-8]([$][A-Za-z0-9+/]{11,171}){2}");
     private static final int IMPORTED_KIB_MAX = 64 * 1024;
+    private static final int BCRYPT_BYTES_MAX = 72;
 
     private final Argon2Function argon2 =
         Argon2Function.getInstance(MEMORY_KIB, ITERATIONS, PARALLELISM, HASH_LENGTH, Argon2.ID);
 
     static boolean isUsable(final String hash) {
-        final Matcher argon = ARGON2.matcher(hash);
-        return BCRYPT.matcher(hash).matches() || argon.matches() && Integer.parseInt(argon.group(1)) <= IMPORTED_KIB_MAX;
+        final Matcher argon = ARGON2.matcher(standard(hash));
+        if (argon.matches()) {
+            return Integer.parseInt(argon.group(1)) <= IMPORTED_KIB_MAX;
+        }
+        return BCRYPT.matcher(standard(hash)).matches() || Pbkdf2Hash.parse(hash).isPresent();
+    }
+
+    /** Whether an imported hash that a password has matched is to be replaced. bcrypt has not checked the end of a long one. */
+    static boolean isReplaceable(final String hash, final String password) {
+        if (BCRYPT.matcher(standard(hash)).matches()) {
+            return password.getBytes(StandardCharsets.UTF_8).length < BCRYPT_BYTES_MAX;
+        }
+        return !hash.startsWith("$argon2id$");
     }
 
     String hash(final String password) {
@@ -47,9 +59,15 @@ final class Passwords {
 
     /** Whether the password matches the hash. A null hash never matches but takes as long to check. */
     boolean matches(final String password, final String hash) {
-        final String compared = hash == null ? NOBODY : hash;
-        final boolean matches = (BCRYPT.matcher(compared).matches() ? BcryptFunction.getInstanceFromHash(compared)
-            : Argon2Function.getInstanceFromHash(compared)).check(password, compared);
+        final String compared = hash == null ? NOBODY : standard(hash);
+        final boolean matches = Pbkdf2Hash.parse(compared).map(it -> it.matches(password))
+            .orElseGet(() -> (BCRYPT.matcher(compared).matches() ? BcryptFunction.getInstanceFromHash(compared)
+                : Argon2Function.getInstanceFromHash(compared)).check(password, compared));
         return matches && hash != null;
+    }
+
+    /** Removes the prefixes of Django. Other programs compute $2a$ like $2b$, but Password4j does so only for ASCII. */
+    private static String standard(final String hash) {
+        return hash.replaceFirst("^(argon2|bcrypt[$])(?=[$])", "").replace("$2a$", "$2b$");
     }
 }

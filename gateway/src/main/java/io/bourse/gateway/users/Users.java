@@ -3,13 +3,16 @@ package io.bourse.gateway.users;
 import io.bourse.accounts.data.Command;
 import io.bourse.accounts.data.Index;
 import io.bourse.accounts.data.Message.Page;
+import io.bourse.accounts.data.Refusal;
 import io.bourse.accounts.data.Row;
 import io.bourse.persistence.database.SecretFile;
+import io.bourse.schema.ResultCode;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.text.Normalizer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
@@ -21,6 +24,11 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
 
+import static io.bourse.gateway.identity.Access.CUSTODY;
+import static io.bourse.gateway.identity.Access.OPERATE;
+import static io.bourse.gateway.identity.Access.READ;
+import static io.bourse.gateway.identity.Access.WITHDRAW;
+
 /**
  * Users and their credentials. Every call may wait for the cluster, so call it on worker threads; it fails like those of
  * {@link Registry}. Passwords enter the log as argon2id hashes, secrets encrypted with the master key of the instance.
@@ -30,8 +38,10 @@ public final class Users {
     public static final int USERNAME_LENGTH_MAX = 64;
     /** Maximum length of a password in characters. */
     public static final int PASSWORD_LENGTH_MAX = Passwords.LENGTH_MAX;
-    /** The names that traders can choose. */
-    public static final Pattern TRADER_NAME = Pattern.compile("[A-Za-z0-9_.@+-]{3,64}");
+    /** The names that traders can choose. Greek and Cyrillic letters would let one name look like another. */
+    private static final Pattern TRADER_NAME = Pattern.compile("[A-Za-zÀ-ÖØ-öø-žẞ\\p{IsHan}0-9_.@+-]{3,64}|\\p{IsHan}{2}");
+    /** The same in words. */
+    public static final String TRADER_NAME_RULE = "3 to 64 Latin letters, Chinese characters, digits or one of _.@+-";
 
     private static final KeyTerms SIGN_UP = new KeyTerms("sign-up", Role.USER.scopes(), null);
 
@@ -314,7 +324,7 @@ public final class Users {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(secrets.tag(text));
     }
 
-    /** Whether log-ins can check this hash of another exchange: argon2 or bcrypt, at a cost that a gateway can bear. */
+    /** Whether log-ins can check this hash of another exchange: argon2, bcrypt or PBKDF2, at a cost that a gateway can bear. */
     public static boolean isUsableHash(final String hash) {
         return Passwords.isUsable(hash);
     }
@@ -331,7 +341,25 @@ public final class Users {
         final boolean possible = password != null && isPassword(password);
         final boolean matches = passwords.matches(
             possible ? password : "impossible", possible ? found.map(page -> page.owner().passwordHash()).orElse(null) : null);
-        return matches ? found.map(Users::user) : Optional.empty();
+        if (!matches) {
+            return Optional.empty();
+        }
+        rehash(found.orElseThrow().owner(), password);
+        return found.map(Users::user);
+    }
+
+    private void rehash(final Row.User user, final String password) {
+        if (!Passwords.isReplaceable(user.passwordHash(), password)) {
+            return;
+        }
+        try {
+            registry.executeUnless(Refusal.USED, new Command.RehashPassword(user.userId(), user.passwordHash(), hash(password)));
+        } catch (final RefusedException refused) {
+            // Members of release 0.9.0 do not know the command, so a login after their upgrade does it.
+            if (refused.code() != ResultCode.MALFORMED) {
+                throw refused;
+            }
+        }
     }
 
     private static Command creation(
@@ -351,6 +379,11 @@ public final class Users {
         return new User(row.userId(), row.username(), row.accountId(), Role.valueOf(row.role()), row.demo(),
             page.standing().isFrozen(), page.standing().isTradingBlocked(), page.standing().masterAccountId(),
             row.sessionEpoch(), page.standing().level());
+    }
+
+    /** Whether a trader may have this name. */
+    public static boolean isTraderName(final String text) {
+        return isUsername(text) && TRADER_NAME.matcher(Normalizer.normalize(text, Normalizer.Form.NFC)).matches();
     }
 
     static boolean isUsername(final String text) {

@@ -67,8 +67,8 @@ final class SignUpResource {
             services.signUpLimit().onSignUp(network);
             return signUp(call, null, null);
         }
-        if (!Users.TRADER_NAME.matcher(username).matches()) {
-            throw RequestError.badRequest("BAD_USERNAME", "A username must have 3 to 64 letters, digits or one of _.@+-.");
+        if (!Users.isTraderName(username)) {
+            throw RequestError.badRequest("BAD_USERNAME", "A username must have " + Users.TRADER_NAME_RULE + ".");
         }
         checkedPassword(password);
         services.signUpLimit().onSignUp(network);

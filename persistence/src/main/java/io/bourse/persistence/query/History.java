@@ -1,6 +1,7 @@
 package io.bourse.persistence.query;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.bourse.accounts.data.Row.Payout;
 import io.bourse.client.EventCheckpoint;
 import io.bourse.persistence.database.CheckpointTable;
 import io.bourse.persistence.database.KlineInterval;
@@ -37,6 +38,7 @@ import static io.bourse.persistence.jooq.Tables.BALANCES;
 import static io.bourse.persistence.jooq.Tables.CORRECTIONS;
 import static io.bourse.persistence.jooq.Tables.LEDGER_ENTRIES;
 import static io.bourse.persistence.jooq.Tables.LEDGER_PAGE;
+import static io.bourse.persistence.jooq.Tables.PAYOUTS;
 import static io.bourse.persistence.jooq.Tables.PREVENTED_MATCHES;
 import static io.bourse.persistence.jooq.Tables.TRADES;
 import static io.bourse.persistence.jooq.Tables.TRANSFERS;
@@ -415,8 +417,11 @@ public final class History implements AutoCloseable {
      * @param isHeld true for those that need approval, are paused or whose account is blocked, false for those that may be paid
      */
     public List<TransferRow> pendingWithdrawals(final long afterWithdrawalId, final int limit, final boolean isHeld) {
+        // A customer can cancel a bank withdrawal until it is exported, so no custodian may pay it from this list.
+        final Condition isByBank = DSL.exists(DSL.selectOne().from(PAYOUTS)
+            .where(PAYOUTS.WITHDRAWAL_ID.eq(TRANSFERS.WITHDRAWAL_ID), PAYOUTS.NETWORK.eq(Payout.BANK)));
         return pendingWithdrawals(TRANSFERS.WITHDRAWAL_ID.gt(afterWithdrawalId)
-            .and(isHeld ? HELD : HELD.not().and(WITHDRAWAL_ADDRESSES.NETWORK.isNull())), limit);
+            .and(isHeld ? HELD : HELD.not().and(WITHDRAWAL_ADDRESSES.NETWORK.isNull()).andNot(isByBank)), limit);
     }
 
     /**

@@ -11,6 +11,7 @@ import org.jooq.DSLContext;
 import org.jooq.Record;
 import org.jooq.Record1;
 import org.jooq.Select;
+import org.jooq.Table;
 import org.jooq.TableField;
 import org.jooq.impl.DSL;
 
@@ -35,6 +36,7 @@ import static io.bourse.persistence.jooq.Tables.DEPOSITS;
 import static io.bourse.persistence.jooq.Tables.DEPOSIT_ADDRESSES;
 import static io.bourse.persistence.jooq.Tables.FEE_RATES;
 import static io.bourse.persistence.jooq.Tables.INSTRUMENTS;
+import static io.bourse.persistence.jooq.Tables.MAILBOXES;
 import static io.bourse.persistence.jooq.Tables.ORDERS;
 import static io.bourse.persistence.jooq.Tables.PAYOUTS;
 import static io.bourse.persistence.jooq.Tables.SESSIONS;
@@ -54,6 +56,10 @@ public final class Overview implements AutoCloseable {
 
     /** The size of its pool. */
     public static final int CONNECTIONS_MAX = 4;
+    /** Text has no index, so a search of the audit log reads only so many entries. */
+    private static final int SEARCHED_ENTRIES_MAX = 100_000;
+    private static final int SEARCHED_USERS_MAX = 20;
+    private static final int SIGN_UPS_MAX = 10_000;
     /** Inline, as in the index of the account ids. */
     private static final Condition HAS_ACCOUNT = USERS.ACCOUNT_ID.gt(DSL.inline(0L));
 
@@ -85,14 +91,21 @@ public final class Overview implements AutoCloseable {
     /**
      * Traders with an account id below {@code beforeAccountId}, newest first.
      *
-     * @param search the start of a name, or a whole user id, account id, order id, API key, address or transaction id; null for
-     * all
+     * @param search the start of a name or email address, or a whole user id, account id, order id, API key, address or
+     *               transaction id; null for all
      */
     public List<Person> traders(final String search, final long beforeAccountId, final int limit) {
         return dsl.select().from(USERS).leftJoin(ACCOUNTS).on(ACCOUNTS.ACCOUNT_ID.eq(USERS.ACCOUNT_ID))
             .where(HAS_ACCOUNT).and(USERS.ACCOUNT_ID.lt(beforeAccountId))
             .and(search == null ? DSL.noCondition() : matches(search))
             .orderBy(USERS.ACCOUNT_ID.desc()).limit(limit).fetch(Overview::person);
+    }
+
+    /** The number of customers among the newest accounts who have come since a time. */
+    public int signUpsSince(final Instant time) {
+        final Table<?> newest = dsl.select(USERS.CREATED).from(USERS).where(HAS_ACCOUNT, USERS.MASTER_USER_ID.isNull())
+            .orderBy(USERS.ACCOUNT_ID.desc()).limit(SIGN_UPS_MAX).asTable();
+        return dsl.fetchCount(newest, newest.field(USERS.CREATED).ge(time.atOffset(ZoneOffset.UTC)));
     }
 
     /** The open sessions of all users, newest first. */
@@ -112,13 +125,16 @@ public final class Overview implements AutoCloseable {
      * @param beforeEntryId Long.MAX_VALUE to begin with the newest
      * @param userId        originator; null for all
      * @param subject       null for all
+     * @param search        a customer as in {@link #traders}, or text in an entry; null for all
      */
-    public List<Audited> audit(final long beforeEntryId, final UUID userId, final String subject, final int limit) {
+    public List<Audited> audit(
+        final long beforeEntryId, final UUID userId, final String subject, final String search, final int limit) {
         return dsl.select().from(AUDIT_LOG)
             .leftJoin(AUDIT_OUTCOMES).on(AUDIT_OUTCOMES.ENTRY_ID.eq(AUDIT_LOG.ENTRY_ID))
             .where(AUDIT_LOG.ENTRY_ID.lt(beforeEntryId))
             .and(userId == null ? DSL.noCondition() : AUDIT_LOG.USER_ID.eq(userId))
             .and(subject == null ? DSL.noCondition() : AUDIT_LOG.SUBJECT.eq(subject))
+            .and(search == null ? DSL.noCondition() : mentions(search, beforeEntryId))
             .orderBy(AUDIT_LOG.ENTRY_ID.desc()).limit(Math.clamp(limit, 0, ENTRIES_MAX))
             .fetch(row -> new Audited(AccountTable.read(Row.AuditEntry.class, row),
                 row.get(AUDIT_OUTCOMES.OUTCOME) == null ? null : AccountTable.read(Row.AuditOutcome.class, row)));
@@ -134,6 +150,11 @@ public final class Overview implements AutoCloseable {
     /** Deposits and withdrawals on networks. */
     public WalletHistory wallets() {
         return new WalletHistory(dsl);
+    }
+
+    /** Balances and payments of many users at once. */
+    public Holdings holdings() {
+        return new Holdings(dsl);
     }
 
     /** Statements, revenue and liabilities. */
@@ -202,12 +223,27 @@ public final class Overview implements AutoCloseable {
             Boolean.TRUE.equals(row.get(ACCOUNTS.BLOCKED)), Boolean.TRUE.equals(row.get(ACCOUNTS.TRADING_BLOCKED)));
     }
 
+    private Condition mentions(final String search, final long beforeEntryId) {
+        final long oldestId = dsl.select(AUDIT_LOG.ENTRY_ID).from(AUDIT_LOG).where(AUDIT_LOG.ENTRY_ID.lt(beforeEntryId))
+            .orderBy(AUDIT_LOG.ENTRY_ID.desc()).offset(SEARCHED_ENTRIES_MAX).limit(1)
+            .fetchOptional(AUDIT_LOG.ENTRY_ID).orElse(0L);
+        final var users = dsl.selectFrom(USERS).where(matches(search)).limit(SEARCHED_USERS_MAX).fetch();
+        users.addAll(dsl.fetch(USERS, USERS.USERNAME_KEY.eq("operator:" + Row.User.keyOf(search))));
+        return AUDIT_LOG.ENTRY_ID.gt(oldestId).and(DSL.or(AUDIT_LOG.USER_ID.in(users.getValues(USERS.USER_ID)),
+            AUDIT_LOG.SUBJECT.in(users.map(user -> user.getUserId().toString())),
+            AUDIT_LOG.SUBJECT.in(users.getValues(USERS.USERNAME_KEY)),
+            DSL.function("concat_ws", String.class, DSL.inline(" "), AUDIT_LOG.ACTION, AUDIT_LOG.SUBJECT, AUDIT_LOG.ADDRESS,
+                AUDIT_LOG.REQUEST, AUDIT_OUTCOMES.OUTCOME).containsIgnoreCase(search)));
+    }
+
     /** Each kind of text has its own index, which one condition with "or" would not use. */
     private Condition matches(final String search) {
         final String lower = search.toLowerCase(Locale.ROOT);
         final List<Select<Record1<UUID>>> found = new ArrayList<>(List.of(
             DSL.select(USERS.USER_ID).from(USERS).where(USERS.USERNAME_KEY.like(
                 DSL.inline(DSL.escape(Row.User.keyOf(search), '\\') + "%"))),
+            DSL.select(MAILBOXES.USER_ID).from(MAILBOXES)
+                .where(DSL.lower(MAILBOXES.ADDRESS).like(DSL.inline(DSL.escape(lower, '\\') + "%"))),
             DSL.select(API_KEYS.USER_ID).from(API_KEYS).where(API_KEYS.API_KEY.eq(search)),
             DSL.select(DEPOSIT_ADDRESSES.USER_ID).from(DEPOSIT_ADDRESSES).where(DSL.lower(DEPOSIT_ADDRESSES.ADDRESS).eq(lower)),
             DSL.select(WITHDRAWAL_ADDRESSES.USER_ID).from(WITHDRAWAL_ADDRESSES)

@@ -5,9 +5,11 @@ import io.bourse.persistence.database.AccountTable;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
+import org.jooq.Records;
 import org.jooq.Table;
 import org.jooq.impl.DSL;
 
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
@@ -30,6 +32,10 @@ public final class WalletHistory {
      */
     public record Query(long accountId, String asset, List<String> statuses, Instant from, Instant before, int offset,
         int limit) {
+    }
+
+    /** The open bank withdrawals of an asset in one batch, or with a null name those that wait for one. */
+    public record BankBatch(String asset, String name, int count, BigDecimal netAmount) {
     }
 
     WalletHistory(final DSLContext dsl) {
@@ -59,6 +65,14 @@ public final class WalletHistory {
         return dsl.selectFrom(PAYOUTS).where("status " + (areOpen ? "not in" : "in") + " ('SETTLED', 'REJECTED')")
             .orderBy(areOpen ? PAYOUTS.WITHDRAWAL_ID.asc() : PAYOUTS.WITHDRAWAL_ID.desc()).limit(limit)
             .fetch(row -> AccountTable.read(Row.Payout.class, row));
+    }
+
+    /** The batches with open withdrawals, oldest first. */
+    public List<BankBatch> bankBatches(final int limit) {
+        return dsl.select(PAYOUTS.ASSET, PAYOUTS.SLOT, DSL.count(), DSL.sum(PAYOUTS.AMOUNT.minus(PAYOUTS.FEE))).from(PAYOUTS)
+            .where("status in ('WAITING', 'PAYING')").and(PAYOUTS.NETWORK.eq(Row.Payout.BANK))
+            .groupBy(PAYOUTS.ASSET, PAYOUTS.SLOT).orderBy(DSL.min(PAYOUTS.WITHDRAWAL_ID)).limit(limit)
+            .fetch(Records.mapping(BankBatch::new));
     }
 
     /** The payouts whose newest or final transaction this is. */

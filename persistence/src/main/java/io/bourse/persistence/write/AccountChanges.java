@@ -122,6 +122,7 @@ final class AccountChanges {
             DSL.select(WITHDRAWAL_TARGETS.ADDRESS_ID).from(WITHDRAWAL_TARGETS).where(WITHDRAWAL_TARGETS.USER_ID.eq(userId)));
         dsl.update(WITHDRAWAL_ADDRESSES).set(WITHDRAWAL_ADDRESSES.NAME, "")
             .set(WITHDRAWAL_ADDRESSES.ADDRESS, DSL.when(wasPaid, WITHDRAWAL_ADDRESSES.ADDRESS).otherwise(""))
+            .set(WITHDRAWAL_ADDRESSES.MEMO, DSL.when(wasPaid, WITHDRAWAL_ADDRESSES.MEMO))
             .where(WITHDRAWAL_ADDRESSES.USER_ID.eq(userId)).execute();
     }
 }

@@ -1,4 +1,4 @@
-package io.bourse.deploy.importing;
+package io.bourse.gateway.sheets;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -10,8 +10,6 @@ import java.io.Writer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 
 /** Finds the encoding of a text file. */
 final class Encodings {
@@ -22,11 +20,8 @@ final class Encodings {
     }
 
     /** UTF-16 or UTF-8, or else what Excel writes in western Europe and America. */
-    static Charset of(final Path file) {
-        try (InputStream bytes = Files.newInputStream(file)) {
-            if (!Files.isRegularFile(file)) {
-                throw new IllegalArgumentException("it is no plain file, but is read several times: save it first");
-            }
+    static Charset of(final Source source) {
+        try (InputStream bytes = source.open()) {
             final String start = new String(bytes.readNBytes(START_LENGTH), StandardCharsets.ISO_8859_1);
             if (start.matches("(?s)(PK\\x03|\\x1f\\x8b|\\xd0\\xcf|PAR1).*")) {
                 throw new IllegalArgumentException("it is a workbook or a packed file: unpack it, or save it as CSV");
@@ -37,7 +32,7 @@ final class Encodings {
             if (start.startsWith("\u00fe\u00ff") || start.indexOf(0) >= 0) {
                 return StandardCharsets.UTF_16BE;
             }
-            try (Reader strict = Files.newBufferedReader(file)) {
+            try (Reader strict = new InputStreamReader(source.open(), StandardCharsets.UTF_8.newDecoder())) {
                 strict.transferTo(Writer.nullWriter());
                 return StandardCharsets.UTF_8;
             } catch (final CharacterCodingException other) {
@@ -49,8 +44,8 @@ final class Encodings {
     }
 
     /** Begins after a byte-order mark. */
-    static Reader reader(final Path file, final Charset charset) throws IOException {
-        final Reader reader = new BufferedReader(new InputStreamReader(Files.newInputStream(file), charset));
+    static Reader reader(final Source source, final Charset charset) throws IOException {
+        final Reader reader = new BufferedReader(new InputStreamReader(source.open(), charset));
         reader.mark(1);
         if (reader.read() != BYTE_ORDER_MARK) {
             reader.reset();

@@ -1,8 +1,7 @@
-package io.bourse.deploy.importing;
+package io.bourse.gateway.sheets;
 
-import io.bourse.deploy.importing.Sheet.Column;
-import io.bourse.deploy.importing.Sheet.Line;
-import io.bourse.deploy.importing.Spellings.DateOrder;
+import io.bourse.gateway.sheets.Sheet.Line;
+import io.bourse.gateway.sheets.Spellings.DateOrder;
 
 import java.math.BigDecimal;
 import java.time.DateTimeException;
@@ -18,12 +17,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads the times of a file: counted from 1970, or written as dates. All dates have day and month in the same order. */
-final class Times {
+public final class Times {
+    private static final String ZONE = "Z|UTC|GMT|(?:UTC|GMT)?[-+][0-9]{1,2}(?::?[0-9]{2})?";
     private static final Pattern COUNTED = Pattern.compile("([0-9]{9,19})([.,]0*)?");
     private static final Pattern WRITTEN = Pattern.compile("(?i)(?:(?<y>(?:19|20)[0-9]{2})(?<m>[0-9]{2})(?<d>[0-9]{2})|" +
         "(?<a>[0-9]{1,4}|[a-z]{3,9})(?<mark>[-/. ]) ?(?<b>[0-9]{1,2}|[a-z]{3,9})(?:[-/. ]|[,.] )(?<c>[0-9]{1,4}))" +
         "(?:(?:T|,?\\h+)(?<hour>[0-9]{1,2}):(?<minute>[0-9]{2})(?::(?<second>[0-9]{2})(?:[.,]0+)?)?\\h*(?<half>[AP]M)?)?" +
-        "\\h*(?<zone>Z|UTC|GMT|[-+][0-9]{2}(?::?[0-9]{2})?)?");
+        "\\h*(?<zone>" + ZONE + ")?");
     /** Digits of a time in ms between 2001 and 2286. */
     private static final int MS_DIGITS = 13;
     private static final int CENTURY = 100;
@@ -32,13 +32,14 @@ final class Times {
     private DateOrder order;
     private String reading;
 
-    Times(final Spellings spellings) {
+    /** Begins with what the options say. */
+    public Times(final Spellings spellings) {
         zone = spellings.zone;
         order = spellings.dateOrder;
     }
 
     /** To be called for each time before the first is read. */
-    void survey(final String text) {
+    public void survey(final String text) {
         final Matcher parts = WRITTEN.matcher(text);
         if (order == null && parts.matches() && isOfTwoNumbers(parts)) {
             order = Integer.parseInt(parts.group("a")) > Month.values().length ? DateOrder.DMY
@@ -47,12 +48,12 @@ final class Times {
     }
 
     /** How the last time was understood. */
-    String reading() {
+    public String reading() {
         return reading;
     }
 
     /** Reads a time as ms since 1970. A date alone is a day of UTC, as all daily bars are. */
-    long read(final Line line, final Column column, final String text) {
+    public long read(final Line line, final Heading column, final String text) {
         final Matcher counted = COUNTED.matcher(text);
         if (counted.matches()) {
             final int thousands = Math.floorDiv(counted.group(1).length() - MS_DIGITS + 1, 3);
@@ -66,14 +67,40 @@ final class Times {
                 : " is no time such as 2025-03-04 10:00:00Z or 1741082400000"));
         }
         try {
-            return written(parts);
+            return written(line, column, parts);
         } catch (final DateTimeException | NumberFormatException wrong) {
             throw line.wrong(column, text + ": " + wrong.getMessage());
         }
     }
 
-    private long written(final Matcher parts) {
-        final LocalDate date = date(parts);
+    /** Reads the day that a date names, whatever time follows it. */
+    public LocalDate readDay(final Line line, final Heading column) {
+        final Matcher parts = WRITTEN.matcher(line.text(column));
+        if (!parts.lookingAt()) {
+            throw line.wrong(column, line.text(column) + " is no date such as 2025-03-04");
+        }
+        try {
+            return date(line, column, parts);
+        } catch (final DateTimeException | NumberFormatException wrong) {
+            throw line.wrong(column, line.text(column) + ": " + wrong.getMessage());
+        }
+    }
+
+    /** The zone of times that have none is in their heading, as in Date(UTC), or in the options. */
+    private ZoneId zoneOf(final Line line, final Heading column, final String time) {
+        final boolean isUtc = column.words().contains("utc") || column.words().contains("gmt");
+        final ZoneId named = column.unit().matches(ZONE) ? ZoneId.of(column.unit()) : isUtc ? ZoneId.of("UTC") : zone;
+        if (named == null) {
+            throw line.unclear(column, time + ": the time has no zone", "say --time-zone UTC, or another such as Europe/Berlin");
+        }
+        if (zone != null && !zone.normalized().equals(named.normalized())) {
+            throw line.unclear(column, "the heading names another zone than --time-zone", "leave one of them out");
+        }
+        return named;
+    }
+
+    private long written(final Line line, final Heading column, final Matcher parts) {
+        final LocalDate date = date(line, column, parts);
         if (parts.group("hour") == null) {
             reading = "days of UTC";
             return date.atStartOfDay().toInstant(ZoneOffset.UTC).toEpochMilli();
@@ -83,10 +110,8 @@ final class Times {
             parts.group("half") == null ? hour : hour % 12 + ("PM".equalsIgnoreCase(parts.group("half")) ? 12 : 0),
             Integer.parseInt(parts.group("minute")),
             parts.group("second") == null ? 0 : Integer.parseInt(parts.group("second"))));
-        final ZoneId own = parts.group("zone") == null ? zone : ZoneId.of(parts.group("zone").toUpperCase(Locale.ROOT));
-        if (own == null) {
-            throw new DateTimeException("the time has no zone: say --time-zone UTC, or another such as Europe/Berlin");
-        }
+        final ZoneId own = parts.group("zone") == null ? zoneOf(line, column, parts.group())
+            : ZoneId.of(parts.group("zone").toUpperCase(Locale.ROOT));
         if (own.getRules().getValidOffsets(local).size() != 1) {
             throw new DateTimeException("the clocks of " + own + " change at this time: write it with its offset");
         }
@@ -94,7 +119,7 @@ final class Times {
         return local.atZone(own).toInstant().toEpochMilli();
     }
 
-    private LocalDate date(final Matcher parts) {
+    private LocalDate date(final Line line, final Heading column, final Matcher parts) {
         if (parts.group("y") != null) {
             return date(parts.group("y"), parts.group("m"), parts.group("d"));
         }
@@ -106,7 +131,8 @@ final class Times {
         // Nobody writes the month first with points.
         final boolean isOpen = isOfTwoNumbers(parts) && order == null && !parts.group("mark").equals(".");
         if (isOpen && Integer.parseInt(a) != Integer.parseInt(b)) {
-            throw new DateTimeException("the date can be read two ways: say --date-order dmy or --date-order mdy");
+            throw line.unclear(column, parts.group() + ": the date can be read two ways",
+                "say --date-order dmy or --date-order mdy");
         }
         final boolean isMonthFirst = Character.isLetter(a.charAt(0)) || isOfTwoNumbers(parts) && order == DateOrder.MDY;
         return isMonthFirst ? date(parts.group("c"), a, b) : date(parts.group("c"), b, a);
