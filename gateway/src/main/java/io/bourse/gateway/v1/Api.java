@@ -67,6 +67,8 @@ public final class Api {
         routes.addAll(new FundsResource(services).routes());
         routes.addAll(new CustodyResource(services).routes());
         routes.addAll(new NetworkResource(services).routes());
+        routes.addAll(new BankResource(services).routes());
+        routes.addAll(new BankStatementResource(services).routes());
         routes.addAll(new WalletResource(services).routes());
         routes.addAll(new ApprovalResource(services).routes());
         routes.addAll(new CorrectionResource(services).routes());

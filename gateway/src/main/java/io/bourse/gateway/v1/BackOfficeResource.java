@@ -61,6 +61,7 @@ final class BackOfficeResource {
             Stream.of(
                 Route.get("/overview/orders", INSPECT, call -> HttpAnswer.ok(order(call)), Field.id("order_id")),
                 Route.get("/overview/payments", INSPECT, call -> HttpAnswer.ok(payments())),
+                Route.get("/overview/bank-batches", INSPECT, call -> HttpAnswer.ok(bankBatches())),
                 Route.get("/overview/report", INSPECT, call -> HttpAnswer.ok(report(call)), market, Field.integer("from_time"),
                     before),
                 Route.get("/overview/pairs", INSPECT, call -> HttpAnswer.ok(pairs(call)), market, before))).toList();
@@ -97,6 +98,13 @@ final class BackOfficeResource {
                 return new Credit(row.idempotencyId(), asset.symbol(), asset.amountText(row.amount()),
                     TimeUnit.NANOSECONDS.toMillis(row.requestedNs()));
             }), payouts.apply(true), payouts.apply(false));
+    }
+
+    private List<BankBatch> bankBatches() {
+        ReadYourWrites.awaitAll(services);
+        return overview.wallets().bankBatches(ROWS_MAX).stream().map(row ->
+            new BankBatch(row.asset(), row.name(), row.count(), coins(services.catalogue().asset(row.asset()), row.netAmount())))
+            .toList();
     }
 
     private <R, T> List<Owned<T>> owned(final List<R> rows, final Function<R, Long> accountId, final Function<R, T> shown) {
@@ -152,6 +160,9 @@ final class BackOfficeResource {
     }
 
     record Owned<T>(Person user, @JsonUnwrapped T row) {
+    }
+
+    record BankBatch(String asset, String batch, int count, String netQuantity) {
     }
 
     record Credit(UUID id, String asset, String quantity, long timestamp) {

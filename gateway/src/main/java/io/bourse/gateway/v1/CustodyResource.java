@@ -64,7 +64,7 @@ final class CustodyResource {
             Route.get("/api/v1/admin/withdrawals", CUSTODY, many(Withdrawal.class, call -> pending(services, call, false)),
                 Field.id("after"), Field.integer("limit")),
             Route.post("/api/v1/admin/withdrawals/{id}", CUSTODY, one(Finished.class, this::finish), Field.text("outcome"),
-                Field.text("transaction_id")),
+                Field.text("transaction_id"), Field.text("reason")),
             Route.get(PAUSE, INSPECT, one(Pause.class, this::pause)),
             Route.delete(PAUSE, OPERATE, one(Pause.class, this::resume)));
     }
@@ -179,11 +179,22 @@ final class CustodyResource {
         };
         final boolean isSettled = outcome == WithdrawalOutcome.SETTLED;
         final String transactionId = call.parameters().text("transaction_id");
-        final Command.Finish finish = new Command.Finish(id, isSettled, services.isDemo(), transactionId);
-        final Outcome done = StrictControls.isService(call.principal(), Users.Scope.CUSTODY)
-            ? services.registry().execute(finish) : controls.execute(call, finish);
+        final String reason = call.parameters().text("reason");
+        if (reason != null && (isSettled || transactionId != null)) {
+            throw RequestError.badRequest("UNKNOWN_FIELD", "Only a rejection without a transaction_id has a reason.");
+        }
+        if (reason != null && reason.length() > Row.Rejection.REASON_LENGTH_MAX) {
+            throw RequestError.badRequest("FIELD_TOO_LONG", "A reason has at most 200 characters.");
+        }
+        final Outcome done = reason == null ? execute(call, new Command.Finish(id, isSettled, services.isDemo(), transactionId))
+            : execute(call, new Command.Reject(id, reason));
         return new Finished(isSettled ? "Settled Withdrawal" : done.count() == 1 ? "Asked the Wallet to Cancel"
             : "Rejected Withdrawal", Long.toString(id));
+    }
+
+    private <C extends Command & Command.Controlled> Outcome execute(final HttpCall call, final C command) {
+        return StrictControls.isService(call.principal(), Users.Scope.CUSTODY)
+            ? services.registry().execute(command) : controls.execute(call, command);
     }
 
     static long withdrawalId(final HttpCall call) {

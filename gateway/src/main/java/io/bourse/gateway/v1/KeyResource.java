@@ -33,6 +33,9 @@ import static io.bourse.gateway.identity.Access.OPERATE;
 
 /** Lists, creates and revokes API keys. Requires a recent log-in; API keys are refused. */
 final class KeyResource {
+    /** A label in any language. Invisible characters could disguise it. */
+    static final String NAME = "[^\\p{C}\\p{Zl}\\p{Zp}]{0,64}";
+
     private static final String PATH = "/api/v1/keys";
     private static final long DAYS_MAX = 3_650;
     private static final int NETWORKS_MAX = 10;
@@ -121,8 +124,8 @@ final class KeyResource {
 
     /** Checks the name that a user gives to a key or passkey. */
     static String checkedName(final String name) {
-        if (!name.matches("[ -~]{0,64}")) {
-            throw RequestError.badRequest("BAD_NAME", "The name of a key must have at most 64 ASCII characters.");
+        if (!name.matches(NAME)) {
+            throw RequestError.badRequest("BAD_NAME", "A name must have at most 64 visible characters, on one line.");
         }
         return name;
     }

@@ -1,8 +1,10 @@
 package io.bourse.gateway.v1;
 
+import io.bourse.accounts.data.Command;
 import io.bourse.accounts.data.Index;
 import io.bourse.accounts.data.Refusal;
 import io.bourse.accounts.data.Row;
+import io.bourse.accounts.data.Row.Preference.Language;
 import io.bourse.gateway.core.Services;
 import io.bourse.gateway.http.HttpCall;
 import io.bourse.gateway.http.Route;
@@ -11,12 +13,15 @@ import io.bourse.gateway.request.OrNull;
 import io.bourse.gateway.request.Refusals;
 import io.bourse.gateway.request.RequestError;
 import io.bourse.gateway.users.Mailboxes;
+import io.bourse.gateway.users.Users;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 import static io.bourse.gateway.http.Answering.one;
 import static io.bourse.gateway.identity.Access.LOGIN;
 import static io.bourse.gateway.identity.Access.PUBLIC;
+import static io.bourse.gateway.identity.Access.TRADE;
 
 /** The caller's mail address, and the request for a code with which a password is reset. */
 final class MailResource {
@@ -37,6 +42,7 @@ final class MailResource {
                 PresentCredentials.PASSWORD),
             Route.post(PATH + "/confirm", LOGIN, one(Mailbox.class, this::confirm), Field.secret("mail_code")),
             Route.delete(PATH, LOGIN, one(Mailbox.class, this::remove), PresentCredentials.PASSWORD).optionalBody(),
+            Route.post(PATH + "/language", TRADE, one(Done.ForUser.class, this::setLanguage), Field.text("language")),
             Route.post("/api/v1/password-reset/mail", PUBLIC, one(Done.class, this::offerReset), Field.text("username")));
     }
 
@@ -80,8 +86,22 @@ final class MailResource {
         requireMail();
         // Counted like wrong passwords, so that one client cannot have mails sent to all users.
         services.loginDelays().onAttempt("mail " + username, call.request().network());
-        services.users().mailboxes().offerReset(username);
+        services.users().mailboxes().offerReset(services.users().mailboxes().username(username));
         return new Done("Sending Code If The User Has An Address");
+    }
+
+    private Done.ForUser setLanguage(final HttpCall call) {
+        final String code = call.parameters().required("language");
+        final Language language = Stream.of(Language.values()).filter(each -> each.name().equalsIgnoreCase(code)).findFirst()
+            .orElseThrow(() -> RequestError.badRequest("OUT_OF_RANGE", "The language must be en, de or zh."));
+        final Users.User user = UserLookup.byId(services, call.principal().user().userId());
+        if (user.username() == null) {
+            throw RequestError.conflict("NO_USERNAME", "Only a user with a name gets emails.");
+        }
+        if (language != services.users().mailboxes().language(user.userId())) {
+            services.registry().execute(new Command.SetPreference(new Row.Preference(user.userId(), language)));
+        }
+        return new Done.ForUser("Set Language", call.principal().userId());
     }
 
     private void requireMail() {

@@ -1,5 +1,9 @@
 package io.bourse.gateway.v1;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.bourse.accounts.data.Command;
+import io.bourse.accounts.data.Index;
+import io.bourse.accounts.data.PaymentState;
 import io.bourse.accounts.data.Row;
 import io.bourse.client.Asset;
 import io.bourse.gateway.core.Custody;
@@ -8,6 +12,7 @@ import io.bourse.gateway.core.Services;
 import io.bourse.gateway.http.HttpCall;
 import io.bourse.gateway.http.Route;
 import io.bourse.gateway.request.Field;
+import io.bourse.gateway.request.OrMissing;
 import io.bourse.gateway.request.Parameters;
 import io.bourse.gateway.v1.WalletAnswers.Deposit;
 import io.bourse.gateway.v1.WalletAnswers.Network;
@@ -16,13 +21,16 @@ import io.bourse.persistence.query.WalletHistory;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 import static io.bourse.gateway.http.Answering.many;
 import static io.bourse.gateway.http.Answering.one;
 import static io.bourse.gateway.identity.Access.PUBLIC;
 import static io.bourse.gateway.identity.Access.READ;
+import static io.bourse.gateway.identity.Access.WITHDRAW;
 
-/** The networks, and the caller's deposits and withdrawals on them. */
+/** The networks, and the caller's deposits and withdrawals with the state of their payment. */
 final class NetworkResource {
     private static final int ROWS = 100;
     private static final int ROWS_MAX = 1_000;
@@ -43,8 +51,23 @@ final class NetworkResource {
             Route.get("/api/v1/user/deposit-address", READ, one(Address.class, this::address), asset, Field.text("network")),
             Route.get("/api/v1/user/deposits", READ, many(Deposit.class, call ->
                 custody.history().deposits(query(call)).stream().map(row -> Deposit.of(asset(row.asset()), row)).toList()), page),
-            Route.get("/api/v1/user/withdrawals", READ, many(Payout.class, call ->
-                custody.history().payouts(query(call)).stream().map(row -> Payout.of(asset(row.asset()), row)).toList()), page));
+            Route.get("/api/v1/user/withdrawals", READ, many(OwnPayout.class, this::withdrawals), page),
+            Route.delete("/api/v1/user/withdrawals/{id}", WITHDRAW, one(CustodyResource.Finished.class, this::cancel)));
+    }
+
+    private List<OwnPayout> withdrawals(final HttpCall call) {
+        final List<Row.Payout> rows = custody.history().payouts(query(call));
+        final Map<Long, String> reasons = services.registry()
+            .list(Row.Rejection.class, Index.REJECTION.path(call.principal().user().userId())).stream()
+            .collect(Collectors.toMap(Row.Rejection::withdrawalId, Row.Rejection::reason));
+        return rows.stream().map(row -> new OwnPayout(Payout.of(asset(row.asset()), row), row.isCancellable(),
+            row.status() == PaymentState.REJECTED ? reasons.get(row.withdrawalId()) : null)).toList();
+    }
+
+    private CustodyResource.Finished cancel(final HttpCall call) {
+        final long id = CustodyResource.withdrawalId(call);
+        services.registry().execute(new Command.CancelWithdrawal(call.principal().user().userId(), id));
+        return new CustodyResource.Finished("Cancelled Withdrawal", Long.toString(id));
     }
 
     private List<Network> networks() {
@@ -71,5 +94,8 @@ final class NetworkResource {
     }
 
     record Address(String asset, String network, String address) {
+    }
+
+    record OwnPayout(@JsonUnwrapped Payout payout, boolean isCancellable, @OrMissing String reason) {
     }
 }

@@ -1,7 +1,10 @@
 package io.bourse.gateway.v1;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.bourse.accounts.data.Index;
 import io.bourse.accounts.data.Row;
+import io.bourse.gateway.bank.Iban;
+import io.bourse.gateway.bank.PersonalReference;
 import io.bourse.gateway.core.ReadYourWrites;
 import io.bourse.gateway.core.Services;
 import io.bourse.gateway.http.HttpAnswer;
@@ -15,6 +18,8 @@ import io.bourse.persistence.query.History;
 import io.bourse.persistence.query.Overview;
 import io.bourse.persistence.query.Overview.Person;
 
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -50,6 +55,8 @@ public final class OverviewResource {
             Route.get("/overview/role", INSPECT, call -> HttpAnswer.ok(
                 Json.object("role", call.principal().user().role(), "scopes", call.principal().scopes()))),
             Route.get("/overview/cluster", INSPECT, this::cluster),
+            Route.get("/overview/sign-ups", INSPECT, _ ->
+                HttpAnswer.ok(Json.object("today", overview.signUpsSince(Instant.now().truncatedTo(ChronoUnit.DAYS))))),
             Route.get("/overview/sessions", INSPECT, this::sessions),
             Route.get("/overview/fees", INSPECT, this::fees),
             Route.get("/overview/users", INSPECT, this::users, Field.text("search"), Field.id("before")),
@@ -82,7 +89,10 @@ public final class OverviewResource {
             throw RequestError.badRequest("BAD_USERNAME", "The search must not contain control characters.");
         }
         ReadYourWrites.awaitAll(services);
-        return HttpAnswer.ok(overview.traders(search, OrdersResource.id(call, "before", Long.MAX_VALUE), ROWS_MAX).stream()
+        final String wanted = search == null ? null : PersonalReference.candidates(search).stream()
+            .filter(each -> each.text().equals(Iban.plain(search))).map(each -> Long.toString(each.accountId())).findFirst()
+            .orElse(search);
+        return HttpAnswer.ok(overview.traders(wanted, OrdersResource.id(call, "before", Long.MAX_VALUE), ROWS_MAX).stream()
             .map(OverviewResource::text).toList());
     }
 
@@ -95,7 +105,10 @@ public final class OverviewResource {
                 .orElse(null),
             new FundsResource(services).balancesOf(user.accountId()),
             services.users().apiKeys().keys(user.userId()).stream().map(KeyResource::entry).toList(),
-            services.users().sessions().list(user.userId()).stream().map(each -> text(person, each)).toList()));
+            services.users().sessions().list(user.userId()).stream().map(each -> text(person, each)).toList(),
+            services.registry().get(Row.Mailbox.class, Index.MAILBOX.path(user.userId())).map(Row.Mailbox::address).orElse(null),
+            services.users().secondFactors().isSet(user.userId()), services.users().passkeys().list(user).size(), user.level(),
+            PersonalReference.of(user.userId(), user.accountId()).text()));
     }
 
     private List<Waiting> withdrawals(final boolean needsApproval) {
@@ -136,7 +149,8 @@ public final class OverviewResource {
     /** The settings are null until an operator has made some. */
     record Details(
         @JsonUnwrapped Trader trader, @JsonUnwrapped Settings settings, List<FundsResource.Holding> balances,
-        List<KeyResource.Key> keys, List<LogIn> logIns) {
+        List<KeyResource.Key> keys, List<LogIn> logIns, String mailAddress, boolean hasApp, int passkeys, Row.Level level,
+        String personalReference) {
     }
 
     record Settings(int feeTier, String tradeGroup, int maxOpenOrders, String maxOpenNotional) {

@@ -72,7 +72,7 @@ final class SecurityResource {
 
     /** A code replaces only the password: the next log-in still needs the second factor. */
     private Done.ForUser resetPassword(final HttpCall call) {
-        final String username = call.parameters().required("username");
+        final String given = call.parameters().required("username");
         final String mailCode = call.parameters().text("mail_code");
         final String code = mailCode == null ? call.parameters().required("recovery_code") : mailCode;
         if (mailCode != null && call.parameters().text("recovery_code") != null) {
@@ -81,8 +81,9 @@ final class SecurityResource {
         final String newPassword = SignUpResource.checkedPassword(call.parameters().required("new_password"));
         final String network = call.request().network();
         // Counted apart from log-ins: a user who has forgotten the password has usually tried several.
-        final String attempt = "reset " + username;
+        final String attempt = "reset " + given;
         services.loginDelays().onAttempt(attempt, network);
+        final String username = services.users().mailboxes().username(given);
         return services.audit().around(new Audit.Demand(new AuditLog.Actor(null, null, call.request().remoteAddress()),
             "POST " + RESET, Row.User.keyOf(username), Map.of("username", username)), Map.of(), () -> {
                 final String hash = services.workers().hashPassword(network, () -> services.users().hash(newPassword));

@@ -76,10 +76,11 @@ final class UserResource {
     }
 
     private Opened logInWithPassword(final HttpCall call, final PasskeyVerifier.Assertion passkey) {
-        final String username = (isForOperators ? Operators.PREFIX : "") + call.parameters().required("username");
+        final String given = (isForOperators ? Operators.PREFIX : "") + call.parameters().required("username");
         final String password = call.parameters().required("password");
         final String network = call.request().network();
-        services.loginDelays().onAttempt(username, network);
+        services.loginDelays().onAttempt(given, network);
+        final String username = services.users().mailboxes().username(given);
         final Map<String, Object> user = new LinkedHashMap<>();
         return services.audit().around(demand(call, Row.User.keyOf(username), Map.of("username", username)), user, () -> {
             final Users.User found = services.workers().hashPassword(
@@ -88,7 +89,7 @@ final class UserResource {
             user.put("user_id", found.userId().toString());
             // The attempt counts as wrong until the second factor is right, so that guessing codes is slowed down, too.
             checkSecondFactor(call.parameters().text("code"), passkey, found);
-            return open(call, found, username);
+            return open(call, found, given);
         });
     }
 

@@ -36,12 +36,13 @@ final class WalletAnswers {
 
     record Payout(
         String withdrawalId, String network, String asset, String quantity, String withdrawalFee, String address,
-        @OrMissing String memo, String withdrawalStatus, @OrNull String transactionId, long timestamp) {
+        @OrMissing String memo, String withdrawalStatus, @OrNull String transactionId, long timestamp,
+        @OrMissing String batch) {
 
         static Payout of(final Asset asset, final Row.Payout row) {
             return new Payout(Long.toString(row.withdrawalId()), row.network(), row.asset(), asset.amountText(row.amount()),
                 asset.amountText(row.fee()), row.address(), row.memo(), row.status().name(), row.transactionId(),
-                row.requested().toEpochMilli());
+                row.requested().toEpochMilli(), row.isByBank() ? row.slot() : null);
         }
     }
 }

@@ -9,6 +9,7 @@ import io.bourse.accounts.data.Row.Address;
 import io.bourse.accounts.data.Row.Limit;
 import io.bourse.client.Asset;
 import io.bourse.client.cluster.Outcome;
+import io.bourse.gateway.bank.Iban;
 import io.bourse.gateway.core.AddressFormat;
 import io.bourse.gateway.core.AssetTerms;
 import io.bourse.gateway.core.Custody;
@@ -25,6 +26,7 @@ import io.bourse.gateway.request.RequestError;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 
@@ -68,20 +70,31 @@ final class WithdrawalAddressResource {
     }
 
     private Saved add(final HttpCall call) {
-        final String address = AddressFormat.withoutBlanksOfIban(call.parameters().required("address"));
-        final String name = call.parameters().text("name", "");
-        if (!address.matches("[!-~]{1,128}") || !name.matches("[ -~]{0,64}")) {
-            throw RequestError.badRequest("BAD_ADDRESS",
-                "An address must have 1 to 128 ASCII characters without spaces, its name " +
-                "up to 64.");
-        }
         final Asset asset = services.catalogue().asset(call.parameters().required("asset"));
+        final String given = call.parameters().required("address");
+        final Optional<Row.BankTerms> bank = given.startsWith(Address.OF_USER) ? Optional.empty()
+            : services.registry().get(Row.BankTerms.class, Index.BANK_TERMS.path(asset.symbol()));
+        final boolean needsIban = bank.map(Row.BankTerms::accountNumber).filter(Iban::hasForm).isPresent();
+        if (needsIban && !Iban.isValid(given)) {
+            throw RequestError.badRequest("BAD_ADDRESS", "This is no IBAN, or it has a typing error.");
+        }
+        final String address = needsIban ? Iban.plain(given) : AddressFormat.withoutBlanksOfIban(given);
+        if (!address.matches("[!-~]{1,128}")) {
+            throw RequestError.badRequest("BAD_ADDRESS", "An address must have 1 to 128 ASCII characters without spaces.");
+        }
+        final String name = call.parameters().text("name", "");
+        if (!name.matches(KeyResource.NAME)) {
+            throw RequestError.badRequest("BAD_ADDRESS", "The name of an address must have at most 64 visible characters.");
+        }
         final UUID userId = call.principal().user().userId();
         final Row.Network network = address.startsWith(Address.OF_USER) && call.parameters().text("network") == null ? null
             : new Custody(services).network(asset, call.parameters().text("network"));
         final String memo = call.parameters().text("memo");
-        if (memo != null && (network == null || !network.hasMemo() || !memo.matches("[ -~]{1,64}"))) {
-            throw RequestError.badRequest("BAD_MEMO", "Only some networks have a memo, of up to 64 ASCII characters.");
+        final String memoForm =
+            network == null ? bank.map(_ -> KeyResource.NAME).orElse("") : network.hasMemo() ? "[ -~]{1,64}" : "";
+        if (memo != null && !memo.matches(memoForm)) {
+            throw RequestError.badRequest("BAD_MEMO", "Only some networks have a memo, of up to 64 ASCII characters. " +
+                "For a bank account, it is the name of the holder.");
         }
         final Command add = new Command.AddAddress(userId, asset.assetId(),
             network == null ? address : AddressFormat.canonical(network, address), name, services.addressDelay().toMillis(),

@@ -1,0 +1,160 @@
+package io.bourse.gateway.v1;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.bourse.accounts.data.Command;
+import io.bourse.accounts.data.Index;
+import io.bourse.accounts.data.Refusal;
+import io.bourse.accounts.data.Row;
+import io.bourse.client.Asset;
+import io.bourse.gateway.bank.Iban;
+import io.bourse.gateway.bank.PersonalReference;
+import io.bourse.gateway.core.AssetTerms;
+import io.bourse.gateway.core.NetworkTerms;
+import io.bourse.gateway.core.Services;
+import io.bourse.gateway.http.HttpCall;
+import io.bourse.gateway.http.Route;
+import io.bourse.gateway.request.Field;
+import io.bourse.gateway.request.OrNull;
+import io.bourse.gateway.request.Parameters;
+import io.bourse.gateway.request.Refusals;
+import io.bourse.gateway.request.RequestError;
+import io.bourse.gateway.users.Registry;
+import io.bourse.gateway.users.Users;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+import static io.bourse.gateway.http.Answering.many;
+import static io.bourse.gateway.http.Answering.one;
+import static io.bourse.gateway.identity.Access.CUSTODY;
+import static io.bourse.gateway.identity.Access.INSPECT;
+import static io.bourse.gateway.identity.Access.OPERATE;
+import static io.bourse.gateway.identity.Access.PUBLIC;
+import static io.bourse.gateway.identity.Access.READ;
+
+/** The assets that move through a bank: their terms, the instructions for a deposit, and the export of withdrawals. */
+final class BankResource {
+    private static final String OF_ASSET = "/api/v1/admin/assets/{symbol}";
+
+    private final Services services;
+    private final Registry registry;
+    private final StrictControls controls;
+
+    BankResource(final Services services) {
+        this.services = services;
+        registry = services.registry();
+        controls = new StrictControls(registry);
+    }
+
+    List<Route> routes() {
+        return List.of(
+            Route.get("/api/v1/banks", PUBLIC, many(Terms.class, _ -> all().map(this::terms).toList())),
+            Route.get("/api/v1/user/bank-details", READ, one(Instructions.class, this::instructions), Field.text("asset")),
+            Route.get("/api/v1/admin/banks", INSPECT, many(Details.class, _ -> all().map(this::details).toList())),
+            Route.post(OF_ASSET + "/bank", OPERATE, one(Details.class, this::set), Field.text("account_holder"),
+                Field.text("account_number"), Field.text("bank_code"), Field.text("instructions"), Field.decimal("min_deposit"),
+                Field.decimal("min_withdrawal"), Field.decimal("withdrawal_fee")),
+            Route.post(OF_ASSET + "/bank-batches", CUSTODY, many(Transfer.class, this::export), Field.text("batch")),
+            Route.get(OF_ASSET + "/bank-batches/{batch}", CUSTODY, many(Transfer.class, this::transfers)));
+    }
+
+    static Row.BankTerms requiredTerms(final Registry registry, final Asset asset) {
+        return registry.get(Row.BankTerms.class, Index.BANK_TERMS.path(asset.symbol())).orElseThrow(() ->
+            RequestError.notFound("NO_BANK", "An operator has not entered a bank account for " + asset.symbol() + "."));
+    }
+
+    private Instructions instructions(final HttpCall call) {
+        final Row.BankTerms terms = requiredTerms(registry, services.catalogue().asset(call.parameters().required("asset")));
+        final Users.User user = UserLookup.byId(services, call.principal().user().userId());
+        if (!user.level().mayDeposit()) {
+            throw Refusals.of(Refusal.LEVEL_TOO_LOW);
+        }
+        return new Instructions(details(terms), PersonalReference.of(user.userId(), user.accountId()).text());
+    }
+
+    private Details set(final HttpCall call) {
+        final Asset asset = asset(call);
+        if (NetworkTerms.read(registry).all().stream().anyMatch(each -> each.asset().equals(asset.symbol()))) {
+            throw RequestError.conflict("INVALID_STATE", "A wallet moves " + asset.symbol() + ", so it cannot have a bank.");
+        }
+        final Parameters given = call.parameters();
+        final String number = given.required("account_number");
+        if (Iban.hasForm(number) && !Iban.isValid(number)) {
+            throw RequestError.badRequest("BAD_ADDRESS", "This IBAN has a typing error.");
+        }
+        final long step = new AssetTerms(services, asset).limit().step();
+        final long fee = amount(call, asset, "withdrawal_fee", 0);
+        final long least = amount(call, asset, "min_withdrawal", fee + step);
+        if (least <= fee) {
+            throw RequestError.badRequest("INVALID_AMOUNT", "The min_withdrawal must be above the withdrawal_fee.");
+        }
+        if (fee % step != 0) {
+            throw new AssetTerms(services, asset).offStep();
+        }
+        final Row.BankTerms terms = new Row.BankTerms(asset.symbol(), given.required("account_holder"),
+            Iban.hasForm(number) ? Iban.plain(number) : number, given.text("bank_code", ""), given.text("instructions", ""),
+            amount(call, asset, "min_deposit", 0), least, fee);
+        registry.get(Row.BankTerms.class, Index.BANK_TERMS.path(asset.symbol()))
+            .ifPresent(was -> call.was("account_number", was.accountNumber()));
+        controls.execute(call, new Command.SetBankTerms(asset.assetId(), terms));
+        return details(terms);
+    }
+
+    private List<Transfer> export(final HttpCall call) {
+        requiredTerms(registry, asset(call));
+        Refusals.explain(Refusal.NOT_DUE,
+            () -> RequestError.conflict("INVALID_STATE", "Withdrawals are paused after a restore. Compare them with the bank."),
+            () -> registry.execute(new Command.ExportPayouts(asset(call).assetId(), batch(call))));
+        return transfers(call);
+    }
+
+    private List<Transfer> transfers(final HttpCall call) {
+        final Asset asset = asset(call);
+        return registry.list(Row.Payout.class, Index.BANK_PAYOUT.path(asset.symbol(), batch(call))).stream()
+            .map(it -> new Transfer(Long.toString(it.withdrawalId()), it.memo(), it.address(),
+                asset.amountText(it.amount() - it.fee()), asset.symbol())).toList();
+    }
+
+    private static String batch(final HttpCall call) {
+        final String batch = call.parameters().required("batch");
+        if (!batch.matches("[A-Za-z0-9_-]{1,64}")) {
+            throw RequestError.badRequest("BAD_NAME", "A batch has 1 to 64 letters a to z, digits, hyphens or underscores.");
+        }
+        return batch;
+    }
+
+    private static long amount(final HttpCall call, final Asset asset, final String name, final long otherwise) {
+        return Objects.requireNonNullElse(WithdrawalAddressResource.amount(call, asset, name), otherwise);
+    }
+
+    private Asset asset(final HttpCall call) {
+        return services.catalogue().asset(call.parameters().required("symbol"));
+    }
+
+    private Stream<Row.BankTerms> all() {
+        return registry.list(Row.BankTerms.class, Index.BANK_TERMS.path()).stream();
+    }
+
+    private Terms terms(final Row.BankTerms row) {
+        final Asset asset = services.catalogue().asset(row.asset());
+        return new Terms(row.asset(), Iban.hasForm(row.accountNumber()) ? "iban" : "text", asset.amountText(row.minDeposit()),
+            asset.amountText(row.minWithdrawal()), asset.amountText(row.withdrawalFee()));
+    }
+
+    private Details details(final Row.BankTerms row) {
+        return new Details(terms(row), row.accountHolder(), row.accountNumber(), row.bankCode(), row.instructions());
+    }
+
+    record Terms(String asset, String addressFormat, String minDeposit, String minWithdrawal, String withdrawalFee) {
+    }
+
+    record Details(@JsonUnwrapped Terms terms, String accountHolder, String accountNumber, String bankCode, String instructions) {
+    }
+
+    record Instructions(@JsonUnwrapped Details details, String personalReference) {
+    }
+
+    record Transfer(String withdrawalId, @OrNull String accountHolder, String accountNumber, String netQuantity, String asset) {
+    }
+}
