@@ -39,7 +39,7 @@ import java.util.function.Predicate;
         + "members until Ctrl-C. A folder that exists is brought up to date. See ./bourse cluster restore.")
 public final class BackupCommand implements Callable<Integer> {
     /** A store is about this much smaller than a backup folder. */
-    private static final int STORE_COMPRESSION = 4;
+    private static final int STORE_COMPRESSION = 3;
 
     @Spec
     private CommandSpec spec;

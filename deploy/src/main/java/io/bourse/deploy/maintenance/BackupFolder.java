@@ -65,6 +65,11 @@ record BackupFolder(Path root) {
         return events().stream().anyMatch(each -> each.contains(export.eventPosition()));
     }
 
+    /** The bytes of the events after an export, in a backup that was verified. */
+    long eventsLengthAfter(final ExportHeader export) {
+        return events().stream().mapToLong(each -> Math.max(0, each.stopPosition() - export.eventPosition())).max().orElse(0);
+    }
+
     /** The folder in which a backup is made that cannot continue this one. This one stays valid meanwhile. */
     BackupFolder successor() {
         return new BackupFolder(root.resolve("next"));

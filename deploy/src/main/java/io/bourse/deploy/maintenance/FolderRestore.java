@@ -10,7 +10,6 @@ import io.bourse.deploy.servers.PostgresServer;
 import io.bourse.deploy.servers.Servers;
 import io.bourse.node.BackupNode;
 import io.bourse.node.DiskSpace;
-import io.bourse.persistence.admin.DatabaseExport;
 import io.bourse.persistence.database.Postgres;
 
 import java.io.IOException;
@@ -41,7 +40,7 @@ final class FolderRestore {
     void run(final Part only) throws IOException, SQLException {
         final int memberCount = folder.members().orElseThrow();
         final long membersLength = only == Part.POSTGRES ? 0 : memberCount * backup.memberLength();
-        final long databaseLength = only == Part.MEMBERS ? 0 : DatabaseExport.restoredLength(backup.export());
+        final long databaseLength = only == Part.MEMBERS ? 0 : backup.databaseLength();
         DiskSpace.require(folder.root(), membersLength + databaseLength, "the restored exchange");
         Servers.endOrphans(folder);
         if (only != Part.POSTGRES) {

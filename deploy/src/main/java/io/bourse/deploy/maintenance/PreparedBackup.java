@@ -138,6 +138,13 @@ record PreparedBackup(BackupFolder members, Path export, Path users, DataFolder 
         return DiskSpace.lengthOf(members.root().resolve("archive"));
     }
 
+    /** About the size of the database once it has caught up. The rows of an event take somewhat more than its bytes. */
+    long databaseLength() throws IOException {
+        final long backlogLength =
+            Files.isDirectory(members.root()) ? ExportHeader.of(export).map(members::eventsLengthAfter).orElse(0L) : 0;
+        return DatabaseExport.restoredLength(export) + backlogLength * 3 / 2;
+    }
+
     /** Creates a member's folder whose log ends with the mark of a restore. */
     void makeMember(final Path folder) throws IOException {
         BackupNode.restore(members.root(), folder);

@@ -25,6 +25,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -35,6 +36,7 @@ import java.util.concurrent.atomic.AtomicReference;
 final class TrialRestore {
     private static final long REPLAY_MS_MAX = Duration.ofHours(1).toMillis();
     private static final long STALL_MS_MAX = 120_000;
+    private static final long PROGRESS_MS = 10_000;
 
     private final AtomicReference<Throwable> failure = new AtomicReference<>();
     private final DataFolder folder;
@@ -101,7 +103,12 @@ final class TrialRestore {
     }
 
     private void awaitStored(final Postgres postgres, final long eventSequence) throws IOException {
+        long toldMs = progress.elapsedMs();
         for (long stored = storedSequence(postgres); stored < eventSequence; stored = storedSequence(postgres)) {
+            if (progress.elapsedMs() - toldMs > PROGRESS_MS) {
+                toldMs = progress.elapsedMs();
+                progress.step(String.format(Locale.ROOT, "persistence is at event %,d of %,d", stored, eventSequence));
+            }
             final long before = stored;
             if (!Processes.await(() -> failure.get() != null || storedSequence(postgres) > before, STALL_MS_MAX)) {
                 throw new IOException("persistence does not get beyond event " + before + " of " + eventSequence);
