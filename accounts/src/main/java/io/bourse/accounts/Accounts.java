@@ -70,7 +70,7 @@ public final class Accounts {
         users = new Users(rows, owners, credentials, sessions, addresses, mailboxes, levels, notices);
         withdrawals = new Withdrawals(rows, owners, register, addresses, assets, notices);
         payments = new Payments(rows, owners, assets, notices);
-        networks = new Networks(rows, owners, payments);
+        networks = new Networks(rows, owners, payments, notices);
         wallets = new Wallets(rows);
         controls = new Controls(rows, owners, register, assets);
         proposals = new Proposals(rows, owners);

@@ -91,9 +91,7 @@ final class Imports {
         final User user = owners.trader(it.userId());
         final String asset = owners.symbol(it.assetId());
         final UUID id = ImportIds.ofCredit(it.firstId(), it.attempt());
-        if (Payments.isUsed(funds, user.accountId(), id)) {
-            return;
-        }
+        final boolean isRepeat = Payments.isUsed(funds, user.accountId(), id);
         if (it.attempt() != 0) {
             final UUID undoId = ImportIds.ofUndo(it.firstId(), it.attempt() - 1);
             Refused.require(Payments.isUsed(funds, user.accountId(), undoId), Refusal.NOT_DUE);
@@ -102,7 +100,9 @@ final class Imports {
         Refused.require(approvalAbove == null || it.amount() <= approvalAbove, Refusal.APPROVAL_NEEDED);
         Refused.requireDone(funds.deposit(
             user.accountId(), it.assetId(), it.amount(), id.getMostSignificantBits(), id.getLeastSignificantBits()));
-        notices.tell(user, Row.Notice.Kind.DEPOSIT, owners.coins(it.assetId(), it.amount()), asset, REFERENCE);
+        if (!isRepeat) {
+            notices.tell(user, Row.Notice.Kind.DEPOSIT, owners.coins(it.assetId(), it.amount()), asset, REFERENCE);
+        }
     }
 
     private void undoBalance(final Command.ImportBalance it, final Funds funds) {

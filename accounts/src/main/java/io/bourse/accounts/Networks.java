@@ -26,8 +26,10 @@ final class Networks {
     private final Rows rows;
     private final Owners owners;
     private final Payments payments;
+    private final Notices notices;
 
-    Networks(final Rows rows, final Owners owners, final Payments payments) {
+    Networks(final Rows rows, final Owners owners, final Payments payments, final Notices notices) {
+        this.notices = notices;
         this.rows = rows;
         this.owners = owners;
         this.payments = payments;
@@ -144,7 +146,19 @@ final class Networks {
         }
         rows.put(new Deposit(id, accountId, it.network(), network.asset(), amount, it.address(), it.transactionId(),
             pay.reference(), it.confirmations(), state, it.seen()));
+        if (state == DepositState.BELOW_MINIMUM || state == DepositState.REVERSED) {
+            announceFailure(it, state, network.asset());
+        }
         return state;
+    }
+
+    private void announceFailure(final Command.NoteDeposit it, final DepositState state, final String asset) {
+        final Row.Told told = new Row.Told(it.pay().userId(), state, rows.now());
+        if (owners.hasRules(RuleLevel.V0_10) && rows.get(Row.Told.class, told.paths().getFirst()) == null) {
+            rows.put(told);
+            notices.announce(told.userId(), state == DepositState.REVERSED ? Row.Notice.Kind.REVERSED : Row.Notice.Kind.TOO_SMALL,
+                owners.coins(it.pay().assetId(), it.pay().amount()), asset, it.transactionId());
+        }
     }
 
     void note(final Statement it) {

@@ -37,6 +37,7 @@ final class ImportsTest {
         assertEquals("APPROVAL_NEEDED", bench.run(balance(0, 501)));
         assertEquals("UNKNOWN", bench.run(new Command.UndoBalanceImport(balance(0, 305))));
         assertEquals("OK", bench.run(balance(0, 305)));
+        assertEquals("IDEMPOTENCY_MISMATCH", bench.run(balance(0, 401)));
         assertEquals("NOT_DUE", bench.run(balance(1, 401)));
 
         for (int repeat = 0; repeat < 2; repeat++) {

@@ -1,12 +1,14 @@
 package io.bourse.accounts;
 
 import io.bourse.accounts.data.Command;
+import io.bourse.accounts.data.DepositState;
 import io.bourse.accounts.data.Index;
 import io.bourse.accounts.data.Row;
 import io.bourse.accounts.data.Row.Notice;
 import io.bourse.engine.AccountBlock;
 import org.junit.jupiter.api.Test;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -146,5 +148,22 @@ class MailAndLevelsTest {
         assertEquals(List.of("OK", "DAILY_LIMIT", "OK"), List.of(withdraw(20), withdraw(11), withdraw(5)));
         ok(new Command.SetLevelLimit(1, ASSET, null));
         assertEquals("DAILY_LIMIT", withdraw(1));
+    }
+
+    @Test
+    void shouldTellOfAFailedDepositOnceHoweverOftenItIsReported() {
+        final Bench own = Bench.open();
+        final UUID anna = new UUID(1, 1);
+        own.run(new Command.CreateUser(anna, "anna", "anna", "hash", Row.User.TRADER, false, null, "anna@example.org"));
+        own.run(new Command.SetNetwork(Bench.ASSET, new Row.Network("N", "A", "text", false, 1, 5, 5, 0, 1, true, 0)));
+        final Command.Pay pay = Bench.pay(own.user(2, "OPERATOR"), anna, 3, "tx.0");
+
+        for (int confirmations = 0; confirmations < 2; confirmations++) {
+            assertEquals("OK", own.run(
+                new Command.NoteDeposit(pay, "N", "address", "tx", confirmations, DepositState.BELOW_MINIMUM, Instant.EPOCH)));
+        }
+
+        assertEquals(List.of("TOO_SMALL [3, A, tx]"),
+            own.find(Index.NOTICE, anna).stream().map(Row.Notice.class::cast).map(it -> it.kind() + " " + it.details()).toList());
     }
 }

@@ -60,7 +60,7 @@ public final class Codec {
         Row.Origin.class, Command.ImportUser.class, Command.UndoUserImport.class, Command.ImportBalance.class,
         Command.UndoBalanceImport.class, Command.RehashPassword.class, Row.Preference.class, Command.SetPreference.class,
         Row.BankTerms.class, Row.Rejection.class, Command.SetBankTerms.class, Command.ExportPayouts.class, Command.Reject.class,
-        Command.CancelWithdrawal.class, Command.ImportLevel.class);
+        Command.CancelWithdrawal.class, Command.ImportLevel.class, Row.Told.class);
 
     /** The end of the year 9999, so that sums of times do not overflow. */
     private static final long MICROS_MAX = 253_402_300_800_000_000L;

@@ -717,7 +717,11 @@ public sealed interface Row extends Message {
             /** Quantity and asset. */
             CANCELLED,
             /** Quantity, which is negative for a debit, and asset. */
-            CORRECTION
+            CORRECTION,
+            /** Quantity, asset and transaction of a deposit below the minimum. */
+            TOO_SMALL,
+            /** Quantity, asset and transaction of a credited deposit that has left its chain. */
+            REVERSED
         }
 
         @Override
@@ -928,6 +932,22 @@ public sealed interface Row extends Message {
         @Override
         public Instant expires() {
             return rejected.plus(LIFE);
+        }
+    }
+
+    /** A user was told of a deposit that failed. Wallets repeat their reports and strangers can send dust, so this is rare. */
+    record Told(UUID userId, DepositState outcome, Instant told) implements Row {
+        /** Time in which the user gets no other notice of this outcome. */
+        public static final Duration LIFE = Duration.ofDays(1);
+
+        @Override
+        public List<byte[]> paths() {
+            return List.of(Index.TOLD.path(userId, outcome.name()));
+        }
+
+        @Override
+        public Instant expires() {
+            return told.plus(LIFE);
         }
     }
 }

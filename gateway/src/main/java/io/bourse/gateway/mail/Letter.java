@@ -36,7 +36,7 @@ record Letter(String subject, String text) {
                 yield brand.site().map(site -> words.getString(kind + ".link") + "\n\n" + link(site, kind, reader, secret))
                     .orElse(pattern + "\n\n" + secret) + "\n\n" + words.getString("orIgnore");
             }
-            case DEPOSIT, PAID, REJECTED, CANCELLED, CORRECTION, WITHDRAWAL -> {
+            case DEPOSIT, PAID, REJECTED, CANCELLED, CORRECTION, TOO_SMALL, REVERSED, WITHDRAWAL -> {
                 // A German reader would take 1.500 for fifteen hundred.
                 details[0] = notice.details().getFirst().replace(".", words.getString("decimalMark"));
                 yield pattern.formatted(details) + (kind == Notice.Kind.WITHDRAWAL ? "\n\n" + words.getString("ifNotYou") : "");

@@ -48,7 +48,7 @@ final class BankDesk {
 
     void setUp() {
         assetId = (int) RequestErrors.awaitOk(world.exchange().requests().operator().defineAsset(ASSET, 2)).subjectId();
-        List.of(Action.SET_TERMS, Action.IMPORT).forEach(this::take);
+        List.of(Action.SET_TERMS, Action.IMPORT, Action.UNDO, Action.IMPORT).forEach(this::take);
     }
 
     void act() {
