@@ -51,15 +51,19 @@ final class BalanceFile implements Sheet.Form {
     /** A line whose balance may or may not include what is locked. */
     private Line unclear;
     private boolean isLockedSeparate;
+    /** Such a column is then the amount, which is right only for the lines of its own currency. */
+    private boolean hasOnlyValuations;
 
     BalanceFile(final Path file, final Spellings spellings, final List<Asset> listed) {
         assets = listed.stream().collect(Collectors.toMap(Asset::symbol, asset -> asset));
-        sheet = new Sheet(new LocalFile(file), spellings, this);
+        final Sheet first = new Sheet(new LocalFile(file), spellings, this);
+        hasOnlyValuations = !hasAmount(first.header());
+        sheet = hasOnlyValuations ? new Sheet(new LocalFile(file), spellings, this) : first;
         header = sheet.header();
         numbers = new Numbers(sheet, spellings);
         owner = Stream.concat(Stream.of(NAME, MAIL, ID).filter(header::isChosen), Stream.of(NAME, MAIL, ID).filter(header::has))
             .findFirst().orElseThrow(() -> missing("username, email or user_id"));
-        if (Stream.of(TOTAL, BALANCE, AVAILABLE).noneMatch(header::has)) {
+        if (!hasAmount(header)) {
             throw missing("balance, available or total");
         }
         header.unused().forEach(heading -> currencyOfValue(heading).ifPresent(currency -> valuations.put(heading, currency)));
@@ -73,7 +77,7 @@ final class BalanceFile implements Sheet.Form {
 
     @Override
     public boolean mayTake(final Heading heading) {
-        return currencyOfValue(heading).isEmpty();
+        return hasOnlyValuations || currencyOfValue(heading).isEmpty();
     }
 
     @Override
@@ -192,8 +196,12 @@ final class BalanceFile implements Sheet.Form {
             .filter(word -> assets.containsKey(word) || CURRENCIES.contains(word));
     }
 
+    private static boolean hasAmount(final Header header) {
+        return Stream.of(TOTAL, BALANCE, AVAILABLE).anyMatch(header::has);
+    }
+
     private IllegalArgumentException missing(final String roles) {
         return new IllegalArgumentException("no column is read as " + roles + ": say --column ROLE=HEADING if it is one of " +
-            header.unused().stream().map(Heading::text).toList() + ". Amounts must be in the unit of their asset");
+            header.unused().stream().map(Heading::text).toList());
     }
 }

@@ -149,7 +149,7 @@ final class UserFile implements Sheet.Form {
 
     private static long level(final Line line) {
         final String text = line.text(LEVEL);
-        if (!text.matches("|[0-" + Row.Level.MAX + "]([.,]0+)?")) {
+        if (!text.matches("|[0-" + Row.Level.MAX + "]([.,]0+)?([eE][+]?0+)?")) {
             throw line.wrong(LEVEL, text + " is no level from 0 to " + Row.Level.MAX);
         }
         return text.isEmpty() ? 0 : text.charAt(0) - '0';

@@ -36,6 +36,7 @@ final class BalanceFileTest {
         amount,Total (EUR)          | 0.5,30500.00    | 0.5 |
         amount,usd_value            | 0.5,30500.00    | 0.5 |
         Balance (BTC),id,updated_at | 0.5,17,20250304 | 0.5 |
+        Total (BTC)                 | 0.5             | 0.5 |
         balance,staked              | 0.5,0.00        | 0.5 |
         balance,staked              | 0.5,2           | 0.5 | --ignore staked
         free,locked,staked          | 0.5,1,1         | 2.5 | --column locked=locked --column locked=#5
@@ -59,7 +60,7 @@ final class BalanceFileTest {
         amount,Total (BTC)       | 0.5,2.5     | 2.5 differs from the 0.5 of amount                  |
         Balance (satoshi)        | 50000000    | its unit is SATOSHI, but BTC is needed              |
         Balance €                | 30500       | its unit is EUR, but BTC is needed                  |
-        Total (EUR)              | 30500       | if it is one of [Total (EUR)]                       |
+        Total (EUR)              | 30500       | its unit is EUR, but BTC is needed                  |
         balance,status           | 1,deleted   | could hold a state                                  |
         balance                  | 0.123456789 | money is not rounded                                |
         balance                  | 1           | has no column typo                                  | --ignore typo

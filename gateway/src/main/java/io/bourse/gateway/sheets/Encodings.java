@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 /** Finds the encoding of a text file. */
 final class Encodings {
     private static final int START_LENGTH = 64;
+    private static final int UTF_16_ZEROS_MIN = 3;
     private static final char BYTE_ORDER_MARK = '\uFEFF';
 
     private Encodings() {
@@ -26,10 +27,11 @@ final class Encodings {
             if (start.matches("(?s)(PK\\x03|\\x1f\\x8b|\\xd0\\xcf|PAR1).*")) {
                 throw new IllegalArgumentException("it is a workbook or a packed file: unpack it, or save it as CSV");
             }
-            if (start.startsWith("\u00ff\u00fe") || start.indexOf(0) % 2 == 1 && !start.startsWith("\u00fe\u00ff")) {
+            final int firstZero = start.chars().filter(each -> each == 0).count() < UTF_16_ZEROS_MIN ? -1 : start.indexOf(0);
+            if (start.startsWith("\u00ff\u00fe") || firstZero % 2 == 1 && !start.startsWith("\u00fe\u00ff")) {
                 return StandardCharsets.UTF_16LE;
             }
-            if (start.startsWith("\u00fe\u00ff") || start.indexOf(0) >= 0) {
+            if (start.startsWith("\u00fe\u00ff") || firstZero >= 0) {
                 return StandardCharsets.UTF_16BE;
             }
             try (Reader strict = new InputStreamReader(source.open(), StandardCharsets.UTF_8.newDecoder())) {
