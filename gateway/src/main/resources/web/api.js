@@ -29,7 +29,7 @@ export function identify(next) {
 }
 
 /** A path without a leading slash is below /api/v1. */
-export async function call(method, path, { query = {}, body } = {}) {
+export async function call(method, path, { query = {}, body = /** @type {object | undefined} */ (undefined) } = {}) {
   const fields = Object.entries(query).filter(([, value]) => value !== undefined);
   const headers = {};
   if (identity?.token) {
@@ -100,6 +100,7 @@ export const api = {
   logInOptions: () => get('session/options'),
   newPasskeyOptions: () => own.get('user/passkeys/options'),
   addPasskey: (answer) => own.post('user/passkeys', answer),
+  setLanguage: (language) => own.post('user/mail/language', { language }),
   mailResetCode: (username) => call('POST', 'password-reset/mail', { body: { username } }),
   resetPassword: (body) => call('POST', 'password-reset', { body }),
   removeSecondFactor: (code) => own.post('user/second-factor', { present_code: code }, 'DELETE'),

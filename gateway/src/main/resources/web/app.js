@@ -214,7 +214,8 @@ function desk() {
     </main>
     <nav aria-label=${brand.name} ?hidden=${isOnPage()}>${Object.entries(TABS).map(([tab, label]) => html`<button type="button"
       aria-current=${state.tab === tab ? 'page' : 'false'} @click=${() => openTab(tab)}>${label}${
-      tab === 'orders' && state.own.orders.length ? ` (${state.own.orders.length})` : nothing}</button>`)}</nav>`;
+      tab === 'orders' && state.own.orders.length ? ` (${state.own.orders.length})` : nothing}</button>`)}
+      <button type="button" @click=${() => { location.hash = '/wallet'; }}>${t.wallet}</button></nav>`;
 }
 
 function page(account) {
@@ -226,7 +227,8 @@ function page(account) {
   return html`
     <header><img src=${brand.logo} alt="" width="22" height="22"><strong class="brand">${brand.name}</strong>
       ${isOnPage() ? html`<h1>${account?.title}</h1>` : state.market ? marketHead() : html`<h1>${t.markets}</h1>`}<span class="space"></span>
-      ${isOnPage() ? html`<a class="button" id="desk" href=${`#${state.market?.symbol ?? ''}`}>${t.trade}</a>` : nothing}${accountButton()}</header>
+      ${isOnPage() ? html`<a class="button" id="desk" href=${`#${state.market?.symbol ?? ''}`}>${t.trade}</a>`
+        : html`<a class="button" id="to-wallet" href="#/wallet">${t.wallet}</a>`}${accountButton()}</header>
     <p class="banner" role="status" ?hidden=${!text}>${text ?? nothing}</p>
     ${state.market ? desk() : isOnPage() ? nothing : html`<main></main>`}${account?.content ?? nothing}
     <footer>${link(brand.terms, t.terms)}${link(brand.support, t.support)}<span>${t.charts} <a href="https://www.tradingview.com/" rel="noopener" target="_blank">TradingView Lightweight

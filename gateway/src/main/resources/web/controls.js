@@ -102,6 +102,22 @@ const oneRowForEachClick = {
   },
 };
 
+/** Keeps the row under the mouse in its place: new rows go below it, and those that end above it stay until the mouse leaves. */
+const steadyRows = directive(class extends Directive {
+  /** @type {Map<unknown, unknown>} */
+  shown = new Map();
+
+  /** @param {{parentNode: Element}} part @param {[any[], (row: any) => unknown, (row: any, isGone: boolean) => unknown]} values */
+  update(part, [rows, key, line]) {
+    const present = new Map(rows.map((row) => [key(row), row]));
+    const lines = [...part.parentNode.children];
+    const index = matchMedia('(hover: hover)').matches ? lines.findIndex((each) => each.matches(':hover:has(button)')) : -1;
+    const kept = [...this.shown].slice(0, index + 1).filter(([id], place) => present.has(id) || lines[place] !== pressed.row);
+    this.shown = new Map([...kept, ...present]);
+    return repeat(this.shown, (/** @type {unknown[]} */ [id]) => id, (/** @type {unknown[]} */ [id, row]) => line(row, !present.has(id)));
+  }
+});
+
 /**
  * @template R
  * @typedef {[title: string, cell: (row: R) => unknown, kind?: string]} Column
@@ -118,11 +134,11 @@ export function table({ rows, columns, empty, key, kind = () => '' }) {
   if (!rows?.length) {
     return html`<p class="empty">${rows ? empty : t.loading}</p>`;
   }
-  const line = (/** @type {R} */ row) => html`<tr class=${kind(row)}>${columns.map(([title, cell, its = '']) =>
+  const line = (/** @type {R} */ row, /** @type {boolean} */ isGone) => html`<tr class=${isGone ? 'gone' : kind(row)}>${columns.map(([title, cell, its = '']) =>
     html`<td class=${its} data-title=${title}><span>${cell(row) ?? '–'}</span></td>`)}</tr>`;
   return html`<table @click=${oneRowForEachClick}>
     <thead><tr>${columns.map(([title, , its = '']) => html`<th scope="col" class=${its}>${title}</th>`)}</tr></thead>
-    <tbody>${repeat(rows, key ?? ((/** @type {R} */ _, /** @type {number} */ index) => index), line)}</tbody></table>`;
+    <tbody>${key ? steadyRows(rows, key, line) : rows.map((row) => line(row, false))}</tbody></table>`;
 }
 
 /**

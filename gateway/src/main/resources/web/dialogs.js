@@ -114,7 +114,8 @@ function logInForm({ name, needsCode, next }) {
   const isNew = name === 'register';
   const after = () => next ?? null;
   return html`<form @submit=${whenSent((fields) => logIn(fields, isNew), after)}>
-      <label class="field">${t.username}<input name="username" autocomplete="username" required minlength="3" maxlength="64"></label>
+      <label class="field">${isNew ? t.username : t.nameOrMail}<input name="username" autocomplete="username" required
+        maxlength=${isNew ? 64 : 254}></label>
       <label class="field">${t.password}<input name="password" type="password" required
         autocomplete=${isNew ? 'new-password' : 'current-password'} minlength=${isNew ? PASSWORD_LENGTH_MIN : 1}
         placeholder=${isNew ? t.passwordHint : ''}></label>
@@ -139,7 +140,7 @@ function recoverForm() {
   const mail = ({ target: { form } }) => form.elements.username.reportValidity() && api.mailResetCode(form.elements.username.value.trim())
     .then(() => turn({ isMailed: true }), (error) => turn({ problem: errorText(error) }));
   return html`<form @submit=${whenSent(reset, () => ({ name: 'logIn' }))}><p>${state.dialog.isMailed ? t.resetMailed : t.recoverHint}</p>
-    <label class="field">${t.username}<input name="username" autocomplete="username" required></label>
+    <label class="field">${t.nameOrMail}<input name="username" autocomplete="username" required></label>
     <button type="button" @click=${mail}>${t.sendCode}</button>
     <label class="field">${t.recoveryCode}<input name="code" autocomplete="off" required></label>${newPasswordField()}
     <button type="submit" class="main">${t.changePassword}</button></form>`;

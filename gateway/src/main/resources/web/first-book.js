@@ -3,7 +3,7 @@
 
 import { Book, withSums } from './book.js';
 import { text } from './decimals.js';
-import { number } from './locale.js';
+import { brief, number } from './locale.js';
 
 const TIMEOUT_MS = 8000;
 
@@ -17,11 +17,12 @@ function show(market, view) {
   const book = new Book(market, null, () => {});
   book.read(market.depth);
   const exact = (units, decimals) => number(text(units, decimals), decimals);
+  const short = (units) => brief(text(units, book.quantityDecimals), book.quantityDecimals);
   view.querySelector('h1').textContent = market.symbol.replace('_', ' / ');
   for (const side of ['asks', 'bids']) {
     view.querySelector(`.${side}`).append(...withSums(book.levels(side), Infinity).map(({ price, quantity, sum }) => {
       const row = view.querySelector('template').content.firstElementChild.cloneNode(true);
-      [exact(price, book.priceDecimals), exact(quantity, book.quantityDecimals), exact(sum, book.quantityDecimals)]
+      [exact(price, book.priceDecimals), short(quantity), short(sum)]
         .forEach((cell, index) => { row.children[index].textContent = cell; });
       return row;
     }));

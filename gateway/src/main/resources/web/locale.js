@@ -37,6 +37,11 @@ export function number(text, decimals) {
 /** Pads to at least `decimals` without rounding. A past price may be finer than the current tick size. */
 export const padded = (text, decimals) => number(text, Math.max(decimals, decimalsOf(text ?? '')));
 
+const compactFormat = new Intl.NumberFormat(locale, { numberingSystem: 'latn', notation: 'compact', maximumSignificantDigits: 3 });
+
+/** Formats a quantity for a narrow column. Millions are abbreviated, as in 296M. */
+export const brief = (text, decimals) => (Number(text) < 1e6 ? padded(text, decimals) : compactFormat.format(text));
+
 /** Formats millionths as a percentage. */
 export const percent = (ppm) => `${number(String(ppm / 10_000))} %`;
 

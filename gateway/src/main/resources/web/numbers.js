@@ -41,3 +41,13 @@ export function sumOf(numbers) {
   const units = (/** @type {string} */ each) => (parse(each.replace('-', ''), decimals) ?? 0n) * (each.startsWith('-') ? -1n : 1n);
   return shortText(numbers.reduce((sum, each) => sum + units(each), 0n), decimals);
 }
+
+/**
+ * Cuts decimals off, so that nobody seems to have more than is there. A tiny amount keeps its first two digits.
+ * @param {string} quantity
+ * @param {number} decimals at least 1
+ */
+export function shortened(quantity, decimals) {
+  const zeros = /^-?0\.(0*)/.exec(quantity)?.[1].length ?? 0;
+  return quantity.replace(/\.\d+/, (fraction) => fraction.slice(0, 1 + (zeros < decimals ? decimals : zeros + 2)));
+}

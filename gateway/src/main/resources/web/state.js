@@ -7,6 +7,8 @@ const NOTICE_MS = 9000;
 
 /** @type {Record<string, any>} */
 export const state = {
+  /** Whether balances are shown with all their decimals. */
+  isExact: false,
   markets: [],
   areMarketsRead: false,
   tickers: new Map(),

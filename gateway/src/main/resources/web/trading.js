@@ -2,7 +2,7 @@
 
 import { api, identify, newId } from './api.js';
 import { decimalsOf, shortText } from './decimals.js';
-import { number, padded } from './locale.js';
+import { language, number, padded } from './locale.js';
 import { sumOf } from './numbers.js';
 import { isOpen, isStop, NOTHING, summary, withPastFills, withPastOrders, withReport } from './orders.js';
 import { FAR_PERCENT } from './review.js';
@@ -85,6 +85,10 @@ function enter(user) {
   changed({ user, own: NOTHING, rates: new Map(), isHistoryRead: false, problem: null, isGuided: false });
   const params = user && (user.token ? { token: user.token } : { user_id: user.userId });
   stream.authenticate(params, onReport, refresh, onRefused);
+  if (user?.token) {
+    // After a failure, emails keep their language until the next visit.
+    api.setLanguage(language).catch(() => {});
+  }
 }
 
 function onRefused(error) {

@@ -1,5 +1,6 @@
 // The account panel: open orders, history, fills and balances.
 
+import { balance as shown } from './assets.js';
 import { table } from './controls.js';
 import { decimalsOf } from './decimals.js';
 import { html, nothing } from './lib/lit-html-3.3.3/lit-html.js';
@@ -134,8 +135,8 @@ function balanceTable() {
   return {
     rows: state.own.balances,
     empty: t.noBalances,
-    columns: [[t.asset, (row) => row.asset], [t.available, (row) => number(row.available), 'right'],
-      [t.reserved, (row) => number(row.locked), 'right'], [t.total, (row) => number(total(row)), 'right'],
+    columns: [[t.asset, (row) => row.asset], [t.available, (row) => shown(row.available, row.asset), 'right'],
+      [t.reserved, (row) => shown(row.locked, row.asset), 'right'], [t.total, (row) => shown(total(row), row.asset), 'right'],
       [t.worth, value, 'right']],
   };
 }

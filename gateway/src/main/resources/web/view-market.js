@@ -3,7 +3,7 @@
 import { depthCurve, grouped, priceSteps, withSums } from './book.js';
 import { decimalsOf, parse, text } from './decimals.js';
 import { html, nothing, svg } from './lib/lit-html-3.3.3/lit-html.js';
-import { number, padded, time } from './locale.js';
+import { brief, number, padded, time } from './locale.js';
 import { isWaiting } from './orders.js';
 import { changed, state, store } from './state.js';
 import { t } from './texts.js';
@@ -84,11 +84,12 @@ export function orderBook() {
   const row = (name) => ({ price, quantity, sum }) => {
     const exact = text(price, units.priceDecimals);
     const mine = isOwn(name, price);
-    return html`<button type="button" class="level" tabindex="-1" @click=${() => edit({ price: exact })}>
+    return html`<button type="button" class="level" tabindex="-1" title=${number(text(quantity, units.quantityDecimals))}
+      @click=${() => edit({ price: exact })}>
       <i .style=${`width:${Math.min(100, Number(sum) / most * 100)}%`}></i>
       <span>${number(exact, units.priceDecimals)}${mine ? html` <b class="own" title=${t.yourOrder}>●</b>` : nothing}</span>
-      <span>${number(text(quantity, units.quantityDecimals), units.quantityDecimals)}</span>
-      <span class="sum">${number(text(sum, units.quantityDecimals), units.quantityDecimals)}</span></button>`;
+      <span>${brief(text(quantity, units.quantityDecimals), units.quantityDecimals)}</span>
+      <span class="sum">${brief(text(sum, units.quantityDecimals), units.quantityDecimals)}</span></button>`;
   };
   return html`
     <div class="head"><h2>${t.book}</h2>
@@ -130,7 +131,7 @@ export function tradeList() {
     <div class="level titles"><span>${t.price}</span><span>${t.quantity}</span><span>${t.time}</span></div>
     <div class="tape" tabindex="0" role="group" aria-label=${t.trades}>${trades.map((trade) => html`<div class="level">
       <span class=${trade.isSell ? 'down' : 'up'}>${priceText(market, trade.price)}</span>
-      <span>${padded(trade.quantity, quantityDecimals)}</span><span>${time(trade.time)}</span></div>`)}</div>
+      <span>${brief(trade.quantity, quantityDecimals)}</span><span>${time(trade.time)}</span></div>`)}</div>
     ${trades.length ? nothing : html`<p class="empty">${t.noTrades}</p>`}`;
 }
 

@@ -11,7 +11,8 @@ const FORMS = {
 const IBAN = /^[A-Z]{2}\d{2}[A-Z0-9]{11,30}$/;
 
 /**
- * Whether an address cannot be right: it lacks the form of a well-known coin, or it is an IBAN with wrong check digits.
+ * Whether an address cannot be right: it lacks the form of a well-known coin, it is for euros and no IBAN, or it is an IBAN with
+ * wrong check digits.
  * @param {string} asset
  * @param {string} address
  */
@@ -20,6 +21,9 @@ export function isImpossible(asset, address) {
   if (Object.hasOwn(FORMS, asset)) {
     return !FORMS[asset].test(address);
   }
-  const isOfBank = IBAN.test(plain) && (/\s/.test(address) || address === plain);
+  if (asset === 'EUR' && !IBAN.test(plain)) {
+    return true;
+  }
+  const isOfBank = IBAN.test(plain) && (asset === 'EUR' || /\s/.test(address) || address === plain);
   return isOfBank && BigInt([...plain.slice(4) + plain.slice(0, 4)].map((each) => parseInt(each, 36)).join('')) % 97n !== 1n;
 }

@@ -4,7 +4,7 @@ import { table } from '../controls.js';
 import { whenSent } from '../dialogs.js';
 import { html, nothing } from '../lib/lit-html-3.3.3/lit-html.js';
 import { number } from '../locale.js';
-import { changed, state } from '../state.js';
+import { changed, notify, state } from '../state.js';
 import { t } from '../texts.js';
 
 /**
@@ -32,6 +32,10 @@ export const linkButton = (label, page, query) => html`<a class="button" href=${
 
 /** @type {(label: string, action: () => unknown) => unknown} */
 export const button = (label, action) => html`<button type="button" @click=${action}>${label}</button>`;
+
+/** @type {(text: string) => unknown} Browsers offer the clipboard only to secure pages. */
+export const copyButton = (text) => (navigator.clipboard
+  ? button(t.copy, () => navigator.clipboard.writeText(text).then(() => notify(t.copied))) : nothing);
 
 /** @type {(title: string, content: unknown, tools?: unknown) => unknown} */
 export const card = (title, content, tools = nothing) => html`<section class="card" aria-label=${title}>

@@ -7,6 +7,7 @@ import { act, isDemo, logOut, startDemo } from '../trading.js';
 import { deposit } from './deposit.js';
 import { address, button, card, reload } from './frame.js';
 import { keys } from './keys.js';
+import { confirm, reset } from './links.js';
 import { orders, trades } from './records.js';
 import { security } from './security.js';
 import { start } from './start.js';
@@ -15,7 +16,9 @@ import { wallet } from './wallet.js';
 import { withdraw } from './withdrawal.js';
 
 /** @type {Record<string, import('./frame.js').Page<any>>} */
-const PAGES = { wallet, deposit, withdraw, orders, trades, statements, fees, reserves, security, keys, start };
+const PAGES = { wallet, deposit, withdraw, orders, trades, statements, fees, reserves, security, keys, start, confirm, reset };
+/** These are not in the navigation. */
+const OF_LINKS = ['confirm', 'reset'];
 /** A demo user has no password. */
 const OF_PASSWORDS = ['security', 'keys', 'start'];
 
@@ -35,15 +38,16 @@ export function accountPage() {
   const { user } = state;
   const names = Object.keys(PAGES).filter((each) => !user || user.token || !OF_PASSWORDS.includes(each));
   const name = names.includes(wanted) ? wanted : 'wallet';
-  if (user) {
+  const isOpen = name === 'reset' || (name === 'confirm' ? user?.token : user);
+  if (isOpen) {
     load(name, Object.fromEntries(new URLSearchParams(parameters)));
   }
   return { title: PAGES[name].title, content: html`<div class="pages">
-    <nav aria-label=${t.account}>${names.map((each) => html`<a href=${address(each)}
+    <nav aria-label=${t.account}>${names.filter((each) => !OF_LINKS.includes(each)).map((each) => html`<a href=${address(each)}
       aria-current=${each === name ? 'page' : 'false'}>${PAGES[each].title}</a>`)}
       ${isDemo ? [button(t.newDemoUser, () => act(startDemo)), user && !user.token ? logIn() : nothing] : nothing}
       ${user ? button(t.logOut, logOut) : nothing}</nav>
-    <main>${user ? content(name) : card(t.account, html`<p>${t.signInHint}</p>`, logIn())}</main></div>` };
+    <main>${isOpen ? content(name) : card(t.account, html`<p>${t.signInHint}</p>`, logIn())}</main></div>` };
 }
 
 const logIn = () => button(t.logIn, () => changed({ dialog: { name: 'logIn' } }));

@@ -2,6 +2,7 @@
 
 import { api, own } from '../api.js';
 import { clientName } from '../clients.js';
+import { save } from '../controls.js';
 import { codeField, newPasswordField } from '../dialogs.js';
 import { html, nothing } from '../lib/lit-html-3.3.3/lit-html.js';
 import { moment } from '../locale.js';
@@ -9,7 +10,7 @@ import { createPasskey, hasPasskeys } from '../passkeys.js';
 import { notify } from '../state.js';
 import { t } from '../texts.js';
 import { logOut } from '../trading.js';
-import { ask, button, card, code, passwordField, qrCode, rows } from './frame.js';
+import { ask, button, card, code, copyButton, passwordField, qrCode, rows } from './frame.js';
 
 /** @typedef {import('./frame.js').Row} Row */
 
@@ -24,7 +25,8 @@ export async function addApp(factor) {
 export const makeCodes = (onMade) => ask(t.createCodes, html`<p>${t.recoveryHint}</p>${passwordField()}`,
   ({ password }) => own.post('user/recovery-codes', { password }), (answer) => {
     onMade?.();
-    return html`<p class="warning">${t.codesOnce}</p>${answer.recovery_codes.map(code)}`;
+    return html`<p class="warning">${t.codesOnce}</p>${answer.recovery_codes.map(code)}<div class="pair">
+      ${copyButton(answer.recovery_codes.join('\n'))}${button(t.saveFile, () => save('recovery-codes.txt', [answer.recovery_codes.join('\r\n')]))}</div>`;
   });
 
 export const enterMailCode = () => ask(t.confirmMail, html`<p>${t.mailSent}</p>

@@ -1,6 +1,7 @@
 // The user's figures: statements, fees and the proof of reserves.
 
 import { own } from '../api.js';
+import { assetLabel, balance } from '../assets.js';
 import { dateField, review, save } from '../controls.js';
 import { shortText } from '../decimals.js';
 import { html } from '../lib/lit-html-3.3.3/lit-html.js';
@@ -8,7 +9,9 @@ import { moment, number, percent } from '../locale.js';
 import { csv } from '../orders.js';
 import { state } from '../state.js';
 import { errorText, t } from '../texts.js';
+import { act } from '../trading.js';
 import { button, card, code, filters, period, rows } from './frame.js';
+import { saveLedger } from './ledger.js';
 
 /** @typedef {import('./frame.js').Row} Row */
 
@@ -35,9 +38,10 @@ export const statements = {
     const download = () => save(`statement-${from}-${to}.csv`, [csv([names, ...lines.map((line) => names.map((name) => line[name]))])]);
     return card(t.statements, [filters('statements', dateField('from', t.from, from), dateField('to', t.to, to)),
       problem ? html`<p class="problem" role="alert">${problem}</p>` : rows({ rows: lines, empty: t.noBalances, columns: [
-        [t.asset, (row) => html`<b>${row.asset}</b>`],
-        ...PARTS.map(([name, title]) => /** @type {import('../controls.js').Column<Row>} */ ([title, (row) => number(row[name]), 'right'])),
-      ] }), html`<p>${t.statementHint}</p>`], lines.length ? button(t.download, download) : undefined);
+        [t.asset, (row) => assetLabel(row.asset)],
+        ...PARTS.map(([name, title]) => /** @type {import('../controls.js').Column<Row>} */ ([title, (row) => balance(row[name], row.asset), 'right'])),
+      ] }), html`<p>${t.statementHint}</p>`],
+    lines.length ? [button(t.taxLedger, () => act(() => saveLedger({ from, to }))), button(t.download, download)] : undefined);
   },
 };
 

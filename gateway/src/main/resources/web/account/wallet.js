@@ -1,12 +1,13 @@
 // The wallet: what the user has, and what has come and gone.
 
 import { own } from '../api.js';
+import { assetLabel, balance } from '../assets.js';
 import { html, nothing } from '../lib/lit-html-3.3.3/lit-html.js';
 import { moment, number } from '../locale.js';
 import { sumOf } from '../numbers.js';
-import { state } from '../state.js';
+import { changed, state } from '../state.js';
 import { t } from '../texts.js';
-import { card, code, coins, linkButton, rows } from './frame.js';
+import { ask, button, card, code, coins, linkButton, rows } from './frame.js';
 
 /** @typedef {import('./frame.js').Row} Row */
 
@@ -61,12 +62,13 @@ function balances(transfers) {
       <strong>${about(held.reduce((sum, row) => sum + row.worth, 0))}</strong>
       ${unpriced.length ? html`<small>${t.withoutPrice(unpriced.join(', '))}</small>` : nothing}</p>` : nothing}
     ${rows({ rows: held, key: (row) => row.asset, empty: t.noBalances, columns: [
-    [t.asset, (row) => html`<b>${row.asset}</b>`], [t.available, (row) => number(row.available), 'right'],
-    [t.inOrders, (row) => number(sumOf([row.locked, `-${row.leaving}`]).replace(/^-.*/, '0')), 'right'],
-    [t.beingWithdrawn, (row) => number(row.leaving), 'right'], [t.total, (row) => number(row.total), 'right'],
+    [t.asset, (row) => assetLabel(row.asset)], [t.available, (row) => balance(row.available, row.asset), 'right'],
+    [t.inOrders, (row) => balance(sumOf([row.locked, `-${row.leaving}`]).replace(/^-.*/, '0'), row.asset), 'right'],
+    [t.beingWithdrawn, (row) => balance(row.leaving, row.asset), 'right'], [t.total, (row) => balance(row.total, row.asset), 'right'],
     [t.worth, (row) => (row.worth ? about(row.worth) : null), 'right'],
     [t.actions, ({ asset }) => [linkButton(t.deposit, 'deposit', { asset }), linkButton(t.withdraw, 'withdraw', { asset })], 'buttons'],
-  ] })}`, [linkButton(t.deposit, 'deposit'), linkButton(t.withdraw, 'withdraw')]);
+  ] })}${held.length ? html`<div>${button(state.isExact ? t.shortAmounts : t.exactAmounts, () => changed({ isExact: !state.isExact }))}</div>` : nothing}`,
+  [linkButton(t.deposit, 'deposit'), linkButton(t.withdraw, 'withdraw')]);
 }
 
 /** @type {(title: string, deposits: Row[], needed?: number) => unknown} `needed` is the number of confirmations. */
@@ -78,13 +80,18 @@ export const depositCard = (title, deposits, needed) => card(title, rows({ rows:
 
 const paymentState = (/** @type {string} */ name) => /** @type {Row} */ (t.paymentStates)[name];
 
+/** @type {(row: Row) => void} */
+const cancel = (row) => ask(t.cancelWithdrawal, html`<p>${coins(row.quantity, row.asset)}</p>`,
+  () => own.delete(`user/withdrawals/${row.withdrawal_id}`));
+
 /** @param {Row[]} transfers @param {Row[]} payouts */
 function history(transfers, payouts) {
   const payout = (/** @type {Row} */ row) => payouts.find((each) => each.withdrawal_id === row.withdrawal_id);
   return card(t.transfers, rows({ rows: transfers, key: (row) => row.transfer_id, empty: t.noTransfers, columns: [
     [t.time, (row) => moment(row.timestamp)], [t.type, (row) => /** @type {Row} */ (t.transferTypes)[row.transfer_type]],
     [t.amount, (row) => coins(row.quantity, row.asset), 'right'],
-    [t.status, (row) => paymentState(payout(row)?.withdrawal_status ?? row.transfer_status)],
+    [t.status, (row) => [paymentState(payout(row)?.withdrawal_status ?? row.transfer_status), payout(row)?.reason].filter(Boolean).join(': ')],
     [t.toAddress, (row) => code(payout(row)?.address)], [t.transaction, (row) => code(payout(row)?.transaction_id)],
+    [t.actions, (row) => (payout(row)?.is_cancellable ? button(t.cancelWithdrawal, () => cancel(row)) : ''), 'buttons'],
   ] }), transfers.length === PAGE ? linkButton(t.older, 'wallet', { before: transfers[PAGE - 1].transfer_id }) : nothing);
 }

@@ -1,6 +1,7 @@
 // A withdrawal, and the addresses to which one can go.
 
 import { api, call, newId, own } from '../api.js';
+import { assetOption, balance } from '../assets.js';
 import { choice, numberField, review } from '../controls.js';
 import { decimalsOf, parse, shortText } from '../decimals.js';
 import { html, nothing } from '../lib/lit-html-3.3.3/lit-html.js';
@@ -43,11 +44,11 @@ function edit(change) {
 }
 
 /** @param {Terms} terms @param {import('./frame.js').Query} query */
-function form({ assets, asset, networks, addresses, step: assetStep }, query) {
+function form({ assets, asset, networks, bank, addresses, step: assetStep }, query) {
   const usable = addresses.filter((each) => each.usable <= Date.now());
   const to = usable.find((each) => each.address_id === query.to) ?? usable[0];
   const network = networks.find((each) => each.network === to?.network);
-  const { withdrawal_fee: fee = '0', min_withdrawal: least = '0', withdrawal_step: step = assetStep } = network ?? {};
+  const { withdrawal_fee: fee = '0', min_withdrawal: least = '0', withdrawal_step: step = assetStep } = network ?? bank ?? {};
   const available = state.own.balances.find((/** @type {Row} */ each) => each.asset === asset)?.available ?? '0';
   const scale = Math.max(...[available, least, step, fee].map(decimalsOf));
   const units = (/** @type {string} */ text) => parse(text, scale) ?? 0n;
@@ -63,13 +64,13 @@ function form({ assets, asset, networks, addresses, step: assetStep }, query) {
     }
   };
   return card(t.withdraw, [
-    filters('withdraw', choice('asset', t.asset, assets.map((each) => [each]), asset), to ? choice('to', t.toAddress,
+    filters('withdraw', choice('asset', t.asset, assets.map(assetOption), asset), to ? choice('to', t.toAddress,
       usable.map((each) => [each.address_id, [each.name, each.network, each.address].filter(Boolean).join(' · ')]), to.address_id) : nothing),
     !to && !isDemo ? html`<p class="warning">${addresses.length ? t.addressWaits : t.addressFirst}</p>` : html`
     <form class="stack" @submit=${send}><div class="pair">
       ${numberField({ name: 'amount', label: t.amount, unit: asset, value: draft.amount, onValue: (value) => edit({ amount: value }) })}
       ${button(t.max, () => edit({ amount: shortText(units(available) / units(step) * units(step), scale) }))}</div>
-      ${review([[t.available, coins(available, asset)], [t.minimumAmount, Number(least) ? coins(least, asset) : '–'],
+      ${review([[t.available, html`${balance(available, asset)} ${asset}`], [t.minimumAmount, Number(least) ? coins(least, asset) : '–'],
     [t.feeTitle, coins(fee, asset)], [t.youReceive, received]], network && !network.is_open ? [t.networkClosed] : [])}
       <p class="problem" role="alert">${draft.problem}</p><button type="submit" class="main">${t.review}</button></form>`]);
 }
@@ -85,20 +86,22 @@ function confirm(asset, to, amounts) {
     notify(t.withdrawn(number(amount), asset));
     location.hash = address('wallet');
   };
-  const lines = [...amounts, [t.network, to?.network], [t.toAddress, code(to?.address)], [t.memo, to?.memo]].filter(([, value]) => value);
+  const lines = [...amounts, [t.network, to?.network], [t.toAddress, code(to?.address)], [to?.network ? t.memo : t.accountHolder, to?.memo]].filter(([, value]) => value);
   changed({ dialog: { name: 'review', lines, warnings: to ? [to.network ? t.isFinal : t.unchecked] : [], action } });
 }
 
 /** @param {Terms} terms */
-function addressCard({ asset, networks, addresses }) {
+function addressCard({ asset, networks, bank, addresses }) {
   const add = () => ask(t.saveAddress, html`
     ${networks.length ? choice('network', t.network, networks.map((each) => [each.network])) : nothing}
-    <label class="field">${t.addressOf(asset)}<input name="address" autocomplete="off" spellcheck="false" required maxlength="128"></label>
+    <label class="field">${!bank ? t.addressOf(asset) : bank.address_format === 'iban' ? 'IBAN' : t.accountNumber}<input
+      name="address" autocomplete="off" spellcheck="false" required maxlength="128"></label>
+    ${bank ? html`<label class="field">${t.accountHolder}<input name="memo" autocomplete="name" required maxlength="64"></label>` : nothing}
     ${networks.some((each) => each.has_memo) ? html`<label class="field">${t.memo}<input name="memo" autocomplete="off" maxlength="64"
       placeholder=${t.optional}></label>` : nothing}
     <label class="field">${t.name}<input name="name" autocomplete="off" maxlength="64" placeholder=${t.optional}></label>`,
   async (values) => {
-    if (!networks.length && isImpossible(asset, values.address.trim())) {
+    if (!networks.length && bank?.address_format !== 'text' && isImpossible(asset, values.address.trim())) {
       throw new Error(t.impossibleAddress(asset));
     }
     const given = Object.entries(values).map(([name, value]) => [name, value.trim()]).filter(([, value]) => value);
@@ -106,8 +109,8 @@ function addressCard({ asset, networks, addresses }) {
   });
   const remove = (/** @type {Row} */ row) => ask(t.remove, html`<p>${code(row.address)}</p>`, () => own.delete(`user/addresses/${row.address_id}`));
   return card(t.savedAddresses, rows({ rows: addresses, key: (row) => row.address_id, empty: t.noAddresses, columns: [
-    [t.name, (row) => row.name || null], [t.network, (row) => row.network], [t.address, (row) => code(row.address)],
-    [t.memo, (row) => row.memo], [t.status, (row) => (row.usable > Date.now() ? t.addressUsable(moment(row.usable)) : t.usable)],
+    [t.name, (row) => row.name || null], [t.network, (row) => (bank ? t.bank : row.network)], [t.address, (row) => code(row.address)],
+    [bank ? t.accountHolder : t.memo, (row) => row.memo], [t.status, (row) => (row.usable > Date.now() ? t.addressUsable(moment(row.usable)) : t.usable)],
     [t.actions, (row) => button(t.remove, () => remove(row)), 'buttons'],
   ] }), button(t.newAddress, add));
 }

@@ -1,6 +1,7 @@
 // Operator actions. Each has a button `label`, a `title`, a required `scope` (default OPERATE), the `method` (default POST),
 // `path` and fixed `body` of its request, input `fields`, and a description of its `effect`. `warnings` are about unusual values,
-// `result` describes the answer, and `next` turns the values into another action, or into the text of a problem.
+// `result` describes the answer, and `next` turns the values into another action, or into the text of a problem. `send` takes
+// the place of the one request, and an action that `isHarmless` needs no confirmation.
 
 import { html } from '../lib/lit-html-3.3.3/lit-html.js';
 import { moment, number } from '../locale.js';
@@ -13,7 +14,7 @@ const STATES = {
   TRADING: say`Orders are accepted and matched. An auction ends with its trades.`,
   HALT: say`New orders are rejected and nothing is matched. Open orders stay.`,
   CANCEL_ONLY: say`Orders can only be cancelled.`,
-  AUCTION: say`Orders gather without trading, until you set TRADING or CLOSED.`,
+  AUCTION: say`Orders gather without trading, until you open or close the market.`,
   PRE_OPEN: say`New orders are rejected until the market opens.`,
   CLOSED: say`An auction ends with its trades. New orders are rejected, and orders for the day expire.`,
   DELISTED: say`All orders are cancelled. The market can never be opened again.`,
@@ -48,7 +49,7 @@ export function marketWarnings(values) {
 
 export const ofMarket = (market) => [
   { label: say`State`, title: say`Change the state of ${market.symbol}`, path: `admin/markets/${market.symbol}/state`,
-    fields: [{ name: 'state', label: say`State`, value: market.state, choices: Object.keys(STATES) }], effect: ({ state }) => STATES[state] },
+    fields: [{ name: 'state', label: say`State`, value: market.state, choices: Object.keys(STATES), shown: inWords }], effect: ({ state }) => STATES[state] },
   { label: say`Fees`, title: say`Set the fees of ${market.symbol}`, path: `admin/markets/${market.symbol}/fees`, fields: [tier(0), ...fees(market)],
     warnings: marketWarnings,
     effect: (values) => say`Makers of this tier pay ${number(values.maker_fee_ppm)} % and takers ${number(values.taker_fee_ppm)} %.` },
@@ -68,7 +69,7 @@ export const depositResult = ({ credited_before: before, quantity, asset: symbol
   ? say`Nothing was moved: this reference credited ${number(quantity)} ${symbol} to ${nameOf(user)} before (${moment(before)}).`
   : say`${number(quantity)} ${symbol} credited to ${nameOf(user)}.`);
 
-export function ofUser(user, assets) {
+export function ofUser(user, assets, levels) {
   const about = (label, path) => ({ label, title: `${label}: ${nameOf(user)}`, path: `admin/users/${user.user_id}/${path}` });
   return [
     { ...about(say`Credit a deposit`, 'deposit'), scope: 'CUSTODY',
@@ -82,6 +83,10 @@ export function ofUser(user, assets) {
       fields: [tier(user.fee_tier), integer('trade_group', say`Trade group`, user.trade_group),
         integer('max_open_orders', say`Most open orders`, user.max_open_orders),
         integer('max_open_notional', say`Largest open value in minor units`, user.max_open_notional)] },
+    { ...about(say`Level`, 'level'), effect: say`The settings apply at once.`,
+      fields: [{ name: 'level', label: say`Level`, value: user.level.level, choices: levels.map((each) => each.level),
+        shown: (level) => `${level} ${levels.find((each) => each.level === Number(level)).name}` },
+      optional(text('case_id', say`Reference, such as a ticket number`))] },
     user.username && { ...about(say`Reset password`, 'password'), effect: say`The user gets a random password, and all sessions end.`,
       fields: [{ name: 'second_factor', label: say`Authenticator app and passkeys`, choices: ['keep', 'remove'], shown: inWords,
         parse: (it) => it === 'keep' }],
@@ -90,6 +95,7 @@ export function ofUser(user, assets) {
     user.blocked ? { ...about(say`Unblock`, 'block'), body: { blocked: false }, effect: say`The user can log in, trade and withdraw again.` }
       : { ...about(say`Block`, 'block'), body: { blocked: true }, result: (answer) => say`Blocked. Cancelled orders: ${answer.cancelled_orders}.`,
         effect: say`All orders of the user are cancelled. The user cannot log in, trade or withdraw.` },
+    { ...about(say`Erase`, 'erase'), effect: say`The name, the email address and all logins are erased for good. The user must be blocked and have no money.` },
   ];
 }
 
@@ -100,8 +106,10 @@ export function ofWithdrawal(row, needsApproval) {
   return [
     needsApproval ? { ...about(say`Approve`, 'approvals'), effect: say`It may be paid when two different operators have approved it.` }
       : { ...about(say`Settle`, 'withdrawals'), scope: 'CUSTODY', body: { outcome: 'settle' },
+        fields: [optional(text('transaction_id', say`Reference of the payment`))],
         effect: say`Confirm only if the payment has been made. The money leaves the account for good.` },
     { ...about(say`Reject`, 'withdrawals'), scope: 'CUSTODY', body: { outcome: 'reject' },
+      fields: [optional(text('reason', say`Reason, which the customer sees`))],
       effect: say`Confirm only if no payment has been made. The money is available to the user again.` },
   ];
 }

@@ -24,7 +24,7 @@ let touchedMs = Date.now();
 /** Parses the URL fragment: #view or #view?parameters. Without a slash after the #, a hidden link counts as a skip link. */
 function place() {
   const [name, query] = location.hash.replace(/^#\/?/, '').split('?');
-  return { view: Object.hasOwn(VIEWS, name) ? VIEWS[name] : VIEWS.cluster, query: Object.fromEntries(new URLSearchParams(query)) };
+  return { view: Object.hasOwn(VIEWS, name) ? VIEWS[name] : VIEWS.today, query: Object.fromEntries(new URLSearchParams(query)) };
 }
 
 function enter(next, reason = null) {
@@ -104,7 +104,7 @@ function draw() {
   render(html`<header><img src=${brand.logo} alt="" width="22" height="22"><h1>${brand.name} ${say`Operations`}</h1>
     ${session ? html`<nav>${Object.entries(VIEWS).filter(([, view]) => view.title).map(([name, view]) => html`<a href="#/${name}"
         aria-current=${view === here.view ? 'page' : 'false'}>${view.title}</a>`)}</nav>
-      <span class="space"></span><a href="#own">${session.username} (${inWords(session.role)})</a>
+      <span class="space"></span><a href="#own">${session.username.replace('operator:', '')}<span class="role"> (${inWords(session.role)})</span></a>
       <button type="button" @click=${() => logOut()}>${say`Log out`}</button>` : nothing}</header>
     ${session ? content(here) : logInForm()}<footer><span class="space"></span>${languageChoice()}</footer>${actionDialog()}`, document.body);
   document.querySelector('dialog:not([open])')?.showModal();

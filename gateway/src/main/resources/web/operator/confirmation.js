@@ -52,6 +52,11 @@ function onFilled(event) {
     show({ ...open, problem: following || say`${wrong.label} can have at most ${wrong.decimals} decimals.` });
     return;
   }
+  if (open.action.isHarmless) {
+    open = { ...open, values };
+    send(event).then(() => open && !open.problem && !open.isSending && close());
+    return;
+  }
   show(following ? { action: following, values: {} } : { ...open, isFilled: true, problem: null, values });
   // Do not focus Confirm: a second Enter must not send the request.
   document.querySelector('dialog button').focus();
@@ -65,7 +70,9 @@ async function send(event) {
   const given = fields.filter(({ name }) => values[name] !== '').map(({ name, parse = String }) => [name, parse(values[name])]);
   const sent = { ...open, isSending: true, problem: null };
   show(sent);
-  const outcome = await call(method, path, method === 'DELETE' && !given.length ? { query: body } : { body: { ...body, ...Object.fromEntries(given) } }).then(
+  const request = sent.action.send?.(Object.fromEntries(given))
+    ?? call(method, path, method === 'DELETE' && !given.length ? { query: body } : { body: { ...body, ...Object.fromEntries(given) } });
+  const outcome = await request.then(
     (answer) => ({ answer }),
     (error) => ({ problem: error.isOpen ? say`The outcome is not known. Look at the audit log before you repeat this.` : problemOf(error) }));
   open = open === sent ? { ...sent, ...outcome, isSending: false } : open;
@@ -73,7 +80,7 @@ async function send(event) {
 }
 
 function input({ name, label, value = '', choices, shown = String, type = 'text', unit, isOptional }) {
-  const present = String(open.values[name] ?? value ?? '');
+  const present = type === 'file' ? '' : String(open.values[name] ?? value ?? '');
   if (type === 'number' && !choices) {
     return numberField({ name, label, unit, value: present, isRequired: !isOptional });
   }

@@ -6,7 +6,8 @@ import { moment, number } from '../locale.js';
 import { isOpen } from '../orders.js';
 import { nameOf, ofUser } from './actions.js';
 import { buttons } from './confirmation.js';
-import { amount, code, get, link, PAGE, panel, status, userLink } from './panel.js';
+import { amount, code, get, link, PAGE, panel, searchForm, status, userLink } from './panel.js';
+import { networkOf } from './payments.js';
 import { inWords, say } from './say.js';
 
 /**
@@ -15,7 +16,7 @@ import { inWords, say } from './say.js';
  * @typedef {import('./panel.js').Columns} Columns
  */
 
-const WANTED = say`Name, id, order id, address, transaction or API key`;
+const WANTED = say`Name, email, id, order, address, reference or API key`;
 
 const when = (/** @type {Row} */ row) => moment(row.timestamp);
 const blocked = (/** @type {Row} */ row) => status(!row.blocked, row.trading_only ? say`trading blocked` : row.blocked ? say`blocked` : say`active`);
@@ -41,16 +42,10 @@ export const customers = {
   read: (query) => Promise.all([get('/overview/users', query),
     /^\d{1,18}$/.test(query.search ?? '') ? get('/overview/orders', { order_id: query.search }) : []]),
   draw([rows, orders], query) {
-    const search = (/** @type {Event} */ event) => {
-      event.preventDefault();
-      const text = String(new FormData(/** @type {HTMLFormElement} */ (event.target)).get('search')).trim();
-      location.hash = `users?${new URLSearchParams(text ? { search: text } : {})}`;
-    };
     return [
       panel(say`Users`, rows, { User: userLink, Account: (row) => row.account_id, State: blocked },
         html`${rows.length === PAGE ? link(say`Older`, 'users', { ...query, before: rows[PAGE - 1].account_id }) : nothing}
-          <form role="search" @submit=${search}><input type="search" name="search" size="48" aria-label=${WANTED} placeholder=${WANTED}
-            .value=${query.search ?? ''}><button type="submit">${say`Search`}</button></form>`),
+          ${searchForm('users', query, WANTED)}`),
       orders.length ? panel(say`Order with this id`, orders, { User: (row) => userLink(row.user), ...ORDER }, nothing, orderId) : nothing];
   },
 };
@@ -97,8 +92,8 @@ const TABS = {
       panel(say`Transfers`, transfers, { Time: when, Type: (row) => inWords(row.transfer_type), Amount: amount('quantity', 'asset'),
         Status: (row) => inWords(row.transfer_status), Withdrawal: (row) => row.withdrawal_id },
       more(say`Older`, transfers, query, { before: transfers.at(-1)?.transfer_id })),
-      panel(say`On networks`, [...deposits, ...payouts].sort((a, b) => b.timestamp - a.timestamp), { Time: when,
-        Type: (row) => inWords(row.deposit_status ? 'DEPOSIT' : 'WITHDRAWAL'), Amount: amount('quantity', 'asset'), Network: (row) => row.network,
+      panel(say`Payments`, [...deposits, ...payouts].sort((a, b) => b.timestamp - a.timestamp), { Time: when,
+        Type: (row) => inWords(row.deposit_status ? 'DEPOSIT' : 'WITHDRAWAL'), Amount: amount('quantity', 'asset'), Network: networkOf,
         Status: (row) => inWords(row.deposit_status ?? row.withdrawal_status), Address: code('address'), Transaction: code('transaction_id') })],
   },
 };
@@ -108,16 +103,18 @@ const more = (label, rows, query, from) => (rows.length === PAGE ? link(label, '
 
 const tabOf = (/** @type {Query} */ { tab }) => (Object.hasOwn(TABS, tab) ? TABS[tab] : TABS.orders);
 
-/** @type {import('./panel.js').View<[Row, Row[], Row[][]]>} */
+/** @type {import('./panel.js').View<[Row, Row[], Row[][], Row[]]>} */
 export const customer = {
   read(query) {
     const path = `/overview/users/${encodeURIComponent(query.id)}`;
-    return Promise.all([get(path), get('assets'), tabOf(query).read(path, query)]);
+    return Promise.all([get(path), get('assets'), tabOf(query).read(path, query), get('levels')]);
   },
-  draw: ([found, assets, lists], query) => [
+  draw: ([found, assets, lists, levels], query) => [
     panel(say`User ${nameOf(found)}`, [found], { Id: code('user_id'), Account: (row) => row.account_id, State: blocked,
-      'Fee tier': (row) => row.fee_tier, 'Audit log': (row) => link(say`Entries`, 'audit', { subject: row.user_id }) },
-    buttons(...ofUser(found, assets))),
+      'Fee tier': (row) => row.fee_tier, 'Audit log': (row) => link(say`Entries`, 'audit', { search: row.user_id }) },
+    buttons(...ofUser(found, assets, levels))),
+    panel(say`Access`, [found], { Email: (row) => row.mail_address, 'Authenticator app': (row) => (row.has_app ? say`on` : say`off`),
+      Passkeys: (row) => row.passkeys, Level: (row) => `${row.level.level} ${row.level.name}`, 'Bank reference': code('personal_reference') }),
     panel(say`Balances`, found.balances, { Asset: (row) => row.asset, Available: amount('available'), Locked: amount('locked') }),
     html`<div class="tabs">${Object.entries(TABS).map(([tab, each]) => html`<a href="#user?${new URLSearchParams({ id: query.id, tab })}"
       aria-current=${each === tabOf(query)}>${each.title}</a>`)}</div>`,

@@ -31,7 +31,7 @@ export const get = (path, query = {}) => call('GET', path, { query });
  */
 export const panel = (title, rows, columns, tools = nothing, key = undefined) => html`<section class="panel" aria-label=${title}>
   <div class="head"><h2>${title}</h2><span class="space"></span>${tools}</div>
-  <div class="rows" tabindex="0">${table({ rows, key, empty: say`None.`, columns: Object.entries(columns).map(([name, cell]) =>
+  <div class="rows" tabindex="0">${table({ rows, key, empty: say`Nothing to show at the moment.`, columns: Object.entries(columns).map(([name, cell]) =>
     [translated(name), cell, name === 'Actions' ? 'buttons right' : 'kind' in cell ? String(cell.kind) : '']) })}</div></section>`;
 
 /** @type {(name: string, unit?: string) => (row: Row) => string} A column with the number in a field, and the unit in another. */
@@ -64,3 +64,14 @@ export const filters = (view, query, ...fields) => html`<form @submit=${(/** @ty
 /** @type {(name: string, rows: Row[], fields: string[]) => unknown} A button that saves rows with their exact numbers. */
 export const csvButton = (name, rows, fields) => html`<button type="button"
   @click=${() => save(`${name}.csv`, [csv([fields, ...rows.map((row) => fields.map((field) => row[field]))])])}>CSV</button>`;
+
+/** @type {(view: string, query: Query, hint: string) => unknown} */
+export function searchForm(view, query, hint) {
+  const search = (/** @type {Event} */ event) => {
+    event.preventDefault();
+    const text = String(new FormData(/** @type {HTMLFormElement} */ (event.target)).get('search')).trim();
+    location.hash = `${view}?${new URLSearchParams(text ? { search: text } : {})}`;
+  };
+  return html`<form role="search" @submit=${search}><input type="search" name="search" size="56" aria-label=${hint} placeholder=${hint}
+    .value=${query.search ?? ''}><button type="submit">${say`Search`}</button></form>`;
+}

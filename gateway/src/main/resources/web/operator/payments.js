@@ -33,12 +33,15 @@ const WAITS = {
 
 /** @type {import('./panel.js').Columns} */
 const PAYMENT = { Time: (row) => moment(row.timestamp), User: (row) => userLink(row.user), Amount: amount('quantity', 'asset') };
-const ON_CHAIN = { ...PAYMENT, Network: (/** @type {Row} */ row) => row.network, Transaction: code('transaction_id') };
+/** In place of a network, a withdrawal that no wallet pays names one of these. */
+const BY_HAND = ['bank', 'custodian'];
+export const networkOf = (/** @type {Row} */ row) => (BY_HAND.includes(row.network) ? inWords(row.network) : row.network);
+const ON_CHAIN = { ...PAYMENT, Network: networkOf, Transaction: code('transaction_id') };
 
 /** @type {(state: string, row: Row) => unknown} */
 function waiting(state, row) {
   const need = { HELD: say`needs an approval`, REVERSED: say`has left the chain: debit it by a correction` }[state];
-  const isStuck = Date.now() - row.timestamp > STUCK_MS;
+  const isStuck = !row.isByHand && Date.now() - row.timestamp > STUCK_MS;
   return status(!need && !isStuck, need ?? (isStuck ? say`stuck: ${inWords(state)} for over an hour` : inWords(state)));
 }
 
@@ -67,31 +70,65 @@ const approval = (/** @type {Row} */ row) => ({ label: say`Approve`, scope: 'CUS
   title: say`Approve ${number(row.quantity)} ${row.asset} for ${nameOf(row.user)}`, effect: say`The user can use the money at once. This cannot be undone.`,
   body: { asset: row.asset, quantity: row.quantity, reference: row.reference }, result: (/** @type {any} */ answer) => depositResult(answer, row.user) });
 
-/** @type {import('./panel.js').View<[Row, Row[], Row[], Row, Row[]]>} */
+/**
+ * One list of the payouts and of the withdrawals that have none, such as those without an address.
+ * @type {(lists: Row, withdrawals: Row) => Row[]}
+ */
+export function pendingWithdrawals(lists, { to_approve: held, to_pay: payable }) {
+  const byId = new Map();
+  for (const row of [...held, ...payable]) {
+    const isHeld = held.includes(row);
+    byId.set(row.withdrawal_id, { ...row, user: row, isHeld, withdrawal_status: isHeld ? 'HELD' : 'WAITING' });
+  }
+  for (const row of lists.open_payouts) {
+    byId.set(row.withdrawal_id, { ...byId.get(row.withdrawal_id), ...row });
+  }
+  return [...byId.values()].map((row) => ({ ...row, isByHand: !row.network || BY_HAND.includes(row.network) }))
+    .sort((a, b) => a.timestamp - b.timestamp);
+}
+
+/** @type {(row: Row) => unknown} */
+function withdrawalActions(row) {
+  const needsApproval = row.withdrawal_status === 'HELD';
+  const [proceed, reject] = ofWithdrawal({ ...row.user, ...row }, needsApproval);
+  if (needsApproval) {
+    return buttons(proceed, reject);
+  }
+  if (!row.isByHand) {
+    return buttons({ ...reject, effect: say`A payment that is signed is replaced first, and may still be made.` });
+  }
+  // After a restore, an operator must be able to settle what a lost export has paid.
+  const needsExport = row.network === 'bank' && !row.batch && !row.isHeld;
+  return needsExport ? [link(say`Export withdrawals`, 'bank', {}), buttons(reject)] : buttons(proceed, reject);
+}
+
+/** @type {(rows: Row[], waits: Row[]) => unknown} */
+const withdrawalPanel = (rows, waits) => panel(say`Pending withdrawals`, rows, { Id: (row) => row.withdrawal_id, ...ON_CHAIN,
+  'To address': code('address'), Status: (row) => waiting(row.withdrawal_status, row), 'Approved by': (row) => row.approved_by?.join(', ') || null,
+  Reason: (row) => WAITS[waits.find((wait) => wait.withdrawal_id === row.withdrawal_id)?.wait_reason], Actions: withdrawalActions },
+cut(rows.slice(0, PAGE), 'oldest'), (row) => row.withdrawal_id);
+
+/** @type {import('./panel.js').View<[Row, Row[], Row[], Row, Row[], Row]>} */
 export const payments = {
   title: say`Payments`,
   read: () => Promise.all([get('/overview/payments'), get('networks'), get('admin/wallet-statements'), get('admin/withdrawal-pause'),
-    get('admin/wallets')]),
-  draw: ([lists, networks, statements, pause, wallets]) => [
+    get('admin/wallets'), get('/overview/withdrawals')]),
+  draw: ([lists, networks, statements, pause, wallets, withdrawals]) => [
     pause.paused_since ? panel(say`Withdrawals are paused`, [pause], { Since: (row) => moment(row.paused_since) }, buttons({
       label: say`End the pause`, method: 'DELETE', path: 'admin/withdrawal-pause',
       effect: say`Confirm only after you have compared the withdrawals since the restore with the wallets.` })) : nothing,
-    panel(say`Wallet status`, wallets, { Network: (row) => row.network, State: networkState, 'Block height': amount('height'),
+    withdrawalPanel(pendingWithdrawals(lists, withdrawals), wallets.flatMap((wallet) => wallet.waits)),
+    !wallets.length ? nothing : panel(say`Wallet status`, wallets, { Network: (row) => row.network, State: networkState, 'Block height': amount('height'),
       'Last report': (row) => (row.last_round ? moment(row.last_round) : null), Problems: (row) => row.problems.join('; '),
       Actions: networkActions }),
-    panel(say`Wallets`, networks.map((row) => ({ ...row, ...statements.find((each) => each.network === row.network && each.asset === row.asset) })),
+    !networks.length ? nothing : panel(say`Wallets`, networks.map((row) => ({ ...row, ...statements.find((each) => each.network === row.network && each.asset === row.asset) })),
       { Network: (row) => row.network, Asset: (row) => row.asset, State: assetState, 'Block height': amount('height'), 'On the chain': amount('on_chain'),
         'Net deposits': amount('net_deposits'), "Operator's coins": amount('operator_float'), Difference: amount('difference') }),
     panel(say`Pending deposits`, lists.open_deposits, { ...ON_CHAIN, Confirmations: amount('confirmations'),
       Status: (row) => waiting(row.deposit_status, row), Actions: (row) => (row.deposit_status === 'HELD' ? buttons(approval(row)) : null) },
     cut(lists.open_deposits, 'oldest'), (row) => `${row.asset} ${row.reference}`),
-    panel(say`Pending withdrawals`, lists.open_payouts, { ...ON_CHAIN, Status: (row) => waiting(row.withdrawal_status, row),
-      Reason: (row) => WAITS[wallets.flatMap((wallet) => wallet.waits).find((wait) => wait.withdrawal_id === row.withdrawal_id)?.wait_reason],
-      Actions: (row) => (row.withdrawal_status === 'HELD' ? link(say`Approvals`, 'withdrawals', {})
-        : buttons({ ...ofWithdrawal({ ...row, ...row.user }, false)[1], effect: say`A payment that is signed is replaced first, and may still be made.` })) },
-    cut(lists.open_payouts, 'oldest'), (row) => row.withdrawal_id),
     panel(say`Credited deposits`, lists.credits, PAYMENT, cut(lists.credits, 'newest')),
-    panel(say`Ended withdrawals`, lists.ended_payouts, { ...ON_CHAIN, Status: (row) => inWords(row.withdrawal_status) },
+    panel(say`Ended withdrawals`, lists.ended_payouts, { ...ON_CHAIN, 'To address': code('address'), Status: (row) => inWords(row.withdrawal_status) },
       cut(lists.ended_payouts, 'newest')),
   ],
 };

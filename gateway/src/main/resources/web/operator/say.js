@@ -14,4 +14,4 @@ export const say = (parts, ...values) => translated(parts.reduce((english, part,
 
 /** @type {(constant: string) => string} */
 export const inWords = (constant) => CONSTANTS[constant.toUpperCase().replaceAll(' ', '_')]?.[COLUMN]
-  ?? constant.toLowerCase().replaceAll('_', ' ');
+  ?? { PRE_OPEN: 'not open yet', HALT: 'halted' }[constant] ?? constant.toLowerCase().replaceAll('_', ' ');

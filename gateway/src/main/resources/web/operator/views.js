@@ -1,32 +1,37 @@
 // Views of the operator page. `read` loads data for the URL parameters, and `draw` renders it.
 
+import { assetLabel } from '../assets.js';
 import { html, nothing } from '../lib/lit-html-3.3.3/lit-html.js';
 import { moment, number, percent } from '../locale.js';
-import { limits, nameOf, ofMarket, ofOwnLogIn, ofWithdrawal } from './actions.js';
+import { limits, nameOf, ofMarket, ofOwnLogIn } from './actions.js';
 import { proposals } from './approvals.js';
+import { audit } from './audit.js';
+import { bank, bankAccount } from './bank.js';
 import { buttons } from './confirmation.js';
 import { customer, customers, SESSION } from './customers.js';
 import { newAsset, newMarket, removal } from './listing.js';
-import { cut, get, link, PAGE, panel, status, userLink } from './panel.js';
+import { cut, get, link, panel, status, userLink } from './panel.js';
 import { corrections, payments } from './payments.js';
 import { related, reports } from './reports.js';
 import { inWords, say } from './say.js';
+import { today } from './today.js';
 
 /** The views with a title are in the navigation. */
 export const VIEWS = {
-  cluster: { title: say`Cluster`, read: () => get('/overview/cluster'), draw: cluster },
-  sessions: { title: say`Sessions`, read: () => get('/overview/sessions'), draw: sessions },
+  today,
   markets: { title: say`Markets`, read: () => Promise.all([get('markets'), get('/overview/fees'), get('assets')]), draw: markets },
-  assets: { title: say`Assets`, read: () => Promise.all([get('assets'), get('admin/withdrawal-limits')]), draw: assets },
+  assets: { title: say`Assets`, read: () => Promise.all([get('assets'), get('admin/withdrawal-limits'), get('admin/banks')]), draw: assets },
   users: customers,
   payments,
-  withdrawals: { title: say`Withdrawals`, read: () => get('/overview/withdrawals'), draw: withdrawals },
+  bank,
   corrections,
   reports,
   related,
-  audit: { title: say`Audit log`, read: (query) => Promise.all([get('admin/audit', query), get('/overview/operators')]), draw: audit },
+  audit,
   operators: { title: say`Operators`, read: () => get('/overview/operators'), draw: operators },
   proposals,
+  cluster: { title: say`Cluster`, read: () => get('/overview/cluster'), draw: cluster },
+  sessions: { title: say`Sessions`, read: () => get('/overview/sessions'), draw: sessions },
   user: customer,
   own: { read: () => Promise.all([get('user/second-factor'), get('sessions')]), draw: own },
 };
@@ -68,7 +73,7 @@ function sessions({ gateway, connections, log_ins: logIns }) {
 function markets([rows, tiers, allAssets]) {
   const fees = { Maker: (row) => percent(row.maker_fee_ppm), Taker: (row) => percent(row.taker_fee_ppm) };
   return [
-    panel(say`Markets`, rows, { Market: (row) => row.symbol, State: (row) => status(row.state === 'TRADING', row.state), ...fees,
+    panel(say`Markets`, rows, { Market: (row) => row.symbol, State: (row) => status(row.state === 'TRADING', inWords(row.state)), ...fees,
       'Price step': (row) => number(row.tick_size), 'Quantity step': (row) => number(row.step_size),
       Quantity: (row) => range(row.min_quantity, row.max_quantity),
       Value: (row) => range(row.min_notional, row.max_notional),
@@ -87,28 +92,11 @@ function markets([rows, tiers, allAssets]) {
   ];
 }
 
-function assets([rows, allLimits]) {
+function assets([rows, allLimits, banks]) {
   return panel(say`Assets`, rows.map((row) => ({ ...row, asset: row.symbol, ...allLimits.find((each) => each.asset === row.symbol) })), {
-    Asset: (row) => row.asset, Decimals: (row) => row.decimals, 'Withdrawals of a user in 24 hours': (row) => number(row.per_day),
+    Asset: (row) => assetLabel(row.asset), Decimals: (row) => row.decimals, 'Withdrawals of a user in 24 hours': (row) => number(row.per_day),
     'Two approvals above': (row) => number(row.approval_above), 'Deposits: two operators above': (row) => number(row.deposit_approval_above),
-    Actions: (row) => buttons(limits(row), removal('assets', row.asset)) }, buttons(newAsset), (row) => row.asset);
-}
-
-function withdrawals({ to_approve: toApprove, to_pay: toPay }) {
-  const list = (title, rows) => panel(title, rows, { Id: (row) => row.withdrawal_id, Requested: (row) => moment(row.timestamp),
-    User: userLink, Amount: (row) => `${number(row.quantity)} ${row.asset}`, 'To address': (row) => row.address && html`<code>${row.address}</code>`,
-    'Approved by': (row) => row.approved_by.join(', ') || null,
-    Actions: (row) => buttons(...ofWithdrawal(row, rows === toApprove)) }, cut(rows, 'oldest'), (row) => row.withdrawal_id);
-  return [list(say`To approve`, toApprove), list(say`To pay`, toPay)];
-}
-
-function audit([rows, allOperators], query) {
-  const actor = (id) => link(allOperators.find((each) => each.user_id === id)?.username ?? id.slice(0, 8), 'audit', { actor: id });
-  return panel(pairs(query) ? say`Audit log (${pairs(query)})` : say`Audit log`, rows, { Time: (row) => moment(row.timestamp),
-    Who: (row) => row.actor && actor(row.actor), Address: (row) => row.address, Action: (row) => row.action.replace('/api/v1', ''),
-    Request: (row) => pairs(row.request), Before: (row) => pairs(row.before),
-    Outcome: (row) => status(row.outcome === 'OK', row.outcome ?? say`unknown`) },
-  rows.length === PAGE ? link(say`Older`, 'audit', { ...query, before: rows.at(-1).entry_id }) : nothing);
+    Actions: (row) => buttons(limits(row), bankAccount(banks.find((each) => each.asset === row.asset) ?? row), removal('assets', row.asset)) }, buttons(newAsset), (row) => row.asset);
 }
 
 function operators(rows) {

@@ -12,6 +12,7 @@ import io.bourse.gateway.core.Freshness;
 import io.bourse.gateway.core.Services;
 import io.bourse.gateway.fix.Dictionary;
 import io.bourse.gateway.fix.FixServer;
+import io.bourse.gateway.http.ApiViewer;
 import io.bourse.gateway.http.HttpServer;
 import io.bourse.gateway.http.Origins;
 import io.bourse.gateway.http.Router;
@@ -324,6 +325,7 @@ public final class Gateway implements AutoCloseable {
 
     private static Map<String, WebFile> files(final GatewayOptions options) {
         final Map<String, WebFile> files = new HashMap<>(WebPages.load(options.identity(), options.brand()));
+        files.putAll(ApiViewer.load());
         if (options.fixPort() >= 0) {
             files.put(Dictionary.PATH, WebPages.file(Dictionary.PATH, Dictionary.xml()));
         }

@@ -476,9 +476,11 @@ class AccountsTest {
         document.path("paths").forEach(path -> path.forEach(operation -> assertTrue(
             operation.path("responses").path("200").path("content").path("application/json").has("schema"),
             () -> operation.path("operationId").asText() + " has no schema: see Answering")));
-        final String page = ok(anybody.get("/docs")).body();
-        assertTrue(page.contains("<h2>POST /api/v1/order</h2>"));
-        assertTrue(page.contains("<code>fills.fee</code> decimal"), page);
+        final JsonNode order = document.path("paths").path("/api/v1/order").path("post");
+        assertEquals("Trading", order.at("/tags/0").asText());
+        assertTrue(order.findPath("fills").at("/items/properties").has("fee"), order::toString);
+        assertTrue(ok(anybody.get("/docs")).body().contains("/docs/swagger-ui-bundle.js"));
+        assertTrue(ok(anybody.get("/docs/swagger-ui-bundle.js")).body().contains("SwaggerUIBundle"));
     }
 
     @Test

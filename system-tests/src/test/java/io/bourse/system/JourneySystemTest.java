@@ -24,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
@@ -127,7 +128,7 @@ final class JourneySystemTest {
             confirm(operator);
         }
         operator.press("tr:has-text('TYPO')", operator.translated("Remove"));
-        confirmReviewed(operator);
+        operator.confirm();
         assertThat(operator.page.locator(operator.panel("Assets") + " tbody tr")).hasCount(2);
         operator.inspect("operator-assets");
         operator.press("nav", operator.translated("Markets"));
@@ -145,14 +146,7 @@ final class JourneySystemTest {
 
     private static void confirm(final Visitor operator, final String... namesAndValues) {
         operator.send(namesAndValues);
-        confirmReviewed(operator);
-    }
-
-    private static void confirmReviewed(final Visitor operator) {
-        operator.read();
-        operator.press("dialog", operator.translated("Confirm"));
-        operator.press("dialog", operator.translated("Close"));
-        assertThat(operator.page.locator("dialog")).hasCount(0);
+        operator.confirm();
     }
 
     private Visitor register(final String name, final String locale, final boolean isOnPhone) throws IOException {
@@ -177,8 +171,9 @@ final class JourneySystemTest {
         customer.send("mail_address", "seller@example.org", "password", PASSWORD);
         assertTrue(mail.waitForIncomingEmail(PATIENCE.toMillis(), 1));
         final MimeMessage letter = mail.getReceivedMessages()[0];
-        assertEquals(BRAND + ": Confirm your email address", letter.getSubject());
-        assertTrue(letter.getContent().toString().contains("Support: mailto:help@example.org"));
+        assertEquals(BRAND + ": " + Map.of("en", "Confirm your email address", "de", "Bestätigen Sie Ihre E-Mail-Adresse",
+            "zh", "请确认您的邮箱地址").get(page.getAttribute("html", "lang")), letter.getSubject());
+        assertTrue(letter.getContent().toString().contains(" mailto:help@example.org"));
         customer.send("mail_code", letter.getContent().toString().lines().toList().get(2));
         assertThat(page.locator(".steps .done")).hasCount(1);
         customer.press(".steps", customer.text("addFactor"));
@@ -286,8 +281,9 @@ final class JourneySystemTest {
         assertThat(page.locator(operator.panel("Open orders") + " tbody tr")).hasCount(1);
         operator.inspect("operator-orders");
         operator.press(operator.panel("Open orders"), operator.translated("Cancel order"));
-        confirmReviewed(operator);
-        assertThat(page.locator(operator.panel("Open orders"))).containsText(operator.translated("None."));
+        operator.confirm();
+        assertThat(page.locator(operator.panel("Open orders")))
+            .containsText(operator.translated("Nothing to show at the moment."));
         for (final String tab : List.of("Trades", "Ledger", "Transfers")) {
             operator.press(".tabs", operator.translated(tab));
             assertThat(page.locator("section[aria-label*='" + operator.translated(tab) + "'] tbody tr").first()).isVisible();
@@ -302,7 +298,7 @@ final class JourneySystemTest {
         assertEquals(List.of("asset,revenue,volume,deposits,withdrawals,liabilities", "ETH,0.03,30,50,0,49.97",
             "GOLD,2.4,1200,2500,500,1997.6"), operator.download(operator.panel("By asset")));
         operator.inspect("operator-reports");
-        inspect(operator, "Cluster", "Sessions", "Withdrawals", "Corrections", "Related accounts", "Operators");
+        inspect(operator, "Cluster", "Sessions", "Bank", "Corrections", "Related accounts", "Operators");
     }
 
     private static void inspect(final Visitor operator, final String... views) throws IOException {

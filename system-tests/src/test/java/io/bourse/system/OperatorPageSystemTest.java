@@ -87,6 +87,7 @@ final class OperatorPageSystemTest {
     @Test
     void shouldChangeMarketsOnlyWhenConfirmedAndRecordIt() throws IOException {
         final Page page = OperatorPage.asAdmin(chromium, exchange);
+        open(page, "Cluster");
         assertThat(panel(page, "Members")).containsText("leader");
         assertThat(row(page, "PostgreSQL")).containsText("fresh");
         assertThat(row(page, exchange.url())).containsText("connected");
@@ -103,7 +104,7 @@ final class OperatorPageSystemTest {
         OperatorPage.review(row(page, "GOLD_USDC"), "Fees", "maker_fee_ppm", "60", "taker_fee_ppm", "100");
         assertThat(page.locator("dialog .danger")).containsText("takes 100 of every 100");
         page.keyboard().press("Escape");
-        assertThat(row(page, "GOLD_USDC")).containsText("PRE_OPEN");
+        assertThat(row(page, "GOLD_USDC")).containsText("not open yet");
         act(row(page, "GOLD_USDC"), "Filters", "min_quantity", "0.5");
         assertThat(row(page, "GOLD_USDC")).containsText("0.5 to 5,000");
         OperatorPage.review(row(page, "BTC_USDT"), "Fees", "fee_tier", "2", "maker_fee_ppm", "-0.005", "taker_fee_ppm", "0.03");
@@ -115,12 +116,12 @@ final class OperatorPageSystemTest {
         Screenshots.assertLooksLike(page, "operator.png", "[data-title=Value]");
         page.keyboard().press("Escape");
         act(row(page, "ETH_USDT"), "State", "state", "CANCEL_ONLY");
-        assertThat(row(page, "ETH_USDT")).containsText("CANCEL_ONLY");
+        assertThat(row(page, "ETH_USDT")).containsText("cancel only");
         assertAccessible(page);
         open(page, "Audit log");
-        assertThat(row(page, "/state")).hasCount(1);
-        assertThat(row(page, "/state").locator("td"))
-            .containsText(new String[]{"operator:admin", "CANCEL_ONLY", "TRADING", "OK"});
+        assertThat(row(page, "state: CANCEL_ONLY")).hasCount(1);
+        assertThat(row(page, "state: CANCEL_ONLY").locator("td"))
+            .containsText(new String[]{"operator:admin", "State", "ETH_USDT", "CANCEL_ONLY", "TRADING", "ok"});
         assertAccessible(page);
     }
 
@@ -179,16 +180,16 @@ final class OperatorPageSystemTest {
         trader.post("/api/v1/user/withdraw",
             Map.of("asset", "USDC", "quantity", "500", "address_id", address, "idempotency_key", "out")).ok();
 
-        open(first, "Withdrawals");
+        open(first, "Payments");
         act(row(first, "walter"), "Approve");
-        assertThat(panel(first, "To approve")).containsText("operator:admin");
+        assertThat(panel(first, "Pending withdrawals")).containsText("operator:admin");
         assertAccessible(first);
         // An operator may have the same name as a trader.
         final Page second = OperatorPage.as(chromium, url, "walter", add("walter", "operator").path("password").asText());
-        open(second, "Withdrawals");
+        open(second, "Payments");
         act(row(second, "bank-1"), "Approve");
-        assertThat(panel(second, "To pay")).containsText("operator:admin, operator:walter");
-        act(row(second, "bank-1"), "Settle");
+        assertThat(panel(second, "Pending withdrawals")).containsText("operator:admin, operator:walter");
+        act(row(second, "bank-1"), "Settle", "transaction_id", "SEPA-1");
         open(second, "Corrections");
         assertAccessible(second);
         act(row(second, "<i>twice</i>"), "Approve");

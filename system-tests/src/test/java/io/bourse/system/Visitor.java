@@ -111,6 +111,14 @@ final class Visitor {
         press(page.locator("dialog .main"));
     }
 
+    /** Confirms an action of the operator's page, which must succeed. */
+    void confirm() {
+        read();
+        press("dialog", translated("Confirm"));
+        press("dialog", translated("Close"));
+        assertThat(page.locator("dialog")).hasCount(0);
+    }
+
     /** Goes to a page of the account by its link. */
     void open(final String key) {
         press(".pages > nav", text(key));

@@ -66,9 +66,10 @@ final class RestPage {
         final JsonNode response = operation.at("/responses/200" + JSON_SCHEMA);
         final JsonNode object = response.has("oneOf") ? response.at("/oneOf/0") : element(response);
 
+        final String[] paragraphs = operation.path("description").asText().split("\n\n");
         page.heading(2, route.method() + " " + route.path())
-            .paragraph(Page.sentence(operation.path("summary").asText()) + " " + operation.path("description").asText())
-            .paragraph("Access: " + access(route) + ".")
+            .paragraph(Page.sentence(operation.path("summary").asText()) + " " + paragraphs[0])
+            .paragraph(paragraphs[1])
             .table(request, "Request field", "In", "Description")
             .paragraph(response.has("items") ? "The response is an array of objects with these fields." : "")
             .paragraph(response.has("oneOf") ? "The response is one object or an array of objects with these fields." : "")
@@ -94,16 +95,5 @@ final class RestPage {
     private static String type(final JsonNode schema) {
         final JsonNode type = schema.has("enum") ? schema.path("enum") : schema.path("type");
         return type.isArray() ? type.valueStream().map(JsonNode::asText).collect(Collectors.joining(", ")) : type.asText();
-    }
-
-    private static String access(final Route route) {
-        return switch (route.access()) {
-            case PUBLIC -> "public";
-            case READ, TRADE, WITHDRAW -> "a session, or an API key with the scope " + Page.code(route.access());
-            case LOGIN -> "a session that was opened in the last 10 minutes";
-            case INSPECT -> "an operator with the scope `READ` or `OPERATE`";
-            case VERIFY -> "an operator with the scope `VERIFY` or `OPERATE`";
-            case CUSTODY, OPERATE -> "an operator with the scope " + Page.code(route.access());
-        };
     }
 }

@@ -27,7 +27,7 @@ public final class WebPages {
         "view-account.js", "view-market.js", "view-ticket.js", "texts/de.js", "texts/en.js", "texts/zh.js",
         "account/addresses.js", "account/deposit.js", "account/frame.js", "account/keys.js", "account/pages.js",
         "account/paging.js", "account/records.js", "account/security.js", "account/start.js", "account/statements.js",
-        "account/style.css", "account/wallet.js", "account/withdrawal.js",
+        "account/style.css", "account/wallet.js", "account/withdrawal.js", "account/ledger.js", "account/links.js", "assets.js",
         "lib/lightweight-charts-5.4.0.js", "lib/lightweight-charts.LICENSE.txt", "lib/lit-html-3.3.3/lit-html.js",
         "lib/lit-html-3.3.3/directive.js", "lib/lit-html-3.3.3/directive-helpers.js", "lib/lit-html-3.3.3/directives/repeat.js",
         "lib/lit-html.LICENSE.txt", "lib/qrcode-generator-2.0.4.js");
@@ -35,7 +35,8 @@ public final class WebPages {
     static final List<String> OPERATOR_FILES = List.of(
         "operator/actions.js", "operator/app.js", "operator/approvals.js", "operator/confirmation.js", "operator/customers.js",
         "operator/listing.js", "operator/panel.js", "operator/payments.js", "operator/proposal.js", "operator/reports.js",
-        "operator/say.js", "operator/style.css", "operator/translations.js", "operator/views.js");
+        "operator/say.js", "operator/style.css", "operator/translations.js", "operator/views.js", "operator/audit.js",
+        "operator/bank.js", "operator/today.js");
 
     /** For documents. Browsers ignore them in scripts and styles, where they would be a tenth of what is sent. */
     private static final Map<String, String> HEADERS = Map.of(
@@ -122,13 +123,17 @@ public final class WebPages {
     }
 
     private static byte[] read(final String name) {
-        try (InputStream resource = WebPages.class.getResourceAsStream("/web/" + name)) {
+        return resource("/web/" + name);
+    }
+
+    static byte[] resource(final String name) {
+        try (InputStream resource = WebPages.class.getResourceAsStream(name)) {
             if (resource == null) {
-                throw new IllegalStateException("the program is incomplete: there is no resource /web/" + name);
+                throw new IllegalStateException("the program is incomplete: there is no resource " + name);
             }
             return resource.readAllBytes();
         } catch (final IOException ex) {
-            throw new UncheckedIOException("cannot read resource /web/" + name, ex);
+            throw new UncheckedIOException("cannot read resource " + name, ex);
         }
     }
 }

@@ -10,7 +10,6 @@ import io.bourse.gateway.request.Json;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,7 +21,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The route table as an OpenAPI 3.1 document and as an HTML page. The descriptions of fields and routes are in
+ * The route table as an OpenAPI 3.1 document. The descriptions of fields and routes are in
  * {@code openapi.properties}. A gateway does not start if one is missing.
  */
 final class OpenApi {
@@ -37,10 +36,7 @@ final class OpenApi {
 
     private final Properties texts = texts();
     private final List<Route> routes;
-    private Rendered rendered;
-
-    private record Rendered(HttpAnswer document, HttpAnswer page) {
-    }
+    private HttpAnswer rendered;
 
     /** Creates the document from all routes except its own. */
     OpenApi(final List<Route> routes) {
@@ -48,17 +44,13 @@ final class OpenApi {
     }
 
     List<Route> routes() {
-        return List.of(
-            Route.get("/openapi.json", Access.PUBLIC, call -> rendered().document),
-            Route.get("/docs", Access.PUBLIC, call -> rendered().page));
+        return List.of(Route.get("/openapi.json", Access.PUBLIC, call -> rendered()));
     }
 
     /** Rendering is most of the work of a gateway's start, so it waits for the first reader. */
-    private synchronized Rendered rendered() {
+    private synchronized HttpAnswer rendered() {
         if (rendered == null) {
-            rendered = new Rendered(HttpAnswer.ok(document()), new HttpAnswer(200, "text/html; charset=utf-8",
-                page().getBytes(StandardCharsets.UTF_8),
-                Map.of("Content-Security-Policy", "default-src 'none'; frame-ancestors 'none'; base-uri 'none'")));
+            rendered = HttpAnswer.ok(document());
         }
         return rendered;
     }
@@ -105,8 +97,8 @@ final class OpenApi {
         }
         final Map<String, Object> operation = Json.object(
             "operationId", (route.method().toLowerCase(Locale.ROOT) + route.path()).replaceAll("[^A-Za-z0-9]+", "_"),
-            "summary", text(route.method() + route.path()), "parameters", parameters);
-        details(route).ifPresent(details -> operation.put("description", details));
+            "summary", text(route.method() + route.path()), "tags", List.of(tag(route)), "parameters", parameters);
+        operation.put("description", details(route).orElse("") + "\n\nAccess: " + access(route.access()) + ".");
         if (!properties.isEmpty()) {
             operation.put("requestBody", Json.object("required", route.body() == Route.Body.REQUIRED, "content",
                 Json.object("application/json", Json.object("schema",
@@ -181,57 +173,29 @@ final class OpenApi {
         return AnswerField.parse(text("answer." + part.name()));
     }
 
-    private void appendAnswer(final StringBuilder page, final String prefix, final List<AnswerPart> parts) {
-        for (final AnswerPart part : parts) {
-            final AnswerField field = answerField(part);
-            final String name = prefix + part.name();
-            page.append("<dt><code>").append(name).append(part.isList() ? "[]" : "").append("</code> ").append(field.type())
-                .append(part.isOptional() ? ", may be missing or null" : "").append("</dt><dd>")
-                .append(escaped(field.description()));
-            if (!field.example().isEmpty()) {
-                page.append(" Example: <code>").append(escaped(field.example())).append("</code>");
-            }
-            page.append("</dd>");
-            appendAnswer(page, name + '.', part.parts());
+    /** The group in which a viewer shows a route. */
+    private static String tag(final Route route) {
+        final String name = route.path().substring("/api/v1/".length());
+        if (name.startsWith("admin/")) {
+            return route.access() == Access.CUSTODY ? "Custody" : "Operations";
         }
-    }
-
-    private String page() {
-        final StringBuilder page = new StringBuilder("<!doctype html><html lang=\"en\"><meta charset=\"utf-8\">" +
-            "<title>Bourse API</title><h1>Bourse API</h1><p>As a document for programs: <a href=\"/openapi.json\">" +
-            "openapi.json</a>.</p>");
-        for (final Route route : routes) {
-            page.append("<h2>").append(route.method()).append(' ').append(escaped(route.path())).append("</h2><p>")
-                .append(escaped(text(route.method() + route.path()))).append(" (").append(access(route.access()))
-                .append(")</p>").append(details(route).map(details -> "<p>" + escaped(details) + "</p>").orElse(""))
-                .append("<dl>");
-            for (final Field field : route.fields().values()) {
-                page.append("<dt><code>").append(field.name()).append("</code> ")
-                    .append(field.kind().name().toLowerCase(Locale.ROOT)).append("</dt><dd>")
-                    .append(escaped(text(field.name()))).append("</dd>");
-            }
-            page.append("</dl>");
-            if (route.answer() != null) {
-                page.append("<p>Response").append(route.answer().form() == Answering.Form.LIST ? ", a list" : "")
-                    .append(":</p><dl>");
-                appendAnswer(page, "", AnswerPart.of(route.answer().type()));
-                page.append("</dl>");
-            }
+        if (name.matches("(order|quotes|user/(countdown|trades|self-trade)).*")) {
+            return "Trading";
         }
-        return page.append("</html>").toString();
+        if (name.matches("(networks|banks|user/(deposit|withdraw|transfer|balances|addresses|bank|ledger|statement)).*")) {
+            return "Funds";
+        }
+        return route.access() == Access.PUBLIC && !name.matches("(users|session|password).*") ? "Market data" : "Account";
     }
 
     private static String access(final Access access) {
         return switch (access) {
-            case PUBLIC -> "everybody";
-            case READ -> "key with scope READ, or session";
-            case TRADE -> "key with scope TRADE, or session";
-            case WITHDRAW -> "key with scope WITHDRAW, or session";
-            case LOGIN -> "session opened in the last 10 minutes";
-            case INSPECT -> "operator's key with scope READ or OPERATE";
-            case CUSTODY -> "operator's key with scope CUSTODY";
-            case VERIFY -> "operator's key with scope VERIFY or OPERATE";
-            case OPERATE -> "operator's key with scope OPERATE";
+            case PUBLIC -> "public";
+            case READ, TRADE, WITHDRAW -> "a session, or an API key with the scope `" + access + "`";
+            case LOGIN -> "a session that was opened in the last 10 minutes";
+            case INSPECT -> "an operator with the scope `READ` or `OPERATE`";
+            case VERIFY -> "an operator with the scope `VERIFY` or `OPERATE`";
+            case CUSTODY, OPERATE -> "an operator with the scope `" + access + "`";
         };
     }
 
@@ -245,10 +209,6 @@ final class OpenApi {
             throw new IllegalStateException(TEXTS + " does not describe " + name);
         }
         return text;
-    }
-
-    private static String escaped(final String text) {
-        return text.replace("&", "&amp;").replace("<", "&lt;");
     }
 
     private static Properties texts() {
