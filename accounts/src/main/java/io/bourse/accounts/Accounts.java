@@ -263,7 +263,6 @@ public final class Accounts {
             case final Command.OfImport it -> imports.execute(it, funds);
             case final Command.RehashPassword it -> users.rehash(it);
             case final Command.SetPreference it -> mailboxes.set(it.preference());
-            case final Command.ExportPayouts it -> banks.export(it, funds);
             case final Command.CancelWithdrawal it -> settlements.cancel(it, funds);
         }
     }
@@ -277,6 +276,7 @@ public final class Accounts {
             case final Command.Finish it -> settlements.finish(it, funds);
             case final Command.Reject it -> settlements.reject(it, funds);
             case final Command.SetBankTerms it -> banks.setTerms(it);
+            case final Command.ExportPayouts it -> banks.export(it, funds);
             case final Command.Pay it -> funds.result().count = payments.pay(it, Payments.Sender.OPERATOR, funds);
             case final Command.ResumeWithdrawals _ -> register.resumeWithdrawals();
             case final Command.SetControls it -> controls.set(it);

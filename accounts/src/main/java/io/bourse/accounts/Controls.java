@@ -41,7 +41,7 @@ final class Controls {
             case final Command.ResumeWithdrawals _ -> register.areWithdrawalsPaused();
             case final Command.SetControls it -> !it.isStrict();
             case final Command.SetBankTerms it -> isRedirected(it);
-            case final Command.Pay _, final Command.Finish _, final Command.Reject _ -> false;
+            case final Command.Pay _, final Command.Finish _, final Command.Reject _, final Command.ExportPayouts _ -> false;
         };
     }
 

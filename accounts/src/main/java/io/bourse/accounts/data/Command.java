@@ -390,7 +390,7 @@ public sealed interface Command extends Message {
     }
 
     /** Puts the bank withdrawals that may be paid into a batch, unless a batch of this name is still open. */
-    record ExportPayouts(int assetId, String batch) implements Command {
+    record ExportPayouts(int assetId, String batch) implements Command, Controlled {
     }
 
     /** Rejects a withdrawal like {@link Finish}, with a reason for its owner. */

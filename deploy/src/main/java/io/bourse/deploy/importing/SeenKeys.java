@@ -2,7 +2,6 @@ package io.bourse.deploy.importing;
 
 import io.bourse.gateway.sheets.Column;
 import io.bourse.gateway.sheets.Sheet;
-import io.bourse.gateway.sheets.Sheet.Line;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -105,7 +105,7 @@ final class BankResource {
         requiredTerms(registry, asset(call));
         Refusals.explain(Refusal.NOT_DUE,
             () -> RequestError.conflict("INVALID_STATE", "Withdrawals are paused after a restore. Compare them with the bank."),
-            () -> registry.execute(new Command.ExportPayouts(asset(call).assetId(), batch(call))));
+            () -> controls.execute(call, new Command.ExportPayouts(asset(call).assetId(), batch(call))));
         return transfers(call);
     }
 

@@ -90,6 +90,7 @@ final class BankDesk {
                 atBank.put(id, Row.Payout.NO_BATCH);
                 registry.execute(new Command.Reject(id, "two operators"));
             }
+            default -> throw new IllegalArgumentException(action.name());
         }
     }
 
