@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Test;
 import java.lang.management.ManagementFactory;
 import java.util.Random;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Checks that commands allocate nothing once the pools have grown, and reports the cost per command. */
@@ -17,6 +18,9 @@ class EngineAllocationTest {
     private static final int INSTRUMENTS = 4;
     private static final int GATEWAY_ID = 1;
     private static final int USED_IDS = 2_100;
+    /** In each market: several times the pages that the random orders occupy, and a distance that puts each price on its own. */
+    private static final int PRICE_PAGES = 500;
+    private static final int PAGE_DISTANCE = 16;
     /** The counter itself and a late compilation may leave a few objects; a single byte per command would be 1.5 MB. */
     private static final long BYTES_MAX = 64 * 1024;
 
@@ -77,6 +81,7 @@ class EngineAllocationTest {
 
     private void measure() {
         setUp();
+        growPricePages();
         for (int i = 0; i < WARM_UP; i++) {
             step(i);
         }
@@ -95,6 +100,25 @@ class EngineAllocationTest {
             " B over commands=" + MEASURED + " wholeRuleBook=" + wholeRuleBook + " sum=" + listener.sum);
         assertTrue(listener.trades - tradesBefore > MEASURED / 10, "too few trades to mean anything");
         assertTrue(allocated < BYTES_MAX, "allocated " + allocated + " B over " + MEASURED + " commands");
+    }
+
+    /** The pool of pages doubles at a new peak, which random orders can reach at any time. */
+    private void growPricePages() {
+        final OrderRequest order = new OrderRequest();
+        order.orderType = OrderType.LIMIT.code();
+        order.timeInForce = TimeInForce.GTC.code();
+        order.side = Side.BUY.code();
+        order.quantityLots = 2;
+        order.displayLots = 1;
+        for (int i = 0; i < PRICE_PAGES * INSTRUMENTS; i++) {
+            order.instrumentId = 1 + i % INSTRUMENTS;
+            order.priceTicks = 99_000L - i / INSTRUMENTS * PAGE_DISTANCE;
+            engine.newOrder(next(1 + i % ACCOUNTS), order);
+        }
+        assertEquals(PRICE_PAGES * INSTRUMENTS, engine.openOrderCount());
+        for (int account = 1; account <= ACCOUNTS; account++) {
+            engine.cancelAll(next(account), 0, Engine.ANY_SIDE, 0);
+        }
     }
 
     private void setUp() {
