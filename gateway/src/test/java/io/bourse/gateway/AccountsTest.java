@@ -107,7 +107,10 @@ class AccountsTest {
 
         final Answer first = ok(credit(operator, person, "1000", "tx-1"));
         assertEquals("Deposited", first.text("status"));
-        assertEquals(first.body(), ok(credit(operator, person, "1000", "tx-1")).body());
+        // The history has the deposit after this, so the repeat always says when it was credited.
+        final JsonNode stored = ok(person.key.get("/api/v1/user/transfers")).json().get(0);
+        assertEquals(first.body().replace("}", ",\"credited_before\":" + stored.get("timestamp") + "}"),
+            ok(credit(operator, person, "1000", "tx-1")).body());
         assertEquals("1000", available(person.key));
         refused(409, "IDEMPOTENCY_MISMATCH", credit(operator, person, "1001", "tx-1"));
         refused(409, "IDEMPOTENCY_MISMATCH", credit(operator, person(), "1000", "tx-1"));
@@ -403,7 +406,8 @@ class AccountsTest {
             final boolean isOfOperators = route.path().startsWith("/api/v1/admin/");
             final String target = route.path().replace("{api_key}", owner.key.apiKey())
                 .replace("{id}", route.path().contains("sessions") ? sessionId : route.path().contains("admin/users") ?
-                    owner.userId : addressId).replace("{symbol}", MARKET).replaceAll("[{](name|level|network)}", "nonces");
+                    owner.userId : addressId).replace("{symbol}", MARKET)
+                .replaceAll("[{](name|level|network|batch)}", "nonces");
             final boolean isAnothers = route.path().contains("{") || route.fields().containsKey("order_id") ||
                 "/api/v1/user/withdraw".equals(route.path());
             // Some routes end the session.
