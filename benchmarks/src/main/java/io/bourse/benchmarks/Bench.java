@@ -10,7 +10,7 @@ import picocli.CommandLine.Spec;
 
 /** The {@code ./bourse bench} commands. Exit codes: 0 success, 1 failure with a message, 2 invalid command line. */
 @Command(
-    name = "bench",
+    name = "bench", mixinStandardHelpOptions = true,
     description = "Benchmarks the exchange and its order book against other implementations.",
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {ClusterCommand.class, WorkloadCommand.class, GenerateCommand.class, GrowthCommand.class, CapacityCommand.class,

@@ -18,7 +18,8 @@ import java.util.Arrays;
 import java.util.concurrent.Callable;
 
 /** Measures the memory of a large exchange and the duration of its snapshot and restore. */
-@Command(name = "capacity", description = "Fill an engine, and measure its memory, its snapshot and the restore from it.")
+@Command(name = "capacity", mixinStandardHelpOptions = true,
+    description = "Fill an engine, and measure its memory, its snapshot and the restore from it.")
 final class CapacityCommand implements Callable<Integer> {
     private static final long MEBIBYTE = 1 << 20;
     private static final double NANOS_PER_SECOND = 1e9;

@@ -16,7 +16,8 @@ import java.util.List;
 import java.util.concurrent.Callable;
 
 /** Draws the processor time of a process as a flame graph. */
-@Command(name = "flame", description = "Draws the processor time in a flight recording (JFR) as a flame graph.")
+@Command(name = "flame", mixinStandardHelpOptions = true,
+    description = "Draws the processor time in a flight recording (JFR) as a flame graph.")
 final class FlameCommand implements Callable<Integer> {
     @Parameters(paramLabel = "RECORDING",
         description = "Recording with the event jdk.CPUTimeSample; docs/contribute/benchmarks.md says how to make one.")

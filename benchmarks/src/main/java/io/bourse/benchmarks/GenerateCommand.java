@@ -15,7 +15,8 @@ import java.util.concurrent.Callable;
 import java.util.zip.GZIPOutputStream;
 
 /** Generates an order flow for benchmarks. */
-@Command(name = "generate", description = "Write an order flow; the same seed, shape and length give the same bytes.")
+@Command(name = "generate", mixinStandardHelpOptions = true,
+    description = "Write an order flow; the same seed, shape and length give the same bytes.")
 final class GenerateCommand implements Callable<Integer> {
     private static final int MESSAGES_MAX = 50_000_000;
 

@@ -17,7 +17,8 @@ import java.util.Locale;
 import java.util.concurrent.Callable;
 
 /** Measures the cost of a command as the book grows, and draws a plot. */
-@Command(name = "growth", description = "Measures and plots the cost of a command in books of 1,000 to 1,000,000 orders.")
+@Command(name = "growth", mixinStandardHelpOptions = true,
+    description = "Measures and plots the cost of a command in books of 1,000 to 1,000,000 orders.")
 final class GrowthCommand implements Callable<Integer> {
     private static final int[] RESTING = {1_000, 3_000, 10_000, 30_000, 100_000, 300_000, 1_000_000};
     private static final int NEAR = 500;

@@ -34,7 +34,8 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** Two wallets follow the same local chain, one with few addresses and one with many. Then the second pays withdrawals. */
-@Command(name = "wallet", description = "Measure a wallet's time for a block by its addresses, and pay many withdrawals.")
+@Command(name = "wallet", mixinStandardHelpOptions = true,
+    description = "Measure a wallet's time for a block by its addresses, and pay many withdrawals.")
 final class WalletCommand implements Callable<Integer> {
     private static final int FEW = 1_000;
     private static final int TRANSFERS = 100;

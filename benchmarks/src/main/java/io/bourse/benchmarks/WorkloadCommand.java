@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 
 /** Measures the message rate of order books on streams. */
 @Command(
-    name = "workload",
+    name = "workload", mixinStandardHelpOptions = true,
     description = "Feed order flows through order books, a message at a time, and report messages per second.")
 final class WorkloadCommand implements Callable<Integer> {
     @Parameters(arity = "1..*", paramLabel = "FILE", description = "Order flows, compressed with gzip or not.")

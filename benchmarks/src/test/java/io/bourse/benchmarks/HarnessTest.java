@@ -6,6 +6,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import picocli.CommandLine;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -61,6 +62,14 @@ final class HarnessTest {
         assertEquals(OrderFlow.sha256("1,0,101,3,4,5\n3,0,1,5,100,7\n4,1,18446744073709551615"
             .getBytes(StandardCharsets.US_ASCII)), text.sha256());
         assertEquals(3, text.reports());
+    }
+
+    @Test
+    void shouldPrintTheHelpOfEveryCommand() {
+        assertEquals(0, Bench.execute("--help"));
+        for (final String command : new CommandLine(new Bench()).getSubcommands().keySet()) {
+            assertEquals(0, Bench.execute(command, "--help"), command);
+        }
     }
 
     @Test
