@@ -66,10 +66,11 @@ function guide() {
   const isPriced = !KINDS[ticket.kind].hasPrice || ticket.price;
   const next = !isPriced ? 0 : !ticket.quantity && !ticket.amount ? 1 : 2;
   const example = firstOrder(market, book);
+  const button = `${ticket.side === 'BUY' ? t.buy : t.sell} ${market.base}`;
   return html`<section class="guide" aria-label=${t.guideTitle}>
     <div class="head"><h3>${t.guideTitle}</h3><span class="space"></span><button type="button" class="close" aria-label=${t.close}
       @click=${() => changed({ isGuided: false })}>×</button></div>
-    <ol>${t.guide(market.base).map((step, index) => html`<li class=${index < next ? 'done' : ''} aria-current=${index === next ? 'step' : 'false'}>
+    <ol>${t.guide(button).map((step, index) => html`<li class=${index < next ? 'done' : ''} aria-current=${index === next ? 'step' : 'false'}>
       ${step}</li>`)}</ol>
     ${example && next < 2 ? html`<button type="button" @click=${() => edit({ side: 'BUY', kind: 'LIMIT', ...example })}>${t.fillIn}</button>` : nothing}
   </section>`;

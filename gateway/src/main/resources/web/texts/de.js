@@ -114,7 +114,7 @@ export const texts = {
   passwordChanged: 'Das Passwort ist geändert. Melden Sie sich mit dem neuen an.', factorSecret: 'Schlüssel für die Authenticator-App',
   addFactor: 'App hinzufügen', removeFactor: 'App entfernen', endSessions: 'Alle Sitzungen beenden',
   toAddress: 'An Adresse', newAddress: 'Neue Adresse', addressUsable: (time) => `Nutzbar ab ${time}.`,
-  guideTitle: 'Ihre erste Order', guide: (asset) => ['Klicken Sie auf einen Preis im Orderbuch.', 'Geben Sie eine Menge ein.', `Drücken Sie Kaufen ${asset}.`],
+  guideTitle: 'Ihre erste Order', guide: (button) => ['Klicken Sie auf einen Preis im Orderbuch.', 'Geben Sie eine Menge ein.', `Drücken Sie ${button}.`],
   fillIn: 'Beispiel eintragen',
   deposit: 'Einzahlen', withdraw: 'Auszahlen', amount: 'Betrag', close: 'Schließen', deposited: (amount, asset) => `${amount} ${asset} gutgeschrieben.`,
   withdrawn: (amount, asset) => `Auszahlung von ${amount} ${asset} beauftragt.`,

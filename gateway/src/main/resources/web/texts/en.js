@@ -101,7 +101,7 @@ export const texts = {
   passwordChanged: 'The password is changed. Log in with the new one.', factorSecret: 'Key for an authenticator app',
   addFactor: 'Add app', removeFactor: 'Remove app', endSessions: 'End all sessions',
   toAddress: 'To address', newAddress: 'New address', addressUsable: (time) => `Usable from ${time}.`,
-  guideTitle: 'Your first order', guide: (asset) => ['Click a price in the book.', 'Enter a quantity.', `Press Buy ${asset}.`],
+  guideTitle: 'Your first order', guide: (button) => ['Click a price in the book.', 'Enter a quantity.', `Press ${button}.`],
   fillIn: 'Fill in an example',
   deposit: 'Deposit', withdraw: 'Withdraw', amount: 'Amount', close: 'Close', deposited: (amount, asset) => `Deposited ${amount} ${asset}.`,
   withdrawn: (amount, asset) => `Withdrawal of ${amount} ${asset} requested.`,

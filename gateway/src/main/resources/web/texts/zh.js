@@ -107,7 +107,7 @@ export const texts = {
   security: '安全', newPassword: '新密码', changePassword: '修改密码', passwordChanged: '密码已修改，请用新密码登录。',
   factorSecret: '身份验证器应用的密钥', addFactor: '添加验证器', removeFactor: '移除验证器', endSessions: '结束所有会话',
   toAddress: '提现地址', newAddress: '新地址', addressUsable: (time) => `${time} 起可用。`,
-  guideTitle: '您的第一个订单', guide: (asset) => ['点击订单簿中的价格。', '输入数量。', `按“买入 ${asset}”。`],
+  guideTitle: '您的第一个订单', guide: (button) => ['点击订单簿中的价格。', '输入数量。', `按“${button}”。`],
   fillIn: '填入示例',
   deposit: '充值', withdraw: '提现', amount: '金额', close: '关闭', deposited: (amount, asset) => `已充值 ${amount} ${asset}。`,
   withdrawn: (amount, asset) => `已申请提现 ${amount} ${asset}。`,

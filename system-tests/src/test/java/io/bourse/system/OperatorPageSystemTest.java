@@ -119,9 +119,9 @@ final class OperatorPageSystemTest {
         assertThat(row(page, "ETH_USDT")).containsText("cancel only");
         assertAccessible(page);
         open(page, "Audit log");
-        assertThat(row(page, "state: CANCEL_ONLY")).hasCount(1);
-        assertThat(row(page, "state: CANCEL_ONLY").locator("td"))
-            .containsText(new String[]{"operator:admin", "State", "ETH_USDT", "CANCEL_ONLY", "TRADING", "ok"});
+        assertThat(row(page, "state: cancel only")).hasCount(1);
+        assertThat(row(page, "state: cancel only").locator("td"))
+            .containsText(new String[]{"operator:admin", "State", "ETH_USDT", "cancel only", "trading", "ok"});
         assertAccessible(page);
     }
 
