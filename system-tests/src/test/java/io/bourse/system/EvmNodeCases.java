@@ -9,6 +9,7 @@ import org.web3j.utils.Numeric;
 
 import java.io.IOException;
 import java.math.BigInteger;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -76,6 +77,19 @@ abstract class EvmNodeCases extends EvmCases {
         wallet.until("the sweep", () -> anvil.chain.balance(null, wallet.hot()).intValue() == 5);
         final String id = withdraw(alice, ether, outside, "3");
         wallet.until("the payment", () -> status(alice, id).equals("SETTLED"));
+        wallet.assertBooksAgree();
+    }
+
+    @Test
+    void shouldSweepAMinuteAfterAnEstimateHasFailed() throws IOException, InterruptedException {
+        open(anvil.token);
+        wallet.node().intercept("eth_estimateGas", parameters -> error("execution reverted"));
+        anvil.send(null, alice.depositAddress(ether), "5");
+        wallet.blocks(6);
+        assertCoins("5", anvil.chain.balance(null, alice.depositAddress(ether)));
+        wallet.node().stopIntercepting();
+        Thread.sleep(Duration.ofMinutes(1));
+        wallet.until("the sweep", () -> anvil.chain.balance(null, wallet.hot()).intValue() == 5);
         wallet.assertBooksAgree();
     }
 

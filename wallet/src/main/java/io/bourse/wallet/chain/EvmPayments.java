@@ -40,6 +40,8 @@ final class EvmPayments {
     private static final int SWEEPS_MAX = 16;
     /** The pause after sweeps have failed, as from an address that the token has blocked. */
     private static final Duration SWEEP_RETRY = Duration.ofDays(1);
+    /** An estimate costs no gas, and it also fails if the chain has changed since the round began. */
+    private static final Duration ESTIMATE_RETRY = Duration.ofMinutes(1);
     private static final BigDecimal RESERVE_STEP = BigDecimal.valueOf(4);
     private static final Pattern KNOWN =
         Pattern.compile("(?i)already known|already imported|known transaction|nonce too low|replacement.*underpriced");
@@ -153,6 +155,7 @@ final class EvmPayments {
         final long failedSinceMs = System.currentTimeMillis() - SWEEP_RETRY.toMillis();
         failedSweepMs.values().removeIf(timeMs -> timeMs < failedSinceMs);
         final Set<Long> handled = new HashSet<>(failedSweepMs.keySet());
+        handled.removeIf(number -> System.currentTimeMillis() - failedSweepMs.get(number) > ESTIMATE_RETRY.toMillis());
         for (final String asset : assets.stream().sorted(Comparator.comparing(ether::equals)).toList()) {
             final BigDecimal least = settings.assets().get(asset).minSweep().max(BigDecimal.ONE.movePointLeft(WEI_SCALE));
             for (final long number : holdings.holders(asset, least, lastSwept.getOrDefault(asset, 0L), SWEEPS_MAX)) {
@@ -173,8 +176,10 @@ final class EvmPayments {
     private Optional<Payment.Order> sweep(final Payment.Order order) {
         final OptionalLong gas = fees.gas(call(order, order.quantity()));
         if (gas.isEmpty()) {
-            LOGGER.warn("{} cannot be swept from {}, which is tried again in a day", order.asset(),
-                holdings.address(order.sender()));
+            if (!failedSweepMs.containsKey(order.sender())) {
+                LOGGER.warn("{} cannot be swept from {}, which is tried again every minute", order.asset(),
+                    holdings.address(order.sender()));
+            }
             failedSweepMs.put(order.sender(), System.currentTimeMillis());
             return Optional.empty();
         }
