@@ -173,7 +173,8 @@ final class JourneySystemTest {
         final MimeMessage letter = mail.getReceivedMessages()[0];
         assertEquals(BRAND + ": " + Map.of("en", "Confirm your email address", "de", "Bestätigen Sie Ihre E-Mail-Adresse",
             "zh", "请确认您的邮箱地址").get(page.getAttribute("html", "lang")), letter.getSubject());
-        assertTrue(letter.getContent().toString().contains(" mailto:help@example.org"));
+        final String support = Map.of("en", "Support:", "de", "Hilfe:", "zh", "客服：").get(page.getAttribute("html", "lang"));
+        assertTrue(letter.getContent().toString().contains(support + " mailto:help@example.org"));
         customer.send("mail_code", letter.getContent().toString().lines().toList().get(2));
         assertThat(page.locator(".steps .done")).hasCount(1);
         customer.press(".steps", customer.text("addFactor"));
