@@ -88,6 +88,7 @@ abstract class EvmNodeCases extends EvmCases {
         wallet.blocks(6);
         assertCoins("5", anvil.chain.balance(null, alice.depositAddress(ether)));
         wallet.node().stopIntercepting();
+        // The wallet measures its pause after a failed estimate on the real clock.
         Thread.sleep(Duration.ofMinutes(1));
         wallet.until("the sweep", () -> anvil.chain.balance(null, wallet.hot()).intValue() == 5);
         wallet.assertBooksAgree();
