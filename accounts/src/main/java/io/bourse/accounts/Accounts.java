@@ -66,7 +66,7 @@ public final class Accounts {
         notices = new Notices(rows, owners);
         addresses = new Addresses(rows, owners, register, notices);
         mailboxes = new Mailboxes(rows, owners, addresses, notices);
-        assets = new Assets(rows, owners);
+        assets = new Assets(rows, owners, register);
         sessions = new Sessions(rows, owners, notices);
         credentials = new Credentials(rows, owners, addresses, notices);
         users = new Users(rows, owners, credentials, sessions, addresses, mailboxes, levels, notices);

@@ -16,8 +16,10 @@ import java.util.stream.Stream;
 final class Assets {
     private final Rows rows;
     private final Owners owners;
+    private final Register register;
 
-    Assets(final Rows rows, final Owners owners) {
+    Assets(final Rows rows, final Owners owners, final Register register) {
+        this.register = register;
         this.rows = rows;
         this.owners = owners;
     }
@@ -59,6 +61,15 @@ final class Assets {
 
     Limit limit(final String asset) {
         return Objects.requireNonNullElse(rows.get(Limit.class, Index.LIMIT.path(asset)), Limit.none(asset));
+    }
+
+    /**
+     * What one operator may credit in 24 hours under the strict controls. An asset without a threshold has no limit (null) only
+     * while a new exchange is set up.
+     */
+    Long creditedAloneMax(final String asset) {
+        final Long threshold = limit(asset).depositApprovalAbove();
+        return register.isBeingSetUp() ? threshold : or(threshold, 0L);
     }
 
     /** What a user of a level may send out in 24 hours; null for no limit. */

@@ -54,7 +54,7 @@ final class Controls {
     private boolean isLooser(final Command.SetLimit it) {
         final Row.Limit was = assets.limit(owners.symbol(it.assetId()));
         return isRaised(was.perDay(), it.perDay()) || isRaised(was.approvalAbove(), it.approvalAbove()) ||
-            isRaised(was.depositApprovalAbove(), it.depositApprovalAbove());
+            isRaised(assets.creditedAloneMax(was.asset()), it.depositApprovalAbove());
     }
 
     /** Nobody has a level that is not defined yet. */

@@ -154,7 +154,8 @@ final class Payments {
     }
 
     private boolean isLarge(final Command.Pay it, final Sender sender, final String asset) {
-        final Long approvalAbove = assets.limit(asset).depositApprovalAbove();
+        final Long approvalAbove =
+            sender == Sender.STRICT_OPERATOR ? assets.creditedAloneMax(asset) : assets.limit(asset).depositApprovalAbove();
         if (approvalAbove == null) {
             return false;
         }

@@ -9,12 +9,14 @@ import io.bourse.accounts.data.Row.Counters;
 import io.bourse.accounts.data.Row.Status;
 import io.bourse.engine.RejectReason;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 
 /** What concerns the whole exchange: the import, the pause of withdrawals, ids, keys, backups and the audit log. */
 final class Register {
     private static final int ONLY = 1;
+    private static final Duration SETUP_TIME = Duration.ofHours(24);
 
     private final Rows rows;
     private Row.Backups backups = Row.Backups.NONE;
@@ -25,6 +27,10 @@ final class Register {
 
     boolean isOpen() {
         return status().opened() != null;
+    }
+
+    boolean isBeingSetUp() {
+        return rows.now().isBefore(status().opened().plus(SETUP_TIME));
     }
 
     boolean areWithdrawalsPaused() {

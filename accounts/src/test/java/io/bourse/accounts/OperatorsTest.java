@@ -110,6 +110,19 @@ class OperatorsTest {
     }
 
     @Test
+    void shouldLetOneOperatorCreditAnAssetWithoutAThresholdOnlyDuringTheSetup() {
+        bench.pass(Duration.ofHours(23));
+        assertEquals(List.of(0), needed(new Command.Strictly(pay(first, alice, 900_000, "a"))));
+        bench.pass(Duration.ofHours(1));
+        bench.restart();
+        assertEquals(List.of(1, 0),
+            needed(new Command.Strictly(pay(first, bob, 1, "b")), new Command.Strictly(pay(second, bob, 1, "b"))));
+        assertEquals("LOOSENS", bench.run(new Command.Strictly(new Command.SetLimit(ASSET, null, null, 1L, null))));
+        ok(new Command.Strictly(new Command.SetLimit(ASSET, 100L, 50L, 0L, null)));
+        assertEquals(List.of(900_000L, 1L), balances());
+    }
+
+    @Test
     void shouldNeedASecondOperatorForFeesAboveTheThreshold() {
         ok(new Command.SetLimit(ASSET, null, null, 0L, null));
         assertEquals(List.of(1), needed(new Command.Strictly(new Command.Pay(id("f"), true, alice, ASSET, 1, "f", "f", first))));

@@ -96,7 +96,8 @@ final class ControlChecks {
             final List<String> open = Postgres.texts(statement, "select symbol from assets where symbol not in " +
                 "(select asset from withdrawal_limits where deposit_approval_above is not null) order by 1");
             report.check(open.isEmpty(), WARNING, "controls", open.isEmpty() ? "every asset has a threshold for deposits"
-                : "one operator can credit any sum of " + String.join(", ", open), "set deposit_approval_above");
+                : "there is no threshold for deposits of " + String.join(", ", open), "set deposit_approval_above; without it, " +
+                "one operator can credit any sum in the first 24 hours of an exchange, and nothing afterwards");
         } catch (final IOException | SQLException e) {
             report.check(false, WARNING, "controls", "the thresholds cannot be read", "try again on a host with a gateway");
         }

@@ -137,8 +137,10 @@ public final class CustodyResource {
                 "'. Repeat that payment in the same spelling, or give another payment another reference."),
             () -> terms.credit(() -> controls.execute(call, pay).of(pay)));
         if (approval == Result.Approval.SECOND_OPERATOR_NEEDED) {
-            throw AccountCode.APPROVAL_NEEDED.error((controls.areOn() ? "What exceeds an operator's sum in 24 hours of "
-                : "A deposit above ") + terms.coins(terms.limit().depositApprovalAbove()) +
+            final Long threshold = terms.limit().depositApprovalAbove();
+            final String excess = controls.areOn() ? "What exceeds an operator's sum in 24 hours of " : "A deposit above ";
+            throw AccountCode.APPROVAL_NEEDED.error(
+                (threshold == null ? "A payment of an asset without deposit_approval_above" : excess + terms.coins(threshold)) +
                 " is credited when a second operator sends it with the same user, quantity and reference.");
         }
         final List<UUID> operators = registry
