@@ -289,6 +289,16 @@
       <validValue name="UNFUNDED_REBATE">74</validValue>
       <validValue name="DEADLINE_EXCEEDED">75</validValue>
     </enum>
+    <type name="tradeBlock" primitiveType="uint8" length="126" description="The block of a Trade of version 2 without its event header"/>
+    <enum name="EventFormat" encodingType="uint8">
+      <validValue name="EXPANDED" description="An EventPacket for each command">0</validValue>
+      <validValue name="COMPACT" description="A CompactPacket for each log entry">1</validValue>
+    </enum>
+    <enum name="TradeParty" encodingType="uint8">
+      <validValue name="MAKER">0</validValue>
+      <validValue name="TAKER">1</validValue>
+      <validValue name="FEE_ACCOUNT">2</validValue>
+    </enum>
   </types>
 
   <!-- ======== commands: gateway to cluster ======== -->
@@ -639,6 +649,13 @@
   <sbe:message name="RequestMarketSnapshot" id="41" description="Sent by market-data when its store is empty and the first events are no longer available, and by a gateway for its first subscriber of market data. The engine then writes a market snapshot into the event stream">
     <field name="reserved" id="1" type="int64"/>
   </sbe:message>
+  <sbe:message name="FollowEvents" id="43" description="Subscribes the session of a gateway to the live feed, and may be repeated. The response is an empty LivePacket">
+    <field name="reserved" id="1" type="int64"/>
+  </sbe:message>
+  <sbe:message name="SetEventFormat" id="44" description="Sent by a tool of an operator; the response is EventFormatReply">
+    <field name="correlationId" id="1" type="int64"/>
+    <field name="format" id="2" type="EventFormat" description="The format of later events; 255 (null) changes nothing"/>
+  </sbe:message>
   <sbe:message name="StateReport" id="45" description="Sent by a member: hash of its state at a log position. Accepted only from the member itself">
     <field name="logPosition" id="1" type="int64" description="Log position at which the hash was computed"/>
     <field name="hash" id="2" type="int64"/>
@@ -747,9 +764,70 @@
     <field name="correlationId" id="1" type="int64"/>
     <field name="resultCode" id="2" type="ResultCode" description="OK, PRICE_OUTSIDE_BAND or UNKNOWN_INSTRUMENT"/>
   </sbe:message>
+  <sbe:message name="LivePacket" id="80" description="A packet that the leader has just recorded">
+    <field name="startPosition" id="1" type="int64" description="End of the packet before it in the event stream"/>
+    <field name="endPosition" id="2" type="int64"/>
+    <data name="packet" id="3" type="bytes" description="Empty if the message only says where the stream ends"/>
+  </sbe:message>
+  <sbe:message name="EventFormatReply" id="81" description="The format in which events are recorded">
+    <field name="correlationId" id="1" type="int64"/>
+    <field name="format" id="2" type="EventFormat"/>
+  </sbe:message>
 
-  <!-- ======== events: recorded in packets, one or more for a command; each by itself in the egress message ======== -->
+  <!-- ======== events: recorded in packets, which the leader also sends to gateways ======== -->
 
+  <sbe:message name="CommandStart" id="93" description="A record that gives the header of the next event. Without it, an event after a CommandResult is 1 ns later and has the index 0">
+    <field name="timestampNs" id="1" type="int64"/>
+    <field name="indexInCommand" id="2" type="int32"/>
+  </sbe:message>
+  <sbe:message name="Posting" id="94" description="Has no header. A BalanceChanged event that settles the trade of a FillRecord">
+    <field name="available" id="1" type="int64"/>
+    <field name="locked" id="2" type="int64"/>
+    <field name="availableDelta" id="3" type="int64"/>
+    <field name="lockedDelta" id="4" type="int64"/>
+    <field name="assetId" id="5" type="int32"/>
+    <field name="party" id="6" type="TradeParty"/>
+    <field name="cause" id="7" type="BalanceCause"/>
+  </sbe:message>
+  <sbe:message name="FillRecord" id="95" description="A record of a Trade event. It continues with a Posting for each BalanceChanged event">
+    <field name="trade" id="1" type="tradeBlock"/>
+  </sbe:message>
+  <sbe:message name="OrderRecord" id="96" description="A record of up to four events: OrderAccepted or OrderCancelled, BalanceChanged, BookDelta and CommandResult. It ends after the fields of its last event">
+    <field name="orderId" id="1" type="int64"/>
+    <field name="accountId" id="2" type="int64"/>
+    <field name="clientOrderId" id="3" type="packed4"/>
+    <field name="priceTicks" id="4" type="int64"/>
+    <field name="openLots" id="5" type="int64" description="The quantity that was placed or cancelled"/>
+    <field name="executedLots" id="6" type="int64"/>
+    <field name="sessionId" id="7" type="int64"/>
+    <field name="reportNumber" id="8" type="int64"/>
+    <field name="instrumentId" id="9" type="int32"/>
+    <field name="side" id="10" type="Side"/>
+    <field name="orderType" id="11" type="OrderType"/>
+    <field name="timeInForce" id="12" type="TimeInForce"/>
+    <field name="selfTradePrevention" id="13" type="SelfTradePrevention"/>
+    <field name="cancelOnDisconnect" id="14" type="uint8"/>
+    <field name="closeReason" id="15" type="CloseReason" description="255 (null) if the order was placed"/>
+    <field name="available" id="16" type="int64" description="The first field of BalanceChanged"/>
+    <field name="locked" id="17" type="int64"/>
+    <field name="lockedDelta" id="18" type="int64" description="The available balance changes by the opposite amount"/>
+    <field name="assetId" id="19" type="int32"/>
+    <field name="cause" id="20" type="BalanceCause"/>
+    <field name="updateId" id="21" type="int64" description="The first field of BookDelta, which concerns the price level of the order"/>
+    <field name="levelLots" id="22" type="int64"/>
+    <field name="levelOrderCount" id="23" type="int32"/>
+    <field name="correlationId" id="24" type="int64" description="The first field of CommandResult"/>
+    <field name="inSequence" id="25" type="int64"/>
+    <field name="executedQuote" id="26" type="int64"/>
+    <field name="gatewayId" id="27" type="int32"/>
+    <field name="clientSessionId" id="28" type="int32" description="If it is not 0, the result has the next report number"/>
+    <field name="commandTemplateId" id="29" type="uint16"/>
+  </sbe:message>
+  <sbe:message name="CompactPacket" id="97" description="Begins a frame of the recorded stream, see io.bourse.wire.CompactPacketWriter">
+    <field name="header" id="1" type="eventHeader" description="Header of the first event in the packet"/>
+    <field name="previousChainHash" id="2" type="uint32" description="Chain hash of the preceding event; 0 at the start of the stream"/>
+    <field name="eventCount" id="3" type="uint32" description="Events in the records that follow"/>
+  </sbe:message>
   <sbe:message name="OrderLabels" id="98" description="Has no header. If any order has labels, the block of NewOrder, ReplaceOrder, NewOrderList or OrderAccepted ends with this block for each order">
     <field name="strategyId" id="1" type="int64"/>
     <field name="strategyType" id="2" type="int64"/>

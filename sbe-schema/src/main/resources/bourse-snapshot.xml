@@ -35,4 +35,5 @@
     <field name="stateHash" id="2" type="int64" description="Expected hash of the loaded state"/>
     <field name="checksum" id="3" type="uint32" sinceVersion="2" description="CRC-32C of all bytes of the messages before it"/>
   </sbe:message>
+  <sbe:message name="SnapshotCompactEvents" id="4" description="Follows SnapshotBegin if events are recorded in the compact format"/>
 </sbe:messageSchema>

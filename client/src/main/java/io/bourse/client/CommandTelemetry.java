@@ -15,6 +15,11 @@ public final class CommandTelemetry {
 
         /** Persistence has read a command. After a failure it reads commands again. */
         default void onRead(final CommandResultDecoder result) {
+            onRead(result.gatewayId(), result.header().eventSequence(), result.header().timestampNs());
+        }
+
+        /** The same, also for a command that was read as one compact record. The sequence is that of its result. */
+        default void onRead(final int gatewayId, final long eventSequence, final long timestampNs) {
         }
 
         /** PostgreSQL has committed all events up to a sequence number, in a transaction that took {@code durationNs}. */
@@ -43,6 +48,13 @@ public final class CommandTelemetry {
     public static void read(final CommandResultDecoder result) {
         for (final Listener listener : listeners) {
             listener.onRead(result);
+        }
+    }
+
+    /** See {@link Listener#onRead(int, long, long)}. */
+    public static void read(final int gatewayId, final long eventSequence, final long timestampNs) {
+        for (final Listener listener : listeners) {
+            listener.onRead(gatewayId, eventSequence, timestampNs);
         }
     }
 

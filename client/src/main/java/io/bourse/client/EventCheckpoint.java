@@ -40,6 +40,11 @@ public final class EventCheckpoint {
         return this;
     }
 
+    /** Moves to the event of another checkpoint. */
+    public EventCheckpoint set(final EventCheckpoint other) {
+        return set(other.epoch, other.eventSequence, other.startPosition, other.nextPosition, other.chainHash);
+    }
+
     /** Returns an independent copy. */
     public EventCheckpoint copy() {
         return new EventCheckpoint(epoch, eventSequence, startPosition, nextPosition, chainHash);

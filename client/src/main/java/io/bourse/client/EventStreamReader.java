@@ -4,11 +4,7 @@ import io.aeron.Aeron;
 import io.bourse.config.ClusterEndpoints;
 import io.bourse.config.PrincipalKey;
 import io.bourse.wire.EventFrame;
-import io.bourse.wire.EventPacketReader;
-import io.bourse.wire.RestoreGap;
 import org.agrona.CloseHelper;
-import org.agrona.DirectBuffer;
-import org.agrona.LangUtil;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,19 +27,19 @@ public final class EventStreamReader implements AutoCloseable {
     private static final long BEHIND_NS_MAX = TimeUnit.SECONDS.toNanos(3);
     private static final long DIVERGED_AFTER_NS = TimeUnit.SECONDS.toNanos(60);
     private static final long REMOVED_AFTER_NS_MIN = TimeUnit.SECONDS.toNanos(2);
+    /** How long a leader that sends the live feed may be unable to fill a gap. No response arrives in this time. */
+    private static final long GAP_NS_MAX = TimeUnit.SECONDS.toNanos(3);
+    /** Packets in one poll. Only skipped ones reach it, because the limit of events ends a poll earlier. */
+    private static final int PACKETS_MAX = 1 << 16;
     private static final long LIVE_END = Aeron.NULL_VALUE;
-    private static final int FRAME_ALIGNMENT = 32;
 
-    private final EventPacketReader packet = new EventPacketReader();
     private final MemberEvents.Source members;
-    private final EventHandler handler;
+    private final EventCursor cursor;
     private final EventCheckpoint taken;
-    private final EventCheckpoint next = new EventCheckpoint();
     private final long divergedAfterNs;
     private final long removedAfterNs;
     private final boolean[] hasRefused;
     private final boolean[] hasRemoved;
-    private final MemberEvents.PacketHandler packetHandler = this::onPacket;
 
     /** Position from which the next member is read: start of the newest event taken, or {@link #LIVE_END}. */
     private long replayPosition;
@@ -51,14 +47,15 @@ public final class EventStreamReader implements AutoCloseable {
     private long recentLength;
     /** Position of the live end when reading began. */
     private long livePosition;
-    private boolean isFirstFrameKnown;
+    /** Null for a reader without a session. */
+    private LiveFeed feed;
+    private boolean isLive;
     private MemberEvents member;
     private MemberEvents probe;
     private MemberEvents asked;
     private int memberId;
     private int probeMemberId;
     private int leaderId = Aeron.NULL_VALUE;
-    private boolean isVerified;
     private long nextAttemptNs;
     private long retryDelayNs = RETRY_DELAY_NS_MIN;
     private long lastEventNs;
@@ -69,10 +66,6 @@ public final class EventStreamReader implements AutoCloseable {
     private long knownEndPosition;
     private long behindSinceNs;
     private boolean isBehind;
-    private int handOverLimit;
-    private int handedOver;
-    private String mismatch;
-    private Throwable handlerFailure;
     private boolean isClosed;
 
     /** Reads from the event after {@code from} on; null for the live end. The key authenticates the reader to the members. */
@@ -93,14 +86,13 @@ public final class EventStreamReader implements AutoCloseable {
         final long removedAfterNs) {
         this.members = members;
         this.taken = from == null ? new EventCheckpoint() : from.copy();
-        this.handler = handler;
+        this.cursor = new EventCursor(taken, handler);
         this.divergedAfterNs = divergedAfterNs;
         this.removedAfterNs = removedAfterNs;
         this.hasRefused = new boolean[members.memberCount()];
         this.hasRemoved = new boolean[members.memberCount()];
         this.memberId = ThreadLocalRandom.current().nextInt(members.memberCount());
         this.replayPosition = from == null ? LIVE_END : taken.isBeginning() ? 0 : taken.startPosition();
-        this.isFirstFrameKnown = !taken.isBeginning();
         final long nowNs = System.nanoTime();
         this.nextAttemptNs = nowNs;
         this.lastEventNs = nowNs;
@@ -114,7 +106,7 @@ public final class EventStreamReader implements AutoCloseable {
 
     /**
      * Creates a reader that begins shortly before the live end: with the last {@code recentLength} bytes of events and up to
-     * one term more, or with as many as there are. {@link #isPast()} distinguishes them from new events.
+     * one packet more, or with as many as there are. {@link #isPast()} distinguishes them from new events.
      */
     public static EventStreamReader fromRecent(
         final Aeron aeron, final ClusterEndpoints endpoints, final PrincipalKey key, final long recentLength,
@@ -155,11 +147,18 @@ public final class EventStreamReader implements AutoCloseable {
             throw new IllegalStateException("reader is closed");
         }
         final long nowNs = System.nanoTime();
+        if (feed != null) {
+            chooseSource(nowNs);
+        }
+        if (isLive) {
+            return takeLive(limit);
+        }
         if (member == null) {
             if (nowNs - nextAttemptNs < 0) {
                 return 0;
             }
-            isVerified = false;
+            cursor.onReplay();
+            replayPosition = taken.isBeginning() ? replayPosition : taken.startPosition();
             member = members.events(memberId, replayPosition);
         }
         member.poll(nowNs);
@@ -170,7 +169,7 @@ public final class EventStreamReader implements AutoCloseable {
             count = follow(limit, nowNs);
         }
         if (member.state() == MemberEvents.State.FAILED) {
-            if (isFirstFrameKnown && member.isPlaceUnknown()) {
+            if (!taken.isBeginning() && member.isPlaceUnknown()) {
                 // An event began at this position when it was taken. A member without one there has another history.
                 refuse(nowNs, member.failure(), false);
             }
@@ -179,10 +178,21 @@ public final class EventStreamReader implements AutoCloseable {
         return count;
     }
 
+    /** Makes the reader take its events from a live feed. It then reads a recording only for what the feed lacks. */
+    public EventStreamReader preferring(final LiveFeed liveFeed) {
+        feed = liveFeed;
+        return this;
+    }
+
+    /** Whether the last poll has read the live feed. */
+    public boolean isLive() {
+        return isLive;
+    }
+
     /** Whether new events would be delivered now. */
     public boolean isFollowing() {
-        return member != null && member.state() == MemberEvents.State.FOLLOWING && !member.hasReplayEnded() &&
-            (isVerified || !isFirstFrameKnown);
+        return isLive || member != null && member.state() == MemberEvents.State.FOLLOWING && !member.hasReplayEnded() &&
+            (cursor.isVerified() || taken.isBeginning());
     }
 
     /**
@@ -190,7 +200,7 @@ public final class EventStreamReader implements AutoCloseable {
      * member is known to have more.
      */
     public boolean isCurrent() {
-        return isFollowing() && !isBehind && taken.nextPosition() >= member.endPosition();
+        return isLive || isFollowing() && !isBehind && taken.nextPosition() >= member.endPosition();
     }
 
     /** Asks a member where its events end. To be called until it returns another value than -1. */
@@ -226,7 +236,7 @@ public final class EventStreamReader implements AutoCloseable {
      * @param isLeaderWanted the leader has the events first; a follower has more time to serve them
      */
     public void onLeader(final int newLeaderId, final boolean isLeaderWanted) {
-        if (newLeaderId == leaderId || newLeaderId == Aeron.NULL_VALUE || !isFollowing()) {
+        if (newLeaderId == leaderId || newLeaderId == Aeron.NULL_VALUE || isLive || !isFollowing()) {
             return;
         }
         leaderId = newLeaderId;
@@ -245,7 +255,7 @@ public final class EventStreamReader implements AutoCloseable {
 
     /** For the handler: whether the current event is one of the past events with which {@link #fromRecent} begins. */
     public boolean isPast() {
-        return next.startPosition() < livePosition;
+        return cursor.packetPosition() < livePosition;
     }
 
     /** Id of the member that is being read from or connected to. */
@@ -276,33 +286,65 @@ public final class EventStreamReader implements AutoCloseable {
                 false);
         } else if (replayPosition == LIVE_END) {
             livePosition = member.endPosition();
+            cursor.skipThrough(livePosition - recentLength);
             // Every term begins with a new frame, so a replay can start there.
             replayPosition = recentLength == 0 ? livePosition : Math.max(
                 member.startPosition(), livePosition - recentLength & -EventFrame.TERM_LENGTH);
             member.replayFrom(replayPosition, nowNs);
-        } else if (member.endPosition() < (isFirstFrameKnown ? taken.nextPosition() : replayPosition)) {
+        } else if (member.endPosition() < position()) {
             refuse(nowNs, "its events end at position=" + member.endPosition() + ", before " + taken.nextPosition(), true);
         } else {
             member.replayFrom(replayPosition, nowNs);
         }
     }
 
+    private long position() {
+        return taken.isBeginning() ? replayPosition : taken.nextPosition();
+    }
+
+    /** A gap is read from the leader, which is sure to have it. A leader that has fallen silent is asked last. */
+    private void chooseSource(final long nowNs) {
+        final boolean wasLive = isLive;
+        isLive = feed.continuesAt(position(), nowNs);
+        if (isLive != wasLive) {
+            LOGGER.info("events: {} the live feed at position {}", isLive ? "joining" : "leaving", position());
+            onProgress(nowNs);
+            turnTo(feed.isActive(nowNs) ? feed.leaderId() : (feed.leaderId() + 1) % members.memberCount(), nowNs);
+        } else if (feed.isActive(nowNs) && feed.leaderId() != leaderId && !isFollowing()) {
+            turnTo(feed.leaderId(), nowNs);
+        }
+    }
+
+    private void turnTo(final int nextMemberId, final long nowNs) {
+        closeMember();
+        leaderId = feed.leaderId();
+        memberId = nextMemberId;
+        nextAttemptNs = nowNs;
+    }
+
+    private int takeLive(final int limit) {
+        cursor.onLiveFeed();
+        cursor.beginPoll(limit);
+        feed.poll(position(), cursor, Integer.MAX_VALUE);
+        cursor.rethrowHandlerFailure();
+        if (cursor.mismatch() != null) {
+            close();
+            throw new EventStreamDivergedException("the leader has another history: " + cursor.mismatch());
+        }
+        return cursor.count();
+    }
+
     private int follow(final int limit, final long nowNs) {
-        handedOver = 0;
-        handOverLimit = limit;
-        member.pollPackets(packetHandler, limit);
+        cursor.beginPoll(limit);
+        member.pollPackets(cursor, PACKETS_MAX);
+        final int handedOver = cursor.count();
         if (handedOver > 0) {
             onProgress(nowNs);
         }
-        if (handlerFailure != null) {
-            final Throwable failure = handlerFailure;
-            handlerFailure = null;
-            LangUtil.rethrowUnchecked(failure);
-        }
-        if (mismatch != null) {
-            final String reason = mismatch;
-            mismatch = null;
-            refuse(nowNs, reason, false);
+        retryDelayNs = cursor.isVerified() ? RETRY_DELAY_NS_MIN : retryDelayNs;
+        cursor.rethrowHandlerFailure();
+        if (cursor.mismatch() != null) {
+            refuse(nowNs, cursor.mismatch(), false);
         } else if (handedOver == 0) {
             if (member.hasReplayEnded()) {
                 member.fail("its events stopped");
@@ -360,81 +402,6 @@ public final class EventStreamReader implements AutoCloseable {
         }
     }
 
-    /** Handles a packet, which contains the events of one command or a part of them. */
-    private boolean onPacket(final DirectBuffer buffer, final int offset, final int length, final long position) {
-        if (handlerFailure != null || mismatch != null) {
-            return false;
-        }
-        final long begin = position - align(length + FRAME_ALIGNMENT);
-        try {
-            if (!packet.wrap(buffer, offset, length)) {
-                mismatch = "no events at position=" + position + " length=" + length;
-                return false;
-            }
-            while (packet.next()) {
-                // The next event begins after the packet or, if it is not the last one, in the same packet.
-                next.set(EventFrame.epoch(packet.frame(), 0), packet.eventSequence(), begin,
-                    packet.isLast() ? position : begin, packet.chainHash());
-                if (!take()) {
-                    return false;
-                }
-            }
-        } catch (final IllegalArgumentException damage) {
-            mismatch = damage.getMessage();
-            return false;
-        }
-        return true;
-    }
-
-    /**
-     * Returns false if the event is not taken: it does not continue the stream, the limit is reached, or the handler has
-     * failed.
-     */
-    private boolean take() {
-        if (isFirstFrameKnown) {
-            if (next.startPosition() == taken.startPosition() && next.eventSequence() < taken.eventSequence()) {
-                return true;
-            }
-            if (!isVerified || next.eventSequence() == taken.eventSequence()) {
-                return verify();
-            }
-        }
-        if (handedOver == handOverLimit) {
-            return false;
-        }
-        if (isFirstFrameKnown || next.startPosition() == 0) {
-            final boolean isSuccessor = RestoreGap.isNext(taken.eventSequence(), next.eventSequence()) &&
-                (taken.isBeginning() || next.epoch() == taken.epoch());
-            if (!isSuccessor || !packet.follows(taken.chainHash())) {
-                mismatch = "it continues with " + next + " after " + taken;
-                return false;
-            }
-        }
-        try {
-            handler.onEvent(packet.frame(), 0, packet.length(), next);
-        } catch (final Throwable failure) {
-            handlerFailure = failure;
-            return false;
-        }
-        handedOver++;
-        taken.set(next.epoch(), next.eventSequence(), next.startPosition(), next.nextPosition(), next.chainHash());
-        replayPosition = next.startPosition();
-        isFirstFrameKnown = true;
-        isVerified = true;
-        return true;
-    }
-
-    /** Checks that this member has the same newest event as the one taken before. */
-    private boolean verify() {
-        if (!isSame(next, taken)) {
-            mismatch = "it has " + next + " where " + taken + " was taken";
-            return false;
-        }
-        isVerified = true;
-        retryDelayNs = RETRY_DELAY_NS_MIN;
-        return true;
-    }
-
     /**
      * Records that the member cannot continue from the checkpoint. This is final only if a majority of members says so for a
      * long time and none of them catches up.
@@ -449,6 +416,11 @@ public final class EventStreamReader implements AutoCloseable {
         }
         final String verdict = "member " + memberId + ": " + reason;
         member.fail(reason);
+        final boolean isLeader = feed != null && memberId == feed.leaderId();
+        if (isLeader && Math.min(feed.activeForNs(nowNs), nowNs - refusedSinceNs) > GAP_NS_MAX) {
+            close();
+            throw new EventStreamDivergedException("the leader cannot continue after " + taken + "; " + verdict);
+        }
         if (2 * removedCount > hasRemoved.length && nowNs - refusedSinceNs > removedAfterNs) {
             close();
             throw new EventsRemovedException("the members have removed the events after " + taken + "; " + verdict);
@@ -467,27 +439,22 @@ public final class EventStreamReader implements AutoCloseable {
         return count;
     }
 
-    private void changeMember(final long nowNs) {
-        LOGGER.info("events: leaving member {}: {}", memberId, member.failure());
-        member.close();
+    private void closeMember() {
+        CloseHelper.close(member);
         member = null;
         closeProbe();
         isBehind = false;
         knownEndPosition = 0;
+    }
+
+    private void changeMember(final long nowNs) {
+        LOGGER.info("events: leaving member {}: {}", memberId, member.failure());
+        closeMember();
         memberId = (memberId + 1) % members.memberCount();
         nextAttemptNs = nowNs + retryDelayNs;
         retryDelayNs = Math.min(2 * retryDelayNs, RETRY_DELAY_NS_MAX);
         lastEventNs = nowNs;
         silenceNs = SILENCE_NS_MIN;
-    }
-
-    private static boolean isSame(final EventCheckpoint a, final EventCheckpoint b) {
-        return a.epoch() == b.epoch() && a.eventSequence() == b.eventSequence() && a.chainHash() == b.chainHash() &&
-            a.nextPosition() == b.nextPosition();
-    }
-
-    private static long align(final int length) {
-        return length + FRAME_ALIGNMENT - 1 & -FRAME_ALIGNMENT;
     }
 
     // ---- for programs of release 0.4.0

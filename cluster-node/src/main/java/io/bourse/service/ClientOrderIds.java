@@ -16,4 +16,9 @@ final class ClientOrderIds {
     static void encode(final ClientOrderId from, final Packed4Encoder to) {
         to.word0(from.word0()).word1(from.word1()).word2(from.word2()).word3(from.word3());
     }
+
+    static boolean isSame(final ClientOrderId id, final Packed4Decoder other) {
+        return id.word0() == other.word0() && id.word1() == other.word1() && id.word2() == other.word2() &&
+            id.word3() == other.word3();
+    }
 }

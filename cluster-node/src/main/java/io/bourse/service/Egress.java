@@ -1,82 +1,66 @@
 package io.bourse.service;
 
 import io.aeron.cluster.service.ClientSession;
+import io.bourse.schema.LivePacketEncoder;
+import io.bourse.schema.MessageHeaderEncoder;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
+import java.util.ArrayList;
+import java.util.List;
+
 /**
- * The fast but unreliable path to a gateway: the private events of one log entry in as few messages as hold them. The
- * events of a command that no message can hold, and a message that is not accepted after a few attempts, are dropped;
- * the gateway then reads the events from the event stream. Never
- * blocks and never changes state.
+ * Sends replies to a session, and the live feed to all gateways. It never blocks and never changes the state: a message that is
+ * not accepted after a few attempts is dropped. A gateway then repeats its query, or reads the gap from a recording.
  */
 final class Egress {
     /** Maximum length of a message, in bytes; given by a term length of 64 KB. */
     static final int MAX_LENGTH = 8 * 1024 - 64;
     private static final int ATTEMPTS_MAX = 3;
 
-    private final UnsafeBuffer frames = new UnsafeBuffer(new byte[2 * MAX_LENGTH]);
+    private final UnsafeBuffer message = new UnsafeBuffer(new byte[MAX_LENGTH]);
+    private final MessageHeaderEncoder header = new MessageHeaderEncoder();
+    private final LivePacketEncoder live = new LivePacketEncoder();
+    /** Open sessions, whose number the cluster limits. Gateways repeat their subscription, so no snapshot has this list. */
+    private final List<ClientSession> subscribers = new ArrayList<>();
     private final AtomicCounter droppedReplies;
-    /** Length of the frames of complete commands. */
-    private int keptLength;
-    private int length;
-    private boolean isOverflowing;
 
     Egress(final AtomicCounter droppedReplies) {
         this.droppedReplies = droppedReplies;
     }
 
-    /** Begins a command. */
-    void begin() {
-        length = keptLength;
-        isOverflowing = false;
+    /** Adds a session to the live feed if it is new, and tells it where the stream ends. */
+    void subscribe(final ClientSession session, final long position) {
+        if (!subscribers.contains(session)) {
+            subscribers.add(session);
+        }
+        send(session, message, encode(message, 0, position, position));
     }
 
-    /** Adds a frame of the command. */
-    void append(final DirectBuffer buffer, final int offset, final int frameLength) {
-        if (isOverflowing || frameLength > MAX_LENGTH - (length - keptLength)) {
-            isOverflowing = true;
-            return;
-        }
-        frames.putBytes(length, buffer, offset, frameLength);
-        length += frameLength;
+    void unsubscribe(final ClientSession session) {
+        subscribers.remove(session);
     }
 
-    /** Keeps the frames of the command for {@link #flush}. Earlier ones are sent if they leave no room. */
-    void keep(final ClientSession session) {
-        if (isOverflowing) {
-            droppedReplies.increment();
-            return;
-        }
-        if (length > MAX_LENGTH) {
-            offer(session, frames, keptLength);
-            length -= keptLength;
-            frames.putBytes(0, frames.byteArray(), keptLength, length);
-        }
-        keptLength = length;
-    }
-
-    /** Sends the frames that were kept. */
-    void flush(final ClientSession session) {
-        if (keptLength > 0) {
-            offer(session, frames, keptLength);
-            keptLength = 0;
+    /** Sends a packet of events that was just recorded. */
+    void publish(final DirectBuffer packet, final int length, final long startPosition, final long endPosition) {
+        final int messageLength = encode(packet, length, startPosition, endPosition);
+        for (int i = 0; i < subscribers.size(); i++) {
+            send(subscribers.get(i), message, messageLength);
         }
     }
 
-    /** Sends a reply, after the frames of earlier commands. */
     void send(final ClientSession session, final DirectBuffer buffer, final int messageLength) {
-        flush(session);
-        offer(session, buffer, messageLength);
-    }
-
-    private void offer(final ClientSession session, final DirectBuffer buffer, final int messageLength) {
         for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
             if (session.offer(buffer, 0, messageLength) > 0) {
                 return;
             }
         }
         droppedReplies.increment();
+    }
+
+    private int encode(final DirectBuffer packet, final int length, final long startPosition, final long endPosition) {
+        return live.wrapAndApplyHeader(message, 0, header).startPosition(startPosition).endPosition(endPosition)
+            .putPacket(packet, 0, length).limit();
     }
 }

@@ -2,11 +2,17 @@ package io.bourse.service;
 
 import io.bourse.engine.Engine;
 import io.bourse.engine.RuleLevel;
+import io.bourse.schema.EventFormat;
 import io.bourse.schema.EventHeaderEncoder;
+import io.bourse.schema.FillRecordEncoder;
 import io.bourse.schema.MessageHeaderEncoder;
+import io.bourse.schema.TradeEncoder;
 import io.bourse.wire.ChainHash;
+import io.bourse.wire.CompactPacketWriter;
 import io.bourse.wire.EventFrame;
+import io.bourse.wire.EventPacketReader;
 import io.bourse.wire.EventPacketWriter;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.nio.ByteOrder;
@@ -14,17 +20,21 @@ import java.util.Arrays;
 
 /**
  * The frame into which each event is encoded, and the fields that place it in the stream: sequence, chain hash and log
- * position. The events of a command are written to the stream in packets; its private events are also sent to egress.
- * Sequence, epoch and chain hash are part of the snapshot.
+ * position. Events are written to the stream and the live feed in packets. Format, sequence, epoch and chain hash are part of the
+ * snapshot.
  */
 final class EventFrames {
+    private static final int BODY = MessageHeaderEncoder.ENCODED_LENGTH + EventHeaderEncoder.ENCODED_LENGTH;
+
     private final UnsafeBuffer frame = new UnsafeBuffer(new byte[EventFrame.MAX_LENGTH]);
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
     private final EventPacketWriter packet = new EventPacketWriter();
+    private final CompactPacketWriter records = new CompactPacketWriter();
     private final ChainHash chain = new ChainHash();
     private final EventStream stream;
     private final Egress egress;
     private Engine engine;
+    private EventFormat format = EventFormat.EXPANDED;
     private long epoch;
     private long eventSequence;
     private int chainHash;
@@ -46,9 +56,11 @@ final class EventFrames {
         chainHash = loadedChainHash;
     }
 
+    /** An exchange that began under earlier rules may have readers that know only the expanded format. */
     void onLogEntry(final long timestampNs) {
         if (epoch == 0) {
             epoch = timestampNs;
+            format = engine.ruleLevel().compareTo(RuleLevel.V0_10) < 0 ? EventFormat.EXPANDED : EventFormat.COMPACT;
         }
     }
 
@@ -58,7 +70,6 @@ final class EventFrames {
         }
         logPosition = commandLogPosition;
         indexInCommand = 0;
-        egress.begin();
     }
 
     /** Makes the sequences of later events higher than this. The command must then publish one. */
@@ -66,12 +77,33 @@ final class EventFrames {
         eventSequence = Math.max(eventSequence, lastSequence);
     }
 
-    /** Ends a command: writes the pending packet to the stream. */
+    /** Writes the pending packet to the stream. */
     void end() {
         if (packet.eventCount() != 0) {
             final int eventCount = packet.eventCount();
-            stream.append(packet.buffer(), packet.finish(chainHash), eventCount, eventSequence, epoch, chainHash);
+            write(packet.buffer(), packet.finish(chainHash), eventCount);
         }
+        if (records.eventCount() != 0) {
+            final int eventCount = records.eventCount();
+            write(records.buffer(), records.finish(), eventCount);
+        }
+    }
+
+    EventFormat format() {
+        return format;
+    }
+
+    void format(final EventFormat newFormat) {
+        end();
+        format = newFormat;
+    }
+
+    boolean isCompact() {
+        return format == EventFormat.COMPACT;
+    }
+
+    CompactPacketWriter records() {
+        return records;
     }
 
     long epoch() {
@@ -106,8 +138,44 @@ final class EventFrames {
             .reserved(0);
     }
 
-    /** Completes the frame. A private event is also sent to the gateway that sent the command. */
-    void publish(final boolean isPrivate) {
+    /** Completes the frame. */
+    void publish() {
+        if (isCompact()) {
+            publishRecord();
+        } else {
+            publishExpanded();
+        }
+    }
+
+    /** Begins a compact record with one event, in a packet in which it can grow to {@code lengthMax}. Returns its offset. */
+    int beginRecord(final int templateId, final int length, final int lengthMax) {
+        if (!records.hasRoom(lengthMax)) {
+            end();
+        }
+        if (records.eventCount() == 0) {
+            head(records.begin(chainHash));
+        }
+        final int offset = records.add(templateId, length, engine.timestampNs(), indexInCommand);
+        countEvent();
+        return offset;
+    }
+
+    /** See {@link CompactPacketWriter#extend}. */
+    int extendRecord(final int length) {
+        countEvent();
+        return records.extend(length);
+    }
+
+    private void publishRecord() {
+        final int templateId = EventFrame.templateId(frame, 0);
+        final int length = EventFrame.blockLength(frame, 0) - EventHeaderEncoder.ENCODED_LENGTH;
+        final int offset = templateId == TradeEncoder.TEMPLATE_ID ?
+            beginRecord(FillRecordEncoder.TEMPLATE_ID, length, RecordPublisher.FILL_LENGTH_MAX) :
+            beginRecord(templateId, length, length);
+        System.arraycopy(frame.byteArray(), BODY, records.buffer().byteArray(), offset, length);
+    }
+
+    private void publishExpanded() {
         final int length = EventFrame.length(frame, 0);
         final int hashed = length - EventFrame.TRAILER_LENGTH;
         final int hash = chain.next(chainHash, frame, 0, hashed);
@@ -117,11 +185,19 @@ final class EventFrames {
             end();
         }
         packet.add(frame, chainHash);
+        countEvent();
+        chainHash = hash;
+    }
+
+    private void countEvent() {
         eventSequence++;
         indexInCommand++;
-        chainHash = hash;
-        if (isPrivate) {
-            egress.append(frame, 0, length);
-        }
+    }
+
+    private void write(final DirectBuffer buffer, final int length, final int eventCount) {
+        final long startPosition = stream.position();
+        chainHash = EventPacketReader.lastChainHash(buffer, 0, length);
+        stream.append(buffer, length, eventCount, eventSequence, epoch, chainHash);
+        egress.publish(buffer, length, startPosition, stream.position());
     }
 }

@@ -27,6 +27,7 @@ import io.bourse.schema.BookDeltaEncoder;
 import io.bourse.schema.CommandResultEncoder;
 import io.bourse.schema.DeadManTimerSetEncoder;
 import io.bourse.schema.DepositAppliedEncoder;
+import io.bourse.schema.EventFormat;
 import io.bourse.schema.FeeRatesChangedEncoder;
 import io.bourse.schema.GatewayLoggedOnEncoder;
 import io.bourse.schema.InstrumentChangedEncoder;
@@ -73,12 +74,14 @@ final class EventPublisher implements EngineListener, AccountsListener {
     private final RowChangedEncoder rowChanged = new RowChangedEncoder();
     private final EventFrames frames;
     private final OrderEventPublisher orders;
+    private final RecordPublisher records;
     private final MarketSnapshotPublisher marketSnapshots;
     private int resultCount;
 
     EventPublisher(final EventStream stream, final Egress egress) {
         frames = new EventFrames(stream, egress);
         orders = new OrderEventPublisher(frames);
+        records = new RecordPublisher(frames);
         marketSnapshots = new MarketSnapshotPublisher(frames);
     }
 
@@ -108,7 +111,22 @@ final class EventPublisher implements EngineListener, AccountsListener {
         frames.skipThrough(lastSequence);
     }
 
-    /** Ends a command: all its events are written to the stream. */
+    EventFormat format() {
+        return frames.format();
+    }
+
+    void format(final EventFormat format) {
+        frames.format(format);
+    }
+
+    /** Ends a command of a batch. A compact packet stays open for the next one. */
+    void endCommand() {
+        if (!frames.isCompact()) {
+            frames.end();
+        }
+    }
+
+    /** Writes all events so far to the stream. */
     void end() {
         frames.end();
     }
@@ -139,7 +157,7 @@ final class EventPublisher implements EngineListener, AccountsListener {
     public void onGatewayLoggedOn(final int gatewayId, final long gatewayEpoch, final long lastInSequence) {
         frames.head(gatewayLoggedOn.wrapAndApplyHeader(frames.clear(), 0, frames.messageHeader()).header());
         gatewayLoggedOn.gatewayEpoch(gatewayEpoch).lastInSequence(lastInSequence).gatewayId(gatewayId);
-        frames.publish(false);
+        frames.publish();
     }
 
     @Override
@@ -147,7 +165,7 @@ final class EventPublisher implements EngineListener, AccountsListener {
         frames.head(assetDefined.wrapAndApplyHeader(frames.clear(), 0, frames.messageHeader()).header());
         assetDefined.symbol().word0(asset.symbol0()).word1(asset.symbol1());
         assetDefined.assetId(asset.assetId()).decimals(asset.decimals());
-        frames.publish(false);
+        frames.publish();
     }
 
     @Override
@@ -174,21 +192,21 @@ final class EventPublisher implements EngineListener, AccountsListener {
             .priceBandBasisPoints(instrument.priceBandBasisPoints())
             .priceBandMode((short) instrument.priceBandMode())
             .referenceWindowMs((int) instrument.rule(InstrumentRule.REFERENCE_WINDOW_MS));
-        frames.publish(false);
+        frames.publish();
     }
 
     @Override
     public void onAssetRemoved(final Asset asset) {
         frames.head(assetRemoved.wrapAndApplyHeader(frames.clear(), 0, frames.messageHeader()).header());
         assetRemoved.assetId(asset.assetId());
-        frames.publish(false);
+        frames.publish();
     }
 
     @Override
     public void onInstrumentRemoved(final Instrument instrument) {
         frames.head(instrumentRemoved.wrapAndApplyHeader(frames.clear(), 0, frames.messageHeader()).header());
         instrumentRemoved.instrumentId(instrument.instrumentId());
-        frames.publish(false);
+        frames.publish();
     }
 
     @Override
@@ -197,7 +215,7 @@ final class EventPublisher implements EngineListener, AccountsListener {
         instrumentStateChanged
             .instrumentId(instrument.instrumentId())
             .state(InstrumentState.get((short) instrument.state().code()));
-        frames.publish(false);
+        frames.publish();
     }
 
     @Override
@@ -206,7 +224,7 @@ final class EventPublisher implements EngineListener, AccountsListener {
         InstrumentRules.encode(change::get, instrumentChanged.rules());
         instrumentChanged
             .effectiveNs(change.effectiveNs).instrumentId(change.instrumentId).isEffective((short) (isEffective ? 1 : 0));
-        frames.publish(false);
+        frames.publish();
     }
 
     @Override
@@ -216,7 +234,7 @@ final class EventPublisher implements EngineListener, AccountsListener {
         auctionIndicated
             .priceTicks(priceTicks).quantityLots(quantityLots).surplusLots(surplusLots)
             .endNs(instrument.auctionEndNs()).instrumentId(instrument.instrumentId());
-        frames.publish(false);
+        frames.publish();
     }
 
     @Override
@@ -224,7 +242,7 @@ final class EventPublisher implements EngineListener, AccountsListener {
         frames.head(accountCreated.wrapAndApplyHeader(frames.clear(), 0, frames.messageHeader()).header());
         accountCreated.externalId().high(account.externalIdHigh()).low(account.externalIdLow());
         accountCreated.accountId(account.accountId()).masterAccountId(account.masterAccountId());
-        frames.publish(false);
+        frames.publish();
     }
 
     @Override
@@ -238,35 +256,35 @@ final class EventPublisher implements EngineListener, AccountsListener {
             .feeTier(account.feeTier())
             .blocked((short) account.block().code())
             .paysFeesInQuote((short) (account.paysFeesInQuote() ? 1 : 0));
-        frames.publish(false);
+        frames.publish();
     }
 
     @Override
     public void onSelfTradePreventionSet(final Account account) {
         frames.head(preventionSet.wrapAndApplyHeader(frames.clear(), 0, frames.messageHeader()).header());
         preventionSet.accountId(account.accountId()).mode(SelfTradePrevention.get((short) account.selfTradePrevention().code()));
-        frames.publish(false);
+        frames.publish();
     }
 
     @Override
     public void onSessionBlocked(final long accountId, final long sessionId, final boolean blocked) {
         frames.head(sessionBlocked.wrapAndApplyHeader(frames.clear(), 0, frames.messageHeader()).header());
         sessionBlocked.accountId(accountId).sessionId(sessionId).blocked((short) (blocked ? 1 : 0));
-        frames.publish(false);
+        frames.publish();
     }
 
     @Override
     public void onDeadManTimerSet(final long accountId, final long deadlineNs) {
         frames.head(deadManTimerSet.wrapAndApplyHeader(frames.clear(), 0, frames.messageHeader()).header());
         deadManTimerSet.accountId(accountId).deadlineNs(deadlineNs);
-        frames.publish(false);
+        frames.publish();
     }
 
     @Override
     public void onMaxPriceChanged(final Instrument instrument) {
         frames.head(maxPriceChanged.wrapAndApplyHeader(frames.clear(), 0, frames.messageHeader()).header());
         maxPriceChanged.maxPriceTicks(instrument.maxPriceTicks()).instrumentId(instrument.instrumentId());
-        frames.publish(false);
+        frames.publish();
     }
 
     @Override
@@ -275,7 +293,7 @@ final class EventPublisher implements EngineListener, AccountsListener {
         frames.head(feeRatesChanged.wrapAndApplyHeader(frames.clear(), 0, frames.messageHeader()).header());
         feeRatesChanged
             .instrumentId(instrumentId).feeTier(feeTier).makerFeePpm(makerFeePpm).takerFeePpm(takerFeePpm);
-        frames.publish(false);
+        frames.publish();
     }
 
     @Override
@@ -287,13 +305,18 @@ final class EventPublisher implements EngineListener, AccountsListener {
 
     @Override
     public void onOrderAccepted(final Order order) {
-        orders.accepted(order);
+        if (records.fitsAccepted(order)) {
+            records.order(order, order.quantityLots(), io.bourse.schema.CloseReason.NULL_VAL);
+        } else {
+            orders.accepted(order);
+        }
     }
 
     @Override
     public void onTrade(
         final Instrument instrument, final long tradeId, final Order maker, final Order taker,
         final long priceTicks, final long quantityLots, final long quoteAmount, final long makerFee, final long takerFee) {
+        records.onTrade(tradeId, maker, taker);
         orders.trade(instrument, tradeId, maker, taker, priceTicks, quantityLots, quoteAmount, makerFee, takerFee);
     }
 
@@ -317,7 +340,11 @@ final class EventPublisher implements EngineListener, AccountsListener {
 
     @Override
     public void onOrderCancelled(final Order order, final CloseReason reason) {
-        orders.cancelled(order, reason);
+        if (records.fitsCancelled(order)) {
+            records.order(order, order.remainingLots(), io.bourse.schema.CloseReason.get((short) reason.code()));
+        } else {
+            orders.cancelled(order, reason);
+        }
     }
 
     @Override
@@ -336,6 +363,17 @@ final class EventPublisher implements EngineListener, AccountsListener {
     public void onBalanceChanged(
         final long accountId, final int assetId, final long available, final long locked, final long availableDelta,
         final long lockedDelta, final BalanceCause cause, final long referenceId, final int instrumentId) {
+        final io.bourse.schema.BalanceCause encodedCause = io.bourse.schema.BalanceCause.get((short) cause.code());
+        if (records.fitsReservation(accountId, availableDelta + lockedDelta, referenceId, instrumentId)) {
+            records.reservation().available(available).locked(locked).lockedDelta(lockedDelta).assetId(assetId)
+                .cause(encodedCause);
+            return;
+        }
+        if (records.fitsPosting(accountId, referenceId, instrumentId)) {
+            records.posting(accountId).available(available).locked(locked).availableDelta(availableDelta)
+                .lockedDelta(lockedDelta).assetId(assetId).cause(encodedCause);
+            return;
+        }
         frames.head(balanceChanged.wrapAndApplyHeader(frames.clear(), 0, frames.messageHeader()).header());
         balanceChanged
             .accountId(accountId)
@@ -346,14 +384,18 @@ final class EventPublisher implements EngineListener, AccountsListener {
             .referenceId(referenceId)
             .assetId(assetId)
             .instrumentId(instrumentId)
-            .cause(io.bourse.schema.BalanceCause.get((short) cause.code()));
-        frames.publish(false);
+            .cause(encodedCause);
+        frames.publish();
     }
 
     @Override
     public void onBookDelta(
         final int instrumentId, final Side side, final long priceTicks, final long quantityLots, final int orderCount,
         final long updateId) {
+        if (records.fitsLevel(instrumentId, side, priceTicks)) {
+            records.level(updateId, quantityLots, orderCount);
+            return;
+        }
         frames.head(bookDelta.wrapAndApplyHeader(frames.clear(), 0, frames.messageHeader()).header());
         bookDelta
             .updateId(updateId)
@@ -362,7 +404,7 @@ final class EventPublisher implements EngineListener, AccountsListener {
             .orderCount(orderCount)
             .instrumentId(instrumentId)
             .side(OrderEventPublisher.side(side));
-        frames.publish(false);
+        frames.publish();
     }
 
     @Override
@@ -371,7 +413,7 @@ final class EventPublisher implements EngineListener, AccountsListener {
         frames.head(depositApplied.wrapAndApplyHeader(frames.clear(), 0, frames.messageHeader()).header());
         depositApplied.idempotencyId().high(idempotencyHigh).low(idempotencyLow);
         depositApplied.accountId(accountId).amount(amount).assetId(assetId);
-        frames.publish(false);
+        frames.publish();
     }
 
     @Override
@@ -381,7 +423,7 @@ final class EventPublisher implements EngineListener, AccountsListener {
         frames.head(transferApplied.wrapAndApplyHeader(frames.clear(), 0, frames.messageHeader()).header());
         transferApplied.idempotencyId().high(idempotencyHigh).low(idempotencyLow);
         transferApplied.accountId(accountId).toAccountId(toAccountId).amount(amount).assetId(assetId);
-        frames.publish(false);
+        frames.publish();
     }
 
     @Override
@@ -391,7 +433,7 @@ final class EventPublisher implements EngineListener, AccountsListener {
         frames.head(withdrawalRequested.wrapAndApplyHeader(frames.clear(), 0, frames.messageHeader()).header());
         withdrawalRequested.idempotencyId().high(idempotencyHigh).low(idempotencyLow);
         withdrawalRequested.withdrawalId(withdrawalId).accountId(accountId).amount(amount).assetId(assetId);
-        frames.publish(false);
+        frames.publish();
     }
 
     @Override
@@ -401,7 +443,7 @@ final class EventPublisher implements EngineListener, AccountsListener {
         withdrawalFinished
             .withdrawalId(withdrawalId).accountId(accountId).amount(amount).assetId(assetId)
             .outcome(settled ? WithdrawalOutcome.SETTLED : WithdrawalOutcome.REJECTED);
-        frames.publish(false);
+        frames.publish();
     }
 
     @Override
@@ -415,12 +457,17 @@ final class EventPublisher implements EngineListener, AccountsListener {
                 .isRemoved((short) (isRemoved ? 1 : 0))
                 .length((short) Math.min(pieceLength, row.length - start))
                 .putPiece(row, start, Math.min(pieceLength, row.length - start));
-            frames.publish(false);
+            frames.publish();
         }
     }
 
     @Override
     public void onCommandResult(final CommandHeader header, final CommandResult result) {
+        resultCount++;
+        if (records.fitsResult(header, result)) {
+            records.result(header, result);
+            return;
+        }
         frames.head(commandResult.wrapAndApplyHeader(frames.clear(), 0, frames.messageHeader()).header());
         ClientOrderIds.encode(result.clientOrderId, commandResult.clientOrderId());
         commandResult
@@ -440,7 +487,6 @@ final class EventPublisher implements EngineListener, AccountsListener {
             .resultCode(result.rejectReason == null ? ResultCode.OK : ResultCode.get(result.rejectReason.code()))
             .orderStatus(OrderStatus.get((short) result.orderStatus))
             .reportNumber(result.reportNumber);
-        resultCount++;
-        frames.publish(true);
+        frames.publish();
     }
 }

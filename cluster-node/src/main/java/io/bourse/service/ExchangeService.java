@@ -118,6 +118,7 @@ public final class ExchangeService implements ClusteredService, StateAuditListen
         } else {
             load(loader);
             events.restore(loader.epoch(), loader.eventSequence(), loader.chainHash());
+            events.format(loader.eventFormat());
             stream.start(recording, loader.eventPosition());
             stream.verifyStart(loader.eventSequence(), loader.epoch(), loader.chainHash());
             snapshotSchedule.onSnapshot(cluster.logPosition(), engine.timestampNs());

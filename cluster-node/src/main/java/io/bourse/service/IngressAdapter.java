@@ -82,7 +82,7 @@ final class IngressAdapter {
         this.engine = engine;
         orderCommands = new OrderCommandAdapter(engine);
         accountCommands = new AccountCommandAdapter(engine);
-        principalMessages = new PrincipalMessages(engine, events, view);
+        principalMessages = new PrincipalMessages(engine, events, replies, view);
         accounts = new Accounts(engine, events);
         accountsMessages = new AccountsAdapter(accounts, events, egress);
         this.events = events;
@@ -119,7 +119,7 @@ final class IngressAdapter {
         } else {
             onSingle(session, timestampNs, logPosition, buffer, offset, length);
         }
-        egress.flush(session);
+        events.end();
     }
 
     /**
@@ -146,6 +146,8 @@ final class IngressAdapter {
             }
         } else if (SchemaVersions.isQuery(templateId)) {
             if (isWhole) {
+                // A reply follows the events of the commands before it.
+                events.end();
                 onQuery(session, templateId);
             } else {
                 counters.droppedMessages.increment();
@@ -193,6 +195,7 @@ final class IngressAdapter {
         if (gatewayId == GatewayPrincipal.NONE) {
             return;
         }
+        egress.unsubscribe(session);
         for (final ClientSession other : others) {
             if (other.id() != session.id() && GatewayPrincipal.gatewayId(other.encodedPrincipal()) == gatewayId) {
                 return;
@@ -259,8 +262,7 @@ final class IngressAdapter {
                 templateId + " inSequence=" + header.inSequence + " gatewayId=" + header.gatewayId +
                 " lastInSequence=" + engine.lastInSequence(header.gatewayId));
         }
-        events.end();
-        egress.keep(session);
+        events.endCommand();
     }
 
     private void skipWhileConnected() {

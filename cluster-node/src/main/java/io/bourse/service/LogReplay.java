@@ -99,6 +99,7 @@ public final class LogReplay implements StateAuditListener {
             throw new DamagedSnapshotException(damage);
         }
         events.restore(loader.epoch(), loader.eventSequence(), loader.chainHash());
+        events.format(loader.eventFormat());
         stream.position = loader.eventPosition();
         audit.onStart();
     }

@@ -63,7 +63,7 @@ final class MarketSnapshotPublisher implements StateVisitor {
         levelOrderCount = 0;
         frames.head(begin.wrapAndApplyHeader(frames.clear(), 0, frames.messageHeader()).header());
         begin.assetCount(engine.assetCount()).instrumentCount(engine.instrumentCount());
-        frames.publish(false);
+        frames.publish();
         for (int assetId = 1; assetId <= engine.assetCount(); assetId++) {
             if (engine.asset(assetId) != null) {
                 publish(engine.asset(assetId));
@@ -75,7 +75,7 @@ final class MarketSnapshotPublisher implements StateVisitor {
         publishInstrumentsThrough(engine.instrumentCount());
         frames.head(end.wrapAndApplyHeader(frames.clear(), 0, frames.messageHeader()).header());
         end.levelCount(levelCount);
-        frames.publish(false);
+        frames.publish();
     }
 
     @Override
@@ -117,7 +117,7 @@ final class MarketSnapshotPublisher implements StateVisitor {
             .shownLots(place == IN_BOOK ? remainingLots - hiddenLots : 0)
             .instrumentId(instrumentId)
             .side(Side.get((short) side));
-        frames.publish(false);
+        frames.publish();
         if (place != IN_BOOK) {
             return;
         }
@@ -144,7 +144,7 @@ final class MarketSnapshotPublisher implements StateVisitor {
             .orderCount(levelOrderCount)
             .instrumentId(levelInstrumentId)
             .side(Side.get((short) levelSide));
-        frames.publish(false);
+        frames.publish();
         levelCount++;
         levelQuantityLots = 0;
         levelOrderCount = 0;
@@ -163,7 +163,7 @@ final class MarketSnapshotPublisher implements StateVisitor {
         frames.head(assetEncoder.wrapAndApplyHeader(frames.clear(), 0, frames.messageHeader()).header());
         assetEncoder.symbol().word0(asset.symbol0()).word1(asset.symbol1());
         assetEncoder.assetId(asset.assetId()).decimals(asset.decimals());
-        frames.publish(false);
+        frames.publish();
     }
 
     private void publish(final Instrument instrument) {
@@ -191,6 +191,6 @@ final class MarketSnapshotPublisher implements StateVisitor {
         InstrumentRules.encode(rule -> announced == null || announced.get(rule) == InstrumentChange.KEEP
             ? instrument.rule(rule) : announced.get(rule), instrumentEncoder.announcedRules());
         instrumentEncoder.announcedNs(announced == null ? 0 : announced.effectiveNs);
-        frames.publish(false);
+        frames.publish();
     }
 }

@@ -70,7 +70,7 @@ final class OrderEventPublisher {
                 LabelTail.put(orderAccepted.buffer(), tail, slot, order.labels().get(slot));
             }
         }
-        frames.publish(true);
+        frames.publish();
     }
 
     void quoteRejected(
@@ -84,7 +84,7 @@ final class OrderEventPublisher {
             .instrumentId(instrumentId)
             .side(side(side))
             .reason(ResultCode.get(reason.code()));
-        frames.publish(true);
+        frames.publish();
     }
 
     void listAccepted(
@@ -96,7 +96,7 @@ final class OrderEventPublisher {
         orderListAccepted
             .instrumentId(instrumentId)
             .listType(io.bourse.schema.OrderListType.get((short) type.code()));
-        frames.publish(true);
+        frames.publish();
     }
 
     void trade(
@@ -123,7 +123,7 @@ final class OrderEventPublisher {
             .takerSide(side(taker.side()))
             .makerReportNumber(maker.reportNumber())
             .takerReportNumber(taker.reportNumber());
-        frames.publish(true);
+        frames.publish();
     }
 
     void preventedMatch(
@@ -146,7 +146,7 @@ final class OrderEventPublisher {
             .selfTradePrevention(SelfTradePrevention.get((short) taker.selfTradePrevention().code()))
             .makerReportNumber(maker.reportNumber())
             .takerReportNumber(taker.reportNumber());
-        frames.publish(true);
+        frames.publish();
     }
 
     void amended(final Order order, final boolean keepsPriority) {
@@ -162,7 +162,7 @@ final class OrderEventPublisher {
             .side(side(order.side()))
             .keepsPriority((short) (keepsPriority ? 1 : 0))
             .reportNumber(order.reportNumber());
-        frames.publish(true);
+        frames.publish();
     }
 
     void triggered(final Order order, final long lastTradePriceTicks) {
@@ -175,7 +175,7 @@ final class OrderEventPublisher {
             .instrumentId(order.instrumentId())
             .side(side(order.side()))
             .reportNumber(order.reportNumber());
-        frames.publish(true);
+        frames.publish();
     }
 
     void cancelled(final Order order, final CloseReason reason) {
@@ -191,7 +191,7 @@ final class OrderEventPublisher {
             .reason(io.bourse.schema.CloseReason.get((short) reason.code()))
             .preventedLots(order.preventedLots())
             .reportNumber(order.reportNumber());
-        frames.publish(true);
+        frames.publish();
     }
 
     void expired(final Order order, final CloseReason reason) {
@@ -207,7 +207,7 @@ final class OrderEventPublisher {
             .reason(io.bourse.schema.CloseReason.get((short) reason.code()))
             .preventedLots(order.preventedLots())
             .reportNumber(order.reportNumber());
-        frames.publish(true);
+        frames.publish();
     }
 
     static io.bourse.schema.Side side(final Side side) {

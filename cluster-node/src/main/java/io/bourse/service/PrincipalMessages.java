@@ -3,9 +3,13 @@ package io.bourse.service;
 import io.aeron.cluster.service.ClientSession;
 import io.bourse.config.Principal;
 import io.bourse.engine.Engine;
+import io.bourse.engine.RuleLevel;
 import io.bourse.schema.ConsumerProgressDecoder;
+import io.bourse.schema.EventFormat;
+import io.bourse.schema.FollowEventsDecoder;
 import io.bourse.schema.MessageHeaderDecoder;
 import io.bourse.schema.RequestMarketSnapshotDecoder;
+import io.bourse.schema.SetEventFormatDecoder;
 import io.bourse.schema.StorageReportDecoder;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -20,9 +24,12 @@ final class PrincipalMessages {
     private final StorageReportDecoder storageReport = new StorageReportDecoder();
     private final Engine engine;
     private final EventPublisher events;
+    private final ReplyPublisher replies;
     private final HousekeepingView view;
 
-    PrincipalMessages(final Engine engine, final EventPublisher events, final HousekeepingView view) {
+    PrincipalMessages(final Engine engine, final EventPublisher events, final ReplyPublisher replies,
+        final HousekeepingView view) {
+        this.replies = replies;
         this.engine = engine;
         this.events = events;
         this.view = view;
@@ -46,6 +53,9 @@ final class PrincipalMessages {
             case StorageReportDecoder.TEMPLATE_ID ->
                 messageHeader.blockLength() >= StorageReportDecoder.BLOCK_LENGTH && onStorageReport(session);
             case RequestMarketSnapshotDecoder.TEMPLATE_ID -> onRequestMarketSnapshot(session, logPosition);
+            case FollowEventsDecoder.TEMPLATE_ID -> onFollowEvents(session);
+            case SetEventFormatDecoder.TEMPLATE_ID ->
+                messageHeader.blockLength() >= SetEventFormatDecoder.BLOCK_LENGTH && onSetEventFormat(session);
             default -> false;
         };
     }
@@ -90,6 +100,32 @@ final class PrincipalMessages {
         events.begin(logPosition);
         events.marketSnapshot(engine);
         events.end();
+        return true;
+    }
+
+    private boolean onFollowEvents(final ClientSession session) {
+        if (GatewayPrincipal.gatewayId(session.encodedPrincipal()) == GatewayPrincipal.NONE) {
+            return false;
+        }
+        replies.liveFeed(session);
+        return true;
+    }
+
+    private boolean onSetEventFormat(final ClientSession session) {
+        if (Principal.kindOf(session.encodedPrincipal()) != Principal.ADMIN) {
+            return false;
+        }
+        if (engine.ruleLevel().compareTo(RuleLevel.V0_10) < 0) {
+            return false;
+        }
+        final SetEventFormatDecoder request = new SetEventFormatDecoder().wrapAndApplyHeader(message, 0, messageHeader);
+        if (request.format() == EventFormat.SBE_UNKNOWN) {
+            return false;
+        }
+        if (request.format() != EventFormat.NULL_VAL) {
+            events.format(request.format());
+        }
+        replies.eventFormat(session, request.correlationId());
         return true;
     }
 }

@@ -7,8 +7,10 @@ import io.aeron.logbuffer.Header;
 import io.bourse.accounts.Accounts;
 import io.bourse.engine.Engine;
 import io.bourse.engine.StateSource;
+import io.bourse.schema.EventFormat;
 import io.bourse.schema.snapshot.MessageHeaderDecoder;
 import io.bourse.schema.snapshot.SnapshotBeginDecoder;
+import io.bourse.schema.snapshot.SnapshotCompactEventsDecoder;
 import io.bourse.schema.snapshot.SnapshotEndDecoder;
 import io.bourse.schema.snapshot.SnapshotRecordsDecoder;
 import io.bourse.wire.EventFrame;
@@ -56,6 +58,7 @@ final class SnapshotLoader implements StateSource {
     private long eventPosition;
     private long eventSequence;
     private int chainHash;
+    private EventFormat eventFormat = EventFormat.EXPANDED;
 
     SnapshotLoader(final Image image, final IdleStrategy idleStrategy) {
         this.poll = () -> poll(image, idleStrategy);
@@ -98,6 +101,10 @@ final class SnapshotLoader implements StateSource {
             throw new IllegalStateException("snapshot loads to state hash " + Long.toHexString(stateHash) +
                 ", expected " + Long.toHexString(expectedStateHash));
         }
+    }
+
+    EventFormat eventFormat() {
+        return eventFormat;
     }
 
     long epoch() {
@@ -234,6 +241,10 @@ final class SnapshotLoader implements StateSource {
         switch (templateId) {
             case SnapshotBeginDecoder.TEMPLATE_ID -> onBegin(buffer, body, length);
             case SnapshotRecordsDecoder.TEMPLATE_ID -> onRecords(buffer, body, length);
+            case SnapshotCompactEventsDecoder.TEMPLATE_ID -> {
+                eventFormat = EventFormat.COMPACT;
+                checksum.update(message, 0, length);
+            }
             case SnapshotEndDecoder.TEMPLATE_ID -> onEnd(buffer, body, length);
             default -> throw new IllegalStateException("unknown message in snapshot: templateId=" + templateId);
         }

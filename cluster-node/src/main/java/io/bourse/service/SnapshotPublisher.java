@@ -5,8 +5,10 @@ import io.bourse.engine.Engine;
 import io.bourse.engine.RecordKind;
 import io.bourse.engine.StateHash;
 import io.bourse.engine.StateVisitor;
+import io.bourse.schema.EventFormat;
 import io.bourse.schema.snapshot.MessageHeaderEncoder;
 import io.bourse.schema.snapshot.SnapshotBeginEncoder;
+import io.bourse.schema.snapshot.SnapshotCompactEventsEncoder;
 import io.bourse.schema.snapshot.SnapshotEndEncoder;
 import io.bourse.schema.snapshot.SnapshotRecordsEncoder;
 import io.bourse.wire.EventFrame;
@@ -70,6 +72,9 @@ final class SnapshotPublisher implements StateVisitor {
             .eventSequence(events.eventSequence())
             .chainHash(Integer.toUnsignedLong(events.chainHash()));
         publish(HEADER_LENGTH + begin.encodedLength());
+        if (events.format() == EventFormat.COMPACT) {
+            publish(new SnapshotCompactEventsEncoder().wrapAndApplyHeader(buffer, 0, messageHeader).limit());
+        }
         stateHash.reset();
         engine.accept(this);
         writeRecord();

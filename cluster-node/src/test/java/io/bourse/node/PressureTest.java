@@ -10,6 +10,7 @@ import io.bourse.schema.DepositEncoder;
 import io.bourse.schema.MessageHeaderDecoder;
 import io.bourse.schema.MessageHeaderEncoder;
 import io.bourse.schema.OrderCancelledDecoder;
+import io.bourse.schema.QueryOpenOrdersEncoder;
 import io.bourse.schema.ResultCode;
 import io.bourse.schema.SequenceReplyDecoder;
 import io.bourse.schema.Side;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -120,14 +122,18 @@ class PressureTest {
             gateway.forEachFrame(frame -> assertTrue(!isResult(frame) || result(frame).resultCode() == ResultCode.OK));
 
             final TestTrader trader = new TestTrader(gateway);
-            cancel(trader, gateway, 20);
+            IntStream.range(0, 20).forEach(i -> trader.limit(TestTrader.BUYER, Side.BUY, 10, 0));
+            final QueryOpenOrdersEncoder query =
+                new QueryOpenOrdersEncoder().wrapAndApplyHeader(message, 0, new MessageHeaderEncoder());
+            gateway.header(query.header(), TestTrader.BUYER, 0);
+            gateway.offer(message, query.afterOrderId(0).instrumentId(0).limit());
             TestCluster.await("the long answer", () -> {
                 gateway.poll();
                 return gateway.egress.stream().anyMatch(each -> each.length > 2 * datagram);
             });
             assertEquals(gateway.inSequence, gateway.resultCorrelationIds().size());
 
-            // The reply is too long for egress. The events are still recorded, and the gateway continues.
+            // The events of one command take several packets, which all arrive.
             final long dropped = counter(DROPPED_REPLIES);
             cancel(trader, gateway, 100);
             TestCluster.await("all that was cancelled", () -> {
@@ -137,8 +143,8 @@ class PressureTest {
                     .filter(frame -> EventFrame.templateId(frame, 0) == OrderCancelledDecoder.TEMPLATE_ID).count() == 120;
             });
             trader.limit(TestTrader.SELLER, Side.SELL, 100, 0);
-            assertEquals(dropped + 1, counter(DROPPED_REPLIES));
-            assertEquals(gateway.inSequence - 1, gateway.resultCorrelationIds().size());
+            assertEquals(dropped, counter(DROPPED_REPLIES));
+            assertEquals(gateway.inSequence, gateway.resultCorrelationIds().size());
         }
     }
 

@@ -13,12 +13,14 @@ import io.bourse.schema.CommandHeaderEncoder;
 import io.bourse.schema.CreateAccountEncoder;
 import io.bourse.schema.DefineAssetEncoder;
 import io.bourse.schema.DepositEncoder;
+import io.bourse.schema.FollowEventsEncoder;
 import io.bourse.schema.GatewayLogonEncoder;
 import io.bourse.schema.GatewayLogonReplyDecoder;
 import io.bourse.schema.MessageHeaderDecoder;
 import io.bourse.schema.MessageHeaderEncoder;
 import io.bourse.schema.QueryStateHashEncoder;
 import io.bourse.schema.StateHashReplyDecoder;
+import io.bourse.service.LiveEvents;
 import io.bourse.wire.EventFrame;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -176,6 +178,7 @@ final class TestGateway implements AutoCloseable, EgressListener {
         inSequence = new GatewayLogonReplyDecoder()
             .wrapAndApplyHeader(reply, 0, new MessageHeaderDecoder()).lastInSequence();
         logonCount++;
+        offer(new FollowEventsEncoder().wrapAndApplyHeader(buffer, 0, messageHeader).reserved(0).limit());
     }
 
     void defineAsset(final long symbol0, final int decimals) {
@@ -261,24 +264,19 @@ final class TestGateway implements AutoCloseable, EgressListener {
         final List<Long> ids = new ArrayList<>();
         forEachFrame(frame -> {
             if (EventFrame.templateId(frame, 0) == io.bourse.schema.CommandResultDecoder.TEMPLATE_ID) {
-                ids.add(new io.bourse.schema.CommandResultDecoder()
-                    .wrapAndApplyHeader(frame, 0, new MessageHeaderDecoder()).correlationId());
+                final var result =
+                    new io.bourse.schema.CommandResultDecoder().wrapAndApplyHeader(frame, 0, new MessageHeaderDecoder());
+                if (result.gatewayId() == gatewayId) {
+                    ids.add(result.correlationId());
+                }
             }
         });
         return ids;
     }
 
-    /** Event frames that came by egress. */
+    /** Event frames that came in the live feed. */
     void forEachFrame(final Consumer<UnsafeBuffer> consumer) {
-        for (final byte[] message : egress) {
-            final UnsafeBuffer whole = new UnsafeBuffer(message);
-            if (EventFrame.templateId(whole, 0) < 100) {
-                continue;
-            }
-            for (int offset = 0; offset < message.length; offset += EventFrame.length(whole, offset)) {
-                consumer.accept(new UnsafeBuffer(message, offset, EventFrame.length(whole, offset)));
-            }
-        }
+        egress.forEach(message -> LiveEvents.of(new UnsafeBuffer(message)).forEach(consumer));
     }
 
     /** The newest reply of a kind to a request. */

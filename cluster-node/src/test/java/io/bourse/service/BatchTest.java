@@ -1,10 +1,12 @@
 package io.bourse.service;
 
+import io.aeron.cluster.client.AeronCluster;
 import io.bourse.engine.EngineLimits;
 import io.bourse.engine.RuleLevel;
 import io.bourse.schema.CommandHeaderEncoder;
 import io.bourse.schema.CommandResultDecoder;
 import io.bourse.schema.CreateAccountEncoder;
+import io.bourse.schema.LivePacketDecoder;
 import io.bourse.schema.MessageHeaderDecoder;
 import io.bourse.schema.MessageHeaderEncoder;
 import io.bourse.schema.QueryBalancesEncoder;
@@ -13,6 +15,7 @@ import io.bourse.schema.ResultCode;
 import io.bourse.schema.WithDeadlineEncoder;
 import io.bourse.schema.WithNonceEncoder;
 import io.bourse.wire.EventFrame;
+import io.bourse.wire.EventPacketWriter;
 import io.bourse.wire.MessageBatch;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -51,11 +54,12 @@ class BatchTest {
     }
 
     @Test
-    void shouldSplitAnAnswerThatIsTooLongBetweenCommands() {
+    void shouldSplitTheEventsOfALongEntryIntoPacketsThatFitATunnel() {
         deliver(bench, batchOf(bench, 100), Integer.MAX_VALUE);
 
-        assertEquals(3, answers.size());
-        assertTrue(answers.stream().allMatch(answer -> answer.capacity() <= Egress.MAX_LENGTH));
+        assertEquals(15, answers.size());
+        assertTrue(answers.stream().allMatch(
+            answer -> AeronCluster.SESSION_HEADER_LENGTH + answer.capacity() <= EventPacketWriter.TUNNEL_LENGTH));
         assertEquals(LongStream.rangeClosed(1, 100).boxed().toList(), subjects());
     }
 
@@ -67,7 +71,7 @@ class BatchTest {
 
         deliver(bench, batch, Integer.MAX_VALUE);
 
-        assertEquals(List.of(CommandResultDecoder.TEMPLATE_ID, io.bourse.schema.BalancesReplyDecoder.TEMPLATE_ID),
+        assertEquals(List.of(LivePacketDecoder.TEMPLATE_ID, io.bourse.schema.BalancesReplyDecoder.TEMPLATE_ID),
             answers.stream().map(answer -> EventFrame.templateId(answer, 0)).toList());
     }
 
@@ -186,14 +190,10 @@ class BatchTest {
     }
 
     private List<Long> subjects() {
-        final List<Long> subjects = new ArrayList<>();
-        for (final DirectBuffer answer : answers) {
-            for (int frame = 0; frame < answer.capacity(); frame += EventFrame.length(answer, frame)) {
-                subjects.add(new CommandResultDecoder().wrapAndApplyHeader(answer, frame, new MessageHeaderDecoder())
-                    .subjectId());
-            }
-        }
-        return subjects;
+        return answers.stream().flatMap(answer -> LiveEvents.of(answer).stream())
+            .filter(frame -> EventFrame.templateId(frame, 0) == CommandResultDecoder.TEMPLATE_ID)
+            .map(frame -> new CommandResultDecoder().wrapAndApplyHeader(frame, 0, new MessageHeaderDecoder()).subjectId())
+            .toList();
     }
 
     private static void deliver(final ServiceBench service, final MessageBatch batch, final int messagesMax) {

@@ -34,7 +34,9 @@ class PrincipalBadInputTest {
     void shouldChangeNothingButWhatAMemberSaysOfItsDisk() {
         BenchMarket.define(bench, 2, 2, 1_000_000);
         final List<CommandSchema.Message> messages = CommandSchema.messagesOfOthers();
-        assertEquals(List.of("ConsumerProgress", "RequestMarketSnapshot", "StateReport", "StorageReport"),
+        assertEquals(
+            List.of("ConsumerProgress", "FollowEvents", "RequestMarketSnapshot", "SetEventFormat", "StateReport",
+            "StorageReport"),
             messages.stream().map(CommandSchema.Message::name).sorted().collect(Collectors.toList()));
         for (final String name : NAMES) {
             for (final CommandSchema.Message message : messages) {

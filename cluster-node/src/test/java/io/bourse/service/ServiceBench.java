@@ -71,6 +71,7 @@ final class ServiceBench implements ClientSession {
         logon.header().inSequence(0).correlationId(1).accountId(0).gatewayId(1).clientSessionId(0);
         logon.gatewayEpoch(1);
         deliver(HEADER_LENGTH + GatewayLogonEncoder.BLOCK_LENGTH);
+        egress.subscribe(this, 0);
     }
 
     /** Fills the header of the next command. */

@@ -12,6 +12,7 @@ import io.bourse.deploy.local.FolderKind;
 import io.bourse.deploy.local.LocalCluster;
 import io.bourse.deploy.maintenance.AuditCommand;
 import io.bourse.deploy.maintenance.BackupCommand;
+import io.bourse.deploy.maintenance.EventFormatCommand;
 import io.bourse.deploy.maintenance.PromoteCommand;
 import io.bourse.deploy.maintenance.RepairCommand;
 import io.bourse.deploy.maintenance.ReplaceCommand;
@@ -46,7 +47,7 @@ import java.nio.file.Path;
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {StatusCommand.class, TopCommand.class, SnapshotCommand.class, AuditCommand.class, RepairCommand.class,
         RestartCommand.class, ReplaceCommand.class, BackupCommand.class, RestoreCommand.class, InitCommand.class,
-        InstallCommand.class, PromoteCommand.class},
+        InstallCommand.class, PromoteCommand.class, EventFormatCommand.class},
     description = "The exchange on this machine with a process for every member and every role.")
 public final class ClusterCommand implements Runnable {
     @Spec

@@ -8,6 +8,7 @@ import io.bourse.deploy.config.DataFolder;
 import io.bourse.deploy.config.HostRole;
 import io.bourse.deploy.config.TargetOption;
 import io.bourse.deploy.local.DeferredAudit;
+import io.bourse.deploy.maintenance.EventFormatCommand;
 import io.bourse.deploy.servers.RunFile;
 import io.bourse.gateway.users.AuditLog;
 import io.bourse.gateway.users.Registry;
@@ -68,6 +69,7 @@ final class CommandAudit implements IExecutionStrategy {
 
     private static boolean isAudited(final CommandLine command) {
         return AUDITED.contains(command.getCommandName())
+            || command.getCommand() instanceof final EventFormatCommand format && format.isInstruction()
             || command.getCommand() instanceof final WalletCommand wallet && wallet.isInstruction();
     }
 

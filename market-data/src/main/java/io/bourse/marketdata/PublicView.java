@@ -2,8 +2,8 @@ package io.bourse.marketdata;
 
 import io.bourse.client.Asset;
 import io.bourse.client.EventCheckpoint;
-import io.bourse.client.EventHandler;
 import io.bourse.client.Instrument;
+import io.bourse.client.RecordHandler;
 import io.bourse.schema.AssetDefinedDecoder;
 import io.bourse.schema.AssetRemovedDecoder;
 import io.bourse.schema.AuctionIndicatedDecoder;
@@ -23,9 +23,11 @@ import io.bourse.schema.MarketSnapshotLevelDecoder;
 import io.bourse.schema.MarketSnapshotOrderDecoder;
 import io.bourse.schema.MaxPriceChangedDecoder;
 import io.bourse.schema.MessageHeaderDecoder;
+import io.bourse.schema.OrderRecordDecoder;
 import io.bourse.schema.Side;
 import io.bourse.schema.TradeDecoder;
 import io.bourse.wire.EventFrame;
+import io.bourse.wire.OrderRecordLayout;
 import io.bourse.wire.PackedAscii;
 import io.bourse.wire.RestoreGap;
 import org.agrona.DirectBuffer;
@@ -41,7 +43,7 @@ import java.util.TreeMap;
  * All public data, derived from the events alone: assets, instruments, books, newest trades and one-minute bars. It
  * tracks the changes since the last write. Its state is consistent only between commands, see {@link #isAtBoundary}.
  */
-final class PublicView implements EventHandler {
+final class PublicView implements RecordHandler {
     private static final long NS_PER_MS = 1_000_000;
 
     private final TreeMap<Integer, Asset> assets = new TreeMap<>();
@@ -78,8 +80,7 @@ final class PublicView implements EventHandler {
 
     /** Creates an empty view to be filled with the data stored at a checkpoint. */
     PublicView(final StoredCheckpoint stored) {
-        final EventCheckpoint event = stored.event();
-        applied.set(event.epoch(), event.eventSequence(), event.startPosition(), event.nextPosition(), event.chainHash());
+        applied.set(stored.event());
         openMinuteMs = stored.minuteMs();
         engineTimeMs = stored.minuteMs();
     }
@@ -141,17 +142,31 @@ final class PublicView implements EventHandler {
         if (sequence <= applied.eventSequence()) {
             return;
         }
-        if (!RestoreGap.isNext(applied.eventSequence(), sequence)) {
-            throw new InconsistentEventsException("eventSequence=" + sequence + " after " + applied.eventSequence());
-        }
-        engineTimeMs = Math.max(engineTimeMs, EventFrame.timestampNs(buffer, offset) / NS_PER_MS);
-        advanceTo(engineTimeMs);
+        beginEvent(sequence, EventFrame.timestampNs(buffer, offset));
         apply(buffer, offset, length);
         // Logons and market snapshots are not sequenced commands and have no result event; each is a unit of its own.
         atBoundary = templateId == CommandResultDecoder.TEMPLATE_ID || templateId == GatewayLoggedOnDecoder.TEMPLATE_ID ||
             templateId == MarketSnapshotEndDecoder.TEMPLATE_ID;
-        applied.set(checkpoint.epoch(), sequence, checkpoint.startPosition(), checkpoint.nextPosition(),
-            checkpoint.chainHash());
+        applied.set(checkpoint);
+    }
+
+    @Override
+    public void onOrder(final OrderRecordDecoder order, final long timestampNs, final EventCheckpoint checkpoint) {
+        if (isAwaitingSnapshot) {
+            return;
+        }
+        beginEvent(checkpoint.eventSequence() - OrderRecordLayout.EVENT_COUNT + 1, timestampNs);
+        market(order.instrumentId()).onBookDelta(order.updateId(), known(order.side()), order.priceTicks(), order.levelLots());
+        atBoundary = true;
+        applied.set(checkpoint);
+    }
+
+    private void beginEvent(final long sequence, final long timestampNs) {
+        if (!RestoreGap.isNext(applied.eventSequence(), sequence)) {
+            throw new InconsistentEventsException("eventSequence=" + sequence + " after " + applied.eventSequence());
+        }
+        engineTimeMs = Math.max(engineTimeMs, timestampNs / NS_PER_MS);
+        advanceTo(engineTimeMs);
     }
 
     /** Moves the windows of the tickers. Times in the past have no effect. */

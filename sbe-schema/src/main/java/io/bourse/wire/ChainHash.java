@@ -7,7 +7,7 @@ import java.nio.ByteOrder;
 import java.util.zip.CRC32C;
 
 /**
- * Calculates the chain hash at the end of every event: the CRC-32C of the previous event's hash and of this frame without its
+ * Calculates the chain hash of an expanded event: the CRC-32C of the previous event's hash and of this frame without its
  * own hash, never zero. Two streams with the same hash at the same sequence have the same history. One instance per thread.
  */
 public final class ChainHash {

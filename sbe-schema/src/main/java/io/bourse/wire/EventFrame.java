@@ -7,7 +7,7 @@ import org.agrona.DirectBuffer;
 import java.nio.ByteOrder;
 
 /**
- * Layout of one event in egress messages and as returned by {@link EventPacketReader}: SBE message header, block (which
+ * Layout of one event as returned by {@link EventPacketReader}: SBE message header, block (which
  * begins with an {@code eventHeader}), and a uint32 chain hash. The hash is the last field and never zero, so that a
  * truncated frame is detected.
  */

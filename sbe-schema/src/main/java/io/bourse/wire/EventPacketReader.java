@@ -1,16 +1,18 @@
 package io.bourse.wire;
 
+import io.bourse.schema.CompactPacketDecoder;
 import io.bourse.schema.EventHeaderDecoder;
 import io.bourse.schema.EventPacketDecoder;
 import io.bourse.schema.MessageHeaderDecoder;
+import io.bourse.schema.OrderRecordDecoder;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.nio.ByteOrder;
 
 /**
- * Decodes the events of a packet of the recorded stream, see {@link EventPacketWriter}. Each event is returned as a frame,
- * see {@link EventFrame}, with a recalculated chain hash. An {@link UnpackedEvent} is read as a packet of one event.
+ * Decodes the events of a packet of the recorded stream, see {@link CompactPacketWriter} and {@link EventPacketWriter}. Each
+ * event is returned as an {@link EventFrame}. An {@link UnpackedEvent} is read as a packet of one event.
  * One instance per thread.
  */
 public final class EventPacketReader {
@@ -22,6 +24,7 @@ public final class EventPacketReader {
 
     private final ChainHash chain = new ChainHash();
     private final UnsafeBuffer frame = new UnsafeBuffer(new byte[EventFrame.MAX_LENGTH]);
+    private final CompactPacketReader records = new CompactPacketReader(frame);
     private DirectBuffer packet;
     private int next;
     private int end;
@@ -32,11 +35,11 @@ public final class EventPacketReader {
     private long eventSequence;
     private int indexInCommand;
     private boolean isUnpacked;
+    private boolean isCompact;
 
     /** Sequence of the last event of the packet at {@code offset}. */
     public static long lastEventSequence(final DirectBuffer buffer, final int offset) {
-        final boolean isPacket = EventFrame.templateId(buffer, offset) == EventPacketDecoder.TEMPLATE_ID;
-        final int eventCount = isPacket ? buffer.getInt(offset + EVENT_COUNT, ByteOrder.LITTLE_ENDIAN) : 1;
+        final int eventCount = isPacket(buffer, offset) ? buffer.getInt(offset + EVENT_COUNT, ByteOrder.LITTLE_ENDIAN) : 1;
         return EventFrame.eventSequence(buffer, offset) + eventCount - 1;
     }
 
@@ -49,8 +52,10 @@ public final class EventPacketReader {
      * Wraps a packet, which must not change while its events are read.
      *
      * @return false if the bytes are not a packet
+     * @throws IllegalArgumentException if the packet is damaged
      */
     public boolean wrap(final DirectBuffer buffer, final int offset, final int packetLength) {
+        isCompact = false;
         isUnpacked = UnpackedEvent.isAt(buffer, offset, packetLength);
         if (isUnpacked) {
             packet = buffer;
@@ -61,7 +66,7 @@ public final class EventPacketReader {
         }
         if (packetLength <= EventPacketWriter.FIRST_EVENT + EventFrame.TRAILER_LENGTH ||
             packetLength > EventPacketWriter.MAX_LENGTH ||
-            EventFrame.templateId(buffer, offset) != EventPacketDecoder.TEMPLATE_ID ||
+            !isPacket(buffer, offset) ||
             EventFrame.blockLength(buffer, offset) != EventPacketDecoder.BLOCK_LENGTH) {
             return false;
         }
@@ -73,7 +78,22 @@ public final class EventPacketReader {
         frame.putBytes(0, buffer, offset, BLOCK + EventPacketWriter.EVENT_HEADER_LENGTH);
         eventSequence = EventFrame.eventSequence(buffer, offset) - 1;
         indexInCommand = frame.getInt(INDEX_IN_COMMAND, ByteOrder.LITTLE_ENDIAN) - 1;
+        isCompact = EventFrame.templateId(buffer, offset) == CompactPacketDecoder.TEMPLATE_ID;
+        if (isCompact) {
+            records.wrap(buffer, offset, packetLength);
+        }
         return remaining > 0;
+    }
+
+    /** Whether the next events are those of a complete {@code OrderRecord}, which {@link #takeOrder} can read at once. */
+    public boolean isAtOrder() {
+        return isCompact && remaining > 0 && records.isAtOrder();
+    }
+
+    /** Reads that record without expanding it. Its last event becomes the current one, but the frame only has its time. */
+    public OrderRecordDecoder takeOrder() {
+        passCompact(OrderRecordLayout.EVENT_COUNT);
+        return records.takeOrder();
     }
 
     /**
@@ -85,6 +105,11 @@ public final class EventPacketReader {
     public boolean next() {
         if (remaining == 0) {
             return false;
+        }
+        if (isCompact) {
+            passCompact(1);
+            length = records.expand(eventSequence);
+            return true;
         }
         if (isUnpacked) {
             length = UnpackedEvent.copy(packet, next, frame);
@@ -144,5 +169,17 @@ public final class EventPacketReader {
     /** Whether the event is the last of the packet. */
     public boolean isLast() {
         return remaining == 0;
+    }
+
+    private static boolean isPacket(final DirectBuffer buffer, final int offset) {
+        final int templateId = EventFrame.templateId(buffer, offset);
+        return templateId == CompactPacketDecoder.TEMPLATE_ID || templateId == EventPacketDecoder.TEMPLATE_ID;
+    }
+
+    private void passCompact(final int eventCount) {
+        remaining -= eventCount;
+        eventSequence += eventCount;
+        previousChainHash = chainHash;
+        chainHash = records.checksum();
     }
 }

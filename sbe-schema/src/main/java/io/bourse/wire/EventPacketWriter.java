@@ -9,7 +9,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import java.nio.ByteOrder;
 
 /**
- * Encodes events of one command as a packet, the unit of the recorded stream. Common fields are written once: the
+ * Encodes events of one command as a packet of the expanded format. Common fields are written once: the
  * {@code EventPacket} message contains the header of the first event, from which the headers of the others are derived. It is
  * followed by the block length (uint16), the template id (uint16) and the block without the {@code eventHeader} of each
  * event. The packet ends with the chain hash of its last event (uint32, never zero), so that a truncated packet is detected.

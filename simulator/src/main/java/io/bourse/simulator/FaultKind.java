@@ -10,8 +10,9 @@ enum FaultKind {
     MEMBER_ISOLATED(true),
     MAJORITY_LOST(true),
     EGRESS_LOST(true),
-    /** The recorded events reach a gateway late. */
+    /** The live feed of a gateway has gaps, and the recordings that fill them reach it late. Replies overtake the events. */
     EVENTS_DELAYED(true),
+    EVENT_FORMAT_SWITCHED(false),
     SNAPSHOT(false),
     GATEWAY_KILLED(true),
     GATEWAY_STOPPED(true),

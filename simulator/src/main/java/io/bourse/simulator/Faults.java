@@ -1,6 +1,7 @@
 package io.bourse.simulator;
 
 import io.bourse.gateway.users.MasterKeyRotation;
+import io.bourse.schema.EventFormat;
 import io.bourse.schema.InstrumentState;
 import io.bourse.simulator.client.FixClient;
 import io.bourse.simulator.client.Market;
@@ -92,6 +93,8 @@ final class Faults {
             case EGRESS_LOST -> exchange.log.leader().flatMap(leader -> Active.until(leader.host().name(), leader.loseEgress()));
             case EVENTS_DELAYED -> gateway().flatMap(
                 it -> Active.until(it.host().name(), it.transport().delayReplays(scheduler.durationNs(20, 2_500))));
+            case EVENT_FORMAT_SWITCHED -> exchange.log.leader().flatMap(leader -> once("all members",
+                () -> exchange.log.setEventFormat(scheduler.pick(List.of(EventFormat.COMPACT, EventFormat.EXPANDED)))));
             case SNAPSHOT -> exchange.log.leader().flatMap(leader -> once("all members", exchange.log::requestSnapshot));
             case GATEWAY_KILLED -> gateway().flatMap(this::kill);
             case GATEWAY_STOPPED -> gateway().filter(GatewayProcess::isListening).flatMap(this::stop);

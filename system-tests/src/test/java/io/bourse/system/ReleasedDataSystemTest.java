@@ -150,9 +150,23 @@ final class ReleasedDataSystemTest {
             present(running, "cluster", "restart", "--all").ok();
             running.awaitReady();
             assertEquals(List.of("", "DEADLINE_EXCEEDED", ""), codesOfNewRequests(running));
+            assertServesReleasedGateway(running);
+            assertTrue(present(running, "cluster", "event-format", "compact").ok().output().contains("compact"));
             stored.assertTradesOn(running);
             present(running, "cluster", "audit").ok();
         }
+    }
+
+    /** A released gateway has the released event reader, from which it now gets all results. */
+    private void assertServesReleasedGateway(final ExchangeProcess exchange) {
+        present(exchange, "cluster", "kill", "gateway").ok();
+        earlier(exchange, "cluster", "start", "gateway");
+        exchange.awaitReady();
+        assertEquals(release.version(), RestClient.anonymous(exchange.url()).get("/api/v1/health").text("version"));
+        assertEquals("", codesOfNewRequests(exchange).getLast());
+        present(exchange, "cluster", "kill", "gateway").ok();
+        present(exchange, "cluster", "start", "gateway").ok();
+        exchange.awaitReady();
     }
 
     /** Sends what a leader of 0.9.0 does not know: a default mode, a deadline, and an order that overrides the default. */

@@ -13,8 +13,14 @@ public interface ClientSessionListener {
      */
     void onStreamEvent(DirectBuffer buffer, int offset);
 
-    /** An event of a command of this gateway, from egress. The stream contains the same event, usually later. */
-    void onEgressEvent(DirectBuffer buffer, int offset);
+    /**
+     * Is never called.
+     *
+     * @deprecated {@link #onStreamEvent} receives the same events as early
+     */
+    @Deprecated(since = "0.10.0")
+    default void onEgressEvent(final DirectBuffer buffer, final int offset) {
+    }
 
     /** Does the work that other threads have requested, and returns its amount. Called in each duty cycle. */
     int doWork(long nowNs);

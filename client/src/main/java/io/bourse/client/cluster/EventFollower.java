@@ -2,6 +2,7 @@ package io.bourse.client.cluster;
 
 import io.bourse.client.EventCheckpoint;
 import io.bourse.client.EventStreamReader;
+import io.bourse.client.LiveFeed;
 import io.bourse.client.MemberEvents;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -16,9 +17,10 @@ import java.util.concurrent.TimeUnit;
 final class EventFollower implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(EventFollower.class);
     private static final long RETRY_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
-    private static final int POLL_LIMIT = 256;
+    private static final int POLL_LIMIT = 1_024;
 
     private final List<ClusterEventListener> listeners = new ArrayList<>();
+    private final LiveFeed feed = new LiveFeed();
     private ClientSessionListener sessionListener;
     private long recentLength;
     private final MemberEvents.Source members;
@@ -50,7 +52,15 @@ final class EventFollower implements AutoCloseable {
         return hasFollowed;
     }
 
-    /** Follows the events at the leader, which has them first. */
+    LiveFeed feed() {
+        return feed;
+    }
+
+    boolean isLive() {
+        return reader != null && reader.isLive();
+    }
+
+    /** Follows the recording of a leader of release 0.9 or earlier, which sends no live feed. */
     void onLeader(final int leaderId) {
         if (reader != null) {
             reader.onLeader(leaderId, true);
@@ -64,7 +74,7 @@ final class EventFollower implements AutoCloseable {
         }
         try {
             if (reader == null) {
-                reader = EventStreamReader.fromRecent(members, recentLength, this::onEvent);
+                reader = EventStreamReader.fromRecent(members, recentLength, this::onEvent).preferring(feed);
             }
             final int workCount = reader.poll(POLL_LIMIT);
             if (!hasFollowed && reader.isFollowing() && reader.hasReadPast()) {

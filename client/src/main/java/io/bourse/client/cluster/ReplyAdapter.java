@@ -41,7 +41,7 @@ final class ReplyAdapter {
         void onAnswer(long correlationId, Object answer);
     }
 
-    /** Whether a message is a reply; other messages contain event frames. */
+    /** Whether a message is a reply; other messages contain events. */
     static boolean isReply(final int templateId) {
         return templateId >= GatewayLogonReplyDecoder.TEMPLATE_ID && templateId <= PriceCheckReplyDecoder.TEMPLATE_ID;
     }

@@ -21,7 +21,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Decodes the event frames of one source, in order, into the outcomes of this gateway's commands. The trades of a command
+ * Decodes the event frames of the stream, in order, into the outcomes of this gateway's commands. The trades of a command
  * precede its result.
  */
 final class ResultAdapter {
@@ -33,7 +33,7 @@ final class ResultAdapter {
             return true;
         }
 
-        /** Called first for each result of this gateway, also if it has arrived before from the other source. */
+        /** Called first for each result of this gateway. */
         default void onResult(final CommandResultDecoder result, final boolean isNumbered) {
         }
 
@@ -44,7 +44,6 @@ final class ResultAdapter {
         }
     }
 
-    private static final int FRAME_LENGTH_MIN = MessageHeaderDecoder.ENCODED_LENGTH + EventFrame.TRAILER_LENGTH;
     private static final int FILL_WORDS = 7;
     private static final int CHANGE_WORDS = 11;
     private static final int INITIAL_FILLS = 64;
@@ -76,27 +75,6 @@ final class ResultAdapter {
     ResultAdapter(final int gatewayId, final Listener listener) {
         this.gatewayId = gatewayId;
         this.listener = listener;
-    }
-
-    /**
-     * Decodes consecutive frames and passes them to {@code clientSessions}, which may be null. Stops at an incomplete frame:
-     * the event stream contains all frames intact.
-     */
-    void onFrames(
-        final DirectBuffer buffer, final int offset, final int length, final ClientSessionListener clientSessions) {
-        final int end = offset + length;
-        int frame = offset;
-        while (end - frame >= FRAME_LENGTH_MIN) {
-            final int frameLength = EventFrame.length(buffer, frame);
-            if (frameLength > end - frame) {
-                return;
-            }
-            onFrame(buffer, frame);
-            if (clientSessions != null) {
-                clientSessions.onEgressEvent(buffer, frame);
-            }
-            frame += frameLength;
-        }
     }
 
     void onFrame(final DirectBuffer buffer, final int offset) {

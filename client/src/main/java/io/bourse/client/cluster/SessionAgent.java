@@ -6,6 +6,7 @@ import io.aeron.logbuffer.Header;
 import io.bourse.client.ClusterOperator.Leader;
 import io.bourse.client.ClusterTransport;
 import io.bourse.schema.GatewayLogonReplyDecoder;
+import io.bourse.schema.LivePacketDecoder;
 import io.bourse.schema.MessageHeaderDecoder;
 import io.bourse.schema.ResultCode;
 import io.bourse.schema.SequenceReplyDecoder;
@@ -22,8 +23,8 @@ import java.util.function.BooleanSupplier;
 
 /**
  * The duty cycle of the thread that communicates with the cluster. After a change of leader or session, it queries the last
- * command that the leader has executed and resends the later ones, in order and before any new ones. Answers arrive through
- * egress or the event stream, whichever is first.
+ * command that the leader has executed and resends the later ones, in order and before any new ones. The results of commands
+ * arrive as events.
  */
 final class SessionAgent implements Agent, ReplyAdapter.Listener {
     private static final Logger LOGGER = LoggerFactory.getLogger(SessionAgent.class);
@@ -45,8 +46,6 @@ final class SessionAgent implements Agent, ReplyAdapter.Listener {
     private final ClusterConnection connection;
     private final EventFollower follower;
     private final RequestTracker tracker;
-    private final ResultAdapter egressResults;
-    private final ResultAdapter streamResults;
     private final ReplyAdapter replies = new ReplyAdapter(this);
     private final SessionPublisher publisher;
     private ClientSessionListener clientSessions;
@@ -57,6 +56,7 @@ final class SessionAgent implements Agent, ReplyAdapter.Listener {
     private long gatewayEpoch;
     private boolean loggedOnBefore;
     private boolean isStreamLost;
+    private boolean hasLiveFeed;
     private long logonCorrelationId;
     private long logonNs;
     private long logonSentNs;
@@ -85,8 +85,7 @@ final class SessionAgent implements Agent, ReplyAdapter.Listener {
         this.follower = follower;
         this.connection = new ClusterConnection(transport, new SessionListener());
         this.tracker = new RequestTracker(queue, connection);
-        this.egressResults = new ResultAdapter(gatewayId, tracker);
-        this.streamResults = new ResultAdapter(gatewayId, tracker);
+        final ResultAdapter results = new ResultAdapter(gatewayId, tracker);
         this.publisher = new SessionPublisher(connection, gatewayId);
         nowNs = clock.nanoTime();
         retryNs = nowNs;
@@ -94,7 +93,7 @@ final class SessionAgent implements Agent, ReplyAdapter.Listener {
         disconnectedNs = nowNs;
         expiryCheckNs = nowNs;
         keepAliveNs = nowNs;
-        follower.addListener((buffer, offset, length) -> streamResults.onFrame(buffer, offset));
+        follower.addListener((buffer, offset, length) -> results.onFrame(buffer, offset));
     }
 
     void clientSessionListener(final ClientSessionListener listener) {
@@ -120,10 +119,7 @@ final class SessionAgent implements Agent, ReplyAdapter.Listener {
     public int doWork() {
         nowNs = clock.nanoTime();
         tracker.onTime(nowNs);
-        int workCount = follower.poll(nowNs);
-        if (!follower.hasFollowed() && loggedOnBefore && !isStreamLost) {
-            onStreamLost();
-        }
+        int workCount = 0;
         try {
             workCount += switch (state) {
                 case DISCONNECTED -> disconnected();
@@ -137,6 +133,10 @@ final class SessionAgent implements Agent, ReplyAdapter.Listener {
             throw termination;
         } catch (final RuntimeException failure) {
             onFailure(failure);
+        }
+        workCount += follower.poll(nowNs);
+        if (!follower.hasFollowed() && loggedOnBefore && !isStreamLost) {
+            onStreamLost();
         }
         if (clientSessions != null) {
             workCount += clientSessions.doWork(nowNs);
@@ -194,7 +194,7 @@ final class SessionAgent implements Agent, ReplyAdapter.Listener {
         return workCount;
     }
 
-    /** Logs on, but only after the event stream has been joined: it delivers answers that egress may lose. */
+    /** Logs on, but only after the event stream has been joined, because it delivers the results. */
     private int logon() {
         int workCount = pollSession();
         if (state == SessionState.LOGON && follower.hasFollowed() && nowNs - logonNs >= 0) {
@@ -219,7 +219,11 @@ final class SessionAgent implements Agent, ReplyAdapter.Listener {
     }
 
     private int active() {
-        follower.onLeader(leader.memberId());
+        if (!hasLiveFeed) {
+            follower.onLeader(leader.memberId());
+        } else if (follower.feed().isRequestDue(nowNs)) {
+            requestLiveFeed();
+        }
         if ((clientSessions != null && clientSessions.wantsMarketSnapshot() || isSnapshotWanted.getAsBoolean()) &&
             nowNs - snapshotNs >= 0 && publisher.sendMarketSnapshotRequest()) {
             snapshotNs = nowNs + SNAPSHOT_INTERVAL_NS;
@@ -246,6 +250,11 @@ final class SessionAgent implements Agent, ReplyAdapter.Listener {
         }
         watchLeader();
         return workCount;
+    }
+
+    private void requestLiveFeed() {
+        publisher.sendFollowEvents();
+        follower.feed().onRequested(nowNs);
     }
 
     private void watchLeader() {
@@ -334,6 +343,10 @@ final class SessionAgent implements Agent, ReplyAdapter.Listener {
             }
             loggedOnBefore = true;
             tracker.onLoggedOn(engineTimeNs, logonSentNs);
+            hasLiveFeed = engineTimeNs != ReplyAdapter.NO_TIME;
+            if (hasLiveFeed) {
+                requestLiveFeed();
+            }
             tracker.beginResend(lastInSequence);
             state = SessionState.RECOVERING;
         }
@@ -381,10 +394,15 @@ final class SessionAgent implements Agent, ReplyAdapter.Listener {
             }
             final int templateId = EventFrame.templateId(buffer, offset);
             if (ReplyAdapter.isReply(templateId)) {
+                if (follower.isLive()) {
+                    // A reply should not overtake the events that have arrived before it.
+                    follower.poll(nowNs);
+                }
                 tracker.onLogTime(timestamp);
                 replies.onReply(templateId, buffer, offset, length);
-            } else {
-                egressResults.onFrames(buffer, offset, length, clientSessions);
+            } else if (templateId == LivePacketDecoder.TEMPLATE_ID) {
+                tracker.onLogTime(timestamp);
+                follower.feed().onMessage(buffer, offset, length, leader.memberId(), nowNs);
             }
         }
 

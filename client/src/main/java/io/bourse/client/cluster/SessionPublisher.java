@@ -1,5 +1,6 @@
 package io.bourse.client.cluster;
 
+import io.bourse.schema.FollowEventsEncoder;
 import io.bourse.schema.GatewayLogonEncoder;
 import io.bourse.schema.MessageHeaderEncoder;
 import io.bourse.schema.QueryBalancesEncoder;
@@ -12,6 +13,7 @@ final class SessionPublisher {
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final GatewayLogonEncoder logon = new GatewayLogonEncoder();
     private final QueryBalancesEncoder ping = new QueryBalancesEncoder();
+    private final FollowEventsEncoder followEvents = new FollowEventsEncoder();
     private final ClusterConnection connection;
     private final int gatewayId;
     /** Negative, so that it never equals the correlation id of a request. */
@@ -33,6 +35,11 @@ final class SessionPublisher {
             .inSequence(0).correlationId(--correlationId).accountId(0).gatewayId(gatewayId).clientSessionId(0);
         logon.gatewayEpoch(gatewayEpoch);
         return connection.send(message, 0, MessageHeaderEncoder.ENCODED_LENGTH + GatewayLogonEncoder.BLOCK_LENGTH);
+    }
+
+    /** Subscribes to the live feed. The caller repeats this while the feed is silent, so the message may be lost. */
+    void sendFollowEvents() {
+        connection.send(message, 0, followEvents.wrapAndApplyHeader(message, 0, header).reserved(0).limit());
     }
 
     /** Asks for a market snapshot in the event stream. Returns false if the message could not be sent. */

@@ -66,7 +66,7 @@ final class ResultAdapterTest {
         trade(64, 1);
         trade(64, 2);
         result(64, GATEWAY_ID, 100, OrderStatus.PARTIALLY_FILLED);
-        adapter.onFrames(buffer, 0, length, null);
+        readFrames();
 
         assertEquals(List.of(100L), correlationIds);
         final Outcome outcome = outcomes.get(0);
@@ -84,7 +84,7 @@ final class ResultAdapterTest {
         trade(64, 2);
         trade(64, 3, ORDER_ID + 1);
         result(64, GATEWAY_ID, 100, OrderStatus.FILLED);
-        adapter.onFrames(buffer, 0, length, null);
+        readFrames();
 
         assertEquals(List.of(new Outcome.Fill(2, 20, 3, 30, 6, 4)), outcomes.get(0).fills());
     }
@@ -97,7 +97,7 @@ final class ResultAdapterTest {
         trade(192, 3);
         result(192, GATEWAY_ID, 101, OrderStatus.FILLED);
         result(256, GATEWAY_ID, 102, OrderStatus.NULL_VAL);
-        adapter.onFrames(buffer, 0, length, null);
+        readFrames();
 
         assertEquals(List.of(101L, 102L), correlationIds);
         assertEquals(List.of(new Outcome.Fill(3, 30, 3, 30, 6, 4)), outcomes.get(0).fills());
@@ -112,17 +112,15 @@ final class ResultAdapterTest {
             trade(64, i);
         }
         result(64, GATEWAY_ID, 100, OrderStatus.FILLED);
-        adapter.onFrames(buffer, 0, length, null);
+        readFrames();
 
         assertEquals(count, outcomes.get(0).fills().size());
         assertEquals(count, outcomes.get(0).fills().get(count - 1).tradeId());
     }
 
-    @Test
-    void shouldStopAtATornFrame() {
-        trade(64, 1);
-        result(64, GATEWAY_ID, 100, OrderStatus.FILLED);
-        adapter.onFrames(buffer, 0, length - 1, null);
-        assertEquals(List.of(), outcomes);
+    private void readFrames() {
+        for (int offset = 0; offset < length; offset += EventFrame.length(buffer, offset)) {
+            adapter.onFrame(buffer, offset);
+        }
     }
 }

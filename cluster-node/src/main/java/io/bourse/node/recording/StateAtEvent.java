@@ -49,7 +49,7 @@ public final class StateAtEvent {
 
     /** Also receives a market snapshot after the first state, and all events from there to the last state. */
     public interface EventVisitor extends Visitor {
-        /** Called once for each packet of events, which is at offset 0. */
+        /** Called once for each packet of events, which is at offset 0. The first may begin before the first state. */
         void onEvents(DirectBuffer buffer, int length);
     }
 

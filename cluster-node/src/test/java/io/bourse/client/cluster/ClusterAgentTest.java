@@ -5,6 +5,8 @@ import io.bourse.client.cluster.ClusterUnavailableException.Reason;
 import io.bourse.node.ClusterNode;
 import io.bourse.schema.CommandResultDecoder;
 import io.bourse.schema.ExchangeKind;
+import io.bourse.schema.MessageHeaderDecoder;
+import io.bourse.schema.OrderAcceptedDecoder;
 import io.bourse.schema.OrderStatus;
 import io.bourse.schema.ResultCode;
 import io.bourse.schema.TimeInForce;
@@ -18,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -25,6 +28,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -48,9 +52,13 @@ final class ClusterAgentTest {
     }
 
     private ClusterAgent agent(final MemberProcesses cluster, final long deadlineNs) {
+        return agent(cluster, 1, deadlineNs);
+    }
+
+    private ClusterAgent agent(final MemberProcesses cluster, final int gatewayId, final long deadlineNs) {
         final AeronConnection aeron = closed(AeronConnection.connect(null, cluster.endpoints()));
         return closed(new ClusterAgent(
-            new ClusterAgentConfiguration(1, cluster.key(1), cluster.endpoints(), aeron, deadlineNs)));
+            new ClusterAgentConfiguration(gatewayId, cluster.key(gatewayId), cluster.endpoints(), aeron, deadlineNs)));
     }
 
     private ClusterAgent connect(final MemberProcesses cluster) {
@@ -97,7 +105,38 @@ final class ClusterAgentTest {
     }
 
     @Test
-    void shouldAnswerWhatEgressCannotCarryFromTheEventStream(@TempDir final Path folder) {
+    void shouldReadFromARecordingWhatTheLiveFeedHasDropped(@TempDir final Path folder) {
+        final MemberProcesses cluster = cluster(folder);
+        final TestMarket market = new TestMarket(connect(cluster).requests());
+        final ClusterAgent slow = agent(cluster, 2, DEADLINE_NS);
+        final CompletableFuture<Void> resumed = new CompletableFuture<>();
+        final List<Long> orderIds = Collections.synchronizedList(new ArrayList<>());
+        slow.addEventListener((buffer, offset, length) -> {
+            if (EventFrame.templateId(buffer, offset) == OrderAcceptedDecoder.TEMPLATE_ID) {
+                resumed.join();
+                orderIds.add(new OrderAcceptedDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder()).orderId());
+            }
+        });
+        slow.start();
+        MemberProcesses.await("connection", slow.requests()::isConnected);
+
+        // The events of these orders are several times as long as the buffers of a session.
+        try {
+            for (int round = 0; round < 10; round++) {
+                IntStream.range(0, 500).mapToObj(i -> List.of(market.sell(10, 1, ""), market.buy(10, 1, "")))
+                    .flatMap(List::stream).toList().forEach(TestMarket::ok);
+            }
+        } finally {
+            resumed.complete(null);
+        }
+
+        MemberProcesses.await("all orders", () -> orderIds.size() >= 10_000);
+        assertEquals(LongStream.rangeClosed(1, 10_000).boxed().toList(), orderIds);
+        TestMarket.ok(slow.requests().createAccount(UUID.randomUUID()));
+    }
+
+    @Test
+    void shouldCollectAnOutcomeFromManyPackets(@TempDir final Path folder) {
         final ClusterAgent agent = agent(cluster(folder), DEADLINE_NS);
         final AtomicInteger results = new AtomicInteger();
         agent.addEventListener((buffer, offset, length) -> {
@@ -153,10 +192,6 @@ final class ClusterAgentTest {
         public void onStreamEvent(final DirectBuffer buffer, final int offset) {
             LockSupport.parkNanos(TimeUnit.MICROSECONDS.toNanos(200));
             eventSequence = EventFrame.eventSequence(buffer, offset);
-        }
-
-        @Override
-        public void onEgressEvent(final DirectBuffer buffer, final int offset) {
         }
 
         @Override

@@ -131,7 +131,7 @@ public final class BookCommand implements Callable<Integer> {
         @Override
         public void onState(final long event, final long eventSequence, final Engine engine) {
             if (log == null) {
-                log = new OrderLog((int) read(engine).instrumentId, engine.timestampNs(), out);
+                log = new OrderLog((int) read(engine).instrumentId, eventSequence, engine.timestampNs(), out);
             } else {
                 show(read(engine), eventSequence, engine.timestampNs());
             }

@@ -82,7 +82,7 @@ public final class CommandTraces implements CommandTelemetry.Listener {
 
     @Override
     public void onAnswered(final CommandResultDecoder result, final long latencyNs) {
-        if (!isSampled(result)) {
+        if (!isSampled(result.gatewayId(), result.header().eventSequence())) {
             return;
         }
         final Instant now = Instant.now();
@@ -98,9 +98,9 @@ public final class CommandTraces implements CommandTelemetry.Listener {
     }
 
     @Override
-    public void onRead(final CommandResultDecoder result) {
-        if (isSampled(result) && uncommitted.size() < UNCOMMITTED_MAX) {
-            uncommitted.put(result.header().eventSequence(), result.header().timestampNs());
+    public void onRead(final int gatewayId, final long eventSequence, final long timestampNs) {
+        if (isSampled(gatewayId, eventSequence) && uncommitted.size() < UNCOMMITTED_MAX) {
+            uncommitted.put(eventSequence, timestampNs);
         }
     }
 
@@ -120,8 +120,8 @@ public final class CommandTraces implements CommandTelemetry.Listener {
     }
 
     /** The work of timers has no gateway and is not traced. */
-    private boolean isSampled(final CommandResultDecoder result) {
-        return result.gatewayId() > 0 && (result.header().eventSequence() * SPREAD >>> 1) <= ratio * Long.MAX_VALUE;
+    private boolean isSampled(final int gatewayId, final long eventSequence) {
+        return gatewayId > 0 && (eventSequence * SPREAD >>> 1) <= ratio * Long.MAX_VALUE;
     }
 
     private static SpanContext root(final long eventSequence, final long timestampNs) {

@@ -32,6 +32,10 @@ final class EngineDriver {
         engine = new Engine(limits, recorder, RuleLevel.oldest());
     }
 
+    EngineDriver(final Engine engine) {
+        this.engine = engine;
+    }
+
     /** Executes a command and leaves its events in the recorder's log. */
     void execute(final Command command) {
         final int gatewayId = command.gatewayId();

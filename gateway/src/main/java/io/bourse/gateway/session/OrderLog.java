@@ -31,12 +31,14 @@ public final class OrderLog {
     private final BookAdapter adapter;
     private final PrintWriter out;
     private final long midnightNs;
+    private final long loadedSequence;
     private long timeNs;
     private boolean isLoaded;
 
-    /** Begins a file at a time in ns since 1970. Its times are seconds after the midnight before that, UTC. */
-    public OrderLog(final int instrumentId, final long timeNs, final PrintWriter out) {
+    /** Begins a file after an event, at a time in ns since 1970. Its times are seconds after the midnight before that, UTC. */
+    public OrderLog(final int instrumentId, final long eventSequence, final long timeNs, final PrintWriter out) {
         this.out = out;
+        loadedSequence = eventSequence;
         this.timeNs = timeNs;
         midnightNs = timeNs - timeNs % DAY_NS;
         book = new PublicBook(instrumentId, (of, order, action, tradeId) -> write(order, action));
@@ -53,6 +55,10 @@ public final class OrderLog {
     public void onEvents(final DirectBuffer buffer, final int length) {
         packet.wrap(buffer, 0, length);
         while (packet.next()) {
+            if (isLoaded && packet.eventSequence() <= loadedSequence) {
+                // The snapshot was taken within this packet.
+                continue;
+            }
             final DirectBuffer event = packet.frame();
             final int templateId = EventFrame.templateId(event, 0);
             timeNs = EventFrame.timestampNs(event, 0);

@@ -14,8 +14,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.collections.LongArrayList;
 
 /**
- * Passes the events of the cluster to the {@link ReportLog}, the {@link MarketFeed} and the connections. Events arrive twice: by
- * egress, which is fast but may lose some, and in the event stream, which is complete. The report numbers show which are new.
+ * Passes the events of the cluster to the {@link ReportLog}, the {@link MarketFeed} and the connections.
  * Runs on the cluster agent's thread.
  */
 final class SessionEvents implements ClientSessionListener, ReportAdapter.Listener {
@@ -32,7 +31,6 @@ final class SessionEvents implements ClientSessionListener, ReportAdapter.Listen
     private final SessionRegistry sessions;
     private final MarketFeed markets;
     private final int gatewayId;
-    private boolean isFromStream;
 
     SessionEvents(
         final ReportLog log, final Recordings recordings, final SessionRegistry sessions, final MarketFeed markets,
@@ -46,7 +44,6 @@ final class SessionEvents implements ClientSessionListener, ReportAdapter.Listen
 
     @Override
     public void onStreamEvent(final DirectBuffer buffer, final int offset) {
-        isFromStream = true;
         recordings.onEvent(EventFrame.eventSequence(buffer, offset), EventFrame.timestampNs(buffer, offset));
         reports.onEvent(buffer, offset);
         markets.onEvent(buffer, offset);
@@ -60,7 +57,6 @@ final class SessionEvents implements ClientSessionListener, ReportAdapter.Listen
             sessions.all().forEach(session -> session.onInstrumentStatus(timeNs, instrumentId, state));
         } else if (templateId == CommandResultDecoder.TEMPLATE_ID &&
             result.wrapAndApplyHeader(buffer, offset, header).commandTemplateId() == OpenSessionDecoder.TEMPLATE_ID) {
-            // Never taken from egress: everything that happened before must be in the log.
             onSessionOpened(result);
         }
     }
@@ -90,12 +86,6 @@ final class SessionEvents implements ClientSessionListener, ReportAdapter.Listen
     }
 
     @Override
-    public void onEgressEvent(final DirectBuffer buffer, final int offset) {
-        isFromStream = false;
-        reports.onEvent(buffer, offset);
-    }
-
-    @Override
     public void onEventsLost() {
         log.clear();
         markets.onEventsLost();
@@ -112,14 +102,9 @@ final class SessionEvents implements ClientSessionListener, ReportAdapter.Listen
         }
     }
 
-    /**
-     * Whether a report is new. The stream is complete and in order. Egress may be ahead of it: its report is accepted only if
-     * none before it is missing.
-     */
     @Override
     public boolean wants(final long accountId, final long number) {
-        final long newest = log.newestNumber(accountId);
-        return number == newest + 1 && (isFromStream || newest != 0) || isFromStream && number > newest;
+        return number > log.newestNumber(accountId);
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.bourse.persistence.database.Layout;
 import io.bourse.persistence.jooq.Routines;
 import io.bourse.persistence.write.LedgerRows.Entry;
 import io.bourse.schema.BalanceChangedDecoder;
+import io.bourse.schema.OrderRecordDecoder;
 import org.jooq.DSLContext;
 
 import java.sql.Connection;
@@ -40,6 +41,12 @@ final class BalanceChanges {
             add(new BalanceKey(Layout.CUSTODY_ACCOUNT_ID, event.assetId()), new Entry(eventSequence, delta, 0,
                 custody.add(event.assetId(), delta), 0, entry.cause(), entry.referenceId(), entry.instrumentId(), timestampNs));
         }
+    }
+
+    void onReservation(final OrderRecordDecoder order, final long eventSequence, final long timestampNs) {
+        add(new BalanceKey(order.accountId(), order.assetId()), new Entry(eventSequence, -order.lockedDelta(),
+            order.lockedDelta(), order.available(), order.locked(), order.cause().name(), order.orderId(), order.instrumentId(),
+            timestampNs));
     }
 
     void write(final Connection connection, final DSLContext dsl) throws SQLException {

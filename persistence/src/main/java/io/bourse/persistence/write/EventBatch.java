@@ -2,7 +2,7 @@ package io.bourse.persistence.write;
 
 import io.bourse.client.CommandTelemetry;
 import io.bourse.client.EventCheckpoint;
-import io.bourse.client.EventHandler;
+import io.bourse.client.RecordHandler;
 import io.bourse.schema.AccountChangedDecoder;
 import io.bourse.schema.AccountCreatedDecoder;
 import io.bourse.schema.AssetDefinedDecoder;
@@ -32,6 +32,7 @@ import io.bourse.schema.OrderAmendedDecoder;
 import io.bourse.schema.OrderCancelledDecoder;
 import io.bourse.schema.OrderExpiredDecoder;
 import io.bourse.schema.OrderListAcceptedDecoder;
+import io.bourse.schema.OrderRecordDecoder;
 import io.bourse.schema.OrderTriggeredDecoder;
 import io.bourse.schema.PreventedMatchDecoder;
 import io.bourse.schema.QuoteRejectedDecoder;
@@ -43,6 +44,7 @@ import io.bourse.schema.TransferAppliedDecoder;
 import io.bourse.schema.WithdrawalFinishedDecoder;
 import io.bourse.schema.WithdrawalRequestedDecoder;
 import io.bourse.wire.EventFrame;
+import io.bourse.wire.OrderRecordLayout;
 import io.bourse.wire.RestoreGap;
 import org.agrona.DirectBuffer;
 import org.jooq.DSLContext;
@@ -57,7 +59,7 @@ import java.sql.SQLException;
  * <p>{@link #onEvent} never throws, because Aeron would report the exception and continue after the event. The first
  * event that cannot be processed is kept as {@link #failure}, and all events after it are ignored.
  */
-final class EventBatch implements EventHandler {
+final class EventBatch implements RecordHandler {
     /** A row of users or custody takes several times the memory of another event. */
     private static final int ROW_SIZE = 4;
 
@@ -111,7 +113,7 @@ final class EventBatch implements EventHandler {
     /** Clears the batch. The next event must be the one after {@code checkpoint}. */
     void begin(final EventCheckpoint checkpoint) {
         from = checkpoint.copy();
-        to.set(from.epoch(), from.eventSequence(), from.startPosition(), from.nextPosition(), from.chainHash());
+        to.set(from);
         months.clear();
         references.clear();
         orders.clear();
@@ -177,17 +179,40 @@ final class EventBatch implements EventHandler {
             check(buffer, offset, length, checkpoint);
             final long timestampNs = EventFrame.timestampNs(buffer, offset);
             apply(buffer, offset, checkpoint.eventSequence(), timestampNs);
-            months.onEvent(timestampNs);
-            completeUntilNs = timestampNs;
-            to.set(
-                checkpoint.epoch(), checkpoint.eventSequence(), checkpoint.startPosition(), checkpoint.nextPosition(),
-                checkpoint.chainHash());
-            size += header.templateId() == RowChangedDecoder.TEMPLATE_ID ? ROW_SIZE : 1;
+            advance(checkpoint, timestampNs, header.templateId() == RowChangedDecoder.TEMPLATE_ID ? ROW_SIZE : 1);
         } catch (final RuntimeException refused) {
             failure = new InconsistentEventsException(
                 "event " + checkpoint + " template=" + EventFrame.templateId(buffer, offset) + ": " + refused.getMessage(),
                 refused);
         }
+    }
+
+    @Override
+    public void onOrder(final OrderRecordDecoder order, final long timestampNs, final EventCheckpoint checkpoint) {
+        if (failure != null) {
+            return;
+        }
+        try {
+            if (OrderRecordLayout.isPlaced(order)) {
+                orders.onPlaced(order, timestampNs);
+            } else {
+                orders.onCancelled(order.orderId(), order.closeReason(), timestampNs);
+            }
+            // BookDelta and CommandResult follow the change of the balance.
+            balances.onReservation(order, checkpoint.eventSequence() - 2, timestampNs);
+            CommandTelemetry.read(order.gatewayId(), checkpoint.eventSequence(), timestampNs);
+            endsCommand = true;
+            advance(checkpoint, timestampNs, OrderRecordLayout.EVENT_COUNT);
+        } catch (final RuntimeException refused) {
+            failure = new InconsistentEventsException("the command up to " + checkpoint + ": " + refused.getMessage(), refused);
+        }
+    }
+
+    private void advance(final EventCheckpoint checkpoint, final long timestampNs, final int addedSize) {
+        months.onEvent(timestampNs);
+        completeUntilNs = timestampNs;
+        to.set(checkpoint);
+        size += addedSize;
     }
 
     /** Writes the rows in the current transaction of the connection. */

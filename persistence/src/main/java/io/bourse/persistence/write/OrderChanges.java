@@ -12,6 +12,7 @@ import io.bourse.schema.NewOrderDecoder;
 import io.bourse.schema.NewOrderListDecoder;
 import io.bourse.schema.OrderAcceptedDecoder;
 import io.bourse.schema.OrderAmendedDecoder;
+import io.bourse.schema.OrderRecordDecoder;
 import io.bourse.schema.OrderTriggeredDecoder;
 import io.bourse.schema.Packed4Decoder;
 import io.bourse.schema.PreventedMatchDecoder;
@@ -67,22 +68,29 @@ final class OrderChanges {
         oldCount = 0;
     }
 
+    void onPlaced(final OrderRecordDecoder order, final long timestampNs) {
+        final OrderChange change = begin(order.orderId(), order.priceTicks(), order.openLots(), timestampNs);
+        change.accountId = order.accountId();
+        change.clientOrderId = text(order.clientOrderId());
+        change.instrumentId = order.instrumentId();
+        change.side = order.side().name();
+        change.orderType = order.orderType();
+        change.timeInForce = order.timeInForce().name();
+        change.sessionId = order.sessionId();
+        change.selfTradePrevention = order.selfTradePrevention().name();
+        change.cancelOnDisconnect = order.cancelOnDisconnect() == 1;
+        change.labels = Map.of();
+    }
+
     void onAccepted(final OrderAcceptedDecoder event, final long timestampNs) {
-        final OrderChange change = new OrderChange(event.orderId());
-        change.began = true;
+        final OrderChange change = begin(event.orderId(), event.priceTicks(), event.quantityLots(), timestampNs);
         change.accountId = event.accountId();
         change.clientOrderId = text(event.clientOrderId());
-        change.priceTicks = event.priceTicks();
-        change.quantityLots = event.quantityLots();
         change.quoteAmount = event.quoteAmount();
-        change.entryPriceTicks = event.priceTicks();
-        change.entryQuantityLots = event.quantityLots();
         change.instrumentId = event.instrumentId();
         change.side = event.side().name();
         change.orderType = event.orderType();
         change.timeInForce = event.timeInForce().name();
-        change.stopPriceTicks = 0L;
-        change.triggeredNs = 0L;
         if (event.actingVersion() >= OrderAcceptedDecoder.stopPriceTicksSinceVersion()) {
             change.stopPriceTicks = event.stopPriceTicks();
             change.displayLots = event.displayLots();
@@ -94,6 +102,17 @@ final class OrderChanges {
             change.orderListId = event.orderListId();
         }
         change.labels = LabelTail.of(event);
+    }
+
+    private OrderChange begin(final long orderId, final long priceTicks, final long quantityLots, final long timestampNs) {
+        final OrderChange change = new OrderChange(orderId);
+        change.began = true;
+        change.priceTicks = priceTicks;
+        change.quantityLots = quantityLots;
+        change.entryPriceTicks = priceTicks;
+        change.entryQuantityLots = quantityLots;
+        change.stopPriceTicks = 0L;
+        change.triggeredNs = 0L;
         change.status = OrderStatus.NEW;
         change.timestampNs = timestampNs;
         change.updatedNs = timestampNs;
@@ -101,6 +120,7 @@ final class OrderChanges {
             throw new InconsistentEventsException("orderId=" + change.orderId + " was accepted twice");
         }
         changes.add(change);
+        return change;
     }
 
     void onTrade(final TradeDecoder event, final long timestampNs) {

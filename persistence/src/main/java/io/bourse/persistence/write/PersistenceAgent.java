@@ -5,10 +5,13 @@ import io.bourse.client.EventCheckpoint;
 import io.bourse.client.EventSource;
 import io.bourse.client.EventStreamDivergedException;
 import io.bourse.client.EventsRemovedException;
+import io.bourse.client.RecordHandler;
 import io.bourse.client.WritePacer;
 import io.bourse.persistence.database.CheckpointTable;
 import io.bourse.persistence.database.Postgres;
+import io.bourse.schema.OrderRecordDecoder;
 import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
 import org.agrona.LangUtil;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentTerminationException;
@@ -120,6 +123,11 @@ public final class PersistenceAgent implements Agent {
         writeBeganNs = retryAtNs;
     }
 
+    /** Whether the events up to this one are committed, and no write is running. For the thread of the agent. */
+    public boolean hasCommitted(final long eventSequence) {
+        return state == State.WRITING && write == null && batch.from().eventSequence() >= eventSequence;
+    }
+
     @Override
     public String roleName() {
         return "persistence";
@@ -189,8 +197,17 @@ public final class PersistenceAgent implements Agent {
         custody.load(dsl);
         connection.setAutoCommit(false);
         batch.begin(checkpoint);
-        source = opener.open(
-            checkpoint, (buffer, offset, length, place) -> batch.onEvent(buffer, offset, length, place));
+        source = opener.open(checkpoint, new RecordHandler() {
+            @Override
+            public void onEvent(final DirectBuffer buffer, final int offset, final int length, final EventCheckpoint place) {
+                batch.onEvent(buffer, offset, length, place);
+            }
+
+            @Override
+            public void onOrder(final OrderRecordDecoder order, final long timestampNs, final EventCheckpoint place) {
+                batch.onOrder(order, timestampNs, place);
+            }
+        });
         source.confirm(checkpoint.nextPosition());
         state = State.WRITING;
         announce("writing to PostgreSQL after " + checkpoint);

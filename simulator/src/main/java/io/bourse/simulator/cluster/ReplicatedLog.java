@@ -1,9 +1,14 @@
 package io.bourse.simulator.cluster;
 
+import io.bourse.config.Principal;
+import io.bourse.schema.EventFormat;
+import io.bourse.schema.MessageHeaderEncoder;
+import io.bourse.schema.SetEventFormatEncoder;
 import io.bourse.service.ExchangeService;
 import io.bourse.simulator.host.Scheduler;
 import io.bourse.simulator.host.Trace;
 import io.bourse.simulator.net.Network;
+import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -126,6 +131,18 @@ public final class ReplicatedLog {
         return termId;
     }
 
+    /** Appends what an operator's tool sends to switch the format. Nobody waits for the reply. */
+    public void setEventFormat(final EventFormat format) {
+        if (isLeaderRunning()) {
+            final byte[] message = new byte[MessageHeaderEncoder.ENCODED_LENGTH + SetEventFormatEncoder.BLOCK_LENGTH];
+            new SetEventFormatEncoder().wrapAndApplyHeader(new UnsafeBuffer(message), 0, new MessageHeaderEncoder())
+                .format(format);
+            sessionCount++;
+            append(new LogEntry.SessionOpened(leader.host().timeNs(), sessionCount, Principal.ADMIN.named(1)));
+            append(new LogEntry.SessionMessage(leader.host().timeNs(), sessionCount, message));
+        }
+    }
+
     /** The committed entry at an index; null if there is none yet. */
     LogEntry entry(final int index) {
         return index < committed.size() ? committed.get(index) : null;
@@ -197,7 +214,8 @@ public final class ReplicatedLog {
         switch (entry) {
             case LogEntry.SessionOpened opened -> {
                 heardNs.put(opened.sessionId(), scheduler.nowNs());
-                clients.get(opened.sessionId()).onOpened(opened.sessionId(), leader.id(), termId);
+                Optional.ofNullable(clients.get(opened.sessionId()))
+                    .ifPresent(client -> client.onOpened(opened.sessionId(), leader.id(), termId));
             }
             case LogEntry.SessionClosed closed -> {
                 heardNs.remove(closed.sessionId());

@@ -4,6 +4,8 @@ import io.aeron.cluster.client.EgressListener;
 import io.aeron.cluster.codecs.EventCode;
 import io.bourse.client.ClusterOperator.Leader;
 import io.bourse.client.LogSession;
+import io.bourse.schema.LivePacketDecoder;
+import io.bourse.wire.EventFrame;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -125,6 +127,10 @@ final class Session implements LogSession {
     }
 
     void onEgress(final byte[] message, final long timeNs) {
+        final boolean isLive = EventFrame.templateId(new UnsafeBuffer(message), 0) == LivePacketDecoder.TEMPLATE_ID;
+        if (isLive && transport.losesLivePacket()) {
+            return;
+        }
         if (arrived.size() < EGRESS_MAX) {
             deliver(() -> listener.onMessage(id, timeNs, new UnsafeBuffer(message), 0, message.length, null));
         }

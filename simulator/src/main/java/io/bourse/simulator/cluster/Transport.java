@@ -18,6 +18,7 @@ import java.util.concurrent.locks.LockSupport;
 public final class Transport implements ClusterTransport {
     /** The longest sleep of an agent without input. */
     private static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(25);
+    private static final double LIVE_LOSS_SHARE = 0.2;
 
     private final List<Sleeper> sleepers = new ArrayList<>();
     private final ReplicatedLog log;
@@ -41,7 +42,7 @@ public final class Transport implements ClusterTransport {
         return () -> cutCount--;
     }
 
-    /** Delays the recorded events, so that egress is far ahead of them. Returns the action that ends this. */
+    /** Drops packets of the live feed, and delays the recorded events. Returns the action that ends this. */
     public Runnable delayReplays(final long delayNs) {
         replayDelayNs += delayNs;
         return () -> replayDelayNs -= delayNs;
@@ -88,6 +89,10 @@ public final class Transport implements ClusterTransport {
 
     long replayDelayNs() {
         return replayDelayNs;
+    }
+
+    boolean losesLivePacket() {
+        return replayDelayNs > 0 && scheduler().chance(LIVE_LOSS_SHARE);
     }
 
     boolean isKilled() {

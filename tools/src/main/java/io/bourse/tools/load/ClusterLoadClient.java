@@ -10,12 +10,15 @@ import io.bourse.config.PrincipalKey;
 import io.bourse.schema.CancelOrderEncoder;
 import io.bourse.schema.CommandHeaderEncoder;
 import io.bourse.schema.CommandResultDecoder;
+import io.bourse.schema.FollowEventsEncoder;
 import io.bourse.schema.GatewayLogonEncoder;
 import io.bourse.schema.GatewayLogonReplyDecoder;
+import io.bourse.schema.LivePacketDecoder;
 import io.bourse.schema.MessageHeaderDecoder;
 import io.bourse.schema.MessageHeaderEncoder;
 import io.bourse.schema.NewOrderDecoder;
 import io.bourse.schema.NewOrderEncoder;
+import io.bourse.schema.OrderRecordDecoder;
 import io.bourse.schema.OrderStatus;
 import io.bourse.schema.OrderType;
 import io.bourse.schema.Pricing;
@@ -23,7 +26,9 @@ import io.bourse.schema.ResultCode;
 import io.bourse.schema.SelfTradePrevention;
 import io.bourse.schema.TimeInForce;
 import io.bourse.wire.EventFrame;
+import io.bourse.wire.EventPacketReader;
 import io.bourse.wire.MessageBatch;
+import io.bourse.wire.OrderRecordLayout;
 import io.bourse.wire.PackedAscii;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -53,6 +58,8 @@ public final class ClusterLoadClient implements LoadClient, EgressListener {
     private final MessageHeaderDecoder replyHeader = new MessageHeaderDecoder();
     private final CommandResultDecoder result = new CommandResultDecoder();
     private final NewOrderDecoder echo = new NewOrderDecoder();
+    private final LivePacketDecoder live = new LivePacketDecoder();
+    private final EventPacketReader packet = new EventPacketReader();
     private final MessageBatch batch = new MessageBatch();
     private final StringBuilder clientOrderId = new StringBuilder();
     private final IdleStrategy idle;
@@ -154,6 +161,7 @@ public final class ClusterLoadClient implements LoadClient, EgressListener {
     public int poll(final Listener answers) {
         listener = answers;
         flush();
+        final long awaited = nextAnswer;
         int work = 0;
         for (int i = 0; i < POLLS_MAX; i++) {
             final int fragments = cluster.pollEgress();
@@ -170,7 +178,7 @@ public final class ClusterLoadClient implements LoadClient, EgressListener {
             nextKeepAliveNs = nowNs + KEEP_ALIVE_INTERVAL_NS;
             cluster.sendKeepAlive();
         }
-        if (work > 0 && isLoggedOn) {
+        if (nextAnswer > awaited && isLoggedOn) {
             nextQuestionNs = nowNs + SILENCE_NS;
         } else if (nowNs - nextQuestionNs > 0 && (nextAnswer <= newestRequestId || !isLoggedOn)) {
             // The cluster drops answers that a session cannot take, and a new leader does not send the pending answers of
@@ -197,27 +205,50 @@ public final class ClusterLoadClient implements LoadClient, EgressListener {
     public void onMessage(
         final long clusterSessionId, final long timestamp, final DirectBuffer message, final int offset, final int length,
         final Header ignored) {
-        int frame = offset;
-        while (frame < offset + length) {
-            final int templateId = EventFrame.templateId(message, frame);
-            if (templateId == CommandResultDecoder.TEMPLATE_ID) {
-                result.wrapAndApplyHeader(message, frame, replyHeader);
-                final boolean isResting = result.commandTemplateId() == NewOrderDecoder.TEMPLATE_ID &&
-                    (result.orderStatus() == OrderStatus.NEW || result.orderStatus() == OrderStatus.PARTIALLY_FILLED);
-                onResult(result.correlationId(), result.resultCode() == ResultCode.OK, isResting ? result.subjectId() : 0);
-            } else if (templateId == NewOrderDecoder.TEMPLATE_ID) {
-                onResult(echo.wrapAndApplyHeader(message, frame, replyHeader).header().correlationId(), true, 0);
-                return;
-            } else if (templateId == GatewayLogonEncoder.TEMPLATE_ID) {
+        switch (EventFrame.templateId(message, offset)) {
+            case LivePacketDecoder.TEMPLATE_ID -> onEvents(live.wrapAndApplyHeader(message, offset, replyHeader));
+            case NewOrderDecoder.TEMPLATE_ID ->
+                onResult(echo.wrapAndApplyHeader(message, offset, replyHeader).header().correlationId(), true, 0);
+            case GatewayLogonEncoder.TEMPLATE_ID -> {
                 // An echo service has answered or lost all requests that were sent before the logon.
                 rejectUpTo(requestIdAtLogon);
                 isLoggedOn = true;
-                return;
-            } else if (templateId == GatewayLogonReplyDecoder.TEMPLATE_ID) {
-                onLogonReply(logonReply.wrapAndApplyHeader(message, frame, replyHeader));
-                return;
             }
-            frame += EventFrame.length(message, frame);
+            case GatewayLogonReplyDecoder.TEMPLATE_ID ->
+                onLogonReply(logonReply.wrapAndApplyHeader(message, offset, replyHeader));
+            default -> {
+                // The next logon resolves a gap in the sequence.
+            }
+        }
+    }
+
+    private void onEvents(final LivePacketDecoder message) {
+        final int offset = message.limit() + LivePacketDecoder.packetHeaderLength();
+        final boolean hasEvents = packet.wrap(message.buffer(), offset, message.packetLength());
+        while (hasEvents && !packet.isLast()) {
+            if (packet.isAtOrder()) {
+                onOrder(packet.takeOrder());
+            } else {
+                packet.next();
+                onEvent(packet.frame());
+            }
+        }
+    }
+
+    private void onOrder(final OrderRecordDecoder order) {
+        if (order.gatewayId() == gatewayId) {
+            onResult(order.correlationId(), true, OrderRecordLayout.isPlaced(order) ? order.orderId() : 0);
+        }
+    }
+
+    private void onEvent(final DirectBuffer event) {
+        if (EventFrame.templateId(event, 0) != CommandResultDecoder.TEMPLATE_ID) {
+            return;
+        }
+        if (result.wrapAndApplyHeader(event, 0, replyHeader).gatewayId() == gatewayId) {
+            final boolean isResting = result.commandTemplateId() == NewOrderDecoder.TEMPLATE_ID &&
+                (result.orderStatus() == OrderStatus.NEW || result.orderStatus() == OrderStatus.PARTIALLY_FILLED);
+            onResult(result.correlationId(), result.resultCode() == ResultCode.OK, isResting ? result.subjectId() : 0);
         }
     }
 
@@ -244,6 +275,7 @@ public final class ClusterLoadClient implements LoadClient, EgressListener {
         if (!isLoggedOn) {
             rejectUpTo(newestRequestId);
             inSequence = reply.lastInSequence();
+            batch.add(buffer, 0, new FollowEventsEncoder().wrapAndApplyHeader(buffer, 0, header).reserved(0).limit());
             isLoggedOn = true;
         }
     }

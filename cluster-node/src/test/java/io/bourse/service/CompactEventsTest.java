@@ -1,0 +1,143 @@
+package io.bourse.service;
+
+import io.bourse.engine.EngineLimits;
+import io.bourse.engine.RuleLevel;
+import io.bourse.engine.oracle.RandomCommands;
+import io.bourse.schema.CancelOrderEncoder;
+import io.bourse.schema.EventFormat;
+import io.bourse.schema.EventFormatReplyDecoder;
+import io.bourse.schema.MessageHeaderDecoder;
+import io.bourse.schema.NewOrderEncoder;
+import io.bourse.schema.OrderStatus;
+import io.bourse.schema.OrderType;
+import io.bourse.schema.SetEventFormatEncoder;
+import io.bourse.schema.Side;
+import io.bourse.schema.TimeInForce;
+import io.bourse.testing.Seeds;
+import io.bourse.wire.EventFrame;
+import io.bourse.wire.EventPacketReader;
+import io.bourse.wire.OrderRecordLayout;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** The compact format must give a reader exactly the events of the expanded one. */
+class CompactEventsTest {
+    private static final int SEEDS = 12;
+    private static final int COMMANDS = 1_500;
+    private static final int PACKET_OVERHEAD = 64;
+
+    private final ServiceBench bench = new ServiceBench(EngineLimits.defaults());
+
+    @Test
+    void shouldExpandRandomCommandsToTheSameEvents() {
+        for (long seed = Seeds.seed(); seed < Seeds.seed() + SEEDS; seed++) {
+            final List<byte[]> expected = frames(packets(seed, EventFormat.EXPANDED));
+            final List<byte[]> actual = frames(packets(seed, EventFormat.COMPACT));
+            assertTrue(expected.size() > COMMANDS / 2);
+            assertArrayEquals(expected.toArray(), actual.toArray(), "seed " + seed);
+        }
+    }
+
+    @Test
+    void shouldNoticeEveryChangedByte() {
+        final UnsafeBuffer packet = packets(Seeds.seed(), EventFormat.COMPACT).getLast();
+        for (int i = MessageHeaderDecoder.schemaIdEncodingOffset(); i < packet.capacity(); i++) {
+            packet.byteArray()[i] ^= 1;
+            assertThrows(IllegalArgumentException.class, () -> frames(List.of(packet)));
+            packet.byteArray()[i] ^= 1;
+        }
+    }
+
+    @Test
+    void shouldWriteOneRecordForAnOrderAndOneForItsCancel() {
+        BenchMarket.define(bench, 1, 1, 1_000_000);
+        bench.longestPacketLength = 0;
+        bench.message.setMemory(0, bench.message.capacity(), (byte) 0);
+        final NewOrderEncoder order = new NewOrderEncoder().wrapAndApplyHeader(bench.message, 0, bench.messageHeader);
+        bench.header(order.header(), 1);
+        order.priceTicks(100_000).quantityLots(2).instrumentId(1).side(Side.BUY).orderType(OrderType.LIMIT)
+            .timeInForce(TimeInForce.GTC).clientOrderId().word0('x');
+        bench.deliver(order.limit());
+        final CancelOrderEncoder cancel = new CancelOrderEncoder().wrapAndApplyHeader(bench.message, 0, bench.messageHeader);
+        bench.header(cancel.header(), 1);
+        cancel.orderId(1).clientOrderId().word0(0).word1(0).word2(0).word3(0);
+        bench.deliver(cancel.limit());
+
+        assertEquals(OrderStatus.CANCELLED, bench.result().orderStatus());
+        assertEquals(PACKET_OVERHEAD + OrderRecordLayout.WITH_RESULT, bench.longestPacketLength);
+    }
+
+    @Test
+    void shouldKeepTheFormatOfAnUpgradedExchangeUntilAnOperatorSwitches() {
+        assertEquals(EventFormat.COMPACT, ask(bench, "admin-1", EventFormat.NULL_VAL));
+        final ServiceBench upgraded = new ServiceBench(EngineLimits.defaults(), RuleLevel.V0_9);
+        assertNull(ask(upgraded, "admin-1", EventFormat.COMPACT), "members of 0.9.0 would drop it");
+        upgraded.engine.raiseRuleLevel(RuleLevel.V0_10);
+        assertNull(ask(upgraded, "gw-1", EventFormat.COMPACT));
+        assertEquals(EventFormat.EXPANDED, ask(upgraded, "admin-1", EventFormat.NULL_VAL));
+        assertEquals(EventFormat.COMPACT, ask(upgraded, "admin-1", EventFormat.COMPACT));
+    }
+
+    private static EventFormat ask(final ServiceBench service, final String sender, final EventFormat format) {
+        final EventFormat[] reply = {null};
+        service.principal = sender.getBytes(StandardCharsets.US_ASCII);
+        service.onAnswer =
+            it -> reply[0] = new EventFormatReplyDecoder().wrapAndApplyHeader(it, 0, new MessageHeaderDecoder()).format();
+        service.deliver(
+            new SetEventFormatEncoder().wrapAndApplyHeader(service.message, 0, service.messageHeader).format(format).limit());
+        return reply[0];
+    }
+
+    /** Each log entry has ten commands. */
+    private static List<UnsafeBuffer> packets(final long seed, final EventFormat format) {
+        final List<UnsafeBuffer> packets = new ArrayList<>();
+        final EventPublisher events = new EventPublisher(new EventStream(null) {
+            @Override
+            void append(
+                final DirectBuffer packet, final int length, final int count, final long sequence, final long epoch,
+                final int hash) {
+                packets.add(new UnsafeBuffer(Arrays.copyOf(packet.byteArray(), length)));
+            }
+        }, new Egress(null));
+        final RandomCommands commands = new RandomCommands(seed, events);
+        events.engine(commands.engine());
+        events.format(format);
+        for (int entry = 0; entry < COMMANDS / 10; entry++) {
+            for (int i = 0; i < 10; i++) {
+                events.begin(entry);
+                commands.executeNext();
+                events.endCommand();
+            }
+            events.end();
+        }
+        return packets;
+    }
+
+    /** The events without their chain hashes, which must be unbroken. */
+    private static List<byte[]> frames(final List<UnsafeBuffer> packets) {
+        final List<byte[]> frames = new ArrayList<>();
+        final EventPacketReader reader = new EventPacketReader();
+        int hash = 0;
+        for (final UnsafeBuffer packet : packets) {
+            assertTrue(reader.wrap(packet, 0, packet.capacity()));
+            while (reader.next()) {
+                assertTrue(reader.follows(hash));
+                hash = EventFrame.chainHash(reader.frame(), 0);
+                frames.add(Arrays.copyOf(reader.frame().byteArray(), reader.length() - EventFrame.TRAILER_LENGTH));
+            }
+        }
+        return frames;
+    }
+}

@@ -1,0 +1,121 @@
+package io.bourse.wire;
+
+import io.bourse.schema.CommandResultEncoder;
+import io.bourse.schema.CommandStartEncoder;
+import io.bourse.schema.CompactPacketEncoder;
+import io.bourse.schema.EventHeaderEncoder;
+import io.bourse.schema.MessageHeaderEncoder;
+import io.bourse.schema.OrderRecordEncoder;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.nio.ByteOrder;
+import java.util.zip.CRC32C;
+
+/**
+ * Encodes the events of one log entry as a packet of the recorded stream. The {@code CompactPacket} message is followed by
+ * records, each with its length and template id (both uint16). A record is an {@code OrderRecord}, a {@code FillRecord}, a
+ * {@code CommandStart}, or the block of any event without its header. The packet ends with its checksum, which is the chain hash
+ * of all its events.
+ */
+public final class CompactPacketWriter {
+    /** Longest packet, in bytes. As a {@code LivePacket} it still fits one UDP packet of a WireGuard tunnel. */
+    public static final int LENGTH_MAX = 1_280;
+
+    private static final int PREFIX_LENGTH = EventPacketWriter.PREFIX_LENGTH;
+
+    private final UnsafeBuffer packet = new UnsafeBuffer(new byte[EventFrame.MAX_LENGTH]);
+    private final CompactPacketEncoder encoder =
+        new CompactPacketEncoder().wrapAndApplyHeader(packet, 0, new MessageHeaderEncoder());
+    private final CommandStartEncoder start = new CommandStartEncoder();
+    private final CRC32C crc = new CRC32C();
+    private int length;
+    private int eventCount;
+    private int recordId;
+    private int recordOffset;
+    /** The time and index that a reader gives to the next event unless it is told others. */
+    private long nextTimestampNs;
+    private int nextIndex;
+
+    static int checksum(final CRC32C crc, final byte[] packet, final int length) {
+        crc.reset();
+        crc.update(packet, 0, length);
+        final int checksum = (int) crc.getValue();
+        return checksum == 0 ? 1 : checksum;
+    }
+
+    /** Begins a packet. The caller fills in the header of its first event. */
+    public EventHeaderEncoder begin(final int previousChainHash) {
+        length = EventPacketWriter.FIRST_EVENT;
+        return encoder.previousChainHash(Integer.toUnsignedLong(previousChainHash)).header();
+    }
+
+    /** Number of events in the packet. */
+    public int eventCount() {
+        return eventCount;
+    }
+
+    /** Whether the packet that was begun has room for a record of this length. */
+    public boolean hasRoom(final int recordLength) {
+        final int overhead = 2 * PREFIX_LENGTH + CommandStartEncoder.BLOCK_LENGTH + EventFrame.TRAILER_LENGTH;
+        return length + recordLength + overhead <= LENGTH_MAX;
+    }
+
+    /** Adds a record with one event, and returns the offset at which the caller writes all of its bytes. */
+    public int add(final int templateId, final int recordLength, final long timestampNs, final int indexInCommand) {
+        final boolean isExpected = timestampNs == nextTimestampNs && indexInCommand == nextIndex;
+        if (eventCount > 0 && !isExpected) {
+            claim(CommandStartEncoder.TEMPLATE_ID, CommandStartEncoder.BLOCK_LENGTH);
+            start.wrap(packet, recordOffset).timestampNs(timestampNs).indexInCommand(indexInCommand);
+        }
+        nextTimestampNs = timestampNs;
+        nextIndex = indexInCommand;
+        claim(templateId, recordLength);
+        onEvent(templateId == CommandResultEncoder.TEMPLATE_ID);
+        return recordOffset;
+    }
+
+    /** The length of the last record if it has this template id, and otherwise 0. */
+    public int lastLength(final int templateId) {
+        return templateId == recordId ? length - recordOffset : 0;
+    }
+
+    /** Adds an event to the last record, which grows to a length. Returns the offset of the new bytes. */
+    public int extend(final int recordLength) {
+        final int offset = length;
+        resize(recordLength);
+        onEvent(recordId == OrderRecordEncoder.TEMPLATE_ID && recordLength == OrderRecordLayout.WITH_RESULT);
+        return offset;
+    }
+
+    /** Completes the packet, and returns its length. */
+    public int finish() {
+        encoder.eventCount(eventCount);
+        packet.putInt(length, checksum(crc, packet.byteArray(), length), ByteOrder.LITTLE_ENDIAN);
+        eventCount = 0;
+        recordId = 0;
+        return length + EventFrame.TRAILER_LENGTH;
+    }
+
+    /** The buffer with the packet at offset 0. */
+    public UnsafeBuffer buffer() {
+        return packet;
+    }
+
+    private void claim(final int templateId, final int recordLength) {
+        packet.putShort(length + Short.BYTES, (short) templateId, ByteOrder.LITTLE_ENDIAN);
+        recordId = templateId;
+        recordOffset = length + PREFIX_LENGTH;
+        resize(recordLength);
+    }
+
+    private void resize(final int recordLength) {
+        packet.putShort(recordOffset - PREFIX_LENGTH, (short) recordLength, ByteOrder.LITTLE_ENDIAN);
+        length = recordOffset + recordLength;
+    }
+
+    private void onEvent(final boolean isResult) {
+        eventCount++;
+        nextTimestampNs += isResult ? 1 : 0;
+        nextIndex = isResult ? 0 : nextIndex + 1;
+    }
+}
