@@ -27,7 +27,8 @@ final class StoredTrades implements AutoCloseable {
                 insert into instruments values (1, 'SOL_USDC', 1, 2, 1, 1, 1, 1, 1, 1, 1, 1, 0, 0, 0, 'TRADING', 0);
                 insert into trades select 1, id, 10 * id, price, lots, quote, 1, 2, 1, 2, 0, 0,
                     case when sells then 'SELL' else 'BUY' end::order_side, ms * 1000000 from given;
-                insert into klines select 1, '1s', timestamp_ns / 1000000, (array_agg(price_ticks order by trade_id))[1],
+                insert into stored_klines
+            select 1, '1s', timestamp_ns / 1000000, (array_agg(price_ticks order by trade_id))[1],
                     max(price_ticks), min(price_ticks), (array_agg(price_ticks order by trade_id desc))[1], sum(quantity_lots),
                     sum(quote_amount), count(*), sum(quantity_lots * (taker_side = 'BUY')::integer),
                     sum(quote_amount * (taker_side = 'BUY')::integer), max(trade_id)

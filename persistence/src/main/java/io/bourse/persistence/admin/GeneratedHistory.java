@@ -135,7 +135,8 @@ public record GeneratedHistory(long trades, long accounts, int instruments, long
     }
 
     private void bars(final Statement statement, final Consumer<String> progress) throws SQLException {
-        statement.execute("insert into klines select instrument_id, '1s', timestamp_ns / 1000000000 * 1000, min(price_ticks)," +
+        statement.execute("insert into stored_klines" +
+            " select instrument_id, '1s', timestamp_ns / 1000000000 * 1000, min(price_ticks)," +
             " max(price_ticks), min(price_ticks), max(price_ticks), sum(quantity_lots), sum(quote_amount), count(*)," +
             " sum(quantity_lots), sum(quote_amount), max(trade_id)" +
             " from trades group by instrument_id, timestamp_ns / 1000000000 order by 1, 3");

@@ -28,7 +28,7 @@ import java.util.function.Consumer;
 import static io.bourse.persistence.jooq.Tables.ASSETS;
 import static io.bourse.persistence.jooq.Tables.IMPORTED_KLINES;
 import static io.bourse.persistence.jooq.Tables.INSTRUMENTS;
-import static io.bourse.persistence.jooq.Tables.KLINES;
+import static io.bourse.persistence.jooq.Tables.STORED_KLINES;
 
 /**
  * Imported bars from before the first trade of a market, for an exchange that moves here and for demonstrations. They have no
@@ -80,7 +80,7 @@ public final class PastBars {
             if (market == null) {
                 return false;
             }
-            if (!dsl.fetchExists(KLINES, KLINES.INSTRUMENT_ID.eq(market.instrumentId()))) {
+            if (!dsl.fetchExists(STORED_KLINES, STORED_KLINES.INSTRUMENT_ID.eq(market.instrumentId()))) {
                 store(connection, market.instrumentId(),
                     bars.stream().map(bar -> bar.priced(market.quoteUnitsPerTickLot())).toList());
             }
@@ -110,9 +110,9 @@ public final class PastBars {
             final DSLContext dsl = Postgres.dsl(connection);
             // Read first: every trade that is not in the bars yet is newer than this.
             final long completeUntilMs = TimeUnit.NANOSECONDS.toMillis(CheckpointTable.row(dsl).getCompleteUntilNs());
-            final Long oldestMs = dsl.select(DSL.min(KLINES.START_MS)).from(KLINES)
-                .where(KLINES.INSTRUMENT_ID.eq(market.instrumentId()))
-                .and(KLINES.BAR_INTERVAL.eq(DSL.inline(KlineInterval.MINUTE_1.text())))
+            final Long oldestMs = dsl.select(DSL.min(STORED_KLINES.START_MS)).from(STORED_KLINES)
+                .where(STORED_KLINES.INSTRUMENT_ID.eq(market.instrumentId()))
+                .and(STORED_KLINES.BAR_INTERVAL.eq(DSL.inline(KlineInterval.MINUTE_1.text())))
                 .fetchSingle().value1();
             final PastBars past = new PastBars(connection, market.instrumentId());
             source.read(market, oldestMs == null ? KlineInterval.MINUTE_1.startMs(completeUntilMs) : oldestMs,
@@ -135,6 +135,7 @@ public final class PastBars {
         return change(postgres, symbol, (connection, market) -> {
             // Persistence waits, because it adds to the longer bars that are made again.
             Postgres.dsl(connection).execute("select 1 from " + Layout.CHECKPOINT + " for update");
+            Routines.closeMinutes(Postgres.dsl(connection).configuration(), new Integer[] {market.instrumentId()});
             return Routines.removeEarlierBars(Postgres.dsl(connection).configuration(), market.instrumentId());
         });
     }

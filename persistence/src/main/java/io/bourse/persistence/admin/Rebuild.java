@@ -169,13 +169,14 @@ public final class Rebuild {
         statement.execute("create schema " + SCHEMA);
         final List<String> byMonth =
             texts(statement, "select partrelid::regclass from pg_partitioned_table where partstrat = 'r'");
-        final String ledger = texts(statement, "select pg_get_viewdef('" + Layout.LEDGER + "')").getFirst();
+        final List<String> views = texts(statement, "select format('create view " + SCHEMA + ".%s as %s', v, pg_get_viewdef(v))" +
+            " from unnest('{" + String.join(",", Layout.VIEWS) + "}'::regclass[]) v");
         statement.execute("set search_path = " + SCHEMA + ", public");
         for (final String table : WITH_ACCOUNTS) {
             statement.execute("create table " + SCHEMA + "." + table + " (like public." + table + " including all)" +
                 (byMonth.contains(table) ? " partition by range (timestamp_ns)" : ""));
         }
-        statement.execute("create view " + SCHEMA + "." + Layout.LEDGER + " as " + ledger);
+        statement.execute(String.join("", views));
         statement.execute("create table " + SCHEMA + "." + CHECKPOINT + " (like public." + CHECKPOINT + " including all)");
         statement.execute("insert into " + CHECKPOINT + " values ('persistence', 0, 0, 0, 0, 0)");
         statement.execute("insert into accounts select * from public.accounts where account_id <= 0");
@@ -193,8 +194,8 @@ public final class Rebuild {
 
     /** Adds the imported bars that the new tables lack. Imports are always older than all bars that were there. */
     private static void addImportedBars(final Statement statement) throws SQLException {
-        statement.execute("select add_earlier_bars(instrument_id, 0, coalesce((select min(start_ms) - 1 from klines k" +
-            " where k.instrument_id = i.instrument_id and bar_interval = '1m'), max(i.start_ms)))" +
+        statement.execute("select add_earlier_bars(instrument_id, 0, coalesce((select min(start_ms) - 1" +
+            " from stored_klines k where k.instrument_id = i.instrument_id and bar_interval = '1m'), max(i.start_ms)))" +
             " from imported_klines i group by instrument_id");
     }
 
@@ -216,7 +217,7 @@ public final class Rebuild {
         long reached = source.handedOver;
         long progressNs = System.nanoTime();
         long eventNs = progressNs;
-        while (!source.isDone()) {
+        while (!agent.hasCommitted(sequence)) {
             final int work;
             try {
                 work = agent.doWork();
@@ -276,35 +277,21 @@ public final class Rebuild {
         }
     }
 
-    /** An event source with a limit that can be raised. */
+    /** An event source with a limit that can be raised. It confirms nothing, so it does not affect what the members keep. */
     private final class LimitedSource {
         private long limit;
         private long handedOver;
-        private long handedOverPosition;
-        private long confirmedPosition;
-
-        private boolean isDone() {
-            return handedOver >= limit && confirmedPosition == handedOverPosition;
-        }
 
         private EventSource open(final EventCheckpoint from, final EventHandler handler) {
             handedOver = from.eventSequence();
-            handedOverPosition = from.nextPosition();
             final EventSource source = opener.open(from, (buffer, offset, length, checkpoint) -> {
                 handler.onEvent(buffer, offset, length, checkpoint);
                 handedOver = checkpoint.eventSequence();
-                handedOverPosition = checkpoint.nextPosition();
             });
             return new EventSource() {
                 @Override
                 public int poll(final int count) {
                     return source.poll((int) Math.min(count, limit - handedOver));
-                }
-
-                @Override
-                public void confirm(final long nextPosition) {
-                    // Not reported to the members: a rebuild does not affect which events they keep.
-                    confirmedPosition = nextPosition;
                 }
 
                 @Override

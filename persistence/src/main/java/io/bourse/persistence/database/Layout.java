@@ -9,9 +9,9 @@ public final class Layout {
         "months", "archived_trades", "archived_ledger", "definition_history", "order_amendments",
         "assets", "instruments", "accounts", "blocked_sessions", "fee_rates",
         "order_lists", "orders", "trades", "prevented_matches", "ledger_singles", "ledger_runs", "balances", "transfers",
-        "klines", "market_days");
-    /** The view of the ledger. How its entries are divided into its two tables depends on the batches. */
-    public static final String LEDGER = "ledger_entries";
+        "stored_klines", "open_minutes", "market_days");
+    /** The views of the ledger and the candles. How each is divided into its two tables depends on the batches. */
+    public static final List<String> VIEWS = List.of("ledger_entries", "klines");
     /** The table of {@link CheckpointTable}. */
     public static final String CHECKPOINT = "consumer_checkpoint";
     /** Key of the advisory lock that the writing instance holds. Other locks follow it. */
@@ -19,18 +19,20 @@ public final class Layout {
     /** The account of what the exchange holds outside, in wallets and at banks. */
     public static final long CUSTODY_ACCOUNT_ID = -1;
 
-    private static final List<String> LEDGER_TABLES = List.of("ledger_singles", "ledger_runs");
-
     private Layout() {
     }
 
-    /** The {@link #TABLES}, with the view of the ledger in place of its tables. */
+    /** The {@link #TABLES}, with the {@link #VIEWS} in place of their tables. */
     public static List<String> contents() {
         return TABLES.stream().map(Layout::contentsOf).distinct().toList();
     }
 
-    /** What to read for the contents of a table: the table, or the view of the ledger. */
+    /** What to read for the contents of a table: the table, or its view. */
     public static String contentsOf(final String table) {
-        return LEDGER_TABLES.contains(table) ? LEDGER : table;
+        return switch (table) {
+            case "ledger_singles", "ledger_runs" -> "ledger_entries";
+            case "stored_klines", "open_minutes" -> "klines";
+            default -> table;
+        };
     }
 }

@@ -16,7 +16,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 
-import static io.bourse.persistence.jooq.Tables.MARKET_DAYS;
+import static io.bourse.persistence.jooq.Tables.OPEN_MINUTES;
 
 /** Migrates the tables of a database to the version of this program. */
 public final class Migrations {
@@ -48,7 +48,7 @@ public final class Migrations {
     public static Connection openMigrated(final Postgres postgres, final String applicationName) throws SQLException {
         final Connection connection = postgres.open(applicationName);
         try {
-            if (!SignUps.hasColumn(Postgres.dsl(connection), MARKET_DAYS.DAY_MS)) {
+            if (!SignUps.hasColumn(Postgres.dsl(connection), OPEN_MINUTES.START_MS)) {
                 run(postgres);
             }
             return connection;
@@ -93,7 +93,8 @@ public final class Migrations {
         final List<String> all = new ArrayList<>(gateway);
         all.addAll(Postgres.texts(statement, role.formatted("reader")));
         final List<String> history = new ArrayList<>(Layout.TABLES);
-        history.addAll(List.of(Layout.LEDGER, Layout.CHECKPOINT, "imported_klines", "flyway_schema_history"));
+        history.addAll(Layout.VIEWS);
+        history.addAll(List.of(Layout.CHECKPOINT, "imported_klines", "flyway_schema_history"));
         history.addAll(Postgres.texts(statement,
             "select quote_ident(viewname) from pg_views where schemaname = 'public' and viewname like '%_view'"));
         for (final String grantee : all) {

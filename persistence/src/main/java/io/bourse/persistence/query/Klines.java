@@ -37,8 +37,9 @@ final class Klines {
         // The interval is inlined in the statement, so that PostgreSQL plans for the one partition that holds it.
         final Condition wanted =
             KLINES.INSTRUMENT_ID.eq(instrumentId).and(KLINES.BAR_INTERVAL.eq(DSL.inline(interval.text())));
-        final Record2<Long, Long> span =
-            dsl.select(min(KLINES.START_MS), max(KLINES.START_MS)).from(KLINES).where(wanted).fetchSingle();
+        // Only the ends of a table are found in its index. Those of the view would need a scan.
+        final Record2<Long, Long> span = dsl.select(min(KLINES.START_MS), max(KLINES.START_MS))
+            .from(Tables.STORED_KLINES.as(KLINES.getName())).where(wanted).fetchSingle();
         if (span.value1() == null || limit <= 0) {
             return List.of();
         }

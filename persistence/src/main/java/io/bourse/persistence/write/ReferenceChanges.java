@@ -53,8 +53,8 @@ import static io.bourse.persistence.jooq.Tables.DEFINITION_HISTORY;
 import static io.bourse.persistence.jooq.Tables.FEE_RATES;
 import static io.bourse.persistence.jooq.Tables.IMPORTED_KLINES;
 import static io.bourse.persistence.jooq.Tables.INSTRUMENTS;
-import static io.bourse.persistence.jooq.Tables.KLINES;
 import static io.bourse.persistence.jooq.Tables.ORDER_LISTS;
+import static io.bourse.persistence.jooq.Tables.STORED_KLINES;
 import static io.bourse.persistence.jooq.Tables.TRANSFERS;
 
 /**
@@ -113,7 +113,7 @@ final class ReferenceChanges {
     /** Its bars can only be imported ones. */
     void onInstrumentRemoved(final int instrumentId) {
         statements.add(DSL_CONTEXT
-            .with(Stream.of(FEE_RATES.INSTRUMENT_ID, KLINES.INSTRUMENT_ID, IMPORTED_KLINES.INSTRUMENT_ID)
+            .with(Stream.of(FEE_RATES.INSTRUMENT_ID, STORED_KLINES.INSTRUMENT_ID, IMPORTED_KLINES.INSTRUMENT_ID)
                 .<CommonTableExpression<?>>map(key -> DSL.name("of_" + key.getTable().getName())
                     .as(DSL.deleteFrom(key.getTable()).where(key.eq(instrumentId)).returningResult(key)))
                 .toList())

@@ -6,8 +6,6 @@ import org.jooq.DSLContext;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.HashMap;
-import java.util.Map;
 
 import static io.bourse.persistence.jooq.Tables.TRADES;
 
@@ -21,22 +19,16 @@ final class TradeRows {
         TRADES.QUOTE_AMOUNT, TRADES.MAKER_ORDER_ID, TRADES.TAKER_ORDER_ID, TRADES.MAKER_ACCOUNT_ID,
         TRADES.TAKER_ACCOUNT_ID, TRADES.MAKER_FEE, TRADES.TAKER_FEE, TRADES.TAKER_SIDE, TRADES.TIMESTAMP_NS,
         TRADES.MAKER_FEE_ASSET_ID, TRADES.TAKER_FEE_ASSET_ID, TRADES.IS_AUCTION);
-    /** Of each market. */
-    private final Map<Integer, First> firstTrades = new HashMap<>();
-
-    private record First(long tradeId, long timestampNs) {
-    }
+    private final DayTotals days = new DayTotals();
 
     void clear() {
-        firstTrades.clear();
+        days.clear();
         klines.clear();
         rows.clear();
     }
 
     void onTrade(final TradeDecoder event, final long eventSequence, final long timestampNs) {
-        if (!firstTrades.containsKey(event.instrumentId())) {
-            firstTrades.put(event.instrumentId(), new First(event.tradeId(), timestampNs));
-        }
+        days.onTrade(event, timestampNs / NS_PER_MS);
         rows.row()
             .putInt(event.instrumentId())
             .putLong(event.tradeId())
@@ -63,11 +55,6 @@ final class TradeRows {
     void write(final Connection connection, final DSLContext dsl) throws SQLException {
         rows.write(connection);
         klines.write(dsl);
-        if (!firstTrades.isEmpty()) {
-            dsl.fetch("select add_market_days(i, t, n) from unnest(?::integer[], ?::bigint[], ?::bigint[]) first (i, t, n)",
-                firstTrades.keySet().toArray(Integer[]::new),
-                firstTrades.values().stream().map(First::tradeId).toArray(Long[]::new),
-                firstTrades.values().stream().map(First::timestampNs).toArray(Long[]::new));
-        }
+        days.write(dsl);
     }
 }

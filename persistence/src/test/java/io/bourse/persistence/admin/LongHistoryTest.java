@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -143,7 +144,8 @@ class LongHistoryTest {
         final Path export = folder.resolve("export.zip");
         DatabaseExport.write(database, export);
         final byte[] damaged = Files.readAllBytes(export);
-        Arrays.fill(damaged, damaged.length / 2, damaged.length / 2 + 200, (byte) 1);
+        final int orders = new String(damaged, StandardCharsets.ISO_8859_1).indexOf("orders.csv");
+        Arrays.fill(damaged, orders + 20, orders + 120, (byte) 1);
         final Postgres restored = TestPostgres.shared().newEmptyDatabase();
 
         assertThrows(IOException.class, () ->

@@ -63,7 +63,7 @@ class RebuildTest {
         TestPostgres.execute(database, "delete from trades where trade_id % 7 = 0; update orders set executed_lots = 0" +
             " where order_id = (select min(taker_order_id) from trades);" +
             " update balances set available = available + 1 where account_id = -1;" +
-            " delete from klines where bar_interval = '1h'; delete from ledger_singles where account_id = 2;" +
+            " delete from stored_klines where bar_interval = '1h'; delete from ledger_singles where account_id = 2;" +
             " delete from ledger_runs where account_id = 2");
         final List<Rebuild.Result> found = rebuild(false);
         assertEquals(List.of("orders", "trades", "ledger_entries", "balances", "klines"),

@@ -79,6 +79,33 @@ class KlinesTest {
         assertEquals(closesAndVolumes(INSTRUMENT, interval), closesAndVolumes(TRADED, interval));
     }
 
+    @Test
+    void shouldShowTheSameCandlesHoweverTheTradesWereBatched() throws Exception {
+        final Postgres database = TestPostgres.shared().newDatabase();
+        final Random random = new Random(Seeds.seed());
+        final KlineRows whole = new KlineRows();
+        final KlineRows batch = new KlineRows();
+        try (Connection connection = database.openForLongWork("test")) {
+            long timeMs = ms("2023-12-31T23:50:00Z");
+            for (int tradeId = 1; tradeId <= 120; tradeId++) {
+                timeMs += tradeId > 110 ? 0 : random.nextInt(25_000);
+                final long price = random.nextInt(1, 1_000);
+                final long amount = tradeId % 50 == 0 ? Long.MAX_VALUE : price;
+                whole.addTrade(1, tradeId, timeMs, price, tradeId, amount, price % 2 == 0);
+                batch.addTrade(2, tradeId, timeMs, price, tradeId, amount, price % 2 == 0);
+                if (tradeId > 110 || random.nextBoolean()) {
+                    batch.write(Postgres.dsl(connection));
+                    batch.clear();
+                }
+            }
+            whole.write(Postgres.dsl(connection));
+        }
+
+        assertEquals(1, TestPostgres.count(database, "select count(*) from open_minutes where trade_count > 0"));
+        assertEquals(0, TestPostgres.count(database, "select count(*) from" +
+            " (select 1 from klines k group by to_jsonb(k) - 'instrument_id' having count(*) <> 2) different"));
+    }
+
     private static List<List<Long>> closesAndVolumes(final int instrumentId, final String interval) {
         return history.klines(instrumentId, interval, 1, Long.MAX_VALUE, 1_000).stream()
             .map(bar -> List.of(bar.startMs(), bar.closeTicks(), bar.volumeLots(), bar.quoteVolume())).toList();
