@@ -25,6 +25,7 @@ import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -100,6 +101,7 @@ public final class AeronConnection implements AutoCloseable {
             final Aeron aeron = Aeron.connect(new Aeron.Context()
                 .aeronDirectoryName(driver.aeronDirectoryName())
                 .useConductorAgentInvoker(true)
+                .clientLock(driver.newClientLock())
                 .awaitingIdleStrategy(driver.idleStrategy())
                 .driverTimeoutMs(PAUSE_MS_MAX)
                 .errorHandler(AeronConnection::onError));
@@ -139,6 +141,11 @@ public final class AeronConnection implements AutoCloseable {
     /** Wakes the agents that use {@link #idleStrategy()} because there is new work. May be called from any thread. */
     public void signal() {
         agents.signal();
+    }
+
+    /** The media driver, if this connection has embedded one for itself. */
+    public Optional<EmbeddedDriver> ownDriver() {
+        return Optional.ofNullable(driver);
     }
 
     /** The Aeron client. */

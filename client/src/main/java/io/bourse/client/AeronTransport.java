@@ -6,7 +6,10 @@ import io.bourse.config.ClusterEndpoints;
 import io.bourse.config.PrincipalKey;
 import io.bourse.media.BackgroundResolver;
 import io.bourse.media.Core;
+import io.bourse.media.EmbeddedDriver;
+import io.bourse.media.GuestSockets;
 import io.bourse.media.WakeableIdleStrategy;
+import org.agrona.concurrent.BackoffIdleStrategy;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,6 +18,7 @@ import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 
 /** Reaches the members through Aeron Cluster and Aeron Archive. */
@@ -26,12 +30,19 @@ public final class AeronTransport implements ClusterTransport {
     private final AeronConnection connection;
     private final ClusterEndpoints endpoints;
     private final PrincipalKey key;
+    /** Null if the agent has a thread of its own. */
+    private EmbeddedDriver.SharedThread sharedThread;
 
     /** Creates a transport that authenticates itself with the key. The caller closes the connection afterwards. */
     public AeronTransport(final AeronConnection connection, final ClusterEndpoints endpoints, final PrincipalKey key) {
         this.connection = connection;
         this.endpoints = endpoints;
         this.key = key;
+    }
+
+    /** Puts the one agent of this transport on a thread with further sockets and the connection's own media driver. */
+    public void shareThread(final GuestSockets sockets) {
+        sharedThread = connection.ownDriver().orElseThrow().share(sockets);
     }
 
     @Override
@@ -53,6 +64,7 @@ public final class AeronTransport implements ClusterTransport {
             .ingressEndpoints(endpoints.ingressEndpoints())
             .egressChannel("aeron:udp?endpoint=" + localAddress() + ":0|term-length=1m")
             .egressListener(listener)
+            .idleStrategy(sharedThread == null ? new BackoffIdleStrategy() : sharedThread)
             .credentialsSupplier(new PrincipalCredentials(key))
             .messageTimeoutNs(timeoutNs)
             .newLeaderTimeoutNs(NEW_LEADER_TIMEOUT_NS));
@@ -60,7 +72,12 @@ public final class AeronTransport implements ClusterTransport {
 
     @Override
     public WakeableIdleStrategy idleStrategy(final Core core) {
-        return connection.waiter(core);
+        return sharedThread == null ? connection.waiter(core) : sharedThread;
+    }
+
+    @Override
+    public ThreadFactory threadFactory() {
+        return sharedThread == null ? ClusterTransport.super.threadFactory() : sharedThread;
     }
 
     @Override

@@ -4,6 +4,8 @@ import io.aeron.cluster.client.EgressListener;
 import io.bourse.media.Core;
 import io.bourse.media.WakeableIdleStrategy;
 
+import java.util.concurrent.ThreadFactory;
+
 /**
  * How a process reaches the members: sessions with the replicated log, and the recordings of their events.
  * {@link AeronTransport} is the real one, and the simulator has a stand-in.
@@ -19,6 +21,11 @@ public interface ClusterTransport extends MemberEvents.Source {
 
     /** Creates the idle strategy of an agent that uses this transport. It spins on the core if that is dedicated. */
     WakeableIdleStrategy idleStrategy(Core core);
+
+    /** Creates the thread of that agent. */
+    default ThreadFactory threadFactory() {
+        return Thread.ofPlatform().daemon().factory();
+    }
 
     /** Wakes all agents that use this transport, because there is new work. Any thread may call it. */
     void signal();

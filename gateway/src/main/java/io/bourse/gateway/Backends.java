@@ -2,6 +2,7 @@ package io.bourse.gateway;
 
 import io.bourse.client.ClusterTransport;
 import io.bourse.gateway.core.Freshness;
+import io.bourse.gateway.http.WebFile;
 import io.bourse.gateway.tcp.EventLoops;
 import io.bourse.marketdata.MarketDataView;
 import io.bourse.persistence.query.EarlierAccounts;
@@ -9,11 +10,12 @@ import io.bourse.persistence.query.History;
 import io.bourse.persistence.query.Overview;
 import io.bourse.persistence.query.StoredOrders;
 
+import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * Everything outside its process that a gateway uses. The simulator supplies stand-ins. It has none for the last three, which
- * serve the history and the back office.
+ * Everything outside its process that a gateway uses. The simulator supplies stand-ins. It has none for the last four, which
+ * serve the history, the back office and browsers.
  *
  * @param cluster    the members
  * @param loops      creates the event loops, with the sockets of clients
@@ -23,8 +25,9 @@ import java.util.function.Supplier;
  * @param history    the history in PostgreSQL
  * @param overview   the operator's queries in PostgreSQL
  * @param earlier    the users that an earlier release kept in PostgreSQL
+ * @param pages      the files of the web pages by path
  */
 public record Backends(
     ClusterTransport cluster, Supplier<EventLoops> loops, Freshness freshness, MarketDataView marketData, StoredOrders orders,
-    History history, Overview overview, EarlierAccounts earlier) {
+    History history, Overview overview, EarlierAccounts earlier, Map<String, WebFile> pages) {
 }

@@ -23,6 +23,7 @@ import io.bourse.gateway.identity.UserChanges;
 import io.bourse.gateway.limits.Workers;
 import io.bourse.gateway.mail.MailAgent;
 import io.bourse.gateway.session.ClientSessions;
+import io.bourse.gateway.tcp.ClusterLoop;
 import io.bourse.gateway.tcp.EventLoops;
 import io.bourse.gateway.tcp.ListeningPort;
 import io.bourse.gateway.tcp.ReloadingTls;
@@ -48,6 +49,7 @@ import io.bourse.persistence.database.Postgres;
 import io.bourse.persistence.query.EarlierAccounts;
 import io.bourse.persistence.query.History;
 import io.bourse.persistence.query.Overview;
+import io.netty.channel.EventLoopGroup;
 import io.netty.handler.ssl.SslContext;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.ShutdownSignalBarrier;
@@ -82,6 +84,8 @@ public final class Gateway implements AutoCloseable {
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
     private ClientSessions clients;
     private DedicatedCores cores;
+    /** Null if the cluster agent and the media driver have threads of their own. */
+    private ClusterLoop clusterLoop;
     private int port;
     private int binaryPort = -1;
     private int fixPort = -1;
@@ -194,9 +198,14 @@ public final class Gateway implements AutoCloseable {
         final AeronConnection aeron =
             open(AeronConnection.connect(options.aeronDir(), options.endpoints(), new Waiting(cores.at(0), 0)));
         aeron.onLost(onLost);
-        return new Backends(new AeronTransport(aeron, options.endpoints(), key),
+        final AeronTransport transport = new AeronTransport(aeron, options.endpoints(), key);
+        if (cores.count() == 0 && aeron.ownDriver().isPresent() && ClusterLoop.isAvailable()) {
+            clusterLoop = open(new ClusterLoop());
+            transport.shareThread(clusterLoop);
+        }
+        return new Backends(transport,
             () -> EventLoops.create(EVENT_LOOPS, "gateway-http"), freshness, reader, history.orders(), history,
-            open(new Overview(postgres)), new EarlierAccounts(postgres));
+            open(new Overview(postgres)), new EarlierAccounts(postgres), files(options));
     }
 
     private void open(
@@ -221,6 +230,8 @@ public final class Gateway implements AutoCloseable {
             authenticator, options.compatibility().isClientOrderIdUsedOnce() ? open(history.clientIdLocks()) : null);
         List.of(new UserChanges(authenticator), catalogue).forEach(cluster::addEventListener);
         final EventLoops loops = openLoops(backends.loops().get());
+        // It closes before the loops and the agent, which pass on the cancels of its connections.
+        opened.push(() -> CloseHelper.close(clusterLoop));
         clients = open(new ClientSessions(cluster, backends.cluster(), loops, options.reportMemory()));
         final PrivateStreams privateStreams = new PrivateStreams(catalogue, cluster.requests(), clients.recordings());
         final AccountEvents accountEvents = wiring.accountEvents();
@@ -230,7 +241,7 @@ public final class Gateway implements AutoCloseable {
         open(new UserImport(registry, backends.earlier(), backends.orders()::appliedEventSequence, kind::kind))
             .start(cluster.requests()::isConnected);
         final CompatibleApi compatibleApi = wiring.compatibleApi(accountEvents);
-        final Router router = new Router(kind.guarded(wiring.routes()), files(options), authenticator,
+        final Router router = new Router(kind.guarded(wiring.routes()), backends.pages(), authenticator,
             origins, compatibleApi::answer, workers, options.rateLimits());
 
         final StreamHub hub = new StreamHub(loops);
@@ -290,8 +301,9 @@ public final class Gateway implements AutoCloseable {
         final SslContext tls = tls("--binary-tls", options.binaryTls(), "TLSv1.3");
         if (options.binaryPort() >= 0) {
             final List<Core> own = IntStream.range(2, cores.count()).mapToObj(cores::at).toList();
-            final EventLoops binaryLoops =
-                own.isEmpty() ? loops : openLoops(EventLoops.spinning(own, "gateway-binary"));
+            // The handshakes of TLS would delay the cluster agent.
+            final EventLoopGroup shared = clusterLoop == null || tls != null ? loops : clusterLoop.group();
+            final EventLoopGroup binaryLoops = own.isEmpty() ? shared : openLoops(EventLoops.spinning(own, "gateway-binary"));
             binaryPort =
                 open(new BinaryServer(clients, binaryLoops, cluster, authenticator, catalogue,
                 options.binaryRequestsPerSecond(), new InetSocketAddress(address.getAddress(), options.binaryPort()),

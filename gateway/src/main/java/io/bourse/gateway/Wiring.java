@@ -151,7 +151,8 @@ public final class Wiring {
 
     /** For the reference and for tests, which need the route tables but no cluster and no store. Any argument may be null. */
     public static Wiring withoutBackends(final Catalogue catalogue, final Workers workers, final Authenticator authenticator) {
-        return new Wiring(new GatewayOptions(), new Backends(null, null, null, null, null, null, null, null), null, catalogue,
+        return new Wiring(new GatewayOptions(), new Backends(null, null, null, null, null, null, null, null, null), null,
+            catalogue,
             null, null, workers, authenticator, null);
     }
 

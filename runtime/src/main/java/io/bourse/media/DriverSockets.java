@@ -57,6 +57,10 @@ final class DriverSockets implements AutoCloseable {
         }
     }
 
+    Selector selector() {
+        return selector;
+    }
+
     /** Ends the wait in {@link #select}. May be called from any thread. */
     void wake() {
         selector.wakeup();

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -22,8 +23,8 @@ import java.util.concurrent.locks.ReentrantLock;
  *
  * <p>Passing a message to another thread costs more than handling it. So other agents can share the driver's thread. A
  * client's conductor is {@link #attach attached} to it. In a member, the thread of the consensus module
- * {@link #threadFactory takes over} the driver and also runs the archive. These agents must use {@link #idleStrategy} wherever
- * they wait, or the driver stops with them.
+ * {@link #threadFactory takes over} the driver and also runs the archive. In a gateway, the cluster agent {@link #share shares}
+ * a thread with it. These agents must use {@link #idleStrategy} wherever they wait, or the driver stops with them.
  */
 public final class EmbeddedDriver implements AutoCloseable {
     /** Longest sleep, in ms. Timers and heartbeats of the agents on this thread are delayed by up to this time. */
@@ -49,6 +50,7 @@ public final class EmbeddedDriver implements AutoCloseable {
     private DriverFolder folder;
     private DriverCommands commands;
     private AgentInvoker attached;
+    private GuestSockets guest;
     private boolean hasWorked;
     private boolean hasOverslept;
     private int vainSleeps;
@@ -173,6 +175,27 @@ public final class EmbeddedDriver implements AutoCloseable {
         }));
     }
 
+    /** Lets an agent of the attached client run on one thread with the driver and with further sockets. */
+    public SharedThread share(final GuestSockets guestSockets) {
+        return new SharedThread(guestSockets);
+    }
+
+    /** Creates the lock of a client. Its holder may be waiting for the driver, so the driver runs while its own thread waits. */
+    public Lock newClientLock() {
+        return new ReentrantLock() {
+            @Override
+            public void lock() {
+                if (!runLock.isHeldByCurrentThread()) {
+                    super.lock();
+                    return;
+                }
+                while (!tryLock()) {
+                    dutyCycle(1);
+                }
+            }
+        };
+    }
+
     /**
      * An idle strategy for any thread. On the driver's thread it runs the driver. On other threads it wakes the driver and
      * sleeps for a millisecond, which suits calls that wait for an answer.
@@ -245,7 +268,7 @@ public final class EmbeddedDriver implements AutoCloseable {
         }
         hasOverslept = false;
         if (workCount > 0 || driverBytes > 0 || waiting.core().spin()) {
-            sockets.select(0);
+            select(0);
         } else {
             sleep();
         }
@@ -259,7 +282,7 @@ public final class EmbeddedDriver implements AutoCloseable {
         bytesSinceSleep = 0;
         final boolean isShort = hasWorked && vainSleeps < VAIN_SLEEPS_MAX;
         isAsleep = true;
-        hasOverslept = sockets.select(isWoken ? 0 : isShort ? SLEEP_MS_MIN : SLEEP_MS_MAX) == 0 && !isWoken;
+        hasOverslept = select(isWoken ? 0 : isShort ? SLEEP_MS_MIN : SLEEP_MS_MAX) == 0 && !isWoken;
         if (hasOverslept) {
             hasWorked = false;
             vainSleeps += isShort ? 1 : 0;
@@ -268,11 +291,19 @@ public final class EmbeddedDriver implements AutoCloseable {
         isWoken = false;
     }
 
+    private int select(final long timeoutMs) {
+        if (guest == null || !guest.isOpen()) {
+            return sockets.select(timeoutMs);
+        }
+        final int guestWork = guest.serve(timeoutMs);
+        return guestWork + sockets.select(0);
+    }
+
     private void wake() {
         VarHandle.fullFence();
         if (!isWoken) {
             isWoken = true;
-            if (isAsleep) {
+            if (isAsleep && !runLock.isHeldByCurrentThread()) {
                 sockets.wake();
             }
         }
@@ -304,5 +335,53 @@ public final class EmbeddedDriver implements AutoCloseable {
         final int workCount = agent.invoke();
         attached = agent;
         return workCount;
+    }
+
+    /** The thread factory and the idle strategy of an agent that runs the driver between its own duty cycles. */
+    public final class SharedThread implements ThreadFactory, WakeableIdleStrategy {
+        private final IdleStrategy driverCycle = idleStrategy();
+        private final GuestSockets guestSockets;
+        /** It is not attached meanwhile, because it would take away the response for which a call of the agent waits. */
+        private AgentInvoker conductor;
+
+        private SharedThread(final GuestSockets guestSockets) {
+            this.guestSockets = guestSockets;
+        }
+
+        @Override
+        public Thread newThread(final Runnable task) {
+            return guestSockets.newThread(sockets.selector(), () -> runLocked(() -> {
+                conductor = attached;
+                attached = null;
+                guest = guestSockets;
+                try {
+                    task.run();
+                } finally {
+                    attached = conductor;
+                    guest = null;
+                }
+            }));
+        }
+
+        @Override
+        public void idle(final int workCount) {
+            final int conductorWork = conductor.invoke();
+            driverCycle.idle(workCount + conductorWork);
+        }
+
+        @Override
+        public void idle() {
+            idle(0);
+        }
+
+        @Override
+        public void reset() {
+            driverCycle.reset();
+        }
+
+        @Override
+        public void wake() {
+            EmbeddedDriver.this.wake();
+        }
     }
 }

@@ -63,7 +63,7 @@ final class GatewayProcess {
         gateway = null;
         isStopping = false;
         final Backends backends = new Backends(transport, () -> NettyPort.eventLoops(process, exchange.network), freshness,
-            exchange.markets.reader(process, freshness::isFresh), exchange.orders, null, null, null);
+            exchange.markets.reader(process, freshness::isFresh), exchange.orders, null, null, null, Map.of());
         process.threads().start(() -> gateway = Gateway.launch(options, backends));
     }
 

@@ -105,7 +105,7 @@ public final class ClusterAgent implements AutoCloseable {
     /** Starts the agent's thread and returns. The agent connects in the background and reconnects when necessary. */
     public void start() {
         started = true;
-        AgentRunner.startOnThread(runner, Thread.ofPlatform().daemon().factory());
+        AgentRunner.startOnThread(runner, transport.threadFactory());
     }
 
     /** Ends the session and the thread. Unanswered requests complete exceptionally. */

@@ -19,7 +19,8 @@ public final class JvmCommand {
 
     private static final List<String> COMMON =
         List.of("--add-opens", "--enable-native-access", "-XX:AOTCache=", "-Xlog:aot", "-Xlog:cds",
-            "-Dbourse.cache=", "-XX:FreqInlineSize=", "-XX:InlineSmallCode=", "-XX:MetaspaceSize=");
+            "-Dbourse.cache=", "-XX:FreqInlineSize=", "-XX:InlineSmallCode=", "-XX:MetaspaceSize=",
+            "-Dio.netty.leakDetection.level=disabled");
 
     private JvmCommand() {
     }

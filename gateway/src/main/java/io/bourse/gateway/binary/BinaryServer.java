@@ -4,8 +4,8 @@ import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.gateway.core.Catalogue;
 import io.bourse.gateway.identity.Authenticator;
 import io.bourse.gateway.session.ClientSessions;
-import io.bourse.gateway.tcp.EventLoops;
 import io.bourse.gateway.tcp.ListeningPort;
+import io.netty.channel.EventLoopGroup;
 import io.netty.handler.ssl.SslContext;
 import io.netty.util.concurrent.FastThreadLocal;
 
@@ -34,7 +34,7 @@ public final class BinaryServer implements AutoCloseable {
      * @throws ListeningPort.PortInUseException if the port is in use
      */
     public BinaryServer(
-        final ClientSessions clients, final EventLoops loops, final ClusterRequests requests,
+        final ClientSessions clients, final EventLoopGroup loops, final ClusterRequests requests,
         final Authenticator authenticator, final Catalogue catalogue, final int requestsPerSecond,
             final InetSocketAddress address,
         final int connectionsPerAddressMax, final SslContext tls) {

@@ -1,6 +1,7 @@
 package io.bourse.gateway.core;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Tracks whether the {@link Catalogue} has every asset and instrument. A gateway joins the event stream at its end, so the
@@ -10,7 +11,7 @@ final class CatalogueCoverage {
     private static final long NO_EVENT = -1;
 
     /** Only the cluster agent's thread writes it. */
-    private volatile long lastSequence = NO_EVENT;
+    private final AtomicLong lastSequence = new AtomicLong(NO_EVENT);
     /** The newest event whose effect the catalogue may lack. */
     private long missedSequence = Long.MAX_VALUE;
     private volatile boolean hasReadRedis;
@@ -18,9 +19,9 @@ final class CatalogueCoverage {
 
     /** Returns true if events are missing before this one: at the start, or after the stream was lost. */
     boolean onEvent(final long sequence) {
-        final long expectedSequence = lastSequence == NO_EVENT ? 1 : lastSequence + 1;
-        final boolean isFirst = lastSequence == NO_EVENT;
-        lastSequence = sequence;
+        final boolean isFirst = !followsEvents();
+        final long expectedSequence = isFirst ? 1 : lastSequence.get() + 1;
+        lastSequence.setRelease(sequence);
         if (sequence > expectedSequence) {
             onMissed(sequence - 1);
             return true;
@@ -57,7 +58,7 @@ final class CatalogueCoverage {
 
     /** Whether the gateway has received any event, and so can tell that Redis is behind. */
     boolean followsEvents() {
-        return lastSequence != NO_EVENT;
+        return lastSequence.get() != NO_EVENT;
     }
 
     /** Whether the catalogue may be listed. A gateway that has never reached the cluster lists what Redis has. */

@@ -5,6 +5,7 @@ import io.bourse.wire.EventFrame;
 import org.agrona.DirectBuffer;
 
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** Records the progress of the event stream over time, to detect projections that lag behind. */
 public final class Freshness implements ClusterEventListener {
@@ -20,18 +21,28 @@ public final class Freshness implements ClusterEventListener {
     private long lastSampleNs;
     private long lastEventNs;
     private long firstSequence;
-    private long eventSequence;
+    private long logPosition;
+    private final AtomicLong eventSequence = new AtomicLong();
 
+    /** The lock and the clock are needed only once for all events of a log entry. */
     @Override
-    public synchronized void onEvent(final DirectBuffer buffer, final int offset, final int length) {
-        eventSequence = EventFrame.eventSequence(buffer, offset);
+    public void onEvent(final DirectBuffer buffer, final int offset, final int length) {
+        final long sequence = EventFrame.eventSequence(buffer, offset);
+        if (EventFrame.logPosition(buffer, offset) != logPosition) {
+            logPosition = EventFrame.logPosition(buffer, offset);
+            sample(sequence);
+        }
+        eventSequence.setRelease(sequence);
+    }
+
+    private synchronized void sample(final long sequence) {
         if (count == 0) {
-            firstSequence = eventSequence;
+            firstSequence = sequence;
         }
         final long nowNs = System.nanoTime();
         lastEventNs = nowNs;
         if (count == 0 || nowNs - lastSampleNs >= SAMPLE_NS) {
-            sequences[count % SAMPLES] = eventSequence;
+            sequences[count % SAMPLES] = sequence;
             timesNs[count % SAMPLES] = nowNs;
             lastSampleNs = nowNs;
             count++;
@@ -44,7 +55,7 @@ public final class Freshness implements ClusterEventListener {
         if (appliedEventSequence < firstSequence - 1) {
             return false;
         }
-        if (appliedEventSequence >= eventSequence) {
+        if (appliedEventSequence >= eventSequence.get()) {
             return true;
         }
         final long nowNs = System.nanoTime();
@@ -58,7 +69,7 @@ public final class Freshness implements ClusterEventListener {
     }
 
     /** Sequence of the newest event; 0 before the first. */
-    public synchronized long eventSequence() {
-        return eventSequence;
+    public long eventSequence() {
+        return eventSequence.get();
     }
 }

@@ -59,7 +59,7 @@ public final class ClientSessions implements AutoCloseable {
     private final Recordings recordings;
     private final MarketFeed markets;
     private final ClusterRequests requests;
-    private final EventLoopGroup loops;
+    private final EventLoops loops;
     private final Future<?> clusterChecks;
     private volatile long withoutClusterMs;
     /** When the gateway was last found to be cut off. */
@@ -71,15 +71,16 @@ public final class ClientSessions implements AutoCloseable {
      * @param reportMemory bytes for the newest reports, a power of two
      */
     public ClientSessions(
-        final ClusterAgent cluster, final ClusterTransport transport, final EventLoopGroup loops, final int reportMemory) {
+        final ClusterAgent cluster, final ClusterTransport transport, final EventLoops loops, final int reportMemory) {
         requests = cluster.requests();
         this.loops = loops;
         reports = new ReportLog(reportMemory);
         recordings = new Recordings(transport);
-        markets = new MarketFeed(transport::signal);
+        markets = new MarketFeed(transport::signal, reportMemory);
         final SessionEvents events = new SessionEvents(reports, recordings, registry, markets, requests.gatewayId());
         // Events in the stream take about as much room as their reports here.
-        cluster.clientSessionListener(events, reportMemory);
+        // Reports take nearly twice the bytes of their compact events.
+        cluster.clientSessionListener(events, reportMemory / 2);
         cluster.addEventListener(events::onCatalogueEvent);
         clusterChecks = loops.scheduleWithFixedDelay(this::checkCluster, 0, CLUSTER_CHECK_MS, TimeUnit.MILLISECONDS);
     }
@@ -152,6 +153,7 @@ public final class ClientSessions implements AutoCloseable {
     /**
      * Listens for connections of clients.
      *
+     * @param group                    serves the connections
      * @param address                  port 0 for any
      * @param option                   that sets the port, for the error message
      * @param connectionsPerAddressMax per client address
@@ -160,10 +162,10 @@ public final class ClientSessions implements AutoCloseable {
      * @throws ListeningPort.PortInUseException if the port is in use
      */
     public ListeningPort listen(
-        final EventLoops group, final InetSocketAddress address, final String option, final int connectionsPerAddressMax,
+        final EventLoopGroup group, final InetSocketAddress address, final String option, final int connectionsPerAddressMax,
         final SslContext tls, final Consumer<Channel> handlers) {
         final ConnectionLimiter limiter = new ConnectionLimiter(connectionsPerAddressMax);
-        return new ListeningPort(group, address, option, new ChannelInitializer<Channel>() {
+        return new ListeningPort(loops, group, address, option, new ChannelInitializer<Channel>() {
             @Override
             protected void initChannel(final Channel child) {
                 child.config().setOption(ChannelOption.SO_SNDBUF, SEND_BUFFER);

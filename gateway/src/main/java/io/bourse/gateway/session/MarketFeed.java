@@ -50,8 +50,8 @@ final class MarketFeed {
     /** Subscribers share a snapshot for this time, so that they cannot keep the thread busy. */
     private static final long SNAPSHOT_AGE_NS_MAX = TimeUnit.SECONDS.toNanos(1);
 
-    final ReportLog updates = new ReportLog(UPDATE_MEMORY);
-    final ReportLog trades = new ReportLog(TRADE_MEMORY);
+    final ReportLog updates;
+    final ReportLog trades;
     final SessionTable subscribers = new SessionTable();
 
     private final Queue<Request> requests = new ManyToOneConcurrentArrayQueue<>(REQUESTS_MAX);
@@ -68,7 +68,10 @@ final class MarketFeed {
     private State state = State.NO_BOOKS;
     private boolean isUsed;
 
-    MarketFeed(final Runnable wakeAgent) {
+    /** Neither log gets more than {@code memoryMax} bytes. */
+    MarketFeed(final Runnable wakeAgent, final int memoryMax) {
+        updates = new ReportLog(Math.min(UPDATE_MEMORY, memoryMax));
+        trades = new ReportLog(Math.min(TRADE_MEMORY, memoryMax));
         this.wakeAgent = wakeAgent;
     }
 

@@ -9,6 +9,7 @@ import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoopGroup;
 import io.netty.channel.WriteBufferWaterMark;
 
 import java.net.InetSocketAddress;
@@ -32,8 +33,15 @@ public final class ListeningPort implements AutoCloseable {
      */
     public ListeningPort(
         final EventLoops group, final InetSocketAddress address, final String option, final ChannelHandler connections) {
+        this(group, group, address, option, connections);
+    }
+
+    /** The same, with other loops for the connections than for the port. */
+    public ListeningPort(
+        final EventLoops group, final EventLoopGroup connectionLoops, final InetSocketAddress address, final String option,
+        final ChannelHandler connections) {
         final ChannelFuture bound = new ServerBootstrap()
-            .group(group)
+            .group(group, connectionLoops)
             .channelFactory(group.ports())
             .option(ChannelOption.SO_BACKLOG, ACCEPT_BACKLOG)
             .option(ChannelOption.SO_REUSEADDR, true)

@@ -11,7 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 class MarketFeedTest {
     @Test
     void shouldLoadNoBooksFromASnapshotWithoutOrders() {
-        final MarketFeed feed = new MarketFeed(() -> { });
+        final MarketFeed feed = new MarketFeed(() -> { }, 16 << 20);
         feed.request(1, BookDepth.ORDERS, 0, snapshot -> { });
         final ExpandableArrayBuffer event = new ExpandableArrayBuffer();
 
