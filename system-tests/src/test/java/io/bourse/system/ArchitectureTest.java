@@ -208,6 +208,8 @@ final class ArchitectureTest {
     void shouldLeaveThePackingOfResultsToTheirCodecs() {
         check(noClasses().that().doNotBelongToAnyOf(Registry.class, Accounts.class).should().callMethod(Outcome.class, "count")
             .orShould().callMethod(PackedResult.class, "count").orShould().callMethod(PackedResult.class, "subjectId"));
+        check(noClasses().that().resideInAPackage("io.bourse.gateway..").and().doNotBelongToAnyOf(Registry.class).should()
+            .callMethod(Outcome.class, "subjectId"));
     }
 
     @Test

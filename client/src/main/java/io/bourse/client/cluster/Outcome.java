@@ -121,22 +121,18 @@ public record Outcome(
     public record RejectedQuote(int instrumentId, Side side, ResultCode reason) {
     }
 
-    /** What a request to replace an order has done. */
-    public enum Replacement {
-        /** The original is cancelled, and the new order is entered. */
-        REPLACED,
-        /** The original is cancelled, but the new order was rejected. */
-        CANCELLED_ONLY,
-        /** Nothing has changed. */
-        REJECTED
+    /** The result of a request about one order. For a new list it describes the first order. */
+    public OrderResult order() {
+        return new OrderResult(subjectId, status, executedLots, executedQuote, remainingLots, timestampNs, fills, priceTicks,
+            selfTradePrevention);
     }
 
     /** The result of a request to replace an order. */
-    public Replacement replacement() {
+    public ReplaceResult replacement() {
         if (isOk()) {
-            return Replacement.REPLACED;
+            return new ReplaceResult.Replaced(order(), changes);
         }
-        return count > 0 ? Replacement.CANCELLED_ONLY : Replacement.REJECTED;
+        return count > 0 ? new ReplaceResult.CancelledOnly(code, changes) : new ReplaceResult.Rejected(code);
     }
 
     /** The number of orders that a mass cancel, a block or the cancel of a list has ended. */
@@ -144,9 +140,14 @@ public record Outcome(
         return count;
     }
 
-    /** The id of an order of a new list, by its index in the request. The id of the last one is also that of the list. */
-    public long listedOrderId(final int index) {
-        return subjectId - index;
+    /** The market that a command has defined or changed. */
+    public int instrumentId() {
+        return (int) subjectId;
+    }
+
+    /** The lowest maximum price that a market may have, after a change was rejected with PRICE_ABOVE_MAXIMUM. */
+    public long lowestMaxPriceTicks() {
+        return subjectId;
     }
 
     /** The kind that the exchange has after a declaration. */

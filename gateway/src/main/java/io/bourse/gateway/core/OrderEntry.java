@@ -3,7 +3,11 @@ package io.bourse.gateway.core;
 import io.bourse.client.OrderTypes;
 import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.client.cluster.NewOrder;
+import io.bourse.client.cluster.OrderResult;
 import io.bourse.client.cluster.Outcome;
+import io.bourse.client.cluster.ReplaceResult;
+import io.bourse.gateway.request.RequestError;
+import io.bourse.gateway.request.RequestErrors;
 import io.bourse.gateway.request.ServerCode;
 import io.bourse.persistence.query.ClientIdLocks;
 import io.bourse.persistence.query.History;
@@ -44,8 +48,8 @@ public final class OrderEntry {
     private final ClientIdLocks clientIdLocks;
     private final ReadYourWrites readYourWrites;
 
-    /** The outcome of a list, with the client's ids under which it was entered. */
-    public record EnteredList(Outcome outcome, String clientListId, List<OrderForm> forms) {
+    /** The first order of a list, with the client's ids under which it was entered. */
+    public record EnteredList(OrderResult first, String clientListId, List<OrderForm> forms) {
     }
 
     /** @param clientIdLocks null if a client order id may be used again after its order has ended */
@@ -58,17 +62,24 @@ public final class OrderEntry {
         this.readYourWrites = readYourWrites;
     }
 
-    /** Enters an order. Blocks only if its id has to be looked up; the future holds every failure of that. */
-    public CompletableFuture<Outcome> order(final long accountId, final OrderForm form) {
+    /** Enters an order, and blocks only if its id has to be looked up. The supplier waits for the result or throws its error. */
+    public Supplier<OrderResult> order(final long accountId, final OrderForm form) {
         final Supplier<CompletableFuture<Outcome>> send =
             () -> cluster.newOrder(accountId, form.instrument().instrumentId(), form.side(), form.order());
         final List<String> ids = idsToCheck(Stream.of(form.order().clientOrderId()));
         if (ids.isEmpty()) {
-            return send.get();
+            final CompletableFuture<Outcome> sent = send.get();
+            return () -> RequestErrors.awaitOk(sent).order();
         }
-        return CompletableFuture.supplyAsync(() -> alone(accountId, ids, () -> earlier(accountId, form)
-            .map(entry -> entry.order().terms().orderListId() == 0 && isSame(form, entry, true) ? first(entry) : duplicate())
-            .orElseGet(() -> send.get().join())), Runnable::run);
+        try {
+            final OrderResult result = alone(accountId, ids, () -> earlier(accountId, form).map(entry -> repeated(entry, form))
+                .orElseGet(() -> RequestErrors.awaitOk(send.get()).order()));
+            return () -> result;
+        } catch (final RuntimeException failure) {
+            return () -> {
+                throw failure;
+            };
+        }
     }
 
     /**
@@ -76,11 +87,11 @@ public final class OrderEntry {
      *
      * @param originalOrderId the order that these ids name now
      */
-    public Outcome replace(
+    public ReplaceResult replace(
         final long accountId, final long orderId, final String clientOrderId, final long originalOrderId, final int mode,
         final OrderForm form) {
-        final Supplier<Outcome> send =
-            () -> cluster.replaceOrder(accountId, orderId, clientOrderId, mode, form.order()).join();
+        final Supplier<ReplaceResult> send =
+            () -> cluster.replaceOrder(accountId, orderId, clientOrderId, mode, form.order()).join().replacement();
         final List<String> ids = idsToCheck(Stream.of(form.order().clientOrderId()));
         if (ids.isEmpty()) {
             return send.get();
@@ -91,7 +102,10 @@ public final class OrderEntry {
             final boolean isRepeat = !(isOriginal && entry.order().isOpen()) &&
                 isSame(form, entry, (mode & ClusterRequests.REPLACE_KEEP_TOTAL) == 0) &&
                 orders().hasReplaced(entry.order(), orderId, clientOrderId);
-            return isRepeat ? first(entry) : isOriginal ? send.get() : duplicate();
+            if (isRepeat) {
+                return new ReplaceResult.Replaced(first(entry), List.of());
+            }
+            return isOriginal ? send.get() : new ReplaceResult.Rejected(ResultCode.DUPLICATE_CLIENT_ORDER_ID);
         }).orElseGet(send));
     }
 
@@ -103,8 +117,8 @@ public final class OrderEntry {
     public EnteredList list(final long accountId, final OrderListType type, final String clientListId,
         final List<OrderForm> forms) {
         final List<ClusterRequests.ListedOrder> listed = forms.stream().map(OrderForm::listed).toList();
-        final Supplier<EnteredList> send = () -> new EnteredList(cluster
-            .newOrderList(accountId, forms.getFirst().instrument().instrumentId(), type, clientListId, listed).join(),
+        final Supplier<EnteredList> send = () -> new EnteredList(RequestErrors.awaitOk(cluster
+            .newOrderList(accountId, forms.getFirst().instrument().instrumentId(), type, clientListId, listed)).order(),
             clientListId, forms);
         final List<String> ids =
             idsToCheck(Stream.concat(Stream.ofNullable(clientListId), forms.stream().map(form -> form.order().clientOrderId())));
@@ -118,8 +132,15 @@ public final class OrderEntry {
                     .map(entry -> entry.order().terms().orderListId()));
             return listId.map(id -> orders().lists(accountId, List.of(id)).stream().findFirst()
                 .flatMap(list -> repeated(list, type, forms))
-                .orElseGet(() -> new EnteredList(duplicate(), clientListId, forms))).orElseGet(send);
+                .orElseThrow(OrderEntry::duplicate)).orElseGet(send);
         });
+    }
+
+    private static OrderResult repeated(final Entry entry, final OrderForm form) {
+        if (entry.order().terms().orderListId() == 0 && isSame(form, entry, true)) {
+            return first(entry);
+        }
+        throw duplicate();
     }
 
     private Optional<EnteredList> repeated(final OrderListRow list, final OrderListType type, final List<OrderForm> forms) {
@@ -194,21 +215,18 @@ public final class OrderEntry {
         };
     }
 
-    private static Outcome first(final Entry entry) {
+    private static OrderResult first(final Entry entry) {
         final OrderRow order = entry.order();
         final boolean hasEndedOnEntry = !order.isOpen() && order.updatedNs() == order.timestampNs() &&
             order.executedLots() == entry.executedLots() && order.terms().triggeredNs() == 0;
         final OrderStatus status = hasEndedOnEntry ? order.status() :
             entry.executedLots() == 0 ? OrderStatus.NEW : OrderStatus.PARTIALLY_FILLED;
-        return new Outcome(ResultCode.OK, order.orderId(), status, entry.executedLots(), entry.executedQuote(),
-            Math.max(0, entry.quantityLots() - entry.executedLots() - entry.preventedLots()), 0, 0, 0, order.timestampNs(), 0,
-            List.of(), entry.priceTicks(), List.of(), List.of(),
-            SelfTradePrevention.valueOf(order.terms().selfTradePrevention()));
+        return new OrderResult(order.orderId(), status, entry.executedLots(), entry.executedQuote(),
+            Math.max(0, entry.quantityLots() - entry.executedLots() - entry.preventedLots()), order.timestampNs(),
+            List.of(), entry.priceTicks(), SelfTradePrevention.valueOf(order.terms().selfTradePrevention()));
     }
 
-    private static Outcome duplicate() {
-        return new Outcome(
-            ResultCode.DUPLICATE_CLIENT_ORDER_ID, 0, OrderStatus.REJECTED, 0, 0, 0, 0, 0, 0, 0, 0, List.of(), 0, List.of(),
-                List.of(), null);
+    private static RequestError duplicate() {
+        return RequestErrors.of(ResultCode.DUPLICATE_CLIENT_ORDER_ID);
     }
 }

@@ -3,7 +3,7 @@ package io.bourse.gateway.core;
 import io.bourse.client.Instrument;
 import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.client.cluster.NewOrder;
-import io.bourse.client.cluster.Outcome;
+import io.bourse.client.cluster.OrderResult;
 import io.bourse.gateway.request.Field;
 import io.bourse.gateway.request.OrderField;
 import io.bourse.gateway.request.RequestCode;
@@ -71,9 +71,9 @@ public record OrderForm(Instrument instrument, Side side, NewOrder order) {
     }
 
     /** The order as it was entered, with the mode of self-trade prevention that the engine has given it. */
-    public NewOrder entered(final Outcome outcome) {
-        if (outcome.selfTradePrevention() != null) {
-            return order.withSelfTradePrevention(outcome.selfTradePrevention());
+    public NewOrder entered(final OrderResult result) {
+        if (result.selfTradePrevention() != null) {
+            return order.withSelfTradePrevention(result.selfTradePrevention());
         }
         final boolean isAllowed = order.selfTradePrevention() == SelfTradePrevention.ALLOW;
         return isAllowed ? order.withSelfTradePrevention(SelfTradePrevention.NONE) : order;

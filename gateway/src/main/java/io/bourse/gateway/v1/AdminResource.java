@@ -97,7 +97,7 @@ public final class AdminResource {
             bounds.checkReference(definition.band().referencePriceTicks());
         }
         final Changed answer = done(outcome, "Defined Market", symbol);
-        catalogue.awaitInstrument((int) outcome.subjectId());
+        catalogue.awaitInstrument(outcome.instrumentId());
         return answer;
     }
 
@@ -237,7 +237,7 @@ public final class AdminResource {
             new MarketBounds(instrument, maxTicks, rules).check(true);
         } else if (outcome.code() == ResultCode.PRICE_ABOVE_MAXIMUM) {
             throw TradingCode.INVALID_DEFINITION.error("The field max_price must be at least " +
-                instrument.priceText(outcome.subjectId()) + ", the higher of the last price and the reference price.");
+                instrument.priceText(outcome.lowestMaxPriceTicks()) + ", the higher of the last price and the reference price.");
         }
         return outcome;
     }
@@ -306,7 +306,7 @@ public final class AdminResource {
 
     private static Changed done(final Outcome outcome, final String status, final String symbol) {
         RequestErrors.requireOk(outcome.code());
-        return new Changed(status, symbol, outcome.subjectId());
+        return new Changed(status, symbol, outcome.instrumentId());
     }
 
     static String symbol(final Parameters parameters, final String pattern) {

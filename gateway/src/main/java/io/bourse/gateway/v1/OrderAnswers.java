@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.bourse.client.Asset;
 import io.bourse.client.Instrument;
 import io.bourse.client.cluster.NewOrder;
+import io.bourse.client.cluster.OrderResult;
 import io.bourse.client.cluster.Outcome;
 import io.bourse.gateway.core.OrderForm;
 import io.bourse.gateway.http.HttpCall;
@@ -44,12 +45,12 @@ final class OrderAnswers {
         String executedQuoteQuantity, String remainingQuantity, long timestamp, List<Fill> fills) {
 
         static State of(
-            final String status, final HttpCall call, final Instrument instrument, final Side side, final Outcome outcome) {
-            return new State(status, Long.toString(outcome.subjectId()), call.principal().userId(), instrument.symbol(),
-                side.name(), outcome.status().name(), instrument.quantityText(outcome.executedLots()),
-                instrument.quoteText(outcome.executedQuote()), instrument.quantityText(outcome.remainingLots()),
-                TimeUnit.NANOSECONDS.toMillis(outcome.timestampNs()),
-                outcome.fills().stream().map(fill -> Fill.of(instrument, side, fill)).toList());
+            final String status, final HttpCall call, final Instrument instrument, final Side side, final OrderResult result) {
+            return new State(status, Long.toString(result.orderId()), call.principal().userId(), instrument.symbol(),
+                side.name(), result.status().name(), instrument.quantityText(result.executedLots()),
+                instrument.quoteText(result.executedQuote()), instrument.quantityText(result.remainingLots()),
+                TimeUnit.NANOSECONDS.toMillis(result.timestampNs()),
+                result.fills().stream().map(fill -> Fill.of(instrument, side, fill)).toList());
         }
     }
 
@@ -66,12 +67,12 @@ final class OrderAnswers {
         @JsonUnwrapped State state, @OrNull String clientOrderId, @OrMissing String price, String orderType,
         String timeInForce) implements OfEntry {
 
-        static Entered of(final String status, final HttpCall call, final OrderForm form, final Outcome outcome) {
+        static Entered of(final String status, final HttpCall call, final OrderForm form, final OrderResult result) {
             final NewOrder order = form.order();
-            final boolean isPriced = order.entry().pricing() != Pricing.FIXED && outcome.priceTicks() != 0;
-            return new Entered(State.of(status, call, form.instrument(), form.side(), outcome),
+            final boolean isPriced = order.entry().pricing() != Pricing.FIXED && result.priceTicks() != 0;
+            return new Entered(State.of(status, call, form.instrument(), form.side(), result),
                 order.clientOrderId().isEmpty() ? null : order.clientOrderId(),
-                isPriced ? form.instrument().priceText(outcome.priceTicks()) : null, order.type().name(),
+                isPriced ? form.instrument().priceText(result.priceTicks()) : null, order.type().name(),
                 order.timeInForce().name());
         }
     }

@@ -2,6 +2,7 @@ package io.bourse.gateway.v1;
 
 import io.bourse.client.Instrument;
 import io.bourse.client.cluster.ClusterRequests;
+import io.bourse.client.cluster.OrderResult;
 import io.bourse.client.cluster.Outcome;
 import io.bourse.gateway.core.Catalogue;
 import io.bourse.gateway.core.OrderEntry;
@@ -11,7 +12,6 @@ import io.bourse.gateway.http.Route;
 import io.bourse.gateway.request.Field;
 import io.bourse.gateway.request.OrNull;
 import io.bourse.gateway.request.Parameters;
-import io.bourse.gateway.request.RequestErrors;
 import io.bourse.gateway.request.TradingCode;
 import io.bourse.schema.OrderListType;
 
@@ -61,8 +61,7 @@ public final class OrderListResource {
         final List<OrderForm> forms = orders.stream().map(order -> OrderFields.read(order, instrument)).toList();
         final OrderEntry.EnteredList list =
             orderEntry.list(call.principal().accountId(), type, clientListId, forms);
-        RequestErrors.requireOk(list.outcome().code());
-        return entered(type, list.clientListId(), list.forms(), list.outcome());
+        return entered(type, list.clientListId(), list.forms(), list.first());
     }
 
     private static OrderListType type(final String text) {
@@ -76,17 +75,17 @@ public final class OrderListResource {
 
     /** The orders have consecutive ids; the first order has the highest. */
     private static Entered entered(
-        final OrderListType type, final String clientListId, final List<OrderForm> forms, final Outcome outcome) {
+        final OrderListType type, final String clientListId, final List<OrderForm> forms, final OrderResult result) {
         final List<Listed> orders = new ArrayList<>();
         for (int i = 0; i < forms.size(); i++) {
             final OrderForm form = forms.get(i);
             final String clientOrderId = form.order().clientOrderId();
-            orders.add(new Listed(Long.toString(outcome.listedOrderId(i)), clientOrderId.isEmpty() ? null : clientOrderId,
-                form.side().name(), form.order().type().name(), i == 0 ? outcome.status().name() : "NEW"));
+            orders.add(new Listed(Long.toString(result.listedOrderId(i)), clientOrderId.isEmpty() ? null : clientOrderId,
+                form.side().name(), form.order().type().name(), i == 0 ? result.status().name() : "NEW"));
         }
-        return new Entered("Created Order List", Long.toString(outcome.listedOrderId(forms.size() - 1)), clientListId,
+        return new Entered("Created Order List", Long.toString(result.listedOrderId(forms.size() - 1)), clientListId,
             type.name(),
-            forms.getFirst().instrument().symbol(), orders, TimeUnit.NANOSECONDS.toMillis(outcome.timestampNs()));
+            forms.getFirst().instrument().symbol(), orders, TimeUnit.NANOSECONDS.toMillis(result.timestampNs()));
     }
 
     private Cancelled cancel(final HttpCall call) {

@@ -3,7 +3,9 @@ package io.bourse.gateway.v1;
 import io.bourse.client.Instrument;
 import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.client.cluster.ClusterRequests.OrderPage;
+import io.bourse.client.cluster.OrderResult;
 import io.bourse.client.cluster.Outcome;
+import io.bourse.client.cluster.ReplaceResult;
 import io.bourse.gateway.core.Catalogue;
 import io.bourse.gateway.core.OrderEntry;
 import io.bourse.gateway.core.OrderForm;
@@ -30,6 +32,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import static io.bourse.gateway.http.Answering.one;
@@ -83,8 +86,8 @@ public final class OrderResource {
     static Sent<Entered> enter(
         final OrderEntry orderEntry, final HttpCall call, final Instrument instrument, final Parameters parameters) {
         final OrderForm form = OrderFields.read(parameters, instrument);
-        final CompletableFuture<Outcome> command = orderEntry.order(call.principal().accountId(), form);
-        return () -> Entered.of("Created Order", call, form, awaitOk(command));
+        final Supplier<OrderResult> result = orderEntry.order(call.principal().accountId(), form);
+        return () -> Entered.of("Created Order", call, form, result.get());
     }
 
     private ShownOrder show(final HttpCall call) {
@@ -123,7 +126,7 @@ public final class OrderResource {
             final Outcome outcome = awaitOk(command);
             final Outcome.Change change = outcome.change().orElseThrow();
             // A quantity that is already executed closes the order, which keeps its terms.
-            return new Amended(State.of("Amended Order", call, instrument, side, outcome),
+            return new Amended(State.of("Amended Order", call, instrument, side, outcome.order()),
                 instrument.priceText(change.priceTicks()), instrument.quantityText(change.quantityLots()));
         };
     }
@@ -135,9 +138,17 @@ public final class OrderResource {
         final Original original = original(call, id);
         final OrderForm form =
             OrderFields.read(parameters, original.instrument, original.side, parameters.text("new_client_order_id"));
-        final Outcome outcome =
+        final ReplaceResult result =
             orderEntry.replace(call.principal().accountId(), id.orderId(), id.clientOrderId(), original.orderId, mode, form);
-        return replaced(call, original, form, outcome);
+        return switch (result) {
+            case final ReplaceResult.Replaced it ->
+                new Replaced(Entered.of("Replaced Order", call, form, it.order()), Long.toString(original.orderId));
+            case final ReplaceResult.CancelledOnly it -> {
+                final RequestError error = RequestErrors.of(it.reason());
+                throw error.code().error(error.getMessage() + " The original order is cancelled.");
+            }
+            case final ReplaceResult.Rejected it -> throw RequestErrors.of(it.reason());
+        };
     }
 
     private static int mode(final Parameters parameters) {
@@ -148,15 +159,6 @@ public final class OrderResource {
         };
         return mode | (Boolean.parseBoolean(parameters.text("keep_total")) ? ClusterRequests.REPLACE_KEEP_TOTAL : 0) |
             (Boolean.parseBoolean(parameters.text("only_unfilled")) ? ClusterRequests.REPLACE_ONLY_UNFILLED : 0);
-    }
-
-    private static Replaced replaced(final HttpCall call, final Original original, final OrderForm form, final Outcome outcome) {
-        if (outcome.replacement() == Outcome.Replacement.CANCELLED_ONLY) {
-            final RequestError error = RequestErrors.of(outcome.code());
-            throw error.code().error(error.getMessage() + " The original order is cancelled.");
-        }
-        RequestErrors.requireOk(outcome.code());
-        return new Replaced(Entered.of("Replaced Order", call, form, outcome), Long.toString(original.orderId));
     }
 
     private Cancelled cancel(final HttpCall call) {
@@ -172,7 +174,7 @@ public final class OrderResource {
             final Outcome outcome = awaitOk(command);
             final Optional<Instrument> market =
                 outcome.change().map(change -> catalogue.instrument(change.instrumentId()));
-            return new Cancelled(Long.toString(outcome.subjectId()), "Cancelled Order",
+            return new Cancelled(Long.toString(outcome.order().orderId()), "Cancelled Order",
                 market.map(it -> it.quantityText(outcome.executedLots())).orElse(null),
                 market.map(it -> it.quoteText(outcome.executedQuote())).orElse(null));
         };

@@ -5,6 +5,7 @@ import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.client.cluster.ClusterRequests.OpenOrder;
 import io.bourse.client.cluster.ClusterRequests.OrderPage;
 import io.bourse.client.cluster.Outcome;
+import io.bourse.client.cluster.ReplaceResult;
 import io.bourse.gateway.core.Catalogue;
 import io.bourse.gateway.core.OpenOrders;
 import io.bourse.gateway.core.OrderEntry;
@@ -102,7 +103,7 @@ public final class OrderEndpoints {
 
     private HttpAnswer enter(final Call call, final OrderForm form) {
         return HttpAnswer.ok(OrderTexts.created(
-            call.form().text("newOrderRespType"), form, awaitOk(orderEntry.order(call.accountId(), form))));
+            call.form().text("newOrderRespType"), form, orderEntry.order(call.accountId(), form).get()));
     }
 
     private HttpAnswer show(final Call call) {
@@ -148,13 +149,13 @@ public final class OrderEndpoints {
             cancelIds.onRefused(List.of(order));
         }
         RequestErrors.requireOk(outcome.code());
-        return cancelled(instrument, order, outcome, outcome.executedQuote(), cancelId);
+        return cancelled(instrument, order, outcome.changes(), outcome.executedQuote(), cancelId);
     }
 
     private static HttpAnswer cancelled(
-        final Instrument instrument, final OpenOrder read, final Outcome outcome, final long executedQuote,
+        final Instrument instrument, final OpenOrder read, final List<Outcome.Change> changes, final long executedQuote,
         final String cancelId) {
-        final Outcome.Change change = outcome.changes().stream()
+        final Outcome.Change change = changes.stream()
             .filter(each -> each.orderId() == read.orderId() && each.isCancelled()).findFirst().orElseThrow();
         return HttpAnswer.ok(OrderTexts.named(OrderTexts.cancelled(instrument, read, change, executedQuote), cancelId));
     }
@@ -219,17 +220,25 @@ public final class OrderEndpoints {
     /** One command, so that no fill can come between the check and the cancel. */
     private HttpAnswer replaceUnfilled(final Call call, final OpenOrder order, final OrderForm form, final String cancelId) {
         cancelIds.begin(List.of(order), cancelId);
-        final Outcome outcome = orderEntry.replace(call.accountId(), order.orderId(), "", order.orderId(),
+        final ReplaceResult result = orderEntry.replace(call.accountId(), order.orderId(), "", order.orderId(),
             ClusterRequests.REPLACE_CANCEL_REGARDLESS | ClusterRequests.REPLACE_ONLY_UNFILLED, form);
-        final Replacement.Step created = Replacement.attempt(() -> {
-            RequestErrors.requireOk(outcome.code());
-            return HttpAnswer.ok(OrderTexts.created(call.form().text("newOrderRespType"), form, outcome));
+        return switch (result) {
+            case final ReplaceResult.Replaced it -> Replacement.answer(
+                Replacement.attempt(() -> cancelled(form.instrument(), order, it.changes(), 0, cancelId)), Replacement.attempt(
+                    () -> HttpAnswer.ok(OrderTexts.created(call.form().text("newOrderRespType"), form, it.order()))));
+            case final ReplaceResult.CancelledOnly it -> Replacement.answer(
+                Replacement.attempt(() -> cancelled(form.instrument(), order, it.changes(), 0, cancelId)), failed(it.reason()));
+            case final ReplaceResult.Rejected it -> {
+                cancelIds.onRefused(List.of(order));
+                yield Replacement.answer(failed(it.reason()), Replacement.NOT_ATTEMPTED);
+            }
+        };
+    }
+
+    private static Replacement.Step failed(final ResultCode reason) {
+        return Replacement.attempt(() -> {
+            throw RequestErrors.of(reason);
         });
-        if (outcome.replacement() == Outcome.Replacement.REJECTED) {
-            cancelIds.onRefused(List.of(order));
-            return Replacement.answer(created, Replacement.NOT_ATTEMPTED);
-        }
-        return Replacement.answer(Replacement.attempt(() -> cancelled(form.instrument(), order, outcome, 0, cancelId)), created);
     }
 
     static RequestError restricted() {

@@ -4,6 +4,7 @@ import io.bourse.client.Instrument;
 import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.client.cluster.ClusterRequests.OpenOrder;
 import io.bourse.client.cluster.ClusterRequests.OrderPage;
+import io.bourse.client.cluster.OrderResult;
 import io.bourse.client.cluster.Outcome;
 import io.bourse.gateway.core.Catalogue;
 import io.bourse.gateway.core.OpenOrders;
@@ -13,7 +14,6 @@ import io.bourse.gateway.core.ReadYourWrites;
 import io.bourse.gateway.http.HttpAnswer;
 import io.bourse.gateway.http.RateLimits;
 import io.bourse.gateway.request.Json;
-import io.bourse.gateway.request.RequestErrors;
 import io.bourse.gateway.request.TradingCode;
 import io.bourse.gateway.users.Users.Scope;
 import io.bourse.gateway.v3.CompatibleApi.Endpoint;
@@ -21,9 +21,7 @@ import io.bourse.persistence.query.History;
 import io.bourse.persistence.query.History.OrderListRow;
 import io.bourse.persistence.query.StoredOrders;
 import io.bourse.schema.OrderListType;
-import io.bourse.schema.OrderStatus;
 import io.bourse.schema.OrderType;
-import io.bourse.schema.ResultCode;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -131,29 +129,26 @@ public final class OrderListEndpoints {
         return limits.counting(call.principal(), forms.size(), () -> {
             final OrderEntry.EnteredList list =
                 orderEntry.list(call.accountId(), type, clientListId, forms.stream().map(call::inSession).toList());
-            RequestErrors.requireOk(list.outcome().code());
             return HttpAnswer.ok(
-                created(call.form().text("newOrderRespType"), type, list.clientListId(), list.forms(), list.outcome()));
+                created(call.form().text("newOrderRespType"), type, list.clientListId(), list.forms(), list.first()));
         });
     }
 
     /** The answer to a new list: the first order in its present state, the others as they were entered. */
     private static Map<String, Object> created(
         final String kind, final OrderListType type, final String clientListId, final List<OrderForm> forms,
-        final Outcome outcome) {
-        final long listId = outcome.listedOrderId(forms.size() - 1);
+        final OrderResult result) {
+        final long listId = result.listedOrderId(forms.size() - 1);
         final List<Map<String, Object>> reports = new ArrayList<>();
         for (int i = 0; i < forms.size(); i++) {
             final OrderForm form = forms.get(i);
-            final Map<String, Object> report = OrderTexts.created(kind, form, i == 0 ? outcome :
-                new Outcome(ResultCode.OK, outcome.listedOrderId(i), OrderStatus.NEW, 0, 0, form.order().quantityLots(), 0, 0, 0,
-                    outcome.timestampNs(), outcome.eventSequence(), List.of(), 0, List.of(), List.of(),
-                    outcome.selfTradePrevention()));
+            final Map<String, Object> report =
+                OrderTexts.created(kind, form, i == 0 ? result : result.listed(i, form.order().quantityLots()));
             report.put("orderListId", listId);
             reports.add(report);
         }
         final Map<String, Object> list = list(forms.getFirst().instrument(), listId, type.name(), true, clientListId,
-            TimeUnit.NANOSECONDS.toMillis(outcome.timestampNs()), reports);
+            TimeUnit.NANOSECONDS.toMillis(result.timestampNs()), reports);
         list.put("orderReports", reports);
         return list;
     }

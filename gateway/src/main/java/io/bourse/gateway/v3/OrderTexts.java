@@ -4,6 +4,7 @@ import io.bourse.client.Asset;
 import io.bourse.client.Instrument;
 import io.bourse.client.cluster.ClusterRequests.OpenOrder;
 import io.bourse.client.cluster.NewOrder;
+import io.bourse.client.cluster.OrderResult;
 import io.bourse.client.cluster.Outcome;
 import io.bourse.gateway.core.OrderForm;
 import io.bourse.gateway.request.Json;
@@ -22,27 +23,27 @@ final class OrderTexts {
     }
 
     /** A new order in the requested kind of answer: ACK, RESULT, or FULL for null. */
-    static Map<String, Object> created(final String kind, final OrderForm form, final Outcome outcome) {
-        final NewOrder order = form.entered(outcome);
+    static Map<String, Object> created(final String kind, final OrderForm form, final OrderResult result) {
+        final NewOrder order = form.entered(result);
         final Instrument instrument = form.instrument();
-        final long timeMs = TimeUnit.NANOSECONDS.toMillis(outcome.timestampNs());
+        final long timeMs = TimeUnit.NANOSECONDS.toMillis(result.timestampNs());
         final Map<String, Object> answer = Json.object(
-            "symbol", MarketEndpoints.symbol(instrument), "orderId", outcome.subjectId(), "orderListId", -1,
+            "symbol", MarketEndpoints.symbol(instrument), "orderId", result.orderId(), "orderListId", -1,
             "clientOrderId", order.clientOrderId(), "transactTime", timeMs);
         if ("ACK".equals(kind)) {
             return answer;
         }
-        final OrderRow row = row(new OpenOrder(outcome.subjectId(), instrument.instrumentId(), form.side(), order,
-            outcome.executedLots(), outcome.executedQuote(), 0, outcome.remainingLots(), outcome.timestampNs(), 0, false),
-            outcome.status());
+        final OrderRow row = row(new OpenOrder(result.orderId(), instrument.instrumentId(), form.side(), order,
+            result.executedLots(), result.executedQuote(), 0, result.remainingLots(), result.timestampNs(), 0, false),
+            result.status());
         answer.putAll(state(instrument, row));
         answer.put("workingTime", order.stopPriceTicks() == 0 && order.trailingDeltaBasisPoints() == 0 ? timeMs : -1);
-        if (order.entry().pricing() != Pricing.FIXED && outcome.priceTicks() != 0) {
-            final String price = Spelling.price(instrument, outcome.priceTicks());
+        if (order.entry().pricing() != Pricing.FIXED && result.priceTicks() != 0) {
+            final String price = Spelling.price(instrument, result.priceTicks());
             answer.putAll(Json.object("price", price, "pegPriceType", order.entry().pricing().name(), "peggedPrice", price));
         }
         if (!"RESULT".equals(kind)) {
-            answer.put("fills", outcome.fills().stream().map(fill -> {
+            answer.put("fills", result.fills().stream().map(fill -> {
                 final Asset feeAsset = instrument.feeAsset(fill.feeAssetId(), form.side() == Side.BUY);
                 return Json.object(
                     "price", Spelling.price(instrument, fill.priceTicks()), "qty",
