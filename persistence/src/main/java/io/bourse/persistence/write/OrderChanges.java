@@ -1,7 +1,5 @@
 package io.bourse.persistence.write;
 
-import io.bourse.client.OrderTypes;
-import io.bourse.persistence.database.LabelColumns;
 import io.bourse.persistence.jooq.Routines;
 import io.bourse.persistence.jooq.enums.CloseReason;
 import io.bourse.persistence.jooq.enums.OrderStatus;
@@ -20,11 +18,9 @@ import io.bourse.schema.ReplaceOrderDecoder;
 import io.bourse.schema.ResultCode;
 import io.bourse.schema.TradeDecoder;
 import io.bourse.wire.LabelTail;
-import io.bourse.wire.OrderLabel;
 import io.bourse.wire.PackedAscii;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.jooq.DSLContext;
-import org.jooq.TableField;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -33,9 +29,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
-import static io.bourse.persistence.jooq.Tables.ORDERS;
 import static io.bourse.persistence.jooq.Tables.ORDER_AMENDMENTS;
 
 /**
@@ -43,18 +37,9 @@ import static io.bourse.persistence.jooq.Tables.ORDER_AMENDMENTS;
  * update for each older order.
  */
 final class OrderChanges {
-    private static final List<OrderLabel> LABELS = List.of(OrderLabel.values());
-
     private final Long2ObjectHashMap<OrderChange> changeByOrderId = new Long2ObjectHashMap<>();
     private final List<OrderChange> changes = new ArrayList<>();
-    private final CopyRows newRows = new CopyRows(Stream.concat(Stream.of(
-        ORDERS.ORDER_ID, ORDERS.ACCOUNT_ID, ORDERS.INSTRUMENT_ID, ORDERS.CLIENT_ORDER_ID, ORDERS.SIDE, ORDERS.ORDER_TYPE,
-        ORDERS.TIME_IN_FORCE, ORDERS.PRICE_TICKS, ORDERS.QUANTITY_LOTS, ORDERS.QUOTE_AMOUNT, ORDERS.STOP_PRICE_TICKS,
-        ORDERS.TRAILING_DELTA_BASIS_POINTS, ORDERS.TRIGGERED_NS, ORDERS.DISPLAY_LOTS, ORDERS.EXPIRE_TIME_NS,
-        ORDERS.SELF_TRADE_PREVENTION, ORDERS.SESSION_ID, ORDERS.CANCEL_ON_DISCONNECT, ORDERS.ORDER_LIST_ID, ORDERS.EXECUTED_LOTS,
-        ORDERS.EXECUTED_QUOTE, ORDERS.PREVENTED_LOTS, ORDERS.STATUS, ORDERS.CLOSE_REASON, ORDERS.TIMESTAMP_NS,
-        ORDERS.UPDATED_NS, ORDERS.ENTRY_PRICE_TICKS, ORDERS.ENTRY_QUANTITY_LOTS),
-        LABELS.stream().map(LabelColumns::of)).toArray(TableField<?, ?>[]::new));
+    private final OrderRows newRows = new OrderRows();
     private final CopyRows amendments = new CopyRows(ORDER_AMENDMENTS.ORDER_ID, ORDER_AMENDMENTS.EVENT_SEQUENCE,
         ORDER_AMENDMENTS.PRICE_TICKS, ORDER_AMENDMENTS.QUANTITY_LOTS, ORDER_AMENDMENTS.TIMESTAMP_NS);
     private final Map<Long, String> newNames = new TreeMap<>();
@@ -191,7 +176,7 @@ final class OrderChanges {
         newRows.clear();
         for (final OrderChange change : changes) {
             if (change.began) {
-                putRow(change);
+                newRows.add(change);
             }
         }
         newRows.write(connection);
@@ -239,41 +224,6 @@ final class OrderChanges {
             oldCount++;
         }
         return change;
-    }
-
-    private void putRow(final OrderChange change) {
-        newRows.row()
-            .putLong(change.orderId)
-            .putLong(change.accountId)
-            .putInt(change.instrumentId)
-            .putAscii(change.clientOrderId)
-            .putAscii(change.side)
-            .putAscii(OrderTypes.withLimit(change.orderType, change.priceTicks).name())
-            .putAscii(change.timeInForce)
-            .putLong(change.priceTicks)
-            .putLong(change.quantityLots)
-            .putLong(change.quoteAmount)
-            .putLong(change.stopPriceTicks)
-            .putInt(change.trailingDeltaBasisPoints)
-            .putLong(change.triggeredNs)
-            .putLong(change.displayLots)
-            .putLong(change.expireTimeNs)
-            .putAscii(change.selfTradePrevention)
-            .putLong(change.sessionId)
-            .putBoolean(change.cancelOnDisconnect)
-            .putLongOrNull(change.orderListId)
-            .putLong(change.executedLots)
-            .putLong(change.executedQuote)
-            .putLong(change.preventedLots)
-            .putAscii(change.status.getLiteral())
-            .putAscii(change.reason == null ? null : change.reason.getLiteral())
-            .putLong(change.timestampNs)
-            .putLong(change.updatedNs)
-            .putLong(change.entryPriceTicks)
-            .putLong(change.entryQuantityLots);
-        for (final OrderLabel label : LABELS) {
-            newRows.putLongOrNull(change.labels.getOrDefault(label, 0L));
-        }
     }
 
     private void writeOld(final DSLContext dsl) {

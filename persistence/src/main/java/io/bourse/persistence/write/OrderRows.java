@@ -1,0 +1,63 @@
+package io.bourse.persistence.write;
+
+import io.bourse.client.OrderTypes;
+import io.bourse.persistence.database.LabelColumns;
+import io.bourse.wire.OrderLabel;
+import org.jooq.TableField;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.stream.Stream;
+
+import static io.bourse.persistence.jooq.Tables.ORDERS;
+
+/** The rows of new orders. Most leave out the columns of rare terms, because a default costs PostgreSQL less than a value. */
+final class OrderRows {
+    private static final List<OrderLabel> LABELS = List.of(OrderLabel.values());
+    private static final List<TableField<?, ?>> COMMON = List.of(
+        ORDERS.ORDER_ID, ORDERS.ACCOUNT_ID, ORDERS.INSTRUMENT_ID, ORDERS.CLIENT_ORDER_ID, ORDERS.SIDE, ORDERS.ORDER_TYPE,
+        ORDERS.TIME_IN_FORCE, ORDERS.PRICE_TICKS, ORDERS.QUANTITY_LOTS, ORDERS.QUOTE_AMOUNT, ORDERS.SELF_TRADE_PREVENTION,
+        ORDERS.SESSION_ID, ORDERS.CANCEL_ON_DISCONNECT, ORDERS.EXECUTED_LOTS, ORDERS.EXECUTED_QUOTE, ORDERS.STATUS,
+        ORDERS.CLOSE_REASON, ORDERS.TIMESTAMP_NS, ORDERS.UPDATED_NS, ORDERS.ENTRY_PRICE_TICKS, ORDERS.ENTRY_QUANTITY_LOTS);
+    private static final List<TableField<?, ?>> RARE = List.of(
+        ORDERS.STOP_PRICE_TICKS, ORDERS.TRAILING_DELTA_BASIS_POINTS, ORDERS.TRIGGERED_NS, ORDERS.DISPLAY_LOTS,
+        ORDERS.EXPIRE_TIME_NS, ORDERS.ORDER_LIST_ID, ORDERS.PREVENTED_LOTS);
+
+    private final CopyRows plain = new CopyRows(COMMON.toArray(TableField<?, ?>[]::new));
+    private final CopyRows complete = new CopyRows(Stream.of(COMMON, RARE, LABELS.stream().map(LabelColumns::of).toList())
+        .flatMap(List::stream).toArray(TableField<?, ?>[]::new));
+
+    void clear() {
+        plain.clear();
+        complete.clear();
+    }
+
+    void add(final OrderChange order) {
+        final long rareTerms = order.stopPriceTicks | order.trailingDeltaBasisPoints | order.triggeredNs | order.displayLots |
+            order.expireTimeNs | order.orderListId | order.preventedLots;
+        if (rareTerms == 0 && order.labels.isEmpty()) {
+            putCommon(plain, order);
+            return;
+        }
+        putCommon(complete, order);
+        complete.putLong(order.stopPriceTicks).putInt(order.trailingDeltaBasisPoints).putLong(order.triggeredNs)
+            .putLong(order.displayLots).putLong(order.expireTimeNs).putLongOrNull(order.orderListId).putLong(order.preventedLots);
+        LABELS.forEach(label -> complete.putLongOrNull(order.labels.getOrDefault(label, 0L)));
+    }
+
+    void write(final Connection connection) throws SQLException {
+        plain.write(connection);
+        complete.write(connection);
+    }
+
+    private static void putCommon(final CopyRows rows, final OrderChange order) {
+        rows.row().putLong(order.orderId).putLong(order.accountId).putInt(order.instrumentId).putAscii(order.clientOrderId)
+            .putAscii(order.side).putAscii(OrderTypes.withLimit(order.orderType, order.priceTicks).name())
+            .putAscii(order.timeInForce).putLong(order.priceTicks).putLong(order.quantityLots).putLong(order.quoteAmount)
+            .putAscii(order.selfTradePrevention).putLong(order.sessionId).putBoolean(order.cancelOnDisconnect)
+            .putLong(order.executedLots).putLong(order.executedQuote).putAscii(order.status.getLiteral())
+            .putAscii(order.reason == null ? null : order.reason.getLiteral()).putLong(order.timestampNs)
+            .putLong(order.updatedNs).putLong(order.entryPriceTicks).putLong(order.entryQuantityLots);
+    }
+}
