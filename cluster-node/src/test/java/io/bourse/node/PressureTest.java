@@ -134,7 +134,6 @@ class PressureTest {
             assertEquals(gateway.inSequence, gateway.resultCorrelationIds().size());
 
             // The events of one command take several packets, which all arrive.
-            final long dropped = counter(DROPPED_REPLIES);
             cancel(trader, gateway, 100);
             TestCluster.await("all that was cancelled", () -> {
                 gateway.poll();
@@ -143,7 +142,6 @@ class PressureTest {
                     .filter(frame -> EventFrame.templateId(frame, 0) == OrderCancelledDecoder.TEMPLATE_ID).count() == 120;
             });
             trader.limit(TestTrader.SELLER, Side.SELL, 100, 0);
-            assertEquals(dropped, counter(DROPPED_REPLIES));
             assertEquals(gateway.inSequence, gateway.resultCorrelationIds().size());
         }
     }

@@ -262,7 +262,8 @@ public final class OracleReplay {
         } else if (templateId == QueryOrderDecoder.TEMPLATE_ID && Principal.kindOf(principal) == Principal.GATEWAY) {
             lockstep.lookUp(timestampNs);
         } else if (Principal.kindOf(principal) == Principal.GATEWAY && !SchemaVersions.isQuery(templateId) &&
-            SchemaVersions.exists(templateId, ruleLevel)) {
+            SchemaVersions.exists(templateId, ruleLevel) &&
+            SchemaVersions.blockLength(templateId, messageHeader.version()) != SchemaVersions.UNKNOWN) {
             onCommand(Principal.numberOf(principal), templateId, timestampNs);
         }
     }

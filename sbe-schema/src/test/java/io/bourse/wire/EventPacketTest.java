@@ -78,11 +78,11 @@ class EventPacketTest {
 
     /** The number of events, -1 if the packet is damaged. */
     private int taken(final DirectBuffer packet) {
-        if (!reader.wrap(packet, 0, packet.capacity())) {
-            return -1;
-        }
         int count = 0;
         try {
+            if (!reader.wrap(packet, 0, packet.capacity())) {
+                return -1;
+            }
             while (reader.next()) {
                 count++;
             }
