@@ -200,7 +200,7 @@ final class ClusterProcesses implements AutoCloseable {
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         // The options of jvm.options, copied from this process.
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-            .filter(option -> option.matches("--.*|-XX:.*(Inline|Metaspace).*")).forEach(command::add);
+            .filter(option -> option.matches("--.*|-Dio.netty.*|-XX:.*(Inline|Metaspace).*")).forEach(command::add);
         command.addAll(jvmOptions);
         command.addAll(List.of("-XX:+UseSerialGC", "-Xmx3g", "-Dlogback.configurationFile=bourse-role-logback.xml", "-cp",
             System.getProperty("java.class.path"), mainClass));

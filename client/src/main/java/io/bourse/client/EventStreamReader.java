@@ -309,15 +309,17 @@ public final class EventStreamReader implements AutoCloseable {
         if (isLive != wasLive) {
             LOGGER.info("events: {} the live feed at position {}", isLive ? "joining" : "leaving", position());
             onProgress(nowNs);
-            turnTo(feed.isActive(nowNs) ? feed.leaderId() : (feed.leaderId() + 1) % members.memberCount(), nowNs);
-        } else if (feed.isActive(nowNs) && feed.leaderId() != leaderId && !isFollowing()) {
-            turnTo(feed.leaderId(), nowNs);
+            turnTo((feed.leaderId() + 1) % members.memberCount(), nowNs);
+            leaderId = Aeron.NULL_VALUE;
+        }
+        if (feed.isActive(nowNs) && feed.leaderId() != leaderId) {
+            leaderId = feed.leaderId();
+            turnTo(leaderId, nowNs);
         }
     }
 
     private void turnTo(final int nextMemberId, final long nowNs) {
         closeMember();
-        leaderId = feed.leaderId();
         memberId = nextMemberId;
         nextAttemptNs = nowNs;
     }
