@@ -147,10 +147,19 @@ final class Faults {
 
     private Optional<Active> rotateKey() {
         final CompletableFuture<Void> rotated = exchange.rotateKey(MasterKeyRotation::begin)
-            .thenRunAsync(this::restartGateways, task -> scheduler.after(0, task))
+            .thenRunAsync(this::restartGateways, this::afterStops)
             .thenCompose(any -> exchange.rotateKey(MasterKeyRotation::finish));
         rotation = rotated;
         return Optional.of(new Active("the master key", rotated::thenRun));
+    }
+
+    /** A gateway that is still stopping has the former key, and the runbook goes on only when no such process is left. */
+    private void afterStops(final Runnable task) {
+        if (exchange.gateways.stream().anyMatch(gateway -> !gateway.isRunning() && !gateway.host().isKilled())) {
+            scheduler.after(TimeUnit.MILLISECONDS.toNanos(100), () -> afterStops(task));
+        } else {
+            scheduler.after(0, task);
+        }
     }
 
     private void restartGateways() {
