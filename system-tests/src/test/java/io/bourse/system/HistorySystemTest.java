@@ -87,7 +87,8 @@ class HistorySystemTest {
             assertTrue(Files.readString(Path.of(data + ".parquet"), StandardCharsets.ISO_8859_1).endsWith("PAR1"));
             assertTrue(exchange.command("archive", "--keep-months", "1", "--to", backup).ok().output().contains("0 months"));
             exchange.operator().get("/api/v1/admin/audit").ok();
-            assertEquals(List.of("bourse rebuild OK", "bourse export OK", "bourse archive OK"), exchange.database().texts(
+            assertEquals(List.of("bourse cluster restore OK", "bourse rebuild OK", "bourse export OK", "bourse archive OK"),
+                exchange.database().texts(
                 "select action || ' ' || outcome from audit_log join audit_outcomes using (entry_id)" +
                     " where address like 'shell of %' and action not like '%backup' order by entry_id"));
             assertExampleFeedsASecondDatabase(exchange);
