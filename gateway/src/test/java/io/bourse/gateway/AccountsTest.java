@@ -11,6 +11,7 @@ import io.bourse.gateway.testing.WebSocketClient;
 import io.bourse.gateway.users.SecondFactors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.net.http.HttpRequest;
@@ -33,6 +34,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Tests authorisation with two gateways of one exchange: one with signed identity and one in demo mode. */
+@Tag("gate")
 class AccountsTest {
     private static final String MARKET = "ACC_QQQ";
     private static final String PASSWORD = "correct horse";
