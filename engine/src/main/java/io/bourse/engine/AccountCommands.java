@@ -65,6 +65,12 @@ final class AccountCommands implements DueTask {
         return null;
     }
 
+    Account createClearingAccount() {
+        final Account account = ledger.addAccount(0, 0);
+        listener.onAccountCreated(account);
+        return account;
+    }
+
     RejectReason setFeeAsset(final long accountId, final int inQuote, final CommandResult result) {
         final Account account = ledger.account(accountId);
         if (account == null) {

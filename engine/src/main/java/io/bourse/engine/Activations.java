@@ -11,10 +11,12 @@ final class Activations {
     private final OrderLists lists;
     private final Capacity capacity;
     private final Matcher matcher;
+    private final MarginChecks margins;
 
     Activations(
         final EngineListener listener, final OrderLifecycle lifecycle, final Expiries expiries, final TriggeredStops triggered,
-        final OrderLists lists, final Capacity capacity, final Matcher matcher) {
+        final OrderLists lists, final Capacity capacity, final Matcher matcher, final MarginChecks margins) {
+        this.margins = margins;
         this.listener = listener;
         this.lifecycle = lifecycle;
         this.expiries = expiries;
@@ -128,8 +130,16 @@ final class Activations {
 
     private void enterMarket(final Order order) {
         final Instrument instrument = order.instrument;
+        final CloseReason refusal = instrument.margining == null ? null : margins.checkTrigger(order);
+        if (refusal != null) {
+            lifecycle.expire(order, refusal);
+            return;
+        }
         triggered.remove(order);
         order.location = null;
+        if (instrument.margining != null) {
+            margins.fitTriggered(order);
+        }
         final Order other = order.orderType.isStop() ? lists.other(order) : null;
         if (other != null) {
             takeOver(order, other);

@@ -5,30 +5,26 @@ package io.bourse.engine;
  * the book again.
  */
 final class Amendments {
-    private final EngineListener listener;
     private final OpenOrders orders;
     private final OrderLists lists;
     private final Expiries expiries;
     private final UnexpiredOrders live;
     private final Capacity capacity;
-    private final OrderValidator validator;
+    private final MarginChecks margins;
     private final OrderLifecycle lifecycle;
-    private final TouchedBooks touched;
     private final Matcher matcher;
 
     Amendments(
-        final EngineListener listener, final OpenOrders orders, final OrderLists lists, final Expiries expiries,
-        final UnexpiredOrders live, final Capacity capacity, final OrderValidator validator, final OrderLifecycle lifecycle,
-        final TouchedBooks touched, final Matcher matcher) {
-        this.listener = listener;
+        final OpenOrders orders, final OrderLists lists, final Expiries expiries,
+        final UnexpiredOrders live, final Capacity capacity, final MarginChecks margins, final OrderLifecycle lifecycle,
+        final Matcher matcher) {
         this.orders = orders;
         this.lists = lists;
         this.expiries = expiries;
         this.live = live;
         this.capacity = capacity;
-        this.validator = validator;
+        this.margins = margins;
         this.lifecycle = lifecycle;
-        this.touched = touched;
         this.matcher = matcher;
     }
 
@@ -60,7 +56,7 @@ final class Amendments {
             orders.rename(order, newId);
         }
         if (priceTicks == order.priceTicks && remainingLots <= order.remainingLots) {
-            lower(order, quantityLots, order.remainingLots - remainingLots, -lockAmount);
+            lifecycle.resize(order, remainingLots);
             Matcher.describe(order, order.openStatus(), result);
         } else {
             matcher.amend(order, priceTicks, quantityLots, lockAmount, result);
@@ -87,9 +83,9 @@ final class Amendments {
         if (RequestChecks.isSlicedTooThin(quantityLots, order.details.displayLots)) {
             return RejectReason.INVALID_DISPLAY_QUANTITY;
         }
-        final RejectReason reason = RequestChecks.checkSize(priceTicks, quantityLots, instrument);
+        final RejectReason reason = RequestChecks.checkSize(priceTicks, quantityLots, instrument, order.flags());
         return reason == null ? RequestChecks.checkNotional(
-            ExactMath.of(priceTicks, quantityLots, instrument.quoteUnitsPerTickLot), instrument) : reason;
+            ExactMath.of(priceTicks, quantityLots, instrument.quoteUnitsPerTickLot), instrument, order.flags()) : reason;
     }
 
     /** Checks only for orders that stay open. */
@@ -114,17 +110,10 @@ final class Amendments {
                 return RejectReason.POST_ONLY_WOULD_CROSS;
             }
         }
+        final boolean isOnlyLower = !changesPrice && remainingLots <= order.remainingLots;
+        if (instrument.margining != null && !isOnlyLower) {
+            return margins.checkAmend(order, priceTicks, remainingLots);
+        }
         return lockAmount > order.available() ? RejectReason.INSUFFICIENT_BALANCE : null;
-    }
-
-    private void lower(final Order order, final long quantityLots, final long lots, final long freed) {
-        touched.touch(order.instrument);
-        order.quantityLots = quantityLots;
-        order.remainingLots -= lots;
-        order.instrument.book.reduce(order.slot, lots);
-        Exposures.update(order);
-        lifecycle.report(order);
-        listener.onOrderAmended(order, true);
-        lifecycle.release(order, freed);
     }
 }

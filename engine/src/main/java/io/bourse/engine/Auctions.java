@@ -17,12 +17,15 @@ final class Auctions {
     private final Trades trades;
     private final QuoteSets quoteSets;
     private final TriggeredStops triggered;
+    private final MarginChecks margins;
     /** The crossed bid levels, highest first. The book cannot be read from worse prices to better ones. */
     private int[] bids = new int[INITIAL_LEVELS];
 
     Auctions(
         final EngineListener listener, final OpenOrders orders, final OrderLifecycle lifecycle, final Expiries expiries,
-        final TouchedBooks touched, final Trades trades, final QuoteSets quoteSets, final TriggeredStops triggered) {
+        final TouchedBooks touched, final Trades trades, final QuoteSets quoteSets, final TriggeredStops triggered,
+            final MarginChecks margins) {
+        this.margins = margins;
         this.listener = listener;
         this.orders = orders;
         this.lifecycle = lifecycle;
@@ -49,27 +52,48 @@ final class Auctions {
 
     /** Trades all orders that cross at one price, in price-time priority. */
     void uncross(final Instrument instrument) {
-        final OrderBook book = instrument.book;
-        expireDueIfCrossed(book);
-        if (!isCrossed(book)) {
-            return;
+        expireDueIfCrossed(instrument.book);
+        // There is a second price only if orders have expired for lack of margin.
+        while (isCrossed(instrument.book)) {
+            uncross(instrument, priceTicks(instrument));
         }
-        final long priceTicks = priceTicks(instrument);
+    }
+
+    private void uncross(final Instrument instrument, final long priceTicks) {
+        final OrderBook book = instrument.book;
         touched.touch(instrument);
         boolean setsPrice = false;
-        // The price has the highest volume, so the best orders accept it for as long as they cross.
-        while (isCrossed(book)) {
+        while (book.bestPriceTicks(Side.BUY) >= priceTicks && book.bestPriceTicks(Side.SELL) <= priceTicks) {
             final Order buy = orders.order(book.firstWithin(Side.BUY, priceTicks));
             final Order sell = orders.order(book.firstWithin(Side.SELL, priceTicks));
             final long lots = Math.min(book.displayedLots(buy.slot), book.displayedLots(sell.slot));
-            final boolean buyMakes = isMaker(buy, sell);
-            setsPrice |= trades.execute(buyMakes ? buy : sell, buyMakes ? sell : buy, priceTicks, lots);
+            final Order maker = isMaker(buy, sell) ? buy : sell;
+            final Order taker = maker == buy ? sell : buy;
+            final boolean mayTrade = instrument.margining == null || passesMargin(maker, taker, priceTicks, lots);
+            if (mayTrade) {
+                setsPrice |= trades.execute(maker, taker, priceTicks, lots);
+            }
         }
         quoteSets.cancelTriggered();
         if (setsPrice) {
-            instrument.reference.restart(priceTicks);
+            if (instrument.margining == null) {
+                instrument.reference.restart(priceTicks);
+            }
             triggered.onTrades(instrument, priceTicks, priceTicks);
         }
+    }
+
+    private boolean passesMargin(final Order maker, final Order taker, final long priceTicks, final long lots) {
+        final boolean isMakerCut = margins.cut(maker);
+        final boolean isTakerCut = margins.cut(taker);
+        if (isMakerCut || isTakerCut) {
+            return false;
+        }
+        final Margining.Verdict verdict = margins.checkFill(maker, taker, priceTicks, lots);
+        if (verdict != Margining.Verdict.PASSED) {
+            lifecycle.expire(verdict == Margining.Verdict.MAKER_LACKS_MARGIN ? maker : taker, MarginChecks.reason(verdict));
+        }
+        return verdict == Margining.Verdict.PASSED;
     }
 
     /** Orders that are due must neither trade nor set the price. */

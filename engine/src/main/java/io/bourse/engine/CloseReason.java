@@ -48,9 +48,19 @@ public enum CloseReason {
     /** The order does not meet the new rules of its instrument. */
     INSTRUMENT_CHANGED(21),
     /** Its instrument was delisted. */
-    DELISTED(22);
+    DELISTED(22),
+    /** The position that the order could reduce has shrunk or is closed. */
+    REDUCE_ONLY(23),
+    /** The account lacked the margin for a fill, or for a stop when it was triggered. */
+    INSUFFICIENT_MARGIN(24),
+    /** The order would have exceeded its leverage bracket or the market's cap on open interest. */
+    POSITION_LIMIT(25),
+    /** The account was liquidated or deleveraged. */
+    LIQUIDATION(26),
+    /** A stop that could enlarge a position was triggered while the index price was stale. */
+    STALE_INDEX(27);
 
-    private static final CloseReason[] BY_CODE = new CloseReason[23];
+    private static final CloseReason[] BY_CODE = new CloseReason[28];
 
     static {
         for (final CloseReason value : values()) {

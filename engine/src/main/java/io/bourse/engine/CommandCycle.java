@@ -7,6 +7,8 @@ final class CommandCycle {
     long timestampNs;
     /** Account whose client session has sent the current request; null: none. */
     Account requester;
+    /** See {@link MarginOperations#beforeResult}; null if there is none. */
+    Runnable lastStep;
 
     private final EngineListener listener;
     private final Gateways gateways;
@@ -41,6 +43,10 @@ final class CommandCycle {
 
     void end(final CommandHeader header, final RejectReason reason) {
         triggered.activate(activations);
+        if (lastStep != null) {
+            lastStep.run();
+            lastStep = null;
+        }
         matcher.flush();
         result.rejectReason = reason;
         if (requester != null) {

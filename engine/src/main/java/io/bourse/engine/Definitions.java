@@ -40,6 +40,11 @@ final class Definitions {
         if (!PackedText.isSymbol(definition.symbol0, definition.symbol1)) {
             return RejectReason.INVALID_DEFINITION;
         }
+        return define(definition, null, result);
+    }
+
+    /** Defines an instrument whose symbol has been checked. The margining is null for spot. */
+    RejectReason define(final InstrumentDefinition definition, final Margining margining, final CommandResult result) {
         final Asset base = ledger.asset(definition.baseAssetId);
         if (base == null || ledger.asset(definition.quoteAssetId) == null) {
             return RejectReason.UNKNOWN_ASSET;
@@ -64,6 +69,9 @@ final class Definitions {
             return RejectReason.LIMIT_REACHED;
         }
         final Instrument instrument = instrumentOf(definition, quoteUnitsPerTickLot, state);
+        if (margining != null && !margining.allows(instrument, instrument.maxPriceTicks, instrument.maxQuantityLots)) {
+            return RejectReason.OVERFLOW;
+        }
         instrument.isUnused = rules.since(RuleLevel.V0_9);
         instruments.add(instrument);
         instrument.referenceWindow(definition.referenceWindowMs);
@@ -92,6 +100,10 @@ final class Definitions {
             return RejectReason.UNKNOWN_INSTRUMENT;
         }
         if (!instrument.isUnused) {
+            return RejectReason.INVALID_STATE;
+        }
+        final boolean isReleased = instrument.margining == null || instrument.margining.remove(instrument);
+        if (!isReleased) {
             return RejectReason.INVALID_STATE;
         }
         instruments.remove(instrument);

@@ -85,14 +85,15 @@ public final class Engine {
         final OrderLists lists = new OrderLists(orders);
         final OrderLifecycle lifecycle = new OrderLifecycle(listener, orders, expiries, triggered, touched, lists, rules);
         final MassCancels massCancels = new MassCancels(orders, lifecycle);
+        final MarginChecks margins = new MarginChecks(orders, lifecycle, expiries);
         quoteSets = new QuoteSets(massCancels, instruments, orders, expiries, rules, shares, limits);
         final Trades trades = new Trades(listener, lifecycle, quoteSets, expiries, rules);
         matcher = new Matcher(
-            listener, instruments, orders, lifecycle, expiries, triggered, trades, touched, live, capacity, quoteSets);
-        activations = new Activations(listener, lifecycle, expiries, triggered, lists, capacity, matcher);
+            listener, instruments, orders, lifecycle, margins, triggered, trades, touched, live, capacity, quoteSets);
+        activations = new Activations(listener, lifecycle, expiries, triggered, lists, capacity, matcher, margins);
         final InstrumentCommands instrumentCommands = new InstrumentCommands(
             listener, instruments, ledger, orders, lifecycle, expiries,
-            new Auctions(listener, orders, lifecycle, expiries, touched, trades, quoteSets, triggered), rules);
+            new Auctions(listener, orders, lifecycle, expiries, touched, trades, quoteSets, triggered, margins), rules);
         blockedSessions = new BlockedSessions(limits, hashing);
         clientSessions = new ClientSessions(gateways, massCancels, shares, limits);
         accountCommands = new AccountCommands(
@@ -100,9 +101,9 @@ public final class Engine {
         dueWork = new DueWork(limits, expiries, triggered, clientSessions, quoteSets, rules)
             .add(lifecycle).add(accountCommands).add(clientSessions).add(instrumentCommands);
         final OrderValidator validator =
-            new OrderValidator(expiries, live, capacity, blockedSessions, storage, rules);
+            new OrderValidator(expiries, live, capacity, blockedSessions, storage, rules, margins);
         final Amendments amendments =
-            new Amendments(listener, orders, lists, expiries, live, capacity, validator, lifecycle, touched, matcher);
+            new Amendments(orders, lists, expiries, live, capacity, margins, lifecycle, matcher);
         orderCommands =
             new OrderCommands(ledger, instruments, orders, lists, validator, amendments, lifecycle, matcher, live, rules);
         orderListCommands = new OrderListCommands(listener, ledger, instruments, orders, validator, matcher);
@@ -119,7 +120,8 @@ public final class Engine {
         accounts = new AccountOperations(cycle, ledger, accountCommands, transfers, rules,
             new Funds(cycle, ledger, accountCommands, transfers, definitions, matcher, instruments), validator);
         markets = new MarketOperations(cycle, definitions, instrumentCommands, limitCommands, rules);
-        extensions = new Extensions(ledger, dueWork, expiries.alarm);
+        extensions = new Extensions(ledger, dueWork, expiries.alarm,
+            new MarginOperations(cycle, definitions, instruments, orders, lifecycle, massCancels, triggered, matcher));
         state = newState();
     }
 

@@ -12,8 +12,11 @@ public final class Extensions {
     private final Ledger ledger;
     private final DueWork dueWork;
     private final Alarm alarm;
+    private final MarginOperations margins;
+    private Holdings holdings;
 
-    Extensions(final Ledger ledger, final DueWork dueWork, final Alarm alarm) {
+    Extensions(final Ledger ledger, final DueWork dueWork, final Alarm alarm, final MarginOperations margins) {
+        this.margins = margins;
         this.ledger = ledger;
         this.dueWork = dueWork;
         this.alarm = alarm;
@@ -37,6 +40,7 @@ public final class Extensions {
     /** Replaces spot before the first order of an instrument. The module's part stores this choice and repeats it on loading. */
     public void setClearing(final Instrument instrument, final Clearing clearing) {
         instrument.clearing = clearing;
+        instrument.margining = clearing instanceof Margining margining ? margining : null;
     }
 
     /** Changes a balance of an order's account, for a {@link Clearing}. The changes and fees of a command must add up to 0. */
@@ -49,5 +53,33 @@ public final class Extensions {
     /** Adds the fee of an order's trade to the fee account, for {@link Clearing#settle}. */
     public void collectFee(final Order order, final long fee) {
         ledger.collectFee(order.feeAssetId(), fee, order.instrument.lastTradeId, order.instrumentId());
+    }
+
+    /** Moves the fees of a trade from the account that holds a product's money to the fee account. */
+    public void collectFees(final Account payer, final Instrument instrument, final long fees) {
+        ledger.change(payer, instrument.quoteAssetId, -fees, 0, BalanceCause.TRADE, instrument.lastTradeId,
+            instrument.instrumentId);
+        ledger.collectFee(instrument.quoteAssetId, fees, instrument.lastTradeId, instrument.instrumentId);
+    }
+
+    /** The operations for instruments with a {@link Margining}. */
+    public MarginOperations margins() {
+        return margins;
+    }
+
+    /** Lets a module answer {@link #hasHoldings}. */
+    public void setHoldings(final Holdings newHoldings) {
+        holdings = newHoldings;
+    }
+
+    /** Whether a module holds money or a position of an account, besides its balances. */
+    public boolean hasHoldings(final long accountId) {
+        return holdings != null && holdings.exist(accountId);
+    }
+
+    /** See {@link #hasHoldings}. */
+    public interface Holdings {
+        /** The result must depend only on the state. */
+        boolean exist(long accountId);
     }
 }

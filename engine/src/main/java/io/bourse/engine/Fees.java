@@ -84,7 +84,7 @@ final class Fees {
      * Fee of the next fill of an order. The fees of all fills of an order are rounded up once in total, whatever the number of
      * fills: the amount by which the fee of one fill was rounded up is deducted from the next.
      */
-    private static long charge(final Order order, final boolean inQuote, final long amount, final int ratePpm) {
+    static long charge(final Order order, final boolean inQuote, final long amount, final int ratePpm) {
         final boolean inReceived = inQuote == (order.side == Side.SELL);
         final int prepaidPpm = inReceived ? order.prepaidFeePpm : order.prepaidOtherFeePpm;
         final long fee = fee(amount, ratePpm, prepaidPpm);
@@ -101,5 +101,15 @@ final class Fees {
 
     private static long fee(final long amount, final int ratePpm, final int prepaidPpm) {
         return amount / RATE_MAX_PPM * ratePpm + Math.ceilDiv(amount % RATE_MAX_PPM * ratePpm - prepaidPpm, RATE_MAX_PPM);
+    }
+
+    /** Both amounts by which the fees of an order were rounded up, to undo a trial with {@link #restorePrepaid}. */
+    static long prepaid(final Order order) {
+        return (long) order.prepaidFeePpm << Integer.SIZE | order.prepaidOtherFeePpm;
+    }
+
+    static void restorePrepaid(final Order order, final long prepaid) {
+        order.prepaidFeePpm = (int) (prepaid >>> Integer.SIZE);
+        order.prepaidOtherFeePpm = (int) prepaid;
     }
 }

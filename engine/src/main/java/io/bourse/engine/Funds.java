@@ -52,6 +52,13 @@ public final class Funds {
         return accountCommands.create(externalIdHigh, externalIdLow, masterAccountId, cycle.result);
     }
 
+    /**
+     * Opens the account that holds the money of a product. The caller checks the limit. No request can name its external id, 0.
+     */
+    public Account createClearingAccount() {
+        return accountCommands.createClearingAccount();
+    }
+
     /** Sets the block of an account and its sub-accounts. */
     public RejectReason block(final long accountId, final AccountBlock block) {
         return accountCommands.blockAccount(accountId, block.code(), cycle.result);
@@ -81,10 +88,18 @@ public final class Funds {
     /** Moves minor units between accounts; from account 0, collected fees. */
     public RejectReason transfer(
         final long accountId, final long toAccountId, final int assetId, final long amount, final long high, final long low) {
+        final Account payer = ledger.account(accountId);
         final Account payee = ledger.account(toAccountId);
         return accountId == Ledger.FEE_ACCOUNT
             ? transfers.transferFees(payee, assetId, amount, high, low, cycle.result)
-            : transfers.transfer(ledger.account(accountId), payee, assetId, amount, high, low, cycle.result);
+            : transfers.transfer(payer, payer, payee, assetId, amount, high, low, cycle.result);
+    }
+
+    /** A transfer that the payee has asked for, so that the id and the balance in the result are the payee's. */
+    public RejectReason claim(
+        final long accountId, final long fromAccountId, final int assetId, final long amount, final long high, final long low) {
+        final Account payee = ledger.account(accountId);
+        return transfers.transfer(payee, ledger.account(fromAccountId), payee, assetId, amount, high, low, cycle.result);
     }
 
     /** Whether an account has executed a deposit, withdrawal or transfer with this id. */

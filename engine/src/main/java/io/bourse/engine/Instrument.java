@@ -45,6 +45,8 @@ public final class Instrument {
     boolean isUnused;
     InstrumentState state;
     Clearing clearing;
+    /** The clearing if it works with margin, and otherwise null. */
+    Margining margining;
     OrderBook book;
     StopBook stops;
     /** DAY orders of the current session; null if there are none yet. */
@@ -200,6 +202,11 @@ public final class Instrument {
     /** Current state. */
     public InstrumentState state() {
         return state;
+    }
+
+    /** Id of the newest trade; 0 before the first. */
+    public long lastTradeId() {
+        return lastTradeId;
     }
 
     /** Id of the newest book delta; 0 before the first. */

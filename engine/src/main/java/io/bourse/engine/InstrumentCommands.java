@@ -50,6 +50,9 @@ final class InstrumentCommands implements DueTask {
         if (reason != null) {
             return reason;
         }
+        if (instrument.margining != null) {
+            return RejectReason.NOT_ALLOWED_ON_PERPETUAL;
+        }
         if (priceTicks <= 0) {
             return RejectReason.INVALID_PRICE;
         }
@@ -75,6 +78,9 @@ final class InstrumentCommands implements DueTask {
         final long maxPriceTicks = keepsMaxPrice ? instrument.maxPriceTicks : newMaxPriceTicks;
         if (!change.isValid(instrument, maxPriceTicks) || !keepsMaxPrice && change.effectiveNs > expiries.nowNs) {
             return RejectReason.INVALID_DEFINITION;
+        }
+        if (instrument.margining != null && !suitsMargin(change, instrument, maxPriceTicks)) {
+            return RejectReason.NOT_ALLOWED_ON_PERPETUAL;
         }
         if (rules.since(RuleLevel.V0_9) && !Fees.areFunded(instrument, Fees.defaultTiers(instrument),
             (int) change.after(InstrumentRule.MAKER_FEE_PPM, instrument),
@@ -110,6 +116,15 @@ final class InstrumentCommands implements DueTask {
         }
         instruments.updateDeadline();
         return null;
+    }
+
+    /** The mark price takes the place of averages and interruptions, and positions may hold any earlier price. */
+    private static boolean suitsMargin(final InstrumentChange change, final Instrument instrument, final long maxPriceTicks) {
+        return change.after(InstrumentRule.REFERENCE_WINDOW_MS, instrument) == 0 &&
+            change.after(InstrumentRule.INTERRUPTION_MS, instrument) == 0 &&
+            change.after(InstrumentRule.PRICE_RANGE_BASIS_POINTS, instrument) != 0 &&
+            maxPriceTicks >= instrument.maxPriceTicks &&
+            instrument.margining.allows(instrument, maxPriceTicks, change.after(InstrumentRule.MAX_QUANTITY_LOTS, instrument));
     }
 
     /** Applies the changes, ends the interruptions and publishes the indications that are due, by instrument id. */
@@ -167,6 +182,9 @@ final class InstrumentCommands implements DueTask {
             instrument.announced.effectiveNs = 0;
         }
         instruments.setState(instrument, state, 0);
+        if (instrument.margining != null) {
+            instrument.margining.onStateChanged(instrument);
+        }
         if (state == InstrumentState.CLOSED) {
             expiries.endSession(instrument);
         } else if (state == InstrumentState.DELISTED) {
@@ -244,7 +262,8 @@ final class InstrumentCommands implements DueTask {
             case OFF_RULES -> order.quantityLots > instrument.maxQuantityLots ||
                 RequestChecks.isOffStep(order.priceTicks, instrument.priceStepTicks);
             case OFF_RULES_OR_STEP ->
-                isMisfit(order, Misfit.OFF_RULES) || RequestChecks.isOffStep(order.remainingLots, instrument.quantityStepLots);
+                isMisfit(order, Misfit.OFF_RULES) || !OrderFlags.onlyReduces(order.flags()) &&
+                RequestChecks.isOffStep(order.remainingLots, instrument.quantityStepLots);
             // What an order has executed must fit, too: it could grow beyond 63 bits under a higher maximum quantity.
             case ABOVE_MAX_PRICE -> order.priceTicks > instrument.maxPriceTicks ||
                 (order.location == OrderLocation.PARKED || order.isPending()) &&

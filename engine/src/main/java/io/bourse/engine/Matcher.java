@@ -10,7 +10,7 @@ final class Matcher implements BookListener {
     private final InstrumentTable instruments;
     private final OpenOrders orders;
     private final OrderLifecycle lifecycle;
-    private final Expiries expiries;
+    private final MarginChecks margins;
     private final TriggeredStops triggered;
     private final Trades trades;
     private final TouchedBooks touched;
@@ -21,19 +21,21 @@ final class Matcher implements BookListener {
     /** Instrument whose book is being matched or flushed. */
     private Instrument current;
     private boolean outOfMoney;
+    /** Why the order being matched may not trade any more; null while it may. */
+    private CloseReason refusal;
     /** The first last price that the order being matched has set; 0: none yet. */
     private long firstTradeTicks;
     long lastOrderId;
 
     Matcher(
         final EngineListener listener, final InstrumentTable instruments, final OpenOrders orders, final OrderLifecycle lifecycle,
-        final Expiries expiries, final TriggeredStops triggered, final Trades trades, final TouchedBooks touched,
+        final MarginChecks margins, final TriggeredStops triggered, final Trades trades, final TouchedBooks touched,
         final UnexpiredOrders live, final Capacity capacity, final QuoteSets quoteSets) {
         this.listener = listener;
         this.instruments = instruments;
         this.orders = orders;
         this.lifecycle = lifecycle;
-        this.expiries = expiries;
+        this.margins = margins;
         this.triggered = triggered;
         this.trades = trades;
         this.touched = touched;
@@ -129,7 +131,26 @@ final class Matcher implements BookListener {
             selfTrades.prevent(orders.order(makerSlot), taker);
             return false;
         }
-        return true;
+        return current.margining == null || passesMargin(orders.order(makerSlot), taker);
+    }
+
+    private boolean passesMargin(final Order maker, final Order taker) {
+        final boolean isCut = margins.cut(maker);
+        if (isCut) {
+            return false;
+        }
+        final Margining.Verdict verdict = margins.checkFill(maker, taker, maker.priceTicks,
+            Math.min(maker.remainingLots, taker.remainingLots));
+        if (verdict == Margining.Verdict.MAKER_LACKS_MARGIN) {
+            lifecycle.expire(maker, MarginChecks.reason(verdict));
+        } else if (verdict != Margining.Verdict.PASSED) {
+            refusal = MarginChecks.reason(verdict);
+        }
+        return verdict == Margining.Verdict.PASSED;
+    }
+
+    private boolean covers(final Order order, final long lots, final long limitTicks) {
+        return current.margining == null ? live.covers(order, lots, limitTicks) : margins.covers(order, lots, limitTicks);
     }
 
     private void trade(final int makerSlot, final Order taker, final long priceTicks, final long lots) {
@@ -154,6 +175,7 @@ final class Matcher implements BookListener {
         }
         current = instrument;
         outOfMoney = false;
+        refusal = null;
         firstTradeTicks = 0;
         selfTrades.begin();
         long limit = limitTicks;
@@ -166,11 +188,11 @@ final class Matcher implements BookListener {
         final long endTicks = mayInterrupt ? PriceBand.keepInRange(instrument, order.side, limit) : limit;
         final boolean isFillOrKill = order.timeInForce == TimeInForce.FOK;
         final long minimumLots = isFillOrKill ? order.remainingLots : order.details.minimumLots;
-        if (minimumLots != 0 && !live.covers(order, minimumLots, endTicks)) {
+        if (minimumLots != 0 && !covers(order, minimumLots, endTicks)) {
             lifecycle.expireTaker(order, isFillOrKill ? CloseReason.FILL_OR_KILL : CloseReason.MINIMUM_QUANTITY);
             return OrderStatus.EXPIRED;
         }
-        if (order.isMarketBuy()) {
+        if (order.isMarketBuy() && instrument.margining == null) {
             matchMoney(order, endTicks);
         } else {
             matchQuantity(order, endTicks);
@@ -204,7 +226,7 @@ final class Matcher implements BookListener {
     private void matchQuantity(final Order taker, final long limitTicks) {
         final OrderBook book = current.book;
         final Side opposite = taker.side.opposite();
-        while (taker.remainingLots > 0) {
+        while (taker.remainingLots > 0 && refusal == null) {
             final int maker = book.firstWithin(opposite, limitTicks);
             if (maker == OrderBook.NONE) {
                 return;
@@ -290,6 +312,9 @@ final class Matcher implements BookListener {
 
     /** Why the unfilled part expires; null if it rests. */
     private CloseReason expiryReason(final Order order, final boolean outsideBand) {
+        if (refusal != null) {
+            return refusal;
+        }
         if (outsideBand) {
             return CloseReason.PRICE_BAND;
         }

@@ -128,6 +128,16 @@ public final class Order extends Keyed {
         return details.labels;
     }
 
+    /** The bits of {@link OrderFlags}. */
+    public int flags() {
+        return details.flags;
+    }
+
+    /** Whether it has a limit and is no stop that still waits for its trigger. */
+    public boolean hasWorkingLimit() {
+        return orderType.hasLimit() && (triggered || !orderType.isStop());
+    }
+
     /** Client order id; empty for none. The caller must not change it. */
     public ClientOrderId clientOrderId() {
         return clientOrderId;

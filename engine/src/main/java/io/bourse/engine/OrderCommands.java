@@ -58,7 +58,7 @@ final class OrderCommands {
             idTaken = open != null;
         }
         final Side side = Side.of(request.side);
-        final OrderRequest priced = instrument == null || side == null ? request : completed(request, instrument, side);
+        final OrderRequest priced = instrument == null || side == null ? request : completed(request, instrument, account, side);
         final RejectReason reason = validator.check(priced, instrument, account, idTaken);
         if (reason == null) {
             enter(priced, instrument, account, side, content, timestampNs, result);
@@ -67,13 +67,34 @@ final class OrderCommands {
     }
 
     /** The request with the limit or quantity that follows from the book. */
-    private OrderRequest completed(final OrderRequest request, final Instrument instrument, final Side side) {
+    private OrderRequest completed(
+        final OrderRequest request, final Instrument instrument, final Account account, final Side side) {
+        if (instrument.margining != null) {
+            final long lots = lotsByFlags(request, request.quantityLots, instrument, account, side);
+            return calculated.copy(request, live.limitTicks(request, instrument, side), lots);
+        }
         if (side == Side.SELL && request.isMarketByAmount() && rules.since(RuleLevel.V0_9)) {
             calculated.copy(request, request.priceTicks, lotsToSell(instrument, request.quoteAmount)).quoteAmount = 0;
             return calculated;
         }
         return request.pricing == Pricing.FIXED.code()
             ? request : calculated.copy(request, live.limitTicks(request, instrument, side), request.quantityLots);
+    }
+
+    /**
+     * A reduce-only market order is cut to its position. A close-position order must come without a quantity, and waits with
+     * one lot in place of it.
+     */
+    private static long lotsByFlags(
+        final OrderRequest request, final long lots, final Instrument instrument, final Account account, final Side side) {
+        if (instrument.margining == null || account == null) {
+            return lots;
+        }
+        if (OrderFlags.closesPosition(request.flags)) {
+            return lots == 0 ? 1 : 0;
+        }
+        final boolean isCut = OrderFlags.onlyReduces(request.flags) && request.orderType == OrderType.MARKET.code();
+        return isCut ? Math.min(lots, Math.max(1, instrument.margining.closableLots(account, instrument, side))) : lots;
     }
 
     /** The largest quantity on the step for which the bids pay at most an amount. */
@@ -186,7 +207,8 @@ final class OrderCommands {
         final Side side = original.side;
         final long tradedLots = keepsTotal && request.quantityLots > 0 ? original.executedLots : 0;
         final boolean isTotalReached = tradedLots != 0 && tradedLots >= request.quantityLots;
-        calculated.copy(request, live.limitTicks(request, instrument, side), request.quantityLots - tradedLots);
+        calculated.copy(request, live.limitTicks(request, instrument, side),
+            lotsByFlags(request, request.quantityLots - tradedLots, instrument, account, side));
         final RejectReason reason = isTotalReached
             ? RejectReason.ORDER_ALREADY_TRADED : validator.checkReplace(calculated, original, open != null && open != original);
         if (reason == null) {

@@ -38,19 +38,21 @@ final class OrderDetails {
     OrderListType listType;
     /** Quote set of a quote; 0: an order that is no quote. See {@link QuoteSets}. */
     int quoteSetId;
+    int flags;
     final Labels labels = new Labels();
 
     /** Whether an order of this request needs details. Only orders that may expire have an expiry time. */
     static boolean areNeeded(final OrderRequest request, final TimeInForce timeInForce) {
         return timeInForce.mayExpire() || !request.labels.isEmpty() ||
             (request.quoteAmount | request.displayLots | request.stopPriceTicks | request.trailingDeltaBasisPoints |
-                request.quoteSetId | request.minimumLots) != 0;
+                request.quoteSetId | request.minimumLots | request.flags) != 0;
     }
 
     /** Whether the order needs these details, after they have been filled in. */
     boolean areNeeded(final TimeInForce timeInForce) {
         return timeInForce.mayExpire() || !labels.isEmpty() ||
-            (quoteAmount | displayLots | stopPriceTicks | trailingDeltaBasisPoints | expireTimeNs | listId | quoteSetId) != 0;
+            (quoteAmount | displayLots | stopPriceTicks | trailingDeltaBasisPoints | expireTimeNs | listId |
+                quoteSetId | flags) != 0;
     }
 
     void fill(final OrderRequest request) {
@@ -66,6 +68,7 @@ final class OrderDetails {
         listId = 0;
         listType = null;
         quoteSetId = request.quoteSetId;
+        flags = request.flags;
         labels.set(request.labels);
     }
 

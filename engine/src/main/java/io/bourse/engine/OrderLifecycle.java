@@ -55,6 +55,9 @@ final class OrderLifecycle implements DueTask {
         order.check(!order.open, "is opened twice");
         order.open = true;
         orders.add(order);
+        if (order.instrument.margining != null) {
+            order.instrument.margining.onOpened(order);
+        }
         if (order.mayExpire()) {
             expiries.add(order);
         }
@@ -65,6 +68,9 @@ final class OrderLifecycle implements DueTask {
         order.check(order.open, "ends twice");
         order.open = false;
         orders.remove(order);
+        if (order.instrument.margining != null) {
+            order.instrument.margining.onClosed(order);
+        }
         if (order.mayExpire()) {
             expiries.remove(order);
         }
@@ -192,6 +198,25 @@ final class OrderLifecycle implements DueTask {
         Exposures.update(order);
         report(order);
         listener.onOrderAmended(order, true);
+    }
+
+    /** Lowers the open quantity of a reduce-only order, or cancels it at 0. */
+    void cut(final Order order, final long remainingLots) {
+        if (remainingLots == 0) {
+            cancel(order, CloseReason.REDUCE_ONLY);
+        } else {
+            resize(order, remainingLots);
+        }
+    }
+
+    /** Changes the open quantity and the reservation. A resting order may only shrink, and keeps its priority. */
+    void resize(final Order order, final long remainingLots) {
+        if (order.location == OrderLocation.RESTING) {
+            touched.touch(order.instrument);
+            order.instrument.book.reduce(order.slot, order.remainingLots - remainingLots);
+        }
+        lower(order, remainingLots);
+        changeLock(order, order.reservation(remainingLots) - order.locked);
     }
 
     /** Gives an order that is in no book a limit that its reservation covers, and releases the difference. */

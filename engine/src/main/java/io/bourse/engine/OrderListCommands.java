@@ -50,6 +50,9 @@ final class OrderListCommands {
             }
         }
         final Instrument instrument = instruments.get(first.instrumentId);
+        if (instrument != null && instrument.margining != null) {
+            return RejectReason.NOT_ALLOWED_ON_PERPETUAL;
+        }
         final RejectReason reason = check(type, list.orders, instrument, account, result);
         if (reason == null) {
             enter(type, list, instrument, account, content, timestampNs, result);

@@ -37,6 +37,8 @@ public final class OrderRequest {
     public int pricing;
     /** Number of price levels that a pegged order skips from the best one, 0 to 100; else 0. */
     public int pegOffsetLevels;
+    /** The bits of {@link OrderFlags}; 0 for spot. */
+    public int flags;
     /** Session of the client, opaque; 0 for none. */
     public long sessionId;
     /** Whether the order is cancelled when its session ends. */
@@ -87,6 +89,7 @@ public final class OrderRequest {
         selfTradePrevention = other.selfTradePrevention;
         minimumLots = other.minimumLots;
         pricing = other.pricing;
+        flags = other.flags;
         pegOffsetLevels = other.pegOffsetLevels;
         sessionId = other.sessionId;
         cancelOnDisconnect = other.cancelOnDisconnect;

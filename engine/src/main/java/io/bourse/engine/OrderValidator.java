@@ -15,6 +15,7 @@ final class OrderValidator {
     private final BlockedSessions blockedSessions;
     private final DiskSpaceReports storage;
     private final Rules rules;
+    private final MarginChecks margins;
     /** Null if all may. */
     private TradingPermission permission;
     private long limitTicks;
@@ -26,7 +27,8 @@ final class OrderValidator {
 
     OrderValidator(
         final Expiries expiries, final UnexpiredOrders live, final Capacity capacity,
-        final BlockedSessions blockedSessions, final DiskSpaceReports storage, final Rules rules) {
+        final BlockedSessions blockedSessions, final DiskSpaceReports storage, final Rules rules, final MarginChecks margins) {
+        this.margins = margins;
         this.rules = rules;
         this.expiries = expiries;
         this.live = live;
@@ -89,7 +91,7 @@ final class OrderValidator {
         final long priceTicks = limitTicks == 0 ? triggerTicks : limitTicks;
         if (priceTicks != 0) {
             reason = RequestChecks.checkNotional(
-                ExactMath.of(priceTicks, request.quantityLots, instrument.quoteUnitsPerTickLot), instrument);
+                ExactMath.of(priceTicks, request.quantityLots, instrument.quoteUnitsPerTickLot), instrument, request.flags);
             if (reason != null) {
                 return reason;
             }
@@ -184,12 +186,12 @@ final class OrderValidator {
         final OrderRequest request, final Instrument instrument, final Side side, final OrderType type) {
         if (type == OrderType.MARKET) {
             final RejectReason reason = request.quoteAmount == 0
-                ? null : RequestChecks.checkNotional(request.quoteAmount, instrument);
+                ? null : RequestChecks.checkNotional(request.quoteAmount, instrument, request.flags);
             return reason == null ? checkReference(instrument, side) : reason;
         }
         limitTicks = request.priceTicks;
         final RejectReason reason = RequestChecks.checkNotional(
-            ExactMath.of(request.priceTicks, request.quantityLots, instrument.quoteUnitsPerTickLot), instrument);
+            ExactMath.of(request.priceTicks, request.quantityLots, instrument.quoteUnitsPerTickLot), instrument, request.flags);
         if (reason != null) {
             return reason;
         }
@@ -216,7 +218,8 @@ final class OrderValidator {
         // An activation price is checked like a stop price.
         final boolean trailing = request.stopPriceTicks == 0;
         final boolean rising = type.triggersRising(side, trailing);
-        final long last = instrument.lastTradePriceTicks;
+        final long last = OrderFlags.triggersOnMark(request.flags) ? instrument.reference.ticks() :
+            instrument.lastTradePriceTicks;
         if (trailing && last == 0) {
             return RejectReason.NO_REFERENCE_PRICE;
         }
@@ -225,7 +228,7 @@ final class OrderValidator {
             : request.stopPriceTicks;
         limitTicks = request.priceTicks;
         final RejectReason reason = RequestChecks.checkNotional(ExactMath.of(type.hasLimit() ? request.priceTicks : triggerTicks,
-            request.quantityLots, instrument.quoteUnitsPerTickLot), instrument);
+            request.quantityLots, instrument.quoteUnitsPerTickLot), instrument, request.flags);
         if (reason != null) {
             return reason;
         }
@@ -280,6 +283,9 @@ final class OrderValidator {
             lockAmount = clearing.reservation(account, instrument, side, worstTicks(instrument), request.quantityLots);
             final long least = leastCost(request, instrument, account);
             lockAmount = least > available ? least : Math.min(lockAmount, available);
+        }
+        if (instrument.margining != null) {
+            return margins.checkEntry(request, instrument, account, side, limitTicks, original);
         }
         return lockAmount > available ? RejectReason.INSUFFICIENT_BALANCE : null;
     }

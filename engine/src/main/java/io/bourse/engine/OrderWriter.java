@@ -22,6 +22,8 @@ final class OrderWriter {
         orders(instrument.book, Side.SELL);
         orders(stops.parked, StopBook.side(true));
         orders(stops.parked, StopBook.side(false));
+        orders(stops.parkedOnMark, StopBook.side(true));
+        orders(stops.parkedOnMark, StopBook.side(false));
         orders(stops.risingTrailing.first());
         orders(stops.fallingTrailing.first());
         orders(stops.waiting.first());
@@ -87,6 +89,9 @@ final class OrderWriter {
             for (int slot = 0; slot < Labels.SLOTS; slot++) {
                 visitor.field("label", order.details.labels.get(slot));
             }
+        }
+        if (order.flags() != 0) {
+            visitor.field("flags", order.flags());
         }
     }
 }

@@ -120,9 +120,41 @@ public enum RejectReason {
     /** The highest maker rebate of the instrument would exceed its lowest taker fee. */
     UNFUNDED_REBATE(74),
     /** The request reached the exchange after its deadline. It was not executed and never will be. */
-    DEADLINE_EXCEEDED(75);
+    DEADLINE_EXCEEDED(75),
+    /** Reduce-only, close-position and a trigger on the mark price need a perpetual and a suitable order type. */
+    INVALID_ORDER_FLAGS(76),
+    /** A perpetual has no order lists, icebergs or orders by amount, and some rules of spot markets do not apply to it. */
+    NOT_ALLOWED_ON_PERPETUAL(77),
+    /** The available margin is too small. Transfer money to the futures wallet, or ask for less. */
+    INSUFFICIENT_MARGIN(78),
+    /** There is no opposite position, or its reduce-only orders would exceed it or number more than 16. */
+    REDUCE_ONLY_REJECTED(79),
+    /** The position and its orders would exceed the largest notional that this leverage allows. */
+    POSITION_ABOVE_BRACKET(80),
+    /** The leverage must be a whole number from 1 to the maximum of the first bracket. */
+    INVALID_LEVERAGE(81),
+    /** The index price is stale. Only cancels and reduce-only orders are accepted until it recovers. */
+    STALE_INDEX(82),
+    /** The account is being liquidated. */
+    IN_LIQUIDATION(83),
+    /** The margin mode can change only while there is neither a position nor an open order in the market. */
+    POSITION_NOT_EMPTY(84),
+    /** Margin can be added to or removed from an open isolated position only. */
+    NO_ISOLATED_POSITION(85),
+    /** The time of the observation is in the future, or not later than that of the previous one. */
+    INVALID_PRICE_TIME(86),
+    /** An insurance fund of this asset has a deficit. Transfers out wait until the operator has covered it. */
+    FUND_IN_DEFICIT(87),
+    /** An account can have positions or orders in 32 perpetuals, and settings in 64. */
+    TOO_MANY_POSITIONS(88),
+    /**
+     * Brackets must start at 0 with rising floors and rates, falling leverage, whole deductions, and rates below 1 / leverage.
+     */
+    INVALID_BRACKETS(89),
+    /** Twice the clamp of the mark price, plus the distance of the fund's sales, must stay below the first maintenance rate. */
+    MARK_CLAMP_TOO_WIDE(90);
 
-    private static final RejectReason[] BY_CODE = new RejectReason[76];
+    private static final RejectReason[] BY_CODE = new RejectReason[91];
 
     static {
         for (final RejectReason value : values()) {

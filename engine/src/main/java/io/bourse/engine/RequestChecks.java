@@ -24,6 +24,12 @@ final class RequestChecks {
         if (timeInForce == null || !goTogether(type, timeInForce)) {
             return RejectReason.INVALID_TIME_IN_FORCE;
         }
+        if (instrument.margining == null ? request.flags != 0 : !OrderFlags.suit(request, type)) {
+            return RejectReason.INVALID_ORDER_FLAGS;
+        }
+        if (instrument.margining != null && (request.quoteAmount | request.displayLots) != 0) {
+            return RejectReason.NOT_ALLOWED_ON_PERPETUAL;
+        }
         if (!isPreventionValid(request, rules)) {
             return RejectReason.INVALID_SELF_TRADE_PREVENTION;
         }
@@ -85,11 +91,13 @@ final class RequestChecks {
     }
 
     /** Checks a limit (0: none) and a quantity against the rules of the instrument. */
-    static RejectReason checkSize(final long priceTicks, final long quantityLots, final Instrument instrument) {
+    static RejectReason checkSize(final long priceTicks, final long quantityLots, final Instrument instrument, final int flags) {
+        // A position must be closable, however small it is.
+        final boolean mayBeSmall = OrderFlags.onlyReduces(flags);
         if (priceTicks > instrument.maxPriceTicks) {
             return RejectReason.PRICE_ABOVE_MAXIMUM;
         }
-        if (quantityLots < instrument.minQuantityLots) {
+        if (quantityLots < instrument.minQuantityLots && !mayBeSmall) {
             return RejectReason.QUANTITY_BELOW_MINIMUM;
         }
         if (quantityLots > instrument.maxQuantityLots) {
@@ -98,7 +106,7 @@ final class RequestChecks {
         if (isOffStep(priceTicks, instrument.priceStepTicks)) {
             return RejectReason.PRICE_OFF_STEP;
         }
-        return isOffStep(quantityLots, instrument.quantityStepLots) ? RejectReason.QUANTITY_OFF_STEP : null;
+        return isOffStep(quantityLots, instrument.quantityStepLots) && !mayBeSmall ? RejectReason.QUANTITY_OFF_STEP : null;
     }
 
     /** Most steps are 1 and need no division. */
@@ -107,11 +115,11 @@ final class RequestChecks {
     }
 
     /** Checks a notional: a product of {@link ExactMath}, or an amount. */
-    static RejectReason checkNotional(final long notional, final Instrument instrument) {
+    static RejectReason checkNotional(final long notional, final Instrument instrument, final int flags) {
         if (notional < 0) {
             return RejectReason.OVERFLOW;
         }
-        if (notional < instrument.minNotional) {
+        if (notional < instrument.minNotional && !OrderFlags.onlyReduces(flags)) {
             return RejectReason.NOTIONAL_BELOW_MINIMUM;
         }
         return notional > instrument.maxNotional ? RejectReason.NOTIONAL_ABOVE_MAXIMUM : null;
@@ -138,6 +146,6 @@ final class RequestChecks {
             (request.quoteAmount < 0 || !byAmount || side != Side.BUY || request.quantityLots != 0)) {
             return RejectReason.INVALID_AMOUNT;
         }
-        return byAmount ? null : checkSize(request.priceTicks, request.quantityLots, instrument);
+        return byAmount ? null : checkSize(request.priceTicks, request.quantityLots, instrument, request.flags);
     }
 }

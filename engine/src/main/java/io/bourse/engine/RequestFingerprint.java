@@ -48,6 +48,9 @@ final class RequestFingerprint {
         if ((request.minimumLots | request.pricing | request.pegOffsetLevels) != 0) {
             hash = add(add(add(hash, request.minimumLots), request.pricing), request.pegOffsetLevels);
         }
+        if (request.flags != 0) {
+            hash = add(hash, ~request.flags);
+        }
         for (int slot = 0; slot < Labels.SLOTS && !request.labels.isEmpty(); slot++) {
             hash = add(hash, request.labels.get(slot));
         }

@@ -14,6 +14,8 @@ import io.bourse.engine.collection.IntrusiveList;
 final class StopBook {
     /** Stops with a fixed trigger price, by that price; see {@link #side}. */
     final OrderBook parked;
+    /** The same for stops on the mark price. */
+    final OrderBook parkedOnMark;
     final IntrusiveList<Order> risingTrailing = new IntrusiveList<>();
     final IntrusiveList<Order> fallingTrailing = new IntrusiveList<>();
     final IntrusiveList<Order> waiting = new IntrusiveList<>();
@@ -28,6 +30,7 @@ final class StopBook {
     StopBook(final OpenOrders orders) {
         this.orders = orders;
         parked = orders.books.newBook();
+        parkedOnMark = orders.books.newBook();
     }
 
     int trailingCount() {
@@ -81,8 +84,8 @@ final class StopBook {
         if (order.details.trailingDeltaBasisPoints != 0) {
             trailing(order).append(order, order.details.link);
         } else {
-            parked.enter(order.slot, side(order.triggersRising()), order.details.stopPriceTicks, 0, 0, 0);
-            parked.flush(BookListener.IGNORE);
+            bookOf(order).enter(order.slot, side(order.triggersRising()), order.details.stopPriceTicks, 0, 0, 0);
+            bookOf(order).flush(BookListener.IGNORE);
         }
     }
 
@@ -136,10 +139,25 @@ final class StopBook {
         }
         final long lowest = Math.min(firstTicks, lastTicks);
         final long highest = Math.max(firstTicks, lastTicks);
-        collect(side(true), highest);
-        collect(side(false), lowest);
+        collect(parked, side(true), highest);
+        collect(parked, side(false), lowest);
         trail(risingTrailing, firstTicks, lastTicks, instrument.maxPriceTicks);
         trail(fallingTrailing, firstTicks, lastTicks, instrument.maxPriceTicks);
+        return queueCollected();
+    }
+
+    /** Queues the stops that a mark price triggers, and returns their number. */
+    int triggerOnMark(final long markTicks) {
+        collect(parkedOnMark, side(true), markTicks);
+        collect(parkedOnMark, side(false), markTicks);
+        return queueCollected();
+    }
+
+    private OrderBook bookOf(final Order order) {
+        return OrderFlags.triggersOnMark(order.flags()) ? parkedOnMark : parked;
+    }
+
+    private int queueCollected() {
         final int count = collected.size();
         for (Order order = collected.first(); order != null; order = collected.first()) {
             collected.remove(order.details.triggerEntry);
@@ -149,9 +167,9 @@ final class StopBook {
         return count;
     }
 
-    private void collect(final Side side, final long priceTicks) {
-        for (int slot = parked.firstWithin(side, priceTicks); slot != OrderBook.NONE;
-            slot = parked.firstWithin(side, priceTicks)) {
+    private void collect(final OrderBook book, final Side side, final long priceTicks) {
+        for (int slot = book.firstWithin(side, priceTicks); slot != OrderBook.NONE;
+            slot = book.firstWithin(side, priceTicks)) {
             final Order order = orders.order(slot);
             removeFromLevel(order);
             collect(order);
@@ -163,8 +181,8 @@ final class StopBook {
     }
 
     private void removeFromLevel(final Order order) {
-        parked.cancel(order.slot);
-        parked.flush(BookListener.IGNORE);
+        bookOf(order).cancel(order.slot);
+        bookOf(order).flush(BookListener.IGNORE);
     }
 
     private void trail(final IntrusiveList<Order> list, final long firstTicks, final long lastTicks, final long maxPriceTicks) {

@@ -34,18 +34,14 @@ final class Trades {
         maker.check(maker.side != taker.side, "trades with its own side");
         maker.check(instrument == taker.instrument, "trades with another instrument");
         maker.check(lots > 0, "trades nothing");
-        trade.maker = maker;
-        trade.taker = taker;
-        trade.lots = lots;
-        trade.quoteAmount = priceTicks * lots * instrument.quoteUnitsPerTickLot;
-        maker.isFeeInQuote = true;
-        taker.isFeeInQuote = true;
-        instrument.clearing.chargeFees(trade);
+        trade.begin(maker, taker, priceTicks, lots);
         final long tradeId = instrument.nextTradeId();
         final boolean setsPrice = mayMoveMarket(maker, taker);
         if (setsPrice) {
             instrument.lastTradePriceTicks = priceTicks;
-            instrument.reference.onTrade(priceTicks, SelfTrades.isOwn(maker.account, taker));
+            if (instrument.margining == null) {
+                instrument.reference.onTrade(priceTicks, SelfTrades.isOwn(maker.account, taker));
+            }
         }
         trade.makerReserved = fill(maker, priceTicks, lots);
         trade.takerReserved = fill(taker, priceTicks, lots);

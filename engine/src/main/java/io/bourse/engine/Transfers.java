@@ -147,9 +147,10 @@ final class Transfers {
         return null;
     }
 
-    /** Moves money from payer to payee. The result shows the balance of the payer. */
+    /** Moves money from payer to payee. The owner is one of them: the id and the balance in the result are its own. */
     RejectReason transfer(
-        final Account payer, final Account payee, final int assetId, final long amount, final long high, final long low,
+        final Account owner, final Account payer, final Account payee, final int assetId, final long amount, final long high,
+        final long low,
         final CommandResult result) {
         // Unknown and equal accounts are the same check, so a null account stands for both.
         final boolean two = payer != null && payee != null && payer != payee;
@@ -157,26 +158,26 @@ final class Transfers {
         if (malformed != null) {
             return malformed;
         }
-        final Transfer known = window.find(payer, high, low);
+        final Transfer known = window.find(owner, high, low);
         if (known != null) {
             return repeat(known, known.isSameTransfer(payee.accountId, assetId, amount), result);
         }
-        final RejectReason reason = window.check(payer, high, low, true);
+        final RejectReason reason = window.check(owner, high, low, true);
         if (reason != null) {
             return reason;
         }
-        if (payer.block == AccountBlock.FROZEN) {
+        if (owner.block == AccountBlock.FROZEN) {
             return RejectReason.ACCOUNT_BLOCKED;
         }
         if (amount > payer.available(assetId)) {
             return RejectReason.INSUFFICIENT_BALANCE;
         }
-        window.countRecent(payer);
+        window.countRecent(owner);
         listener.onTransferApplied(payer.accountId, payee.accountId, assetId, amount, high, low);
         ledger.change(payer, assetId, -amount, 0, BalanceCause.TRANSFER_OUT, 0, 0);
         ledger.change(payee, assetId, amount, 0, BalanceCause.TRANSFER_IN, 0, 0);
         result.subjectId = payee.accountId;
-        remember(payer, assetId, amount, high, low, result).toAccountId = payee.accountId;
+        remember(owner, assetId, amount, high, low, result).toAccountId = payee.accountId;
         return null;
     }
 

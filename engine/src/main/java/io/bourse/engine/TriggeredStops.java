@@ -21,6 +21,10 @@ final class TriggeredStops {
         waitingCount += instrument.stops.trigger(firstTicks, lastTicks, instrument);
     }
 
+    void onMark(final Instrument instrument, final long markTicks) {
+        waitingCount += instrument.stops.triggerOnMark(markTicks);
+    }
+
     /** Queues a pending order whose working order has ended. */
     void onWorkingEnded(final Order order) {
         order.instrument.stops.remove(order);

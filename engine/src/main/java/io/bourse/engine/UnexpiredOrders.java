@@ -127,7 +127,7 @@ final class UnexpiredOrders {
         return expiries.isDue(orders.order(slot));
     }
 
-    private static boolean isWithin(final long priceTicks, final Side side, final long limitTicks) {
+    static boolean isWithin(final long priceTicks, final Side side, final long limitTicks) {
         return side == Side.BUY ? priceTicks <= limitTicks : priceTicks >= limitTicks;
     }
 }

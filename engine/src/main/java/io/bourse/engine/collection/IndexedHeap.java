@@ -4,7 +4,7 @@ import java.util.Arrays;
 
 /**
  * Binary heap by (key, id), lowest first. The {@link Entry} of an element holds its index, so removing any element costs
- * O(log size). The array is never iterated, so its order is not visible. It grows by doubling.
+ * O(log size). It grows by doubling.
  */
 public final class IndexedHeap<E> {
     /** The position of an element in a heap. Reusable after its removal. */
@@ -13,6 +13,11 @@ public final class IndexedHeap<E> {
         private long key;
         private long id;
         private int index;
+
+        /** The key with which it was last added. */
+        public long key() {
+            return key;
+        }
 
         private boolean isBefore(final Entry<E> other) {
             return key < other.key || key == other.key && id < other.id;
@@ -28,6 +33,36 @@ public final class IndexedHeap<E> {
     /** The lowest element; null if the heap is empty. */
     public E first() {
         return size == 0 ? null : heap[0].element;
+    }
+
+    /** The lowest key; Long.MAX_VALUE if the heap is empty. */
+    public long firstKey() {
+        return size == 0 ? Long.MAX_VALUE : heap[0].key;
+    }
+
+    /** Whether an entry, which may be null, is in this heap. */
+    public boolean contains(final Entry<E> entry) {
+        return entry != null && entry.index < size && heap[entry.index] == entry;
+    }
+
+    /** Removes an entry if it is in this heap. */
+    public void discard(final Entry<E> entry) {
+        if (contains(entry)) {
+            remove(entry);
+        }
+    }
+
+    /** Removes all elements in constant time. */
+    public void clear() {
+        size = 0;
+    }
+
+    /**
+     * An element by its place; lower elements tend to come first. The order may differ between members, so it is only for
+     * display.
+     */
+    public E peek(final int index) {
+        return heap[index].element;
     }
 
     /** Number of elements. */

@@ -1,0 +1,167 @@
+package io.bourse.engine;
+
+import io.bourse.engine.book.OrderBook;
+import io.bourse.engine.book.Side;
+
+/** Asks the {@link Margining} of an instrument about orders and fills, and cuts or ends the orders that it does not allow. */
+final class MarginChecks {
+    private final OrderIntent intent = new OrderIntent();
+    private final Trade trial = new Trade();
+    private final OpenOrders orders;
+    private final OrderLifecycle lifecycle;
+    private final Expiries expiries;
+
+    MarginChecks(final OpenOrders orders, final OrderLifecycle lifecycle, final Expiries expiries) {
+        this.orders = orders;
+        this.lifecycle = lifecycle;
+        this.expiries = expiries;
+    }
+
+    RejectReason checkEntry(
+        final OrderRequest request, final Instrument instrument, final Account account, final Side side, final long limitTicks,
+        final Order original) {
+        final OrderType type = OrderType.of(request.orderType);
+        intent.account = account;
+        intent.instrument = instrument;
+        intent.side = side;
+        intent.flags = request.flags;
+        intent.isWaiting = type.isStop();
+        return check(limitTicks, request.quantityLots, type.hasLimit(), original);
+    }
+
+    RejectReason checkAmend(final Order order, final long priceTicks, final long remainingLots) {
+        describe(order);
+        return check(priceTicks, remainingLots, true, order);
+    }
+
+    /** Returns why a triggered stop must expire, or null. */
+    CloseReason checkTrigger(final Order order) {
+        final Instrument instrument = order.instrument;
+        final long limitTicks = order.orderType.hasLimit() ? order.priceTicks : PriceBand.rangeEnd(instrument, order.side,
+            instrument.reference.ticks());
+        describe(order);
+        return switch (check(limitTicks, order.remainingLots, false, order)) {
+            case null -> null;
+            case REDUCE_ONLY_REJECTED -> CloseReason.REDUCE_ONLY;
+            case STALE_INDEX -> CloseReason.STALE_INDEX;
+            case IN_LIQUIDATION -> CloseReason.LIQUIDATION;
+            case INSUFFICIENT_MARGIN -> CloseReason.INSUFFICIENT_MARGIN;
+            default -> CloseReason.POSITION_LIMIT;
+        };
+    }
+
+    /** Gives a stop that has passed {@link #checkTrigger} the quantity that its flags ask for. */
+    void fitTriggered(final Order order) {
+        final long lots = OrderFlags.closesPosition(order.flags()) ? closableLots(order) : allowedLots(order);
+        if (lots != order.remainingLots) {
+            lifecycle.resize(order, lots);
+        }
+        order.instrument.margining.onTriggered(order, order.locked);
+    }
+
+    /** Cuts or cancels a resting order that may only reduce a position which has shrunk. Returns whether it did. */
+    boolean cut(final Order order) {
+        final long lots = allowedLots(order);
+        if (lots == order.remainingLots) {
+            return false;
+        }
+        lifecycle.cut(order, lots);
+        return true;
+    }
+
+    Margining.Verdict checkFill(final Order maker, final Order taker, final long priceTicks, final long lots) {
+        final long takerPrepaid = Fees.prepaid(taker);
+        final Margining.Verdict verdict = tryFill(maker, taker, priceTicks, lots);
+        Fees.restorePrepaid(taker, takerPrepaid);
+        taker.instrument.margining.undoFills();
+        return verdict;
+    }
+
+    static CloseReason reason(final Margining.Verdict verdict) {
+        return verdict == Margining.Verdict.OPEN_INTEREST_FULL ? CloseReason.POSITION_LIMIT : CloseReason.INSUFFICIENT_MARGIN;
+    }
+
+    /** Whether a taker would trade this many lots. Any fill may be refused, so they are all rehearsed in their order. */
+    boolean covers(final Order taker, final long wantedLots, final long limitTicks) {
+        final long takerPrepaid = Fees.prepaid(taker);
+        final long lots = rehearse(taker, wantedLots, limitTicks);
+        Fees.restorePrepaid(taker, takerPrepaid);
+        taker.instrument.margining.undoFills();
+        return lots >= wantedLots;
+    }
+
+    private long rehearse(final Order taker, final long wantedLots, final long limitTicks) {
+        final OrderBook book = taker.instrument.book;
+        long tradedLots = 0;
+        int slot = book.firstWithin(taker.side.opposite(), limitTicks);
+        for (; slot != OrderBook.NONE && tradedLots < wantedLots; slot = nextWithin(book, slot, taker.side, limitTicks)) {
+            final Order maker = orders.order(slot);
+            if (expiries.isDue(maker)) {
+                continue;
+            }
+            if (taker.preventsSelfTrades() && SelfTrades.isOwn(maker.account, taker)) {
+                if (taker.selfTradePrevention != SelfTradePrevention.EXPIRE_MAKER) {
+                    break;
+                }
+                continue;
+            }
+            final long lots = Math.min(allowedLots(maker), taker.remainingLots - tradedLots);
+            if (lots == 0) {
+                continue;
+            }
+            final Margining.Verdict verdict = tryFill(maker, taker, maker.priceTicks, lots);
+            if (verdict == Margining.Verdict.PASSED) {
+                tradedLots += lots;
+            } else if (verdict != Margining.Verdict.MAKER_LACKS_MARGIN) {
+                break;
+            }
+        }
+        return tradedLots;
+    }
+
+    private static int nextWithin(final OrderBook book, final int slot, final Side takerSide, final long limitTicks) {
+        if (book.nextOrder(slot) != OrderBook.NONE) {
+            return book.nextOrder(slot);
+        }
+        final int level = book.next(book.levelOf(slot));
+        final boolean isWithin = level != OrderBook.NONE && UnexpiredOrders.isWithin(book.priceTicks(level), takerSide,
+            limitTicks);
+        return isWithin ? book.firstOrder(level) : OrderBook.NONE;
+    }
+
+    private Margining.Verdict tryFill(final Order maker, final Order taker, final long priceTicks, final long lots) {
+        final long makerPrepaid = Fees.prepaid(maker);
+        final long takerPrepaid = Fees.prepaid(taker);
+        trial.begin(maker, taker, priceTicks, lots);
+        final Margining.Verdict verdict = maker.instrument.margining.tryFill(trial);
+        Fees.restorePrepaid(maker, makerPrepaid);
+        if (verdict != Margining.Verdict.PASSED) {
+            Fees.restorePrepaid(taker, takerPrepaid);
+        }
+        return verdict;
+    }
+
+    private static long allowedLots(final Order order) {
+        return OrderFlags.onlyReduces(order.flags()) ? Math.min(order.remainingLots, closableLots(order)) : order.remainingLots;
+    }
+
+    private static long closableLots(final Order order) {
+        return order.instrument.margining.closableLots(order.account, order.instrument, order.side);
+    }
+
+    private void describe(final Order order) {
+        intent.account = order.account;
+        intent.instrument = order.instrument;
+        intent.side = order.side;
+        intent.flags = order.flags();
+        intent.isWaiting = false;
+    }
+
+    private RejectReason check(final long priceTicks, final long lots, final boolean isExact, final Order original) {
+        intent.priceTicks = priceTicks;
+        intent.lots = lots;
+        intent.isExact = isExact;
+        intent.original = original;
+        return intent.instrument.margining.check(intent);
+    }
+}

@@ -1,0 +1,103 @@
+package io.bourse.engine;
+
+import io.bourse.engine.book.OrderBook;
+import io.bourse.engine.book.Side;
+
+/**
+ * What a module with a {@link Margining} may do to its instruments and their orders. The changes are valid in its commands, its
+ * tasks and {@link #beforeResult}, but not while an order is being matched.
+ */
+public final class MarginOperations {
+    private final OrderRequest forced = new OrderRequest();
+    private final CommandResult forcedResult = new CommandResult();
+    private final CommandCycle cycle;
+    private final Definitions definitions;
+    private final InstrumentTable instruments;
+    private final OpenOrders orders;
+    private final OrderLifecycle lifecycle;
+    private final MassCancels massCancels;
+    private final TriggeredStops triggered;
+    private final Matcher matcher;
+
+    MarginOperations(
+        final CommandCycle cycle, final Definitions definitions, final InstrumentTable instruments, final OpenOrders orders,
+        final OrderLifecycle lifecycle, final MassCancels massCancels, final TriggeredStops triggered, final Matcher matcher) {
+        this.cycle = cycle;
+        this.definitions = definitions;
+        this.instruments = instruments;
+        this.orders = orders;
+        this.lifecycle = lifecycle;
+        this.massCancels = massCancels;
+        this.triggered = triggered;
+        this.matcher = matcher;
+    }
+
+    /** Defines an instrument like the operator's command. The caller has checked the symbol, which spot need not allow. */
+    public RejectReason define(final InstrumentDefinition definition, final Margining margining) {
+        return definitions.define(definition, margining, cycle.result);
+    }
+
+    /** Runs a step once, after all matching of the current command and before its result. There is room for one step. */
+    public void beforeResult(final Runnable step) {
+        cycle.lastStep = step;
+    }
+
+    /** The book of an instrument. It must only be read. */
+    public OrderBook book(final Instrument instrument) {
+        return instrument.book;
+    }
+
+    /** The open order with this id, or null. */
+    public Order order(final long orderId) {
+        return orders.get(orderId);
+    }
+
+    /** Centres the price band and the price range on a mark price, and triggers the stops that wait for it. */
+    public void setMark(final Instrument instrument, final long markTicks) {
+        instrument.reference.restart(markTicks);
+        if (instrument.state == InstrumentState.TRADING) {
+            triggered.onMark(instrument, markTicks);
+        }
+    }
+
+    /** The worst price of a market order. */
+    public long rangeEnd(final Instrument instrument, final Side side) {
+        return PriceBand.rangeEnd(instrument, side, instrument.reference.ticks());
+    }
+
+    /** Halts an instrument until the operator opens it again. */
+    public void halt(final Instrument instrument) {
+        instruments.setState(instrument, InstrumentState.HALT, 0);
+    }
+
+    /** Lowers the open quantity of a reduce-only order. At 0 it is cancelled. */
+    public void cut(final Order order, final long remainingLots) {
+        lifecycle.cut(order, remainingLots);
+    }
+
+    /** Cancels the orders of an account in an instrument because of a liquidation, and returns their number. */
+    public int cancelAll(final Account account, final Instrument instrument) {
+        return massCancels.some(account, instrument.instrumentId, null, 0, false, CloseReason.LIQUIDATION);
+    }
+
+    /**
+     * Sends a liquidation order, which is IOC and skips all checks, unless nothing is within its limit. Returns the traded lots.
+     */
+    public long force(
+        final Account account, final Instrument instrument, final Side side, final long limitTicks, final long lots) {
+        if (instrument.book.firstWithin(side.opposite(), limitTicks) == OrderBook.NONE) {
+            return 0;
+        }
+        forced.orderType = OrderType.LIMIT.code();
+        forced.timeInForce = TimeInForce.IOC.code();
+        forced.selfTradePrevention = OrderRequest.ALLOW_SELF_TRADES;
+        forced.flags = OrderFlags.LIQUIDATION | OrderFlags.REDUCE_ONLY;
+        forced.priceTicks = limitTicks;
+        forced.quantityLots = lots;
+        final Order order = orders.take();
+        order.fill(forced, instrument, account, side, cycle.timestampNs);
+        orders.takeDetails(order).fill(forced);
+        matcher.enter(order, limitTicks, order.reservation(lots), forcedResult);
+        return forcedResult.executedLots;
+    }
+}
