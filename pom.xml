@@ -25,6 +25,7 @@
     <module>client</module>
     <module>engine</module>
     <module>accounts</module>
+    <module>derivatives</module>
     <module>cluster-node</module>
     <module>persistence</module>
     <module>market-data</module>
@@ -113,6 +114,7 @@
       <dependency><groupId>io.bourse</groupId><artifactId>bourse-runtime</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.bourse</groupId><artifactId>bourse-trading-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.bourse</groupId><artifactId>bourse-client</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.bourse</groupId><artifactId>bourse-derivatives</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.bourse</groupId><artifactId>bourse-accounts</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.bourse</groupId><artifactId>bourse-accounts</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.bourse</groupId><artifactId>bourse-engine</artifactId><version>${project.version}</version></dependency>

@@ -8,7 +8,7 @@ NO_RESUME=-Daether.connector.resumeDownloads=false
 PARALLEL=(--threads 2 "$NO_RESUME")
 # Tests for ./bourse test --fast: no processes, no servers and a short fuzz run.
 FAST_TESTS=(-pl cluster-node -am -Dfuzz.seeds=100 -Dsurefire.failIfNoSpecifiedTests=false
-  "-Dtest=io/bourse/wire/*Test,io/bourse/config/*Test,io/bourse/engine/**/*Test,io/bourse/accounts/**/*Test,io/bourse/service/*Test,!PlantedDefectsTest")
+  "-Dtest=io/bourse/wire/*Test,io/bourse/config/*Test,io/bourse/engine/**/*Test,io/bourse/accounts/**/*Test,io/bourse/derivatives/**/*Test,io/bourse/service/*Test,!PlantedDefectsTest")
 
 count_of() { # names of elements, module: their number in its reports, whose totals leave out nested classes
   { grep -Ehs "^ *<($1)[ />]" "$2"/target/{surefire,failsafe}-reports/TEST-*.xml || true; } | awk 'END { print NR }'

@@ -1,0 +1,118 @@
+package io.bourse.derivatives;
+
+import io.bourse.engine.book.Side;
+
+/** The one place where lots, costs and the wallets behind them change. Lots are signed: a buy is positive. */
+final class Fills {
+    private final Journal journal;
+    private final Watch watch;
+
+    Fills(final Journal journal, final Watch watch) {
+        this.journal = journal;
+        this.watch = watch;
+    }
+
+    /** Books a fill and reports it. The order id is 0 outside the book. */
+    void execute(
+        final PositionChange.Cause cause, final Position position, final long orderId, final long lots, final long priceTicks,
+        final long fee) {
+        settleFunding(position);
+        final int sign = Long.signum(position.lots);
+        // Returning margin after a partial liquidation would leave the rest as unsafe as before.
+        final boolean keepsMargin = cause == PositionChange.Cause.LIQUIDATION || cause == PositionChange.Cause.TAKEOVER;
+        final long profit = apply(position, lots, priceTicks, fee, keepsMargin);
+        journal.onFill(cause, position, orderId, lots, priceTicks, profit, fee);
+        watch.onChanged(position.margin);
+        watch.onChanged(position.wallet);
+        if (!position.isFund() && sign != Long.signum(position.lots)) {
+            onSideChanged(position, sign);
+        }
+    }
+
+    /** Pays the last funding round, unless the position has done so. */
+    void settleFunding(final Position position) {
+        final long owed = position.owedFunding();
+        position.fundedRound = position.market.funding.round;
+        position.market.funding.pool += owed;
+        pay(PositionChange.Cause.FUNDING, position, -owed);
+    }
+
+    /** Adds an amount to the margin of a position. The caller books the other side. */
+    void pay(final PositionChange.Cause cause, final Position position, final long amount) {
+        if (amount != 0) {
+            position.margin.balance += amount;
+            journal.onChange(cause, position, amount);
+            watch.onChanged(position.margin);
+        }
+    }
+
+    /** The part of a fill that closes lots, without a sign. */
+    static long closedLots(final Position position, final long lots) {
+        return Math.min(Math.abs(lots), position.closableLots(lots > 0 ? Side.BUY : Side.SELL));
+    }
+
+    /** Changes only numbers, so that a trial can undo it. Returns the realised profit. */
+    static long apply(
+        final Position position, final long lots, final long priceTicks, final long fee, final boolean keepsMargin) {
+        final long longBefore = Math.max(0, position.lots);
+        final long closed = closedLots(position, lots);
+        final long opened = lots - Long.signum(lots) * closed;
+        final long profit = closed == 0 ? 0 : close(position, closed, priceTicks, opened == 0 ? fee : 0, keepsMargin);
+        if (opened != 0) {
+            open(position, opened, priceTicks, fee);
+        }
+        position.market.openInterestLots += Math.max(0, position.lots) - longBefore;
+        return profit;
+    }
+
+    private static long close(
+        final Position position, final long lots, final long priceTicks, final long fee, final boolean keepsMargin) {
+        final long held = Math.abs(position.lots);
+        final long signedLots = Long.signum(position.lots) * lots;
+        final long removedCost = Wide.ceil(position.cost, lots, held);
+        final long profit = signedLots * priceTicks * position.market.unit - removedCost;
+        if (sharesMoney(position) && (lots == held || !keepsMargin)) {
+            moveToIsolated(position, -Math.max(0, Wide.floor(position.margin.balance, lots, held) + profit - fee));
+        }
+        position.margin.balance += profit - fee;
+        position.cost -= removedCost;
+        position.lots -= signedLots;
+        return profit;
+    }
+
+    private static void open(final Position position, final long lots, final long priceTicks, final long fee) {
+        final long value = lots * priceTicks * position.market.unit;
+        if (sharesMoney(position)) {
+            moveToIsolated(position, Math.ceilDiv(Math.abs(value), position.leverage) + position.openLoss(lots, priceTicks) +
+                fee);
+        }
+        position.margin.balance -= fee;
+        position.cost += value;
+        position.lots += lots;
+    }
+
+    static void moveToIsolated(final Position position, final long amount) {
+        position.wallet.balance -= amount;
+        position.margin.balance += amount;
+    }
+
+    private static boolean sharesMoney(final Position position) {
+        return position.isIsolated() && !position.isFund();
+    }
+
+    private void onSideChanged(final Position position, final int formerSign) {
+        final Market market = position.market;
+        if (formerSign != 0) {
+            market.removeHolder(position);
+            market.unwatch(position.lossEntry);
+            market.unwatch(position.gainEntry);
+        }
+        if (position.lots != 0) {
+            market.addHolder(position);
+        } else if (position.margin.first() == null) {
+            final long deficit = Math.max(0, -position.margin.balance);
+            pay(PositionChange.Cause.INSURANCE, market.fund, -deficit);
+            pay(PositionChange.Cause.INSURANCE, position, deficit);
+        }
+    }
+}

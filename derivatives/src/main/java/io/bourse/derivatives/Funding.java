@@ -1,0 +1,114 @@
+package io.bourse.derivatives;
+
+import io.bourse.engine.book.OrderBook;
+import io.bourse.engine.book.Side;
+
+import java.math.BigInteger;
+import java.util.concurrent.TimeUnit;
+
+/** The premium samples and the funding rounds of a market. */
+final class Funding {
+    /** Rates are multiples of the inverse of this. */
+    static final long RATE_SCALE = 100_000_000;
+    /** Premiums have two more digits, so that the rate is cut only once. */
+    static final long PREMIUM_SCALE = 100 * RATE_SCALE;
+    private static final long INTEREST = PREMIUM_SCALE / 10_000;
+    private static final long INTEREST_CLAMP = 5 * INTEREST;
+    private static final int STANDARD_HOURS = 8;
+    /** The cap is 0.75 times the first maintenance rate. */
+    private static final int CAP_PER_PPM = 75;
+    private static final int IMPACT_LEVELS_MAX = 100;
+    private static final long SAMPLE_NS = TimeUnit.SECONDS.toNanos(5);
+    /** A round that would be later than this was missed in an outage. */
+    private static final long LATE_NS_MAX = TimeUnit.MINUTES.toNanos(5);
+
+    /** The number, the rate and the mark price of the last round. */
+    int round;
+    long rate;
+    long markTicks;
+    /** What the positions have paid for that round, less what they have received. */
+    long pool;
+    long nextRoundNs;
+    long nextSampleNs;
+    long sampleCount;
+    long weightedSum;
+    long premium;
+
+    void schedule(final Terms terms, final long nowNs) {
+        nextRoundNs = (nowNs / intervalNs(terms) + 1) * intervalNs(terms);
+    }
+
+    /** Whether a round that is due can still take place. */
+    static boolean isOnTime(final Terms terms, final long nowNs) {
+        return nowNs % intervalNs(terms) <= LATE_NS_MAX;
+    }
+
+    void fix(final Market market) {
+        round++;
+        rate = nextRate(market.terms);
+        markTicks = market.markTicks();
+    }
+
+    void restart(final Terms terms, final long nowNs) {
+        sampleCount = 0;
+        weightedSum = 0;
+        schedule(terms, nowNs);
+    }
+
+    /** The distance from the index that the last rate explains. */
+    long basisTicks(final Terms terms, final long indexTicks, final long nowNs) {
+        final long leftMs = TimeUnit.NANOSECONDS.toMillis(Math.clamp(nextRoundNs - nowNs, 0, intervalNs(terms)));
+        return Wide.nearest(indexTicks, rate * leftMs, RATE_SCALE * TimeUnit.NANOSECONDS.toMillis(intervalNs(terms)));
+    }
+
+    /** The rate of the next round, if no more samples came. */
+    long nextRate(final Terms terms) {
+        if (sampleCount == 0) {
+            return 0;
+        }
+        final long weight = sampleCount * (sampleCount + 1) / 2;
+        final long sum = Math.clamp(INTEREST * weight, weightedSum - INTEREST_CLAMP * weight,
+            weightedSum + INTEREST_CLAMP * weight);
+        final long cap = (long) CAP_PER_PPM * terms.bracket(0).maintenancePpm();
+        final long size = Wide.floor(Math.abs(sum), terms.get(Term.FUNDING_HOURS),
+            STANDARD_HOURS * weight * (PREMIUM_SCALE / RATE_SCALE));
+        return Long.signum(sum) * Math.min(size, cap);
+    }
+
+    void sampleIfDue(final Market market, final OrderBook book, final long nowNs) {
+        if (nowNs >= nextSampleNs) {
+            nextSampleNs = (nowNs / SAMPLE_NS + 1) * SAMPLE_NS;
+            premium = Math.max(0, impact(market, book, Side.BUY)) + Math.min(0, impact(market, book, Side.SELL));
+            sampleCount++;
+            weightedSum += sampleCount * premium;
+        }
+    }
+
+    /** By which part the impact price of a side is above the index, up to 100 %. It allocates, once in five seconds. */
+    private static long impact(final Market market, final OrderBook book, final Side side) {
+        final long amount = market.terms.get(Term.IMPACT_AMOUNT);
+        long left = amount;
+        long lots = 0;
+        int level = book.best(side);
+        for (int i = 0; i < IMPACT_LEVELS_MAX && level != OrderBook.NONE; i++) {
+            final long perLot = book.priceTicks(level) * market.unit;
+            if (book.totalLots(level) >= Math.ceilDiv(left, perLot)) {
+                final BigInteger atImpact = big(amount).multiply(big(book.priceTicks(level)));
+                final BigInteger atIndex = big(lots).multiply(big(perLot)).add(big(left)).multiply(big(market.prices.indexTicks));
+                return atImpact.subtract(atIndex).min(atIndex).multiply(big(PREMIUM_SCALE)).divide(atIndex).longValueExact();
+            }
+            lots += book.totalLots(level);
+            left -= book.totalLots(level) * perLot;
+            level = book.next(level);
+        }
+        return 0;
+    }
+
+    private static BigInteger big(final long value) {
+        return BigInteger.valueOf(value);
+    }
+
+    private static long intervalNs(final Terms terms) {
+        return TimeUnit.HOURS.toNanos(terms.get(Term.FUNDING_HOURS));
+    }
+}

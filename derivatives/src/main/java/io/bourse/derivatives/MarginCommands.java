@@ -1,0 +1,169 @@
+package io.bourse.derivatives;
+
+import io.bourse.engine.Account;
+import io.bourse.engine.Engine;
+import io.bourse.engine.Funds;
+import io.bourse.engine.RejectReason;
+
+import java.util.UUID;
+
+/** The commands that move money into, out of and within futures wallets, and those that set how a position is margined. */
+final class MarginCommands {
+    /** The most that all futures wallets and funds of an asset can receive, so that profits and margins fit beside it. */
+    private static final long COLLATERAL_MAX = 1L << 60;
+
+    private final Engine engine;
+    private final Positions positions;
+    private final Fills fills;
+    private final Watch watch;
+    private final Journal journal;
+
+    MarginCommands(final Engine engine, final Positions positions, final Fills fills, final Watch watch, final Journal journal) {
+        this.engine = engine;
+        this.positions = positions;
+        this.fills = fills;
+        this.watch = watch;
+        this.journal = journal;
+    }
+
+    RejectReason transfer(final Funds funds, final Account account, final int assetId, final long amount, final UUID id) {
+        if (positions.clearingAccount == null) {
+            return RejectReason.UNKNOWN_ASSET;
+        }
+        if (isRepeat(funds, account.accountId(), id)) {
+            return move(funds, account.accountId(), assetId, amount, id);
+        }
+        final RejectReason refusal = amount < 0 ? checkOut(positions.peekWallet(account.accountId(), assetId), -amount) :
+            checkIn(assetId, amount);
+        if (refusal != null) {
+            return refusal;
+        }
+        final RejectReason reason = move(funds, account.accountId(), assetId, amount, id);
+        if (reason == null) {
+            final Margin wallet = positions.openWallet(account, assetId);
+            wallet.balance += amount;
+            journal.onTransfer(wallet, amount);
+            watch.review(wallet);
+        }
+        return reason;
+    }
+
+    RejectReason payFund(final Funds funds, final Market market, final long accountId, final long amount, final UUID id) {
+        final long ownerId = accountId == 0 ? positions.clearingAccount.accountId() : accountId;
+        if (isRepeat(funds, ownerId, id)) {
+            return move(funds, accountId, market.assetId(), amount, id);
+        }
+        final RejectReason refusal = amount < 0 ? checkRemoval(market.fund.margin, -amount) : checkIn(market.assetId(), amount);
+        if (refusal != null) {
+            return refusal;
+        }
+        final RejectReason reason = move(funds, accountId, market.assetId(), amount, id);
+        if (reason == null) {
+            fills.pay(PositionChange.Cause.TRANSFER, market.fund, amount);
+        }
+        return reason;
+    }
+
+    RejectReason adjustIsolated(final Account account, final Market market, final long amount) {
+        if (Math.abs(amount) <= 0) {
+            return RejectReason.INVALID_AMOUNT;
+        }
+        final Position position = positions.peek(account.accountId(), market);
+        if (!position.isIsolated() || position.lots == 0) {
+            return RejectReason.NO_ISOLATED_POSITION;
+        }
+        final RejectReason reason = checkRemoval(amount > 0 ? position.wallet : position.margin, Math.abs(amount));
+        if (reason == null) {
+            Fills.moveToIsolated(position, amount);
+            journal.onChange(PositionChange.Cause.ISOLATED_MARGIN, position, 0);
+            watch.onChanged(position.wallet);
+            watch.onChanged(position.margin);
+        }
+        return reason;
+    }
+
+    RejectReason setLeverage(final Account account, final Market market, final int leverage) {
+        if (leverage < 1 || leverage > market.terms.bracket(0).leverageMax()) {
+            return RejectReason.INVALID_LEVERAGE;
+        }
+        final Position position = positions.peek(account.accountId(), market);
+        final long exposure = position.exposure();
+        if (!market.terms.allows(exposure, leverage)) {
+            return RejectReason.POSITION_ABOVE_BRACKET;
+        }
+        final long rise = position.required(exposure, leverage) - position.required(exposure, position.leverage);
+        if (rise > Math.max(0, position.wallet.available())) {
+            return RejectReason.INSUFFICIENT_MARGIN;
+        }
+        return configure(account, position, leverage, position.isIsolated());
+    }
+
+    RejectReason setMode(final Account account, final Market market, final boolean isIsolated) {
+        final Position position = positions.peek(account.accountId(), market);
+        if (position.isActive() && isIsolated != position.isIsolated()) {
+            return RejectReason.POSITION_NOT_EMPTY;
+        }
+        return configure(account, position, position.leverage, isIsolated);
+    }
+
+    private RejectReason configure(final Account account, final Position present, final int leverage, final boolean isIsolated) {
+        if (present.market.isDelisted()) {
+            return RejectReason.INSTRUMENT_NOT_TRADING;
+        }
+        if (leverage == present.leverage && isIsolated == present.isIsolated()) {
+            return null;
+        }
+        final RejectReason full = positions.checkRoom(account.accountId(), present, false);
+        if (full != null) {
+            return full;
+        }
+        final Position position = positions.open(account, present.market);
+        position.leverage = leverage;
+        if (isIsolated != position.isIsolated()) {
+            position.isolate(isIsolated);
+        }
+        journal.onChange(PositionChange.Cause.SETTINGS, position, 0);
+        watch.touch(position.wallet.trader);
+        return null;
+    }
+
+    private RejectReason checkIn(final int assetId, final long amount) {
+        if (!positions.isQuote(assetId)) {
+            return RejectReason.UNKNOWN_ASSET;
+        }
+        return amount > COLLATERAL_MAX - engine.available(positions.clearingAccount.accountId(), assetId) ?
+            RejectReason.OVERFLOW : null;
+    }
+
+    private RejectReason checkOut(final Margin wallet, final long amount) {
+        if (positions.markets.stream().anyMatch(market -> market.assetId() == wallet.assetId && market.isInDeficit())) {
+            return RejectReason.FUND_IN_DEFICIT;
+        }
+        for (Position it = wallet.trader.firstPosition; it != null; it = it.next) {
+            if (it.wallet == wallet && it.margin.hasStalePrices()) {
+                return RejectReason.STALE_INDEX;
+            }
+        }
+        return checkRemoval(wallet, amount);
+    }
+
+    private static RejectReason checkRemoval(final Margin margin, final long amount) {
+        if (margin.hasStalePrices()) {
+            return RejectReason.STALE_INDEX;
+        }
+        return amount > margin.withdrawable() ? RejectReason.INSUFFICIENT_MARGIN : null;
+    }
+
+    private static boolean isRepeat(final Funds funds, final long accountId, final UUID id) {
+        return funds.isUsed(accountId, id.getMostSignificantBits(), id.getLeastSignificantBits());
+    }
+
+    /** Moves spot money to or from the clearing account. For a repeated id, it only repeats the result. */
+    private RejectReason move(final Funds funds, final long accountId, final int assetId, final long amount, final UUID id) {
+        final long clearingId = positions.clearingAccount.accountId();
+        final long high = id.getMostSignificantBits();
+        final long low = id.getLeastSignificantBits();
+        return amount < 0 ? funds.claim(accountId, clearingId, assetId, -amount, high, low) :
+            funds.transfer(accountId, clearingId, assetId, amount, high, low);
+    }
+}

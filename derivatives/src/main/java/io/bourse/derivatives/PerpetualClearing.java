@@ -1,0 +1,221 @@
+package io.bourse.derivatives;
+
+import io.bourse.engine.Account;
+import io.bourse.engine.Engine;
+import io.bourse.engine.Instrument;
+import io.bourse.engine.Margining;
+import io.bourse.engine.Order;
+import io.bourse.engine.OrderFlags;
+import io.bourse.engine.OrderIntent;
+import io.bourse.engine.RejectReason;
+import io.bourse.engine.Trade;
+import io.bourse.engine.book.Side;
+
+/** Connects matching to positions. The reservation of an order is its open value, for which no money is locked. */
+final class PerpetualClearing implements Margining {
+    private final FillTrials trials = new FillTrials();
+    /** The terms of the market that is being listed. */
+    Terms listedTerms;
+    private final Engine engine;
+    private final Positions positions;
+    private final OrderChecks checks;
+    private final Fills fills;
+    private final Watch watch;
+    private final Liquidations liquidations;
+    private final PerpetualWork work;
+
+    PerpetualClearing(
+        final Engine engine, final Positions positions, final OrderChecks checks, final Fills fills, final Watch watch,
+        final Liquidations liquidations, final PerpetualWork work) {
+        this.engine = engine;
+        this.positions = positions;
+        this.checks = checks;
+        this.fills = fills;
+        this.watch = watch;
+        this.liquidations = liquidations;
+        this.work = work;
+    }
+
+    @Override
+    public long available(final Account account, final Instrument instrument, final Side side) {
+        return Terms.VALUE_MAX;
+    }
+
+    @Override
+    public long reservation(
+        final Account account, final Instrument instrument, final Side side, final long priceTicks, final long lots) {
+        return Math.max(1, priceTicks) * lots * instrument.quoteUnitsPerTickLot();
+    }
+
+    @Override
+    public void reserve(final Order order, final long amount) {
+        if (amount != 0 && OrderChecks.counts(order)) {
+            addOpenValue(order, amount);
+        }
+    }
+
+    @Override
+    public void release(final Order order, final long amount) {
+        reserve(order, -amount);
+    }
+
+    @Override
+    public void chargeFees(final Trade trade) {
+        trade.chargeInQuote(!isForced(trade.taker));
+    }
+
+    @Override
+    public void settle(final Trade trade) {
+        release(trade.maker, trade.makerReserved);
+        release(trade.taker, trade.takerReserved);
+        final Position taker = position(trade.taker);
+        final Market market = taker.market;
+        final long lots = takerLots(trade);
+        fills.execute(PositionChange.Cause.TRADE, position(trade.maker), trade.maker.orderId(), -lots, trade.priceTicks,
+            trade.makerFee);
+        if (isForced(trade.taker) && !taker.isFund()) {
+            liquidations.onFill(taker, trade, lots);
+        } else {
+            fills.execute(PositionChange.Cause.TRADE, taker, trade.taker.orderId(), lots, trade.priceTicks, trade.takerFee);
+        }
+        // The clearing account can lack the fees only while there is a deficit, which they then help to cover.
+        final long fees = trade.makerFee + trade.takerFee;
+        final long collected = Math.min(fees, engine.available(positions.clearingAccount.accountId(), market.assetId()));
+        engine.extensions().collectFees(positions.clearingAccount, market.instrument, collected);
+        fills.pay(PositionChange.Cause.INSURANCE, market.fund, fees - collected);
+    }
+
+    @Override
+    public RejectReason check(final OrderIntent intent) {
+        return checks.check(intent);
+    }
+
+    @Override
+    public long closableLots(final Account account, final Instrument instrument, final Side side) {
+        return positions.peek(account.accountId(), positions.market(instrument.instrumentId())).closableLots(side);
+    }
+
+    @Override
+    public Margining.Verdict tryFill(final Trade trade) {
+        final Position maker = position(trade.maker);
+        final Position taker = position(trade.taker);
+        final int count = trials.count();
+        final Margining.Verdict verdict = verdict(trade, maker, taker);
+        if (verdict != Margining.Verdict.PASSED) {
+            trials.undo(count);
+        }
+        return verdict;
+    }
+
+    @Override
+    public void undoFills() {
+        trials.undo(0);
+    }
+
+    @Override
+    public void onOpened(final Order order) {
+        final Position position = position(order);
+        position.orderCount++;
+        if (ReducingOrders.isListed(order)) {
+            position.addReducingOrder(order.orderId());
+        }
+    }
+
+    @Override
+    public void onClosed(final Order order) {
+        final Position position = position(order);
+        position.orderCount--;
+        if (ReducingOrders.isListed(order)) {
+            position.reducingOrderIds.removeLong(order.orderId());
+        }
+        if (!position.isActive()) {
+            watch.touch(position.wallet.trader);
+        }
+    }
+
+    @Override
+    public void onTriggered(final Order order, final long reservation) {
+        if (OrderFlags.onlyReduces(order.flags())) {
+            watch.touch(position(order).wallet.trader);
+        } else if (order.priceTicks() != 0) {
+            addOpenValue(order, reservation);
+        }
+    }
+
+    @Override
+    public void onStateChanged(final Instrument instrument) {
+        work.onStateChanged(positions.market(instrument.instrumentId()));
+    }
+
+    @Override
+    public boolean allows(final Instrument instrument, final long maxPriceTicks, final long maxQuantityLots) {
+        final Market market = positions.market(instrument.instrumentId());
+        final long heldLotsMax = market == null ? listedTerms.get(Term.OPEN_INTEREST_MAX_LOTS) :
+            Math.max(market.terms.get(Term.OPEN_INTEREST_MAX_LOTS), market.openInterestLots);
+        return Terms.fits(Math.max(heldLotsMax, maxQuantityLots), maxPriceTicks, instrument.quoteUnitsPerTickLot());
+    }
+
+    @Override
+    public boolean remove(final Instrument instrument) {
+        final Market market = positions.market(instrument.instrumentId());
+        final boolean isUnused = market.positionCount == 1 && market.fund.margin.balance == 0 && !strandsMoney(market);
+        if (isUnused) {
+            positions.remove(market);
+        }
+        return isUnused;
+    }
+
+    /** Whether it is the last market of an asset that is still in futures wallets. */
+    private boolean strandsMoney(final Market market) {
+        return engine.available(positions.clearingAccount.accountId(), market.assetId()) != 0 &&
+            positions.markets.stream().noneMatch(other -> other != market && other.assetId() == market.assetId());
+    }
+
+    private Margining.Verdict verdict(final Trade trade, final Position maker, final Position taker) {
+        // Both settle before their first trial, so that no trial takes a payment back.
+        fills.settleFunding(maker);
+        fills.settleFunding(taker);
+        final Market market = maker.market;
+        final long allowedLots = Math.max(market.openInterestLots, market.terms.get(Term.OPEN_INTEREST_MAX_LOTS));
+        final boolean makerMay = trials.attempt(maker, -takerLots(trade), trade.priceTicks, trade.makerFee);
+        if (!makerMay) {
+            return Margining.Verdict.MAKER_LACKS_MARGIN;
+        }
+        if (isForced(trade.taker)) {
+            return Margining.Verdict.PASSED;
+        }
+        final boolean takerMay = trials.attempt(taker, takerLots(trade), trade.priceTicks, trade.takerFee);
+        if (!takerMay) {
+            return Margining.Verdict.TAKER_LACKS_MARGIN;
+        }
+        return market.openInterestLots > allowedLots ? Margining.Verdict.OPEN_INTEREST_FULL : Margining.Verdict.PASSED;
+    }
+
+    private void addOpenValue(final Order order, final long amount) {
+        final Position position = position(order);
+        if (order.side() == Side.BUY) {
+            position.bids += amount;
+        } else {
+            position.asks += amount;
+        }
+    }
+
+    private Position position(final Order order) {
+        final Market market = positions.market(order.instrumentId());
+        final Position known = positions.peek(order.accountId(), market);
+        if (known.isActive()) {
+            return known;
+        }
+        final Position position = positions.open(engine.account(order.accountId()), market);
+        watch.touch(position.wallet.trader);
+        return position;
+    }
+
+    private static long takerLots(final Trade trade) {
+        return trade.taker.side() == Side.BUY ? trade.lots : -trade.lots;
+    }
+
+    private static boolean isForced(final Order order) {
+        return (order.flags() & OrderFlags.LIQUIDATION) != 0;
+    }
+}

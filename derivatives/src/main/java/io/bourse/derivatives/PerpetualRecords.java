@@ -1,0 +1,286 @@
+package io.bourse.derivatives;
+
+import io.bourse.engine.Engine;
+import io.bourse.engine.Instrument;
+import io.bourse.engine.RecordKind;
+import io.bourse.engine.RecordReader;
+import io.bourse.engine.StatePart;
+import io.bourse.engine.StateVisitor;
+import io.bourse.engine.collection.IndexedHeap;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * The snapshot records of perpetuals. There are none until the first one is listed. Each begins with the ordinal of its type,
+ * and one method both writes and reads its fields, so the two cannot disagree.
+ */
+final class PerpetualRecords implements StatePart {
+    private static final long ABSENT = Long.MIN_VALUE;
+    private static final Type[] TYPES = Type.values();
+
+    /** Exactly one of the two is set while a record is written or read. */
+    private StateVisitor out;
+    private RecordReader in;
+    private final Engine engine;
+    private final Positions positions;
+    private final MarketCommands markets;
+    private final Watch watch;
+    private final PerpetualWork work;
+
+    PerpetualRecords(
+        final Engine engine, final Positions positions, final MarketCommands markets, final Watch watch,
+        final PerpetualWork work) {
+        this.engine = engine;
+        this.positions = positions;
+        this.markets = markets;
+        this.watch = watch;
+        this.work = work;
+    }
+
+    private enum Type { CLEARING, TERMS, MARKET, WALLET, POSITION }
+
+    @Override
+    public void write(final RecordKind kind, final StateVisitor visitor) {
+        if (positions.clearingAccount == null) {
+            return;
+        }
+        out = visitor;
+        begin(Type.CLEARING, "accountId", positions.clearingAccount.accountId());
+        work();
+        for (final Market market : positions.markets) {
+            begin(Type.TERMS, "instrumentId", market.instrumentId);
+            writeTerms(market.terms);
+            begin(Type.MARKET, "instrumentId", market.instrumentId);
+            market(market);
+        }
+        for (final Trader trader : positions.sortedTraders()) {
+            for (Margin wallet = trader.firstWallet; wallet != null; wallet = wallet.next) {
+                begin(Type.WALLET, "accountId", trader.account.accountId());
+                out.field("assetId", wallet.assetId);
+                margin(wallet);
+            }
+            for (Position position = trader.firstPosition; position != null; position = position.next) {
+                begin(Type.POSITION, "accountId", trader.account.accountId());
+                out.field("instrumentId", position.market.instrumentId);
+                position(position);
+            }
+        }
+        out = null;
+    }
+
+    @Override
+    public void read(final RecordKind kind, final RecordReader reader) {
+        in = reader;
+        final Type type = TYPES[in.nextInt()];
+        require(type == Type.CLEARING == (positions.clearingAccount == null), "the clearing account is not the first record");
+        switch (type) {
+            case CLEARING -> {
+                positions.clearingAccount = in.nextAccount();
+                work();
+            }
+            case TERMS -> readTerms();
+            case MARKET -> market(nextMarket());
+            case WALLET -> margin(positions.openWallet(in.nextAccount(), in.nextInt()));
+            default -> position(positions.open(in.nextAccount(), nextMarket()));
+        }
+        in = null;
+    }
+
+    @Override
+    public void onLoaded() {
+        for (final Market market : positions.markets) {
+            market.holders.sort(Comparator.comparingInt(position -> position.holderIndex));
+            long lots = market.fund.lots;
+            for (int i = 0; i < market.holders.size(); i++) {
+                final Position holder = market.holders.get(i);
+                require(holder.holderIndex == i, "a holder is missing");
+                lots += holder.lots;
+                if (holder.margin.isCalled && holder.margin.entry == null) {
+                    watch.add(holder.margin, watch.called);
+                }
+            }
+            require(lots == 0, "the longs and shorts of a market differ");
+        }
+        engine.extensions().onDeadline(work.nextDeadlineNs());
+    }
+
+    private void work() {
+        work.nextTickNs = field("nextTickNs", work.nextTickNs);
+        work.isPending = flag("isPending", work.isPending);
+        watch.isRetryDue = flag("isRetryDue", watch.isRetryDue);
+    }
+
+    private void writeTerms(final Terms terms) {
+        out.field("bracketCount", terms.bracketCount());
+        for (int i = 0; i < terms.bracketCount(); i++) {
+            out.field("floor", terms.bracket(i).floor());
+            out.field("leverageMax", terms.bracket(i).leverageMax());
+            out.field("maintenancePpm", terms.bracket(i).maintenancePpm());
+        }
+        for (final Term term : Term.values()) {
+            out.field("term", terms.get(term));
+        }
+        for (int source = 0; source < Terms.SOURCES_MAX; source++) {
+            out.field("weight", terms.weight(source));
+        }
+    }
+
+    private void readTerms() {
+        final Instrument instrument = engine.instrument(in.nextInt());
+        require(instrument != null, "an instrument is not known");
+        final List<Terms.Bracket> brackets = new ArrayList<>();
+        for (int left = in.nextInt(); left > 0; left--) {
+            brackets.add(new Terms.Bracket(in.next(), in.nextInt(), in.nextInt()));
+        }
+        final Terms terms = new Terms(term -> in.next(), source -> in.nextInt(), brackets);
+        require(terms.check() == null, "the terms of a market are not possible");
+        markets.add(instrument, terms);
+    }
+
+    private void market(final Market it) {
+        it.openInterestLots = field("openInterestLots", it.openInterestLots);
+        it.sweepCount = (int) field("sweepCount", it.sweepCount);
+        it.isSaleDue = flag("isSaleDue", it.isSaleDue);
+        it.awaitsOperator = flag("awaitsOperator", it.awaitsOperator);
+        for (final Ranking ranking : List.of(it.longs, it.shorts)) {
+            ranking.unvisitedCount = (int) field("unvisitedCount", ranking.unvisitedCount);
+            ranking.builtFor = field("builtFor", ranking.builtFor);
+        }
+        funding(it.funding);
+        prices(it.prices);
+    }
+
+    private void funding(final Funding it) {
+        it.round = (int) field("round", it.round);
+        it.rate = field("rate", it.rate);
+        it.markTicks = field("roundMarkTicks", it.markTicks);
+        it.pool = field("pool", it.pool);
+        it.nextRoundNs = field("nextRoundNs", it.nextRoundNs);
+        it.nextSampleNs = field("nextSampleNs", it.nextSampleNs);
+        it.sampleCount = field("sampleCount", it.sampleCount);
+        it.weightedSum = field("weightedSum", it.weightedSum);
+        it.premium = field("premium", it.premium);
+    }
+
+    private void prices(final MarkPrice it) {
+        it.indexTicks = field("indexTicks", it.indexTicks);
+        it.markTicks = field("markTicks", it.markTicks);
+        it.isStale = flag("isStale", it.isStale);
+        it.freshSinceNs = field("freshSinceNs", it.freshSinceNs);
+        it.basisCount = field("basisCount", it.basisCount);
+        fields("sourceTicks", it.sourceTicks);
+        fields("sourceTimeNs", it.sourceTimesNs);
+        fields("doubledBasis", it.doubledBases);
+        fields("minute", it.minutes);
+        fields("minuteSum", it.minuteSums);
+        fields("minuteCount", it.minuteCounts);
+    }
+
+    private void margin(final Margin it) {
+        it.balance = field("balance", it.balance);
+        it.isCalled = flag("isCalled", it.isCalled);
+        place("isQueued", it, watch.queue);
+        place("isPaused", it, watch.paused);
+        place("isRetried", it, watch.retried);
+    }
+
+    private void place(final String name, final Margin margin, final IndexedHeap<Margin> heap) {
+        final boolean isThere = flag(name, heap.contains(margin.entry));
+        if (isThere && in != null) {
+            watch.add(margin, heap);
+        }
+    }
+
+    private void position(final Position it) {
+        it.lots = field("lots", it.lots);
+        it.cost = field("cost", it.cost);
+        it.bids = field("bids", it.bids);
+        it.asks = field("asks", it.asks);
+        it.leverage = (int) field("leverage", it.leverage);
+        it.orderCount = (int) field("orderCount", it.orderCount);
+        it.fundedRound = (int) field("fundedRound", it.fundedRound);
+        final boolean isIsolated = flag("isIsolated", it.isIsolated());
+        if (isIsolated != it.isIsolated()) {
+            it.isolate(isIsolated);
+        }
+        if (isIsolated) {
+            margin(it.margin);
+        }
+        if (it.lots != 0 && !it.isFund()) {
+            holder(it);
+        }
+        if (in == null) {
+            for (int i = 0; i < it.reducingOrderCount(); i++) {
+                out.field("reducingOrderId", it.reducingOrderIds.getLong(i));
+            }
+        } else {
+            while (in.remainingFields() > 0) {
+                it.addReducingOrder(in.next());
+            }
+        }
+    }
+
+    private void holder(final Position it) {
+        final Ranking ranking = it.lots > 0 ? it.market.longs : it.market.shorts;
+        it.holderIndex = (int) field("holderIndex", it.holderIndex);
+        final long lossKey = key("lossKey", Watch.heap(it, false), it.lossEntry);
+        final long gainKey = key("gainKey", Watch.heap(it, true), it.gainEntry);
+        final long rankKey = key("rankKey", ranking.candidates, it.rankEntry);
+        if (in != null) {
+            it.market.holders.add(it);
+            if (lossKey != ABSENT) {
+                Watch.watch(it, false, lossKey);
+            }
+            if (gainKey != ABSENT) {
+                Watch.watch(it, true, gainKey);
+            }
+            if (rankKey != ABSENT) {
+                ranking.add(it, -rankKey);
+            }
+        }
+    }
+
+    private long key(final String name, final IndexedHeap<Position> heap, final IndexedHeap.Entry<Position> entry) {
+        final boolean isThere = flag("hasKey", heap.contains(entry));
+        return isThere ? field(name, in == null ? entry.key() : 0) : ABSENT;
+    }
+
+    private void begin(final Type type, final String name, final long id) {
+        out.record(RecordKind.EXTENSION);
+        out.field("type", type.ordinal());
+        out.field(name, id);
+    }
+
+    /** Writes a value and returns it, or returns the one that is read in its place. */
+    private long field(final String name, final long value) {
+        if (in != null) {
+            return in.next();
+        }
+        out.field(name, value);
+        return value;
+    }
+
+    private boolean flag(final String name, final boolean value) {
+        return field(name, value ? 1 : 0) != 0;
+    }
+
+    private void fields(final String name, final long[] values) {
+        for (int i = 0; i < values.length; i++) {
+            values[i] = field(name, values[i]);
+        }
+    }
+
+    private Market nextMarket() {
+        final Market market = positions.market(in.nextInt());
+        require(market != null, "a market is not known");
+        return market;
+    }
+
+    private static void require(final boolean condition, final String otherwise) {
+        if (!condition) {
+            throw new IllegalStateException("snapshot of perpetuals: " + otherwise);
+        }
+    }
+}

@@ -1,0 +1,65 @@
+package io.bourse.derivatives;
+
+import io.bourse.engine.MarginOperations;
+import io.bourse.engine.Order;
+import io.bourse.engine.OrderFlags;
+import io.bourse.engine.OrderIntent;
+
+/** Keeps the reduce-only orders of a position within its size. */
+final class ReducingOrders {
+    private final MarginOperations engine;
+
+    ReducingOrders(final MarginOperations engine) {
+        this.engine = engine;
+    }
+
+    boolean allows(final Position position, final OrderIntent it) {
+        final long closableLots = position.closableLots(it.side);
+        if ((it.flags & OrderFlags.CLOSE_POSITION) != 0) {
+            return it.isWaiting || closableLots > 0;
+        }
+        if (closableLots == 0) {
+            return false;
+        }
+        if (!it.isWaiting && !it.isExact) {
+            return true;
+        }
+        final boolean replacesOne = it.original != null && isListed(it.original);
+        if (!replacesOne && position.reducingOrderCount() >= Position.REDUCING_ORDERS_MAX) {
+            return false;
+        }
+        return it.isWaiting || restingLots(position, it.original) + it.lots <= closableLots;
+    }
+
+    static boolean isListed(final Order order) {
+        return (order.flags() & OrderFlags.REDUCE_ONLY) != 0;
+    }
+
+    /** Cancels the orders that have nothing left to close, and cuts the newest resting ones until the rest fits. */
+    void fit(final Position position) {
+        for (int i = position.reducingOrderCount() - 1; i >= 0; i--) {
+            final Order order = engine.order(position.reducingOrderIds.getLong(i));
+            if (position.closableLots(order.side()) == 0) {
+                engine.cut(order, 0);
+            }
+        }
+        long excessLots = restingLots(position, null) - Math.abs(position.lots);
+        for (int i = position.reducingOrderCount() - 1; excessLots > 0; i--) {
+            final Order order = engine.order(position.reducingOrderIds.getLong(i));
+            if (order.hasWorkingLimit()) {
+                final long lots = Math.min(excessLots, order.remainingLots());
+                excessLots -= lots;
+                engine.cut(order, order.remainingLots() - lots);
+            }
+        }
+    }
+
+    private long restingLots(final Position position, final Order except) {
+        long lots = 0;
+        for (int i = 0; i < position.reducingOrderCount(); i++) {
+            final Order order = engine.order(position.reducingOrderIds.getLong(i));
+            lots += order != except && order.hasWorkingLimit() ? order.remainingLots() : 0;
+        }
+        return lots;
+    }
+}

@@ -1,0 +1,9 @@
+/**
+ * The deterministic rules of linear perpetual futures, as an extension of the engine. {@link io.bourse.derivatives.Perpetuals}
+ * has the commands and the wiring.
+ *
+ * <p>A {@code Trader} has a {@code Position} in each {@code Market} that it uses, and a {@code Margin} backs each position.
+ * {@code PerpetualClearing} connects them to matching, through {@code OrderChecks} and {@code Fills}. {@code PerpetualWork}
+ * runs everything that needs no request: {@code MarkPrice}, {@code Funding}, {@code Watch} and {@code Liquidations}.
+ */
+package io.bourse.derivatives;

@@ -1,0 +1,212 @@
+package io.bourse.derivatives;
+
+import io.bourse.engine.OrderFlags;
+import io.bourse.engine.TimeInForce;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+
+/** The oracle's money, positions and orders. Every sum is calculated anew, and a trial works on a copy. */
+final class NaiveBooks {
+    /** Where a market is expected, this stands for the cross wallet. */
+    static final int CROSS = 0;
+    static final int FUND = (int) Desk.HOUSE;
+
+    final List<NaiveMarket> markets;
+    /** By account and market. */
+    long[][] money = new long[FUND + 1][3];
+    long[][] lots = new long[FUND + 1][3];
+    long[][] cost = new long[FUND + 1][3];
+    final int[][] leverage = new int[FUND + 1][3];
+    final boolean[][] isIsolated = new boolean[FUND + 1][3];
+    /** In the order of their time priority. */
+    final List<Ticket> tickets = new ArrayList<>();
+    long[] last = new long[3];
+    long fees;
+
+    private final Defect defect;
+
+    static final class Ticket {
+        long id;
+        int account;
+        NaiveMarket market;
+        int sign;
+        long price;
+        long lots;
+        int flags;
+        TimeInForce timeInForce;
+        /** It is 0 once the order is in the market. */
+        long stop;
+        boolean triggersRising;
+        long feesPpm;
+
+        boolean has(final int flag) {
+            return (flags & flag) != 0;
+        }
+
+        boolean reduces() {
+            return has(OrderFlags.REDUCE_ONLY | OrderFlags.CLOSE_POSITION);
+        }
+    }
+
+    NaiveBooks(final List<NaiveMarket> markets, final Defect defect) {
+        this.markets = markets;
+        this.defect = defect;
+        Stream.of(leverage).forEach(row -> Arrays.fill(row, 20));
+        Arrays.fill(isIsolated[FUND], true);
+    }
+
+    /** Returns what brings the present state back. */
+    Runnable save() {
+        final List<long[][]> tables = Stream.of(money, lots, cost).map(it -> Stream.of(it).map(long[]::clone)
+            .toArray(long[][]::new)).toList();
+        final List<Ticket> open = List.copyOf(tickets);
+        final List<long[]> numbers = open.stream().map(it -> new long[] {it.lots, it.feesPpm}).toList();
+        final long[] lastPrices = last.clone();
+        final long collected = fees;
+        return () -> {
+            money = tables.get(0);
+            lots = tables.get(1);
+            cost = tables.get(2);
+            last = lastPrices;
+            fees = collected;
+            tickets.clear();
+            tickets.addAll(open);
+            for (int i = 0; i < open.size(); i++) {
+                open.get(i).lots = numbers.get(i)[0];
+                open.get(i).feesPpm = numbers.get(i)[1];
+            }
+        };
+    }
+
+    List<Ticket> side(final NaiveMarket m, final int sign) {
+        return tickets.stream().filter(it -> it.market == m && it.sign == sign && it.stop == 0)
+            .sorted(Comparator.comparingLong(it -> -sign * it.price)).toList();
+    }
+
+    int pocket(final int a, final NaiveMarket m) {
+        return isIsolated[a][m.id] ? m.id : CROSS;
+    }
+
+    /** A sum over the positions that a pocket backs. */
+    long sum(final int a, final int pocket, final ToLongFunction<NaiveMarket> each) {
+        long sum = 0;
+        for (final NaiveMarket m : markets) {
+            sum += pocket(a, m) == pocket && lots[a][m.id] != 0 ? each.applyAsLong(m) : 0;
+        }
+        return sum;
+    }
+
+    long notional(final int a, final NaiveMarket m) {
+        return Math.abs(lots[a][m.id]) * m.mark * m.unit;
+    }
+
+    long profit(final int a, final NaiveMarket m) {
+        return lots[a][m.id] * m.mark * m.unit - cost[a][m.id];
+    }
+
+    long equity(final int a, final int pocket) {
+        return money[a][pocket] + sum(a, pocket, m -> profit(a, m));
+    }
+
+    long maintenance(final int a, final int pocket) {
+        return sum(a, pocket, m -> m.maintenance(notional(a, m)));
+    }
+
+    boolean isStale(final int a, final int pocket) {
+        return sum(a, pocket, m -> m.isStale ? 1 : 0) > 0;
+    }
+
+    long closable(final Ticket it) {
+        return Math.max(0, -it.sign * lots[it.account][it.market.id]);
+    }
+
+    long openInterest(final NaiveMarket m) {
+        return Stream.of(lots).mapToLong(it -> Math.max(0, it[m.id])).sum();
+    }
+
+    long exposure(final int a, final NaiveMarket m) {
+        final long[] ends = {lots[a][m.id] * m.mark, lots[a][m.id] * m.mark};
+        for (final Ticket it : tickets) {
+            if (it.account == a && it.market == m && it.stop == 0 && !it.reduces()) {
+                ends[it.sign > 0 ? 0 : 1] += it.sign * it.lots * it.price;
+            }
+        }
+        return Math.max(Math.abs(ends[0]), Math.abs(ends[1])) * m.unit;
+    }
+
+    long available(final int a) {
+        return equity(a, CROSS) - sum(a, CROSS, m -> positionMargin(a, m)) - orderMargin(a);
+    }
+
+    long spare(final int a, final int pocket) {
+        return money[a][pocket] + sum(a, pocket, m -> Math.min(defect == Defect.PROFIT_IS_WITHDRAWABLE ? Long.MAX_VALUE : 0,
+            profit(a, m)) -
+            Math.max(positionMargin(a, m), m.maintenance(notional(a, m))));
+    }
+
+    long withdrawable(final int a, final int pocket) {
+        return Math.max(0, spare(a, pocket) - (pocket == CROSS ? orderMargin(a) : 0));
+    }
+
+    long openLoss(final NaiveMarket m, final long signedLots, final long price) {
+        return defect == Defect.NO_OPEN_LOSS ? 0 : Math.max(0, signedLots * (price - m.mark) * m.unit);
+    }
+
+    /** Books a fill, and returns whether an order may have it. */
+    boolean fill(final int a, final NaiveMarket m, final long d, final long price, final long fee, final boolean keepsMargin) {
+        final int pocket = pocket(a, m);
+        final boolean moves = pocket != CROSS && a != FUND;
+        final long q = lots[a][m.id];
+        final long k = q * d < 0 ? Math.min(Math.abs(q), Math.abs(d)) : 0;
+        final long opened = d + Long.signum(q) * k;
+        final long equityBefore = equity(a, pocket);
+        final long maintenanceBefore = maintenance(a, pocket);
+        if (k > 0) {
+            final long c = cost[a][m.id];
+            final long r = defect == Defect.COST_ROUNDS_DOWN ? Math.floorDiv(c * k, Math.abs(q)) :
+                Math.ceilDiv(c * k, Math.abs(q));
+            final long net = Long.signum(q) * k * price * m.unit - r - (opened == 0 ? fee : 0);
+            final long back = moves && (!keepsMargin || k == Math.abs(q)) ?
+                Math.max(0, Math.floorDiv(money[a][pocket] * k, Math.abs(q)) + net) : 0;
+            cost[a][m.id] -= r;
+            money[a][pocket] += net - back;
+            money[a][CROSS] += back;
+        }
+        final boolean carriesLoss = k > 0 && money[a][pocket] < 0;
+        if (opened != 0) {
+            final long in = moves ? Math.ceilDiv(Math.abs(opened) * price * m.unit, leverage[a][m.id]) + openLoss(m, opened,
+                price) + fee : 0;
+            cost[a][m.id] += opened * price * m.unit;
+            money[a][pocket] += in - fee;
+            money[a][CROSS] -= in;
+        }
+        lots[a][m.id] += d;
+        final long e = equity(a, pocket);
+        final long mm = maintenance(a, pocket);
+        if (mm == 0 && e < 0 && a != FUND) {
+            money[FUND][m.id] += e;
+            money[a][pocket] = 0;
+        }
+        if (opened != 0 && moves && (carriesLoss || spare(a, CROSS) < 0)) {
+            return false;
+        }
+        return e >= mm || opened == 0 && e >= 0 && e * maintenanceBefore >= equityBefore * mm;
+    }
+
+    private long positionMargin(final int a, final NaiveMarket m) {
+        return Math.ceilDiv(notional(a, m), leverage[a][m.id]);
+    }
+
+    private long orderMargin(final int a) {
+        long sum = 0;
+        for (final NaiveMarket m : markets) {
+            sum += Math.ceilDiv(exposure(a, m), leverage[a][m.id]) - positionMargin(a, m);
+        }
+        return sum;
+    }
+}

@@ -1,0 +1,168 @@
+package io.bourse.derivatives;
+
+import io.bourse.engine.InstrumentDefinition;
+import io.bourse.engine.InstrumentState;
+
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The oracle's prices and funding rates, from plain lists of everything that was ever sampled. */
+final class NaiveMarket {
+    private static final MathContext EXACT = new MathContext(40);
+
+    final int id;
+    final InstrumentDefinition definition;
+    final long unit;
+    final Map<Integer, long[]> observations = new TreeMap<>();
+    Terms terms;
+    InstrumentState state = InstrumentState.TRADING;
+    boolean isStale = true;
+    boolean awaitsOperator;
+    long index;
+    long mark;
+    long rate;
+
+    private final Defect defect;
+    private final List<Double> bases = new ArrayList<>();
+    private final List<Long> premiums = new ArrayList<>();
+    private final TreeMap<Long, Long> indexByTime = new TreeMap<>();
+    private Long freshSince;
+    private long lastSample;
+    private long lastRound;
+
+    NaiveMarket(final int id, final InstrumentDefinition definition, final Terms terms, final long now, final Defect defect) {
+        this.id = id;
+        this.definition = definition;
+        this.terms = terms;
+        this.defect = defect;
+        unit = definition.tickQuoteUnits;
+        lastRound = now / interval();
+    }
+
+    /** Each bracket charges its own rate on its own slice of the notional. */
+    long maintenance(final long notional) {
+        long ppm = 0;
+        for (int i = 0; i < terms.bracketCount(); i++) {
+            final long end = i + 1 < terms.bracketCount() ? terms.bracket(i + 1).floor() : Long.MAX_VALUE;
+            final long slice = Math.max(0, Math.min(notional, end) - terms.bracket(i).floor());
+            ppm += slice * terms.bracket(i).maintenancePpm();
+            if (defect == Defect.NO_DEDUCTION && slice > 0) {
+                ppm = notional * terms.bracket(i).maintenancePpm();
+            }
+        }
+        return Math.ceilDiv(ppm, 1_000_000);
+    }
+
+    long exposureMax(final int leverage) {
+        for (int i = 0; i < terms.bracketCount(); i++) {
+            if (terms.bracket(i).leverageMax() < leverage) {
+                return terms.bracket(i).floor();
+            }
+        }
+        return terms.get(Term.NOTIONAL_MAX);
+    }
+
+    long rangeEnd(final int sign) {
+        return Math.max(1, mark + sign * Math.max(1, mark * definition.priceRangeBasisPoints / 10_000));
+    }
+
+    void tick(final long now, final List<NaiveBooks.Ticket> bids, final List<NaiveBooks.Ticket> asks, final long last) {
+        final List<Integer> fresh = observations.keySet().stream().filter(it -> now - observations.get(it)[1] <= 10 * Desk.SECOND)
+            .toList();
+        if (fresh.size() < terms.get(Term.SOURCES_MIN)) {
+            isStale = true;
+            freshSince = null;
+            bases.clear();
+            return;
+        }
+        freshSince = freshSince == null ? now : freshSince;
+        if (isStale && now - freshSince < terms.get(Term.RESUME_MS) * 1_000_000) {
+            return;
+        }
+        isStale = false;
+        index = index(fresh);
+        indexByTime.put(now, index);
+        bases.add(bids.isEmpty() || asks.isEmpty() ? 0 : (bids.getFirst().price + asks.getFirst().price) / 2.0 - index);
+        final long leftMs = Math.max(0, (lastRound + 1) * interval() - now) / 1_000_000;
+        final double[] three = {
+            index + (double) index * rate * leftMs / (100.0 * interval()),
+            index + bases.reversed().stream().limit(30).mapToDouble(it -> it).average().orElseThrow(), last == 0 ? index : last};
+        Arrays.sort(three);
+        final long clamp = defect == Defect.NO_CLAMP ? index / 2 : index * terms.get(Term.MARK_CLAMP_BASIS_POINTS) / 10_000;
+        mark = Math.clamp(Math.round(three[1]), index - clamp, index + clamp);
+        if (state == InstrumentState.TRADING && now / (5 * Desk.SECOND) > lastSample) {
+            lastSample = now / (5 * Desk.SECOND);
+            premiums.add(Math.max(0, impact(bids)) + Math.min(0, impact(asks)));
+        }
+    }
+
+    /** Returns whether a round takes place now. */
+    boolean fixRound(final long now) {
+        if (now / interval() == lastRound) {
+            return false;
+        }
+        lastRound = now / interval();
+        final boolean isOnTime = now - lastRound * interval() <= 300 * Desk.SECOND;
+        rate = isOnTime ? nextRate() : rate;
+        premiums.clear();
+        return isOnTime;
+    }
+
+    void settle(final long now) {
+        final long minute = 60 * Desk.SECOND;
+        if (defect != Defect.SETTLES_AT_MARK) {
+            mark = Math.round(indexByTime.tailMap((now / minute - 29) * minute).values().stream().mapToLong(it -> it).average()
+                .orElse(mark));
+        }
+        isStale = false;
+    }
+
+    private long nextRate() {
+        long sum = 0;
+        long weights = 0;
+        for (int n = 1; n <= premiums.size(); n++) {
+            final long weight = defect == Defect.SAMPLES_WEIGH_EQUALLY ? 1 : n;
+            sum += weight * premiums.get(n - 1);
+            weights += weight;
+        }
+        if (weights == 0) {
+            return 0;
+        }
+        final long total = sum + Math.clamp(1_000_000 * weights - sum, -5_000_000 * weights, 5_000_000 * weights);
+        final long cap = terms.bracket(0).maintenancePpm() * 100L * 3 / 4;
+        return Math.clamp(total * terms.get(Term.FUNDING_HOURS) / (800 * weights), -cap, cap);
+    }
+
+    private long impact(final List<NaiveBooks.Ticket> side) {
+        final long amount = terms.get(Term.IMPACT_AMOUNT);
+        long left = amount;
+        BigDecimal lots = BigDecimal.ZERO;
+        for (final NaiveBooks.Ticket it : side) {
+            final long spent = Math.min(left, it.lots * it.price * unit);
+            lots = lots.add(BigDecimal.valueOf(spent).divide(BigDecimal.valueOf(it.price * unit), EXACT));
+            left -= spent;
+        }
+        return left > 0 ? 0 : BigDecimal.valueOf(amount).divide(lots.multiply(BigDecimal.valueOf(unit * index)),
+            MathContext.DECIMAL128)
+            .subtract(BigDecimal.ONE).min(BigDecimal.ONE).movePointRight(10).longValue();
+    }
+
+    private long index(final List<Integer> fresh) {
+        final long[] prices = fresh.stream().mapToLong(it -> observations.get(it)[0]).sorted().toArray();
+        final double median = (prices[prices.length / 2] + prices[(prices.length - 1) / 2]) / 2.0;
+        final List<Integer> near = fresh.stream().filter(it -> defect == Defect.OUTLIER_COUNTS ||
+            100 * Math.abs(observations.get(it)[0] - median) <= 5 * median).toList();
+        return Math.round(near.size() < fresh.size() - 1 ? median :
+            near.stream().mapToDouble(it -> observations.get(it)[0] * terms.weight(it)).sum() / near.stream()
+                .mapToInt(terms::weight).sum());
+    }
+
+    private long interval() {
+        return terms.get(Term.FUNDING_HOURS) * 3_600 * Desk.SECOND;
+    }
+}

@@ -1,0 +1,234 @@
+package io.bourse.derivatives;
+
+import io.bourse.derivatives.NaiveBooks.Ticket;
+import io.bourse.engine.InstrumentState;
+import io.bourse.engine.OrderFlags;
+import io.bourse.engine.OrderRequest;
+import io.bourse.engine.OrderType;
+import io.bourse.engine.RejectReason;
+import io.bourse.engine.TimeInForce;
+import io.bourse.engine.book.Side;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/** The oracle's order entry, matching and stops. */
+final class NaiveOrders {
+    private final List<Ticket> triggered = new ArrayList<>();
+    private long lastId;
+    private long bankruptcy;
+    private final NaiveBooks books;
+    private final Defect defect;
+
+    NaiveOrders(final NaiveBooks books, final Defect defect) {
+        this.books = books;
+        this.defect = defect;
+    }
+
+    RejectReason enter(final int account, final OrderRequest request) {
+        final Ticket it = ticket(account, books.markets.get(request.instrumentId - 1), request.side == Side.BUY.code() ? 1 : -1,
+            request.priceTicks, Math.max(1, request.quantityLots));
+        it.flags = request.flags;
+        it.stop = request.stopPriceTicks;
+        it.timeInForce = TimeInForce.of(request.timeInForce);
+        it.triggersRising = it.sign > 0 == request.orderType <= OrderType.STOP_LOSS_LIMIT.code();
+        if (it.market.state != InstrumentState.TRADING) {
+            return RejectReason.INSTRUMENT_NOT_TRADING;
+        }
+        final long price = it.has(OrderFlags.TRIGGER_ON_MARK) ? it.market.mark : books.last[it.market.id];
+        if (price != 0 && isReached(it, price)) {
+            return RejectReason.WOULD_TRIGGER_IMMEDIATELY;
+        }
+        if (it.has(OrderFlags.REDUCE_ONLY) && (it.stop != 0 || it.price != 0)) {
+            final List<Ticket> others = reducing(account, it.market);
+            if (others.size() >= 16 || it.stop == 0 && resting(others) + it.lots > books.closable(it)) {
+                return RejectReason.REDUCE_ONLY_REJECTED;
+            }
+        }
+        final RejectReason reason = check(it);
+        if (reason == null) {
+            it.id = ++lastId;
+            execute(it);
+        }
+        return reason;
+    }
+
+    /** Returns the lots that a liquidation order has traded. */
+    long force(final int account, final NaiveMarket m, final long lots, final long worst, final long bankruptcyPrice) {
+        final int sign = -Long.signum(books.lots[account][m.id]);
+        final Ticket it = ticket(account, m, sign, sign * Math.min(sign * worst, sign * bankruptcyPrice), lots);
+        it.flags = OrderFlags.LIQUIDATION;
+        bankruptcy = bankruptcyPrice;
+        lastId += makers(it).isEmpty() ? 0 : 1;
+        trigger(m, false, match(it));
+        return lots - it.lots;
+    }
+
+    void trigger(final NaiveMarket m, final boolean isMark, final List<Long> prices) {
+        if (isMark && defect == Defect.STOPS_IGNORE_MARK) {
+            return;
+        }
+        triggered.addAll(books.tickets.stream().filter(it -> it.market == m && it.has(OrderFlags.TRIGGER_ON_MARK) == isMark &&
+            !triggered.contains(it) && prices.stream().anyMatch(price -> isReached(it, price))).toList());
+    }
+
+    void activateStops() {
+        for (final NaiveMarket m : books.markets) {
+            for (int i = 0; i < triggered.size() && m.state == InstrumentState.TRADING; i++) {
+                final Ticket it = triggered.get(i);
+                if (it.market == m && books.tickets.remove(it)) {
+                    it.stop = 0;
+                    if (check(it) == null) {
+                        execute(it);
+                    }
+                }
+            }
+        }
+        triggered.removeIf(it -> it.stop == 0 || !books.tickets.contains(it));
+    }
+
+    void cutReducingOrders() {
+        books.tickets.removeIf(it -> it.has(OrderFlags.REDUCE_ONLY) && books.closable(it) == 0);
+        final List<Ticket> byId = books.tickets.stream().filter(it -> it.reduces() && it.stop == 0)
+            .sorted(Comparator.comparingLong(it -> it.id)).toList();
+        for (final Ticket it : defect == Defect.OLDEST_IS_CUT ? byId : byId.reversed()) {
+            it.lots -= Math.clamp(resting(reducing(it.account, it.market)) - books.closable(it), 0, it.lots);
+        }
+        books.tickets.removeIf(it -> it.lots == 0);
+    }
+
+    private RejectReason check(final Ticket it) {
+        if (it.reduces()) {
+            return books.closable(it) > 0 || it.stop != 0 && it.has(OrderFlags.CLOSE_POSITION) ? null :
+                RejectReason.REDUCE_ONLY_REJECTED;
+        }
+        if (it.market.isStale) {
+            return RejectReason.STALE_INDEX;
+        }
+        final long before = books.exposure(it.account, it.market);
+        books.tickets.add(ticket(it.account, it.market, it.sign, limit(it), it.lots));
+        final long after = books.exposure(it.account, it.market);
+        final long available = books.available(it.account);
+        books.tickets.removeLast();
+        if (it.stop != 0 || after <= before) {
+            return null;
+        }
+        if (after > it.market.exposureMax(books.leverage[it.account][it.market.id])) {
+            return RejectReason.POSITION_ABOVE_BRACKET;
+        }
+        return available < books.openLoss(it.market, it.sign * it.lots, limit(it)) ? RejectReason.INSUFFICIENT_MARGIN : null;
+    }
+
+    private void execute(final Ticket it) {
+        if (it.stop == 0) {
+            if (it.reduces()) {
+                it.lots = it.has(OrderFlags.CLOSE_POSITION) ? books.closable(it) : Math.min(it.lots, books.closable(it));
+            }
+            final Runnable undo = it.timeInForce == TimeInForce.FOK ? books.save() : null;
+            final List<Long> prices = match(it);
+            if (undo != null && it.lots > 0) {
+                undo.run();
+                return;
+            }
+            trigger(it.market, false, prices);
+        }
+        if (it.stop != 0 || it.lots > 0 && it.price != 0 && it.timeInForce == TimeInForce.GTC) {
+            books.tickets.add(it);
+        }
+    }
+
+    /** Returns the prices of the trades between different accounts. */
+    private List<Long> match(final Ticket taker) {
+        final List<Long> prices = new ArrayList<>();
+        for (final Ticket maker : makers(taker)) {
+            if (taker.lots == 0) {
+                break;
+            }
+            maker.lots = maker.reduces() ? Math.min(maker.lots, books.closable(maker)) : maker.lots;
+            final Runnable undo = books.save();
+            final Ticket refused = maker.lots == 0 ? maker : trade(maker, taker);
+            if (refused != null) {
+                undo.run();
+            }
+            if (refused == taker) {
+                taker.timeInForce = TimeInForce.IOC;
+                break;
+            }
+            if (refused == maker || maker.lots == 0) {
+                books.tickets.remove(maker);
+            }
+            if (refused == null && maker.account != taker.account) {
+                books.last[maker.market.id] = maker.price;
+                prices.add(maker.price);
+            }
+        }
+        return prices;
+    }
+
+    /** Returns the order that may not have this trade, or null. */
+    private Ticket trade(final Ticket maker, final Ticket taker) {
+        final NaiveMarket m = maker.market;
+        final long lots = Math.min(maker.lots, taker.lots);
+        final long value = lots * maker.price * m.unit;
+        final boolean isForced = taker.has(OrderFlags.LIQUIDATION);
+        final long takerFee = isForced ? 0 : fee(taker, value * m.definition.takerFeePpm);
+        final long makerFee = Math.max(-takerFee, fee(maker, value * m.definition.makerFeePpm));
+        final long gain = defect == Defect.FEE_EXCEEDS_GAIN ? value : taker.sign * (bankruptcy - maker.price) * lots * m.unit;
+        final long toFund = isForced && taker.account != NaiveBooks.FUND ?
+            Math.min(gain, Math.ceilDiv(value * m.terms.get(Term.LIQUIDATION_FEE_PPM), 1_000_000)) : 0;
+        final long interest = books.openInterest(m);
+        if (!books.fill(maker.account, m, maker.sign * lots, maker.price, makerFee, false) && defect != Defect.MAKER_UNCHECKED) {
+            return maker;
+        }
+        if (!books.fill(taker.account, m, taker.sign * lots, maker.price, takerFee + toFund, isForced) && !isForced) {
+            return taker;
+        }
+        if (books.openInterest(m) > Math.max(interest, m.terms.get(Term.OPEN_INTEREST_MAX_LOTS)) &&
+            defect != Defect.NO_OPEN_INTEREST_CAP) {
+            return taker;
+        }
+        books.money[NaiveBooks.FUND][m.id] += toFund;
+        books.fees += makerFee + takerFee;
+        maker.feesPpm += value * m.definition.makerFeePpm;
+        taker.feesPpm += value * m.definition.takerFeePpm;
+        maker.lots -= lots;
+        taker.lots -= lots;
+        return null;
+    }
+
+    private static long fee(final Ticket it, final long ppm) {
+        return Math.ceilDiv(it.feesPpm + ppm, 1_000_000) - Math.ceilDiv(it.feesPpm, 1_000_000);
+    }
+
+    private List<Ticket> makers(final Ticket taker) {
+        return books.side(taker.market, -taker.sign).stream().filter(it -> taker.sign * (limit(taker) - it.price) >= 0).toList();
+    }
+
+    private List<Ticket> reducing(final int account, final NaiveMarket m) {
+        return books.tickets.stream().filter(it -> it.account == account && it.market == m && it.has(OrderFlags.REDUCE_ONLY))
+            .toList();
+    }
+
+    private static long resting(final List<Ticket> tickets) {
+        return tickets.stream().mapToLong(it -> it.stop == 0 ? it.lots : 0).sum();
+    }
+
+    private static long limit(final Ticket it) {
+        return it.price == 0 ? it.market.rangeEnd(it.sign) : it.price;
+    }
+
+    private static boolean isReached(final Ticket it, final long price) {
+        return it.stop != 0 && (it.triggersRising ? price >= it.stop : price <= it.stop);
+    }
+
+    private static Ticket ticket(final int account, final NaiveMarket m, final int sign, final long price, final long lots) {
+        final Ticket it = new Ticket();
+        it.account = account;
+        it.market = m;
+        it.sign = sign;
+        it.price = price;
+        it.lots = lots;
+        return it;
+    }
+}
