@@ -11,6 +11,7 @@
 
   <dependencies>
     <dependency><groupId>io.bourse</groupId><artifactId>bourse-accounts</artifactId></dependency>
+    <dependency><groupId>io.bourse</groupId><artifactId>bourse-derivatives</artifactId></dependency>
     <dependency><groupId>io.bourse</groupId><artifactId>bourse-engine</artifactId></dependency>
     <dependency><groupId>io.bourse</groupId><artifactId>bourse-runtime</artifactId></dependency>
     <dependency><groupId>io.bourse</groupId><artifactId>bourse-sbe-schema</artifactId></dependency>

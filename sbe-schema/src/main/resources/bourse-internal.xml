@@ -64,7 +64,7 @@
       <type name="low" primitiveType="int64"/>
     </composite>
 
-    <type name="labels" primitiveType="int64" length="4" description="By slot, see io.bourse.wire.OrderLabel"/>
+    <type name="labels" primitiveType="int64" length="4" description="The fields of OrderLabels"/>
     <composite name="listedOrder" description="An order of a NewOrderList; the fields of NewOrder">
       <type name="clientOrderId0" primitiveType="int64" description="First of four words; zeros for none"/>
       <type name="clientOrderId1" primitiveType="int64"/>
@@ -177,6 +177,11 @@
       <validValue name="MINIMUM_QUANTITY">20</validValue>
       <validValue name="INSTRUMENT_CHANGED">21</validValue>
       <validValue name="DELISTED">22</validValue>
+      <validValue name="REDUCE_ONLY">23</validValue>
+      <validValue name="INSUFFICIENT_MARGIN">24</validValue>
+      <validValue name="POSITION_LIMIT">25</validValue>
+      <validValue name="LIQUIDATION">26</validValue>
+      <validValue name="STALE_INDEX">27</validValue>
     </enum>
     <enum name="BalanceCause" encodingType="uint8">
       <validValue name="DEPOSIT">1</validValue>
@@ -288,6 +293,21 @@
       <validValue name="WRONG_EXCHANGE_KIND">73</validValue>
       <validValue name="UNFUNDED_REBATE">74</validValue>
       <validValue name="DEADLINE_EXCEEDED">75</validValue>
+      <validValue name="INVALID_ORDER_FLAGS">76</validValue>
+      <validValue name="NOT_ALLOWED_ON_PERPETUAL">77</validValue>
+      <validValue name="INSUFFICIENT_MARGIN">78</validValue>
+      <validValue name="REDUCE_ONLY_REJECTED">79</validValue>
+      <validValue name="POSITION_ABOVE_BRACKET">80</validValue>
+      <validValue name="INVALID_LEVERAGE">81</validValue>
+      <validValue name="STALE_INDEX">82</validValue>
+      <validValue name="IN_LIQUIDATION">83</validValue>
+      <validValue name="POSITION_NOT_EMPTY">84</validValue>
+      <validValue name="NO_ISOLATED_POSITION">85</validValue>
+      <validValue name="INVALID_PRICE_TIME">86</validValue>
+      <validValue name="FUND_IN_DEFICIT">87</validValue>
+      <validValue name="TOO_MANY_POSITIONS">88</validValue>
+      <validValue name="INVALID_BRACKETS">89</validValue>
+      <validValue name="MARK_CLAMP_TOO_WIDE">90</validValue>
     </enum>
     <type name="tradeBlock" primitiveType="uint8" length="126" description="The block of a Trade of version 2 without its event header"/>
     <enum name="EventFormat" encodingType="uint8">
@@ -299,6 +319,52 @@
       <validValue name="TAKER">1</validValue>
       <validValue name="FEE_ACCOUNT">2</validValue>
     </enum>
+    <type name="definitionBlock" primitiveType="uint8" length="142" description="The block of a DefineInstrument of version 2, whose header is ignored"/>
+    <enum name="PositionCause" encodingType="uint8" description="Why a futures wallet or a position has changed">
+      <validValue name="TRANSFER">0</validValue>
+      <validValue name="TRADE">1</validValue>
+      <validValue name="FUNDING">2</validValue>
+      <validValue name="LIQUIDATION" description="A fill of a liquidation order; the fee goes to the insurance fund">3</validValue>
+      <validValue name="TAKEOVER" description="Lots of a liquidated position have changed hands at the bankruptcy price">4</validValue>
+      <validValue name="DELEVERAGING" description="Lots were closed against somebody else's bankrupt position">5</validValue>
+      <validValue name="SETTLEMENT" description="The market was delisted">6</validValue>
+      <validValue name="INSURANCE" description="A payment of or to an insurance fund, or lots that it has taken">7</validValue>
+      <validValue name="ISOLATED_MARGIN">8</validValue>
+      <validValue name="SETTINGS">9</validValue>
+      <validValue name="MARGIN_CALL">10</validValue>
+    </enum>
+    <enum name="MarginAction" encodingType="uint8">
+      <validValue name="TRANSFER" description="Moves an amount from spot to the futures wallet, or back if it is negative">0</validValue>
+      <validValue name="SET_LEVERAGE">1</validValue>
+      <validValue name="USE_CROSS">2</validValue>
+      <validValue name="USE_ISOLATED">3</validValue>
+      <validValue name="ADJUST_ISOLATED" description="Adds an amount to an isolated position, or removes it if it is negative">4</validValue>
+    </enum>
+    <composite name="perpetualTerms" description="The configuration of a perpetual">
+      <type name="values" primitiveType="int64" length="13" description="In the order of io.bourse.derivatives.Term"/>
+      <type name="weights" primitiveType="int32" length="8" description="By index source"/>
+      <type name="floors" primitiveType="int64" length="16"/>
+      <type name="leverages" primitiveType="int32" length="16"/>
+      <type name="maintenancePpms" primitiveType="int32" length="16"/>
+      <type name="bracketCount" primitiveType="int32"/>
+    </composite>
+    <composite name="perpetualState" description="The prices and the risk of a perpetual. The premium and the rates are multiples of 10^-8">
+      <type name="markTicks" primitiveType="int64"/>
+      <type name="indexTicks" primitiveType="int64"/>
+      <type name="premium" primitiveType="int64"/>
+      <type name="lastRate" primitiveType="int64"/>
+      <type name="nextRate" primitiveType="int64"/>
+      <type name="nextRoundNs" primitiveType="int64"/>
+      <type name="openInterestLots" primitiveType="int64"/>
+      <type name="fundBalance" primitiveType="int64"/>
+      <type name="fundLots" primitiveType="int64"/>
+      <type name="fundEquity" primitiveType="int64"/>
+      <type name="instrumentId" primitiveType="int32"/>
+      <type name="holderCount" primitiveType="int32"/>
+      <type name="unsafeCount" primitiveType="int32" description="The margins of all markets that are below their maintenance margin"/>
+      <type name="isStale" primitiveType="uint8"/>
+      <type name="isInDeficit" primitiveType="uint8"/>
+    </composite>
   </types>
 
   <!-- ======== commands: gateway to cluster ======== -->
@@ -832,7 +898,7 @@
     <field name="strategyId" id="1" type="int64"/>
     <field name="strategyType" id="2" type="int64"/>
     <field name="reserved1" id="3" type="int64"/>
-    <field name="reserved2" id="4" type="int64"/>
+    <field name="flags" id="4" type="int64" description="Not a label, but the bits of io.bourse.wire.OrderFlag"/>
   </sbe:message>
   <sbe:message name="EventPacket" id="99" description="Begins a frame of the recorded stream, see io.bourse.wire.EventPacketWriter">
     <field name="header" id="1" type="eventHeader" description="Header of the first event in the packet"/>
@@ -1215,5 +1281,131 @@
     <field name="resultCode" id="16" type="ResultCode"/>
     <field name="orderStatus" id="17" type="OrderStatus" description="255 (null) if the command does not refer to an order"/>
     <field name="reportNumber" id="18" type="int64" description="Requests of client sessions: number of this event among the reports of the account; OpenSession: number of the newest report; else 0"/>
+  </sbe:message>
+
+  <!-- Perpetual futures -->
+  <sbe:message name="ListPerpetual" id="74" description="Defines a perpetual; for the operator">
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="definition" id="2" type="definitionBlock"/>
+    <field name="terms" id="3" type="perpetualTerms"/>
+  </sbe:message>
+  <sbe:message name="SetPerpetualTerms" id="75" description="Replaces the terms of a perpetual; for the operator">
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="terms" id="2" type="perpetualTerms"/>
+    <field name="instrumentId" id="3" type="int32"/>
+  </sbe:message>
+  <sbe:message name="ObserveIndex" id="76" description="Records the price of an index source; for the operator">
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="priceTicks" id="2" type="int64"/>
+    <field name="timeNs" id="3" type="int64"/>
+    <field name="instrumentId" id="4" type="int32"/>
+    <field name="source" id="5" type="int32" description="0 to 7"/>
+  </sbe:message>
+  <sbe:message name="PayFund" id="77" description="Pays into an insurance fund, or out of it if the amount is negative; for the operator">
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="idempotencyId" id="2" type="id128"/>
+    <field name="otherAccountId" id="3" type="int64" description="0 for the collected fees"/>
+    <field name="amount" id="4" type="int64"/>
+    <field name="instrumentId" id="5" type="int32"/>
+  </sbe:message>
+  <sbe:message name="ChangeMargin" id="78" description="Changes a futures wallet or the settings of a position">
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="idempotencyId" id="2" type="id128" description="Only for a transfer"/>
+    <field name="value" id="3" type="int64" description="The amount or the leverage"/>
+    <field name="subjectId" id="4" type="int32" description="The asset of a transfer, and otherwise the instrument"/>
+    <field name="action" id="5" type="MarginAction"/>
+  </sbe:message>
+  <sbe:message name="QueryPositions" id="82" description="Asks for the futures wallets and positions of the account">
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="withQuantiles" id="2" type="uint8"/>
+  </sbe:message>
+  <sbe:message name="QueryPerpetual" id="83" description="Asks for the terms and the state of a perpetual">
+    <field name="header" id="1" type="commandHeader"/>
+    <field name="instrumentId" id="2" type="int32"/>
+  </sbe:message>
+  <sbe:message name="QueryAtRisk" id="84" description="Asks for the margins that have had a margin call; for the operator">
+    <field name="header" id="1" type="commandHeader"/>
+  </sbe:message>
+  <sbe:message name="PositionsReply" id="85">
+    <field name="correlationId" id="1" type="int64"/>
+    <field name="eventSequence" id="2" type="int64"/>
+    <field name="reportNumber" id="3" type="int64"/>
+    <group name="wallets" id="4" dimensionType="groupSizeEncoding">
+      <field name="balance" id="5" type="int64"/>
+      <field name="equity" id="6" type="int64"/>
+      <field name="available" id="7" type="int64"/>
+      <field name="withdrawable" id="8" type="int64"/>
+      <field name="assetId" id="9" type="int32"/>
+    </group>
+    <group name="positions" id="10" dimensionType="groupSizeEncoding">
+      <field name="lots" id="11" type="int64"/>
+      <field name="cost" id="12" type="int64"/>
+      <field name="markTicks" id="13" type="int64"/>
+      <field name="isolatedBalance" id="14" type="int64"/>
+      <field name="bids" id="15" type="int64"/>
+      <field name="asks" id="16" type="int64"/>
+      <field name="positionMargin" id="17" type="int64"/>
+      <field name="orderMargin" id="18" type="int64"/>
+      <field name="maintenance" id="19" type="int64"/>
+      <field name="liquidationMicroTicks" id="20" type="int64"/>
+      <field name="instrumentId" id="21" type="int32"/>
+      <field name="leverage" id="22" type="int32"/>
+      <field name="isIsolated" id="23" type="uint8"/>
+      <field name="quantile" id="24" type="uint8"/>
+    </group>
+  </sbe:message>
+  <sbe:message name="PerpetualReply" id="86" description="Everything after the correlation id is 0 if there is no such perpetual">
+    <field name="correlationId" id="1" type="int64"/>
+    <field name="timestampNs" id="2" type="int64"/>
+    <field name="terms" id="3" type="perpetualTerms"/>
+    <field name="state" id="4" type="perpetualState"/>
+    <field name="defaultLeverage" id="5" type="int32"/>
+    <group name="sources" id="6" dimensionType="groupSizeEncoding">
+      <field name="priceTicks" id="7" type="int64"/>
+      <field name="timeNs" id="8" type="int64"/>
+    </group>
+  </sbe:message>
+  <sbe:message name="AtRiskReply" id="87">
+    <field name="correlationId" id="1" type="int64"/>
+    <field name="totalCount" id="2" type="int32"/>
+    <group name="margins" id="3" dimensionType="groupSizeEncoding">
+      <field name="accountId" id="4" type="int64"/>
+      <field name="equity" id="5" type="int64"/>
+      <field name="maintenance" id="6" type="int64"/>
+      <field name="assetId" id="7" type="int32"/>
+      <field name="instrumentId" id="8" type="int32" description="0 for a cross wallet"/>
+    </group>
+  </sbe:message>
+  <sbe:message name="PositionChanged" id="137" description="An entry of the futures ledger, with the state after it; see io.bourse.derivatives.PositionChange">
+    <field name="header" id="1" type="eventHeader"/>
+    <field name="accountId" id="2" type="int64"/>
+    <field name="referenceId" id="3" type="int64"/>
+    <field name="orderId" id="4" type="int64"/>
+    <field name="filledLots" id="5" type="int64"/>
+    <field name="priceTicks" id="6" type="int64"/>
+    <field name="amount" id="7" type="int64"/>
+    <field name="fee" id="8" type="int64"/>
+    <field name="walletBalance" id="9" type="int64"/>
+    <field name="isolatedBalance" id="10" type="int64"/>
+    <field name="lots" id="11" type="int64"/>
+    <field name="cost" id="12" type="int64"/>
+    <field name="markTicks" id="13" type="int64"/>
+    <field name="maintenance" id="14" type="int64"/>
+    <field name="assetId" id="15" type="int32"/>
+    <field name="instrumentId" id="16" type="int32"/>
+    <field name="leverage" id="17" type="int32"/>
+    <field name="isIsolated" id="18" type="uint8"/>
+    <field name="cause" id="19" type="PositionCause"/>
+  </sbe:message>
+  <sbe:message name="MarkSet" id="138" description="The state of a perpetual, once a second and at its delisting">
+    <field name="header" id="1" type="eventHeader"/>
+    <field name="state" id="2" type="perpetualState"/>
+  </sbe:message>
+  <sbe:message name="FundingRound" id="139" description="A funding round was fixed. Its payments follow as PositionChanged">
+    <field name="header" id="1" type="eventHeader"/>
+    <field name="rate" id="2" type="int64" description="A multiple of 10^-8"/>
+    <field name="markTicks" id="3" type="int64"/>
+    <field name="instrumentId" id="4" type="int32"/>
+    <field name="round" id="5" type="int32"/>
   </sbe:message>
 </sbe:messageSchema>

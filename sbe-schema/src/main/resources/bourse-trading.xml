@@ -10,7 +10,7 @@
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    package="io.bourse.trading"
-                   id="510" version="4" semanticVersion="1.4" byteOrder="littleEndian"
+                   id="510" version="5" semanticVersion="1.5" byteOrder="littleEndian"
                    description="Bourse order entry">
   <types>
     <composite name="messageHeader" description="Follows the frame length">
@@ -114,6 +114,26 @@
       <validValue name="EXECUTE" description="The order has traded">3</validValue>
       <validValue name="DELETE" description="The order leaves the book without a trade">4</validValue>
     </enum>
+    <enum name="PositionCause" encodingType="uint8" description="Why a futures wallet or a position has changed">
+      <validValue name="TRANSFER">0</validValue>
+      <validValue name="TRADE">1</validValue>
+      <validValue name="FUNDING">2</validValue>
+      <validValue name="LIQUIDATION" description="A fill of a liquidation order; the fee goes to the insurance fund">3</validValue>
+      <validValue name="TAKEOVER" description="Lots of a liquidated position have changed hands at the bankruptcy price">4</validValue>
+      <validValue name="DELEVERAGING" description="Lots were closed against somebody else's bankrupt position">5</validValue>
+      <validValue name="SETTLEMENT" description="The market was delisted">6</validValue>
+      <validValue name="INSURANCE" description="A payment of or to an insurance fund, or lots that it has taken">7</validValue>
+      <validValue name="ISOLATED_MARGIN">8</validValue>
+      <validValue name="SETTINGS">9</validValue>
+      <validValue name="MARGIN_CALL">10</validValue>
+    </enum>
+    <enum name="MarginAction" encodingType="uint8">
+      <validValue name="TRANSFER" description="Moves an amount from spot to the futures wallet, or back if it is negative">0</validValue>
+      <validValue name="SET_LEVERAGE">1</validValue>
+      <validValue name="USE_CROSS">2</validValue>
+      <validValue name="USE_ISOLATED">3</validValue>
+      <validValue name="ADJUST_ISOLATED" description="Adds an amount to an isolated position, or removes it if it is negative">4</validValue>
+    </enum>
   </types>
 
   <!-- ======== session ======== -->
@@ -172,6 +192,7 @@
     <field name="strategyId" id="20" type="int64" sinceVersion="3" description="A label of the client, which Bourse stores and reports; 0 for none"/>
     <field name="strategyType" id="21" type="int64" sinceVersion="3" description="A label of the client; 0 for none"/>
     <field name="deadlineNs" id="22" type="int64" sinceVersion="4" description="After this time of the replicated log the request is rejected with DEADLINE_EXCEEDED; 0 for no deadline"/>
+    <field name="flags" id="30" type="uint8" sinceVersion="5" description="For perpetuals. 1: reduce-only; 2: close-position; 4: triggered by the mark price; 8, in reports: sent by a liquidation"/>
   </sbe:message>
   <sbe:message name="CancelOrder" id="11" description="Cancels an order, by order id or by client order id">
     <field name="request" id="1" type="int64"/>
@@ -209,6 +230,7 @@
     <field name="strategyId" id="17" type="int64" sinceVersion="3"/>
     <field name="strategyType" id="18" type="int64" sinceVersion="3"/>
     <field name="deadlineNs" id="19" type="int64" sinceVersion="4" description="After this time of the replicated log the request is rejected with DEADLINE_EXCEEDED; 0 for no deadline"/>
+    <field name="flags" id="30" type="uint8" sinceVersion="5" description="For perpetuals. 1: reduce-only; 2: close-position; 4: triggered by the mark price; 8, in reports: sent by a liquidation"/>
   </sbe:message>
   <sbe:message name="MassCancel" id="14" description="Cancels all open orders of the account, or those that match the fields below">
     <field name="request" id="1" type="int64"/>
@@ -298,6 +320,7 @@
       <field name="pricing" id="17" type="Pricing"/>
       <field name="strategyId" id="18" type="int64" sinceVersion="3"/>
       <field name="strategyType" id="19" type="int64" sinceVersion="3"/>
+      <field name="flags" id="30" type="uint8" sinceVersion="5" description="For perpetuals. 1: reduce-only; 2: close-position; 4: triggered by the mark price; 8, in reports: sent by a liquidation"/>
     </group>
   </sbe:message>
 
@@ -376,6 +399,7 @@
     <field name="isPending" id="20" type="uint8" sinceVersion="2" description="1: it waits for the working order of its list; an OrderAmended reports its entry"/>
     <field name="strategyId" id="21" type="int64" sinceVersion="3"/>
     <field name="strategyType" id="22" type="int64" sinceVersion="3"/>
+    <field name="flags" id="30" type="uint8" sinceVersion="5" description="For perpetuals. 1: reduce-only; 2: close-position; 4: triggered by the mark price; 8, in reports: sent by a liquidation"/>
   </sbe:message>
   <sbe:message name="Fill" id="111" description="A trade of an order. If both orders of a trade belong to the account, each has its own Fill. The client order id is in the OrderAccepted of the order">
     <field name="report" id="1" type="int64"/>
@@ -496,6 +520,7 @@
     <field name="quoteSetId" id="19" type="int32" sinceVersion="3" description="0 unless it is a quote"/>
     <field name="strategyId" id="20" type="int64" sinceVersion="3"/>
     <field name="strategyType" id="21" type="int64" sinceVersion="3"/>
+    <field name="flags" id="30" type="uint8" sinceVersion="5" description="For perpetuals. 1: reduce-only; 2: close-position; 4: triggered by the mark price; 8, in reports: sent by a liquidation"/>
   </sbe:message>
   <sbe:message name="Balance" id="122" description="One balance, in response to a BalancesRequest">
     <field name="queryId" id="1" type="int64"/>
@@ -612,5 +637,73 @@
     <field name="surplus" id="3" type="int64" description="Unmatched at that price: positive for buyers, negative for sellers"/>
     <field name="endNs" id="4" type="int64" description="0: the operator ends the auction"/>
     <field name="instrumentId" id="5" type="int32"/>
+  </sbe:message>
+
+  <!-- Perpetual futures, since version 5 -->
+  <sbe:message name="ChangeMargin" id="19" description="Sets the leverage or the margin mode in a perpetual, or moves money in its quote asset">
+    <field name="request" id="1" type="int64"/>
+    <field name="sendTimeNs" id="2" type="int64"/>
+    <field name="value" id="3" type="int64" description="The leverage, or an amount in minor units; 0 for a margin mode"/>
+    <field name="instrumentId" id="4" type="int32"/>
+    <field name="action" id="5" type="MarginAction"/>
+    <field name="deadlineNs" id="6" type="int64" description="As in NewOrder"/>
+  </sbe:message>
+  <sbe:message name="PositionsRequest" id="24" description="Asks for all futures wallets and positions. From then on, the connection receives every PositionUpdate of the account">
+    <field name="queryId" id="1" type="int64"/>
+  </sbe:message>
+  <sbe:message name="PerpetualsRequest" id="25" description="Asks for the Instrument of each perpetual. From then on, the connection receives every MarkPrice">
+    <field name="queryId" id="1" type="int64"/>
+  </sbe:message>
+  <sbe:message name="FuturesWallet" id="127" description="A futures wallet with its cross positions, in response to a PositionsRequest">
+    <field name="queryId" id="1" type="int64"/>
+    <field name="eventSequence" id="2" type="int64" description="The response includes every PositionUpdate up to this one"/>
+    <field name="balance" id="3" type="int64"/>
+    <field name="equity" id="4" type="int64"/>
+    <field name="available" id="5" type="int64" description="For new orders"/>
+    <field name="withdrawable" id="6" type="int64"/>
+    <field name="assetId" id="7" type="int32"/>
+  </sbe:message>
+  <sbe:message name="Position" id="128" description="A position, or only its settings, in response to a PositionsRequest">
+    <field name="queryId" id="1" type="int64"/>
+    <field name="eventSequence" id="2" type="int64"/>
+    <field name="quantity" id="3" type="int64" description="Negative for a short"/>
+    <field name="cost" id="4" type="int64" description="The quote amount of the entry, with the sign of the quantity"/>
+    <field name="markPrice" id="5" type="int64"/>
+    <field name="liquidationPrice" id="6" type="int64" description="Rounded down; 0 if there is none"/>
+    <field name="isolatedBalance" id="7" type="int64"/>
+    <field name="initialMargin" id="8" type="int64" description="Of the position and its orders"/>
+    <field name="maintenanceMargin" id="9" type="int64"/>
+    <field name="instrumentId" id="10" type="int32"/>
+    <field name="leverage" id="11" type="int32"/>
+    <field name="isIsolated" id="12" type="uint8"/>
+  </sbe:message>
+  <sbe:message name="PositionUpdate" id="129" description="A change of a futures wallet or position, with the state after it. It is not repeated after a reconnect">
+    <field name="eventSequence" id="1" type="int64"/>
+    <field name="timeNs" id="2" type="int64"/>
+    <field name="orderId" id="3" type="int64"/>
+    <field name="filledQuantity" id="4" type="int64" description="Negative for a sale"/>
+    <field name="price" id="5" type="int64"/>
+    <field name="amount" id="6" type="int64" description="The realised profit, funding or transfer that the account has received"/>
+    <field name="fee" id="7" type="int64"/>
+    <field name="walletBalance" id="8" type="int64"/>
+    <field name="isolatedBalance" id="9" type="int64"/>
+    <field name="quantity" id="10" type="int64"/>
+    <field name="cost" id="11" type="int64"/>
+    <field name="maintenanceMargin" id="12" type="int64"/>
+    <field name="assetId" id="13" type="int32"/>
+    <field name="instrumentId" id="14" type="int32" description="0 for a transfer"/>
+    <field name="leverage" id="15" type="int32"/>
+    <field name="isIsolated" id="16" type="uint8"/>
+    <field name="cause" id="17" type="PositionCause"/>
+  </sbe:message>
+  <sbe:message name="MarkPrice" id="137" description="The prices of a perpetual, once a second">
+    <field name="timeNs" id="1" type="int64"/>
+    <field name="markPrice" id="2" type="int64"/>
+    <field name="indexPrice" id="3" type="int64"/>
+    <field name="fundingRate" id="4" type="int64" description="The estimate for the next round, in units of 10^-8"/>
+    <field name="nextFundingTimeNs" id="5" type="int64"/>
+    <field name="openInterest" id="6" type="int64"/>
+    <field name="instrumentId" id="7" type="int32"/>
+    <field name="isStale" id="8" type="uint8"/>
   </sbe:message>
 </sbe:messageSchema>

@@ -105,7 +105,8 @@ final class Owners {
     }
 
     boolean hasMoney(final User user) {
-        return IntStream.rangeClosed(1, engine.assetCount()).anyMatch(assetId ->
+        return engine.extensions().hasHoldings(user.accountId()) || IntStream.rangeClosed(1, engine.assetCount())
+            .anyMatch(assetId ->
             engine.available(user.accountId(), assetId) != 0 || engine.locked(user.accountId(), assetId) != 0);
     }
 

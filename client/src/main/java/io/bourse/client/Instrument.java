@@ -39,8 +39,10 @@ public record Instrument(
     long maxPriceTicks,
     InstrumentState state,
     Map<InstrumentRule, Long> rules,
-    Announcement announcement,
-    Auction auction) {
+    Announcement announcement, Auction auction) {
+
+    /** The end of the symbol of every perpetual. The members allow no hyphen in the symbol of a spot market. */
+    public static final String PERPETUAL_SUFFIX = "-PERP";
 
     /** Rules that take effect at a time, in ns since the epoch. */
     public record Announcement(long effectiveNs, Map<InstrumentRule, Long> rules) {
@@ -119,6 +121,11 @@ public record Instrument(
     /** See {@link InstrumentRule#PRICE_STEP_TICKS}. */
     public long priceStepTicks() {
         return rules.get(InstrumentRule.PRICE_STEP_TICKS);
+    }
+
+    /** Whether it is a perpetual future instead of a spot market. */
+    public boolean isPerpetual() {
+        return symbol.endsWith(PERPETUAL_SUFFIX);
     }
 
     /** See {@link InstrumentRule#QUANTITY_STEP_LOTS}. */

@@ -64,7 +64,6 @@ final class AccountCommandAdapter {
     private final RemoveInstrumentDecoder removeInstrument = new RemoveInstrumentDecoder();
     private final SetLimitDecoder setLimit = new SetLimitDecoder();
     private final InstrumentChange change = new InstrumentChange();
-    private final InstrumentDefinition definition = new InstrumentDefinition();
     private final Engine engine;
 
     AccountCommandAdapter(final Engine engine) {
@@ -163,7 +162,8 @@ final class AccountCommandAdapter {
                 engine.markets().defineAsset(header, symbol.word0(), symbol.word1(), defineAsset.decimals());
             }
             case DefineInstrumentDecoder.TEMPLATE_ID ->
-                onDefineInstrument(header, defineInstrument.wrap(message, HEADER_LENGTH, blockLength, version), version);
+                engine.markets().defineInstrument(header, definition(defineInstrument.wrap(message, HEADER_LENGTH, blockLength,
+                version)));
             case SetInstrumentStateDecoder.TEMPLATE_ID -> {
                 setInstrumentState.wrap(message, HEADER_LENGTH, blockLength, version);
                 engine.markets().setInstrumentState(header, setInstrumentState.instrumentId(), setInstrumentState.stateRaw());
@@ -201,7 +201,9 @@ final class AccountCommandAdapter {
         return true;
     }
 
-    private void onDefineInstrument(final CommandHeader header, final DefineInstrumentDecoder message, final int version) {
+    static InstrumentDefinition definition(final DefineInstrumentDecoder message) {
+        final InstrumentDefinition definition = new InstrumentDefinition();
+        final int version = message.actingVersion();
         final Packed2Decoder symbol = message.symbol();
         definition.symbol0 = symbol.word0();
         definition.symbol1 = symbol.word1();
@@ -222,6 +224,6 @@ final class AccountCommandAdapter {
         definition.priceBandBasisPoints = since1(version, message.priceBandBasisPoints());
         definition.priceBandMode = since1(version, message.priceBandMode());
         definition.referenceWindowMs = since2(version, message.referenceWindowMs());
-        engine.markets().defineInstrument(header, definition);
+        return definition;
     }
 }

@@ -1,6 +1,7 @@
 package io.bourse.service;
 
 import io.bourse.accounts.AccountsListener;
+import io.bourse.derivatives.PerpetualListener;
 import io.bourse.engine.Account;
 import io.bourse.engine.Asset;
 import io.bourse.engine.BalanceCause;
@@ -88,6 +89,10 @@ final class EventPublisher implements EngineListener, AccountsListener {
     /** Sets the engine whose events are published; its time stamps them. */
     void engine(final Engine listenedTo) {
         frames.engine(listenedTo);
+    }
+
+    PerpetualListener perpetuals() {
+        return new PerpetualEventPublisher(frames);
     }
 
     /** Restores the state from a snapshot. */

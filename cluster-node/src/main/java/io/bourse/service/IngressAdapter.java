@@ -4,6 +4,8 @@ import io.aeron.cluster.service.ClientSession;
 import io.bourse.accounts.Accounts;
 import io.bourse.accounts.data.Row;
 import io.bourse.config.Principal;
+import io.bourse.derivatives.PerpetualViews;
+import io.bourse.derivatives.Perpetuals;
 import io.bourse.engine.ClientOrderId;
 import io.bourse.engine.CommandHeader;
 import io.bourse.engine.Engine;
@@ -16,11 +18,14 @@ import io.bourse.schema.MassQuoteDecoder;
 import io.bourse.schema.MessageHeaderDecoder;
 import io.bourse.schema.QueryAccountsDecoder;
 import io.bourse.schema.QueryAssetTotalsDecoder;
+import io.bourse.schema.QueryAtRiskDecoder;
 import io.bourse.schema.QueryBalancesDecoder;
 import io.bourse.schema.QueryExchangeKindDecoder;
 import io.bourse.schema.QueryLimitDecoder;
 import io.bourse.schema.QueryOpenOrdersDecoder;
 import io.bourse.schema.QueryOrderDecoder;
+import io.bourse.schema.QueryPerpetualDecoder;
+import io.bourse.schema.QueryPositionsDecoder;
 import io.bourse.schema.QueryPriceCheckDecoder;
 import io.bourse.schema.QueryStateHashDecoder;
 import io.bourse.schema.ResultCode;
@@ -65,6 +70,9 @@ final class IngressAdapter {
     private final PrincipalMessages principalMessages;
     private final Accounts accounts;
     private final AccountsAdapter accountsMessages;
+    private final Perpetuals perpetuals;
+    private final PerpetualAdapter perpetualCommands;
+    private final PerpetualReplies perpetualReplies;
     private final Engine engine;
     private final EventPublisher events;
     private final ReplyPublisher replies;
@@ -85,6 +93,9 @@ final class IngressAdapter {
         principalMessages = new PrincipalMessages(engine, events, replies, view);
         accounts = new Accounts(engine, events);
         accountsMessages = new AccountsAdapter(accounts, events, egress);
+        perpetuals = new Perpetuals(engine, events.perpetuals());
+        perpetualCommands = new PerpetualAdapter(engine, perpetuals);
+        perpetualReplies = new PerpetualReplies(engine, perpetuals.views(), events, egress);
         this.events = events;
         this.replies = replies;
         this.egress = egress;
@@ -94,6 +105,10 @@ final class IngressAdapter {
     /** The state beside that of the engine. */
     Accounts accounts() {
         return accounts;
+    }
+
+    PerpetualViews perpetuals() {
+        return perpetuals.views();
     }
 
     /** Handles a log entry of a session: one message, or a batch of them. */
@@ -351,7 +366,7 @@ final class IngressAdapter {
         if (header.commandTemplateId == AccountsCommandDecoder.TEMPLATE_ID) {
             accountsMessages.execute(header, message, blockLength);
         } else if (!orderCommands.execute(header, message, blockLength, version) &&
-            !accountCommands.execute(header, message, blockLength, version)) {
+            !accountCommands.execute(header, message, blockLength, version) && !perpetualCommands.execute(header, message)) {
             throw new IllegalStateException("templateId=" + header.commandTemplateId);
         }
     }
@@ -382,6 +397,9 @@ final class IngressAdapter {
                 replies.priceCheck(session, header, queryPrice.instrumentId(), queryPrice.priceTicks());
             }
             case QueryAccountsDecoder.TEMPLATE_ID -> accountsMessages.find(session, header, message, blockLength);
+            case QueryPositionsDecoder.TEMPLATE_ID -> perpetualReplies.positions(session, header, message);
+            case QueryPerpetualDecoder.TEMPLATE_ID -> perpetualReplies.perpetual(session, header, message);
+            case QueryAtRiskDecoder.TEMPLATE_ID -> perpetualReplies.atRisk(session, header);
             default -> throw new IllegalStateException("templateId=" + templateId);
         }
     }

@@ -10,6 +10,7 @@ import io.aeron.cluster.codecs.SessionCloseEventDecoder;
 import io.aeron.cluster.codecs.SessionMessageHeaderDecoder;
 import io.aeron.cluster.codecs.SessionOpenEventDecoder;
 import io.aeron.cluster.codecs.TimerEventDecoder;
+import io.bourse.derivatives.PerpetualViews;
 import io.bourse.engine.Engine;
 import io.bourse.engine.EngineLimits;
 import io.bourse.engine.RuleLevel;
@@ -148,6 +149,11 @@ public final class LogReplay implements StateAuditListener {
     /** The engine in its state after the log so far; read-only. */
     public Engine engine() {
         return engine;
+    }
+
+    /** The perpetuals of that engine. */
+    public PerpetualViews perpetuals() {
+        return ingress.perpetuals();
     }
 
     /** Visits the encoded rows of users and custody in their state after the log so far; read-only. */

@@ -3,7 +3,6 @@ package io.bourse.service;
 import io.bourse.engine.ClientOrderId;
 import io.bourse.engine.CommandHeader;
 import io.bourse.engine.Engine;
-import io.bourse.engine.Labels;
 import io.bourse.engine.MassQuoteRequest;
 import io.bourse.engine.OrderListRequest;
 import io.bourse.engine.OrderRequest;
@@ -27,6 +26,7 @@ import io.bourse.schema.ReplaceOrderDecoder;
 import io.bourse.schema.ResetProtectionDecoder;
 import io.bourse.schema.SetDeadManTimerDecoder;
 import io.bourse.wire.LabelTail;
+import io.bourse.wire.OrderFlag;
 import org.agrona.DirectBuffer;
 
 import static io.bourse.service.ClientOrderIds.decode;
@@ -246,8 +246,11 @@ final class OrderCommandAdapter {
 
     /** Members of release 0.8 skip labels, so all members do while its rules are in force. */
     private void labels(final OrderRequest order, final DirectBuffer message, final int offset, final int limit) {
+        final long flags = engine.ruleLevel().compareTo(RuleLevel.V0_10) < 0 ? 0 : LabelTail.get(message, offset, limit,
+            OrderFlag.SLOT);
+        order.flags = Math.clamp(flags, -1, Integer.MAX_VALUE);
         if ((offset < limit || !order.labels.isEmpty()) && engine.ruleLevel() != RuleLevel.V0_8) {
-            for (int slot = 0; slot < Labels.SLOTS; slot++) {
+            for (int slot = 0; slot < OrderFlag.SLOT; slot++) {
                 order.labels.set(slot, LabelTail.get(message, offset, limit, slot));
             }
         }

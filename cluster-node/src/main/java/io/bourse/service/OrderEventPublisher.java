@@ -23,6 +23,7 @@ import io.bourse.schema.SelfTradePrevention;
 import io.bourse.schema.TimeInForce;
 import io.bourse.schema.TradeEncoder;
 import io.bourse.wire.LabelTail;
+import io.bourse.wire.OrderFlag;
 
 /** Encodes order events: acceptance, trades, changes and end. */
 final class OrderEventPublisher {
@@ -64,10 +65,10 @@ final class OrderEventPublisher {
             .orderListId(order.listId())
             .isPending((short) (order.isPending() ? 1 : 0))
             .quoteSetId(order.quoteSetId());
-        if (!order.labels().isEmpty()) {
+        if (!order.labels().isEmpty() || order.flags() != 0) {
             final int tail = LabelTail.append(orderAccepted.buffer(), 0, 1);
             for (int slot = 0; slot < Labels.SLOTS; slot++) {
-                LabelTail.put(orderAccepted.buffer(), tail, slot, order.labels().get(slot));
+                LabelTail.put(orderAccepted.buffer(), tail, slot, tailField(order, slot));
             }
         }
         frames.publish();
@@ -212,5 +213,10 @@ final class OrderEventPublisher {
 
     static io.bourse.schema.Side side(final Side side) {
         return io.bourse.schema.Side.get((short) side.code());
+    }
+
+    /** A field of the OrderLabels of an order. */
+    static long tailField(final Order order, final int slot) {
+        return slot == OrderFlag.SLOT ? order.flags() : order.labels().get(slot);
     }
 }

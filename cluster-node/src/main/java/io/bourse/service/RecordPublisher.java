@@ -42,7 +42,7 @@ final class RecordPublisher {
 
     boolean fitsAccepted(final Order order) {
         final long rareTerms = order.quoteAmount() | order.stopPriceTicks() | order.displayLots() | order.expireTimeNs() |
-            order.trailingDeltaBasisPoints() | order.listId() | order.quoteSetId();
+            order.trailingDeltaBasisPoints() | order.listId() | order.quoteSetId() | order.flags();
         return frames.isCompact() && rareTerms == 0 && order.labels().isEmpty();
     }
 

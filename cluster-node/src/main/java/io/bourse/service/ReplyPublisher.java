@@ -269,7 +269,7 @@ final class ReplyPublisher {
             .quoteSetId(order.quoteSetId())
             .updatedNs(order.updatedNs());
         for (int slot = 0; slot < Labels.SLOTS; slot++) {
-            encoder.labels(slot, order.labels().get(slot));
+            encoder.labels(slot, OrderEventPublisher.tailField(order, slot));
         }
     }
 }

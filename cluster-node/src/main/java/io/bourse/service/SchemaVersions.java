@@ -12,6 +12,7 @@ import io.bourse.schema.CancelOrderDecoder;
 import io.bourse.schema.CancelOrderListDecoder;
 import io.bourse.schema.CancelUnfilledOrderDecoder;
 import io.bourse.schema.ChangeInstrumentDecoder;
+import io.bourse.schema.ChangeMarginDecoder;
 import io.bourse.schema.ChangeMaxPriceDecoder;
 import io.bourse.schema.CreateAccountDecoder;
 import io.bourse.schema.DeclareExchangeKindDecoder;
@@ -22,17 +23,23 @@ import io.bourse.schema.DepositPlayMoneyDecoder;
 import io.bourse.schema.EndSessionDecoder;
 import io.bourse.schema.FinishWithdrawalDecoder;
 import io.bourse.schema.GatewayLogonDecoder;
+import io.bourse.schema.ListPerpetualDecoder;
 import io.bourse.schema.MassQuoteDecoder;
 import io.bourse.schema.NewOrderDecoder;
 import io.bourse.schema.NewOrderListDecoder;
+import io.bourse.schema.ObserveIndexDecoder;
 import io.bourse.schema.OpenSessionDecoder;
+import io.bourse.schema.PayFundDecoder;
 import io.bourse.schema.QueryAccountsDecoder;
 import io.bourse.schema.QueryAssetTotalsDecoder;
+import io.bourse.schema.QueryAtRiskDecoder;
 import io.bourse.schema.QueryBalancesDecoder;
 import io.bourse.schema.QueryExchangeKindDecoder;
 import io.bourse.schema.QueryLimitDecoder;
 import io.bourse.schema.QueryOpenOrdersDecoder;
 import io.bourse.schema.QueryOrderDecoder;
+import io.bourse.schema.QueryPerpetualDecoder;
+import io.bourse.schema.QueryPositionsDecoder;
 import io.bourse.schema.QueryPriceCheckDecoder;
 import io.bourse.schema.QueryStateHashDecoder;
 import io.bourse.schema.RemoveInstrumentDecoder;
@@ -45,6 +52,7 @@ import io.bourse.schema.SetFeeAssetDecoder;
 import io.bourse.schema.SetFeeRatesDecoder;
 import io.bourse.schema.SetInstrumentStateDecoder;
 import io.bourse.schema.SetLimitDecoder;
+import io.bourse.schema.SetPerpetualTermsDecoder;
 import io.bourse.schema.SetReferencePriceDecoder;
 import io.bourse.schema.SetSelfTradePreventionDecoder;
 import io.bourse.schema.SkipWhileConnectedDecoder;
@@ -94,7 +102,8 @@ final class SchemaVersions {
 
     /** Whether a message of a gateway is a query. All others but the logon are sequenced. */
     static boolean isQuery(final int templateId) {
-        return templateId >= QueryBalancesDecoder.TEMPLATE_ID && templateId <= QueryPriceCheckDecoder.TEMPLATE_ID;
+        return templateId >= QueryBalancesDecoder.TEMPLATE_ID && templateId <= QueryPriceCheckDecoder.TEMPLATE_ID ||
+            templateId >= QueryPositionsDecoder.TEMPLATE_ID && templateId <= QueryAtRiskDecoder.TEMPLATE_ID;
     }
 
     /** Whether a message of a gateway exists at a level of rules. Older members drop the others, so all members must. */
@@ -145,6 +154,14 @@ final class SchemaVersions {
             case SetLimitDecoder.TEMPLATE_ID -> SetLimitDecoder.BLOCK_LENGTH;
             case QueryLimitDecoder.TEMPLATE_ID -> QueryLimitDecoder.BLOCK_LENGTH;
             case QueryPriceCheckDecoder.TEMPLATE_ID -> QueryPriceCheckDecoder.BLOCK_LENGTH;
+            case ListPerpetualDecoder.TEMPLATE_ID -> ListPerpetualDecoder.BLOCK_LENGTH;
+            case SetPerpetualTermsDecoder.TEMPLATE_ID -> SetPerpetualTermsDecoder.BLOCK_LENGTH;
+            case ObserveIndexDecoder.TEMPLATE_ID -> ObserveIndexDecoder.BLOCK_LENGTH;
+            case PayFundDecoder.TEMPLATE_ID -> PayFundDecoder.BLOCK_LENGTH;
+            case ChangeMarginDecoder.TEMPLATE_ID -> ChangeMarginDecoder.BLOCK_LENGTH;
+            case QueryPositionsDecoder.TEMPLATE_ID -> QueryPositionsDecoder.BLOCK_LENGTH;
+            case QueryPerpetualDecoder.TEMPLATE_ID -> QueryPerpetualDecoder.BLOCK_LENGTH;
+            case QueryAtRiskDecoder.TEMPLATE_ID -> QueryAtRiskDecoder.BLOCK_LENGTH;
             default -> UNKNOWN;
         };
     }

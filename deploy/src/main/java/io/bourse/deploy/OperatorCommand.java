@@ -30,6 +30,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.UUID;
@@ -65,17 +66,21 @@ final class OperatorCommand implements Runnable {
         @Option(names = "--custodian", description = "For a wallet service: no login, and a key that only credits deposits "
             + "and finishes withdrawals.") final boolean isWalletService,
         @Option(names = "--verifier", description = "For a provider of identity checks: no login, and a key that only sets "
-            + "verification levels.") final boolean isVerifier) {
-        if (isWalletService && isVerifier) {
-            throw new StartupException("give --custodian or --verifier, not both");
+            + "verification levels.") final boolean isVerifier,
+        @Option(names = "--feeder", description = "For a feeder of index prices: no login, and a key that only reports them.")
+        final boolean isFeeder) {
+        if (Collections.frequency(List.of(isWalletService, isVerifier, isFeeder), true) > 1) {
+            throw new StartupException("give only one of --custodian, --verifier and --feeder");
         }
-        final boolean isService = isWalletService || isVerifier;
+        final boolean isService = isWalletService || isVerifier || isFeeder;
+        final Users.Scope scope = isFeeder ? Users.Scope.INDEX : isVerifier ? Users.Scope.VERIFY : Users.Scope.CUSTODY;
+        final String service = isFeeder ? "feeder" : isVerifier ? "verifier" : "wallet-service";
         if (Files.exists(out)) {
             throw new StartupException(out + " is there already, and may hold the only copy of a key: choose another name");
         }
-        audited(target, "add --role " + (isWalletService ? "wallet-service" : isVerifier ? "verifier" : role), name, users -> {
+        audited(target, "add --role " + (isService ? service : role), name, users -> {
             final ObjectNode text = isService
-                ? addService(users, name, isVerifier ? Users.Scope.VERIFY : Users.Scope.CUSTODY) : addPerson(users, name, role);
+                ? addService(users, name, scope) : addPerson(users, name, role);
             try {
                 DataFolder.writeAtomically(out.toAbsolutePath(), text.toPrettyString() + "\n", "rw-------");
             } catch (final IOException e) {

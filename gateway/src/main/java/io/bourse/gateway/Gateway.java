@@ -247,8 +247,10 @@ public final class Gateway implements AutoCloseable {
         final StreamHub hub = new StreamHub(loops);
         final PolledStreams polled = open(new PolledStreams(hub, history));
         final CompatibleStreams streams = wiring.compatibleStreams(hub, polled, accountEvents);
+        final CompatibleStreams futures = wiring.futuresStreams(cluster, hub, polled, accountEvents);
         final WebSocketServer webSockets = open(new WebSocketServer(
-            hub, catalogue, authenticator, List.of(new NativeStreams(catalogue, reader, polled, privateStreams), streams),
+            hub, catalogue, authenticator, List.of(new NativeStreams(catalogue, reader, polled, privateStreams), streams,
+            futures),
             (session, client) -> new ApiCommands(session, client, compatibleApi, accountEvents, authenticator, clients),
             origins));
         webSockets.watchCluster(loops, cluster.requests()::isConnected);
@@ -270,6 +272,7 @@ public final class Gateway implements AutoCloseable {
         reader.subscribe((stream, data) -> {
             hub.onUpdate(stream, data);
             streams.onUpdate(stream, data);
+            futures.onUpdate(stream, data);
         });
     }
 

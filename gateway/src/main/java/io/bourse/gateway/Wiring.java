@@ -1,9 +1,11 @@
 package io.bourse.gateway;
 
+import io.bourse.client.cluster.ClusterAgent;
 import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.gateway.core.Catalogue;
 import io.bourse.gateway.core.Custody;
 import io.bourse.gateway.core.Freshness;
+import io.bourse.gateway.core.Futures;
 import io.bourse.gateway.core.OrderEntry;
 import io.bourse.gateway.core.PublicBars;
 import io.bourse.gateway.core.ReadYourWrites;
@@ -40,12 +42,14 @@ import io.bourse.gateway.v1.CorrectionResource;
 import io.bourse.gateway.v1.CustodyResource;
 import io.bourse.gateway.v1.CustodyWebhook;
 import io.bourse.gateway.v1.FundsResource;
+import io.bourse.gateway.v1.FuturesResource;
 import io.bourse.gateway.v1.IdempotentTransfers;
 import io.bourse.gateway.v1.KeyResource;
 import io.bourse.gateway.v1.KindOfExchange;
 import io.bourse.gateway.v1.LevelResource;
 import io.bourse.gateway.v1.LimitResource;
 import io.bourse.gateway.v1.MailResource;
+import io.bourse.gateway.v1.MarkStreams;
 import io.bourse.gateway.v1.MarketResource;
 import io.bourse.gateway.v1.NetworkResource;
 import io.bourse.gateway.v1.OrderBatchResource;
@@ -54,6 +58,7 @@ import io.bourse.gateway.v1.OrderResource;
 import io.bourse.gateway.v1.OrdersResource;
 import io.bourse.gateway.v1.OverviewResource;
 import io.bourse.gateway.v1.PasskeyResource;
+import io.bourse.gateway.v1.PerpetualAdminResource;
 import io.bourse.gateway.v1.PresentCredentials;
 import io.bourse.gateway.v1.ProposalResource;
 import io.bourse.gateway.v1.QuoteResource;
@@ -71,10 +76,16 @@ import io.bourse.gateway.v3.AccountEvents;
 import io.bourse.gateway.v3.CapitalEndpoints;
 import io.bourse.gateway.v3.CompatibleApi;
 import io.bourse.gateway.v3.CompatibleStreams;
+import io.bourse.gateway.v3.FuturesAccountEndpoints;
+import io.bourse.gateway.v3.FuturesMarkStreams;
+import io.bourse.gateway.v3.FuturesMarketEndpoints;
+import io.bourse.gateway.v3.FuturesOrderEndpoints;
+import io.bourse.gateway.v3.FuturesPastEndpoints;
 import io.bourse.gateway.v3.MarketEndpoints;
 import io.bourse.gateway.v3.OrderEndpoints;
 import io.bourse.gateway.v3.OrderListEndpoints;
 import io.bourse.gateway.v3.PastEndpoints;
+import io.bourse.gateway.v3.Product;
 import io.bourse.gateway.v3.TickerEndpoints;
 import io.bourse.gateway.websocket.PolledStreams;
 import io.bourse.gateway.websocket.StreamHub;
@@ -111,6 +122,7 @@ public final class Wiring {
     private final PublicBars publicBars;
     private final OrderEntry orderEntry;
     private final Custody custody;
+    private final Futures futures;
     private final PresentCredentials credentials;
     private final SecurityResource security;
     private final StatusResource status;
@@ -141,6 +153,7 @@ public final class Wiring {
         publicBars = new PublicBars(history, freshness);
         orderEntry = new OrderEntry(cluster, history, clientIdLocks, readYourWrites);
         custody = new Custody(cluster, registry, overview, readYourWrites);
+        futures = new Futures(cluster, catalogue);
         final IdempotentTransfers transfers = new IdempotentTransfers(cluster, history, overview);
         credentials = new PresentCredentials(registry, users, workers, loginDelays);
         security = new SecurityResource(users, workers, authenticator, audit, loginDelays, credentials, options.brand());
@@ -186,12 +199,24 @@ public final class Wiring {
             new CapitalEndpoints(catalogue, registry, custody)::addTo,
             new OrderEndpoints(cluster, catalogue, storedOrders, history, readYourWrites, orderEntry, limits, events)::addTo,
             new OrderListEndpoints(cluster, catalogue, storedOrders, history, readYourWrites, orderEntry, limits, events)::addTo,
-            new PastEndpoints(catalogue, history, readYourWrites)::addTo));
+            new PastEndpoints(catalogue, history, readYourWrites)::addTo,
+            new FuturesMarketEndpoints(catalogue, futures, marketData, history)::addTo,
+            new FuturesAccountEndpoints(catalogue, futures, authenticator)::addTo,
+            new FuturesOrderEndpoints(cluster, catalogue, storedOrders, orderEntry, limits)::addTo,
+            new FuturesPastEndpoints(catalogue, history, readYourWrites)::addTo));
     }
 
     /** The streams of {@code /api/v3}. */
     public CompatibleStreams compatibleStreams(final StreamHub hub, final PolledStreams polled, final AccountEvents events) {
-        return new CompatibleStreams(catalogue, marketData, authenticator, publicBars, hub, polled, events);
+        return new CompatibleStreams(catalogue, marketData, authenticator, publicBars, hub, polled, events, Product.SPOT);
+    }
+
+    /** The streams of perpetuals, with everything else that follows their events. */
+    CompatibleStreams futuresStreams(
+        final ClusterAgent agent, final StreamHub hub, final PolledStreams polled, final AccountEvents events) {
+        List.of(new MarkStreams(hub), new FuturesMarkStreams(hub), new PerpetualMetrics()).forEach(futures::addListener);
+        agent.addEventListener(futures);
+        return new CompatibleStreams(catalogue, marketData, authenticator, publicBars, hub, polled, events, Product.PERPETUAL);
     }
 
     FixServer fixServer(final ClientSessions clients) {
@@ -237,6 +262,8 @@ public final class Wiring {
             new StatementResource(catalogue, history, overview, readYourWrites).routes(),
             new AssetResource(cluster, catalogue, registry).routes(),
             new AdminResource(cluster, catalogue, registry).routes(),
+            new FuturesResource(catalogue, futures, history, readYourWrites).routes(),
+            new PerpetualAdminResource(cluster, catalogue, futures, registry, users, overview).routes(),
             new LimitResource(cluster).routes(),
             new AdminUserResource(cluster, registry, users, history, authenticator, security).routes(),
             new WalletCareResource(registry).routes(),

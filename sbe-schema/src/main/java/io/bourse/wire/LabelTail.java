@@ -48,4 +48,9 @@ public final class LabelTail {
     public static Map<OrderLabel, Long> of(final OrderAcceptedDecoder event) {
         return OrderLabel.read(label -> get(event, label));
     }
+
+    /** Reads the bits of its {@link OrderFlag}s. */
+    public static int flags(final OrderAcceptedDecoder event) {
+        return (int) get(event.buffer(), event.offset() + OrderAcceptedDecoder.BLOCK_LENGTH, event.limit(), OrderFlag.SLOT);
+    }
 }

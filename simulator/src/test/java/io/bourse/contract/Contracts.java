@@ -42,6 +42,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.Callable;
@@ -314,7 +315,7 @@ public final class Contracts implements AutoCloseable {
         final String id, final OrderType type, final TimeInForce timeInForce, final long price, final long quantity,
         final long amount, final SelfTradePrevention prevention) {
         return new NewOrder(type, timeInForce, price, quantity, amount, 0, 0, 0, 0, prevention, 0, false, id,
-            NewOrder.Entry.NONE, Map.of());
+            NewOrder.Entry.NONE, Map.of(), Set.of());
     }
 
     /** A row without its account and its times, which differ between exchanges. */

@@ -89,6 +89,11 @@ public final class ClusterRequests {
         return operator;
     }
 
+    /** The commands and queries of perpetual futures. */
+    public PerpetualRequests perpetuals() {
+        return new PerpetualRequests(this);
+    }
+
     /** Enters an order. The outcome includes the immediate fills. */
     public CompletableFuture<Outcome> newOrder(
         final long accountId, final int instrumentId, final Side side, final NewOrder order) {
@@ -533,7 +538,7 @@ public final class ClusterRequests {
         return queue.submit(Outcome.class, kind, HEADER + blockLength, encoder);
     }
 
-    private <T> CompletableFuture<T> query(
+    <T> CompletableFuture<T> query(
         final Class<T> answerType, final int blockLength, final RequestQueue.Encoder encoder) {
         return queue.submit(answerType, RequestKind.QUERY, HEADER + blockLength, encoder);
     }

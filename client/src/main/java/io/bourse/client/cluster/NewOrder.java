@@ -8,11 +8,13 @@ import io.bourse.schema.SelfTradePrevention;
 import io.bourse.schema.Side;
 import io.bourse.schema.TimeInForce;
 import io.bourse.wire.LabelTail;
+import io.bourse.wire.OrderFlag;
 import io.bourse.wire.OrderLabel;
 import org.agrona.MutableDirectBuffer;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The terms of a new order, in ticks and lots of its instrument.
@@ -36,7 +38,19 @@ import java.util.Map;
 public record NewOrder(
     OrderType type, TimeInForce timeInForce, long priceTicks, long quantityLots, long quoteAmount, long stopPriceTicks,
     int trailingDeltaBasisPoints, long displayLots, long expireTimeNs, SelfTradePrevention selfTradePrevention,
-    long sessionId, boolean cancelOnDisconnect, String clientOrderId, Entry entry, Map<OrderLabel, Long> labels) {
+    long sessionId, boolean cancelOnDisconnect, String clientOrderId, Entry entry, Map<OrderLabel, Long> labels,
+    Set<OrderFlag> flags) {
+
+    /** An order without flags, as in release 0.9. */
+    @Deprecated
+    public NewOrder(
+        final OrderType type, final TimeInForce timeInForce, final long priceTicks, final long quantityLots,
+        final long quoteAmount, final long stopPriceTicks, final int trailingDeltaBasisPoints, final long displayLots,
+        final long expireTimeNs, final SelfTradePrevention selfTradePrevention, final long sessionId,
+        final boolean cancelOnDisconnect, final String clientOrderId, final Entry entry, final Map<OrderLabel, Long> labels) {
+        this(type, timeInForce, priceTicks, quantityLots, quoteAmount, stopPriceTicks, trailingDeltaBasisPoints, displayLots,
+            expireTimeNs, selfTradePrevention, sessionId, cancelOnDisconnect, clientOrderId, entry, labels, Set.of());
+    }
 
     /**
      * Creates an order without labels.
@@ -69,7 +83,7 @@ public record NewOrder(
     public static NewOrder limit(
         final TimeInForce timeInForce, final long priceTicks, final long quantityLots, final String clientOrderId) {
         return new NewOrder(OrderType.LIMIT, timeInForce, priceTicks, quantityLots, 0, 0, 0, 0, 0, SelfTradePrevention.NONE,
-            0, false, clientOrderId, Entry.NONE, Map.of());
+            0, false, clientOrderId, Entry.NONE, Map.of(), Set.of());
     }
 
     /**
@@ -92,21 +106,22 @@ public record NewOrder(
     /** The same order with another mode of self-trade prevention. */
     public NewOrder withSelfTradePrevention(final SelfTradePrevention mode) {
         return new NewOrder(type, timeInForce, priceTicks, quantityLots, quoteAmount, stopPriceTicks, trailingDeltaBasisPoints,
-            displayLots, expireTimeNs, mode, sessionId, cancelOnDisconnect, clientOrderId, entry, labels);
+            displayLots, expireTimeNs, mode, sessionId, cancelOnDisconnect, clientOrderId, entry, labels, flags);
     }
 
     /** Bytes by which the labels lengthen the block of its command. */
     public int labelsLength() {
-        return labels.isEmpty() ? 0 : LabelTail.LENGTH;
+        return labels.isEmpty() && flags.isEmpty() ? 0 : LabelTail.LENGTH;
     }
 
     /** Appends the labels of all orders of the command whose block is at an offset, if one of them has any. */
     static void appendLabels(final List<NewOrder> orders, final MutableDirectBuffer buffer, final int offset) {
-        if (orders.stream().anyMatch(order -> !order.labels.isEmpty())) {
+        if (orders.stream().anyMatch(order -> order.labelsLength() > 0)) {
             final int tail = LabelTail.append(buffer, offset - MessageHeaderEncoder.ENCODED_LENGTH, orders.size());
             for (int i = 0; i < orders.size(); i++) {
                 final int ofOrder = tail + i * LabelTail.LENGTH;
                 orders.get(i).labels.forEach((label, value) -> LabelTail.put(buffer, ofOrder, label.ordinal(), value));
+                LabelTail.put(buffer, ofOrder, OrderFlag.SLOT, OrderFlag.bits(orders.get(i).flags));
             }
         }
     }

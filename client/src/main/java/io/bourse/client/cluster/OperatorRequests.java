@@ -82,21 +82,25 @@ public final class OperatorRequests {
             final DefineInstrumentEncoder message =
                 new DefineInstrumentEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
             requests.header(message.header(), correlationId, ClusterRequests.OPERATOR);
-            text.encode(message.symbol());
-            message
-                .tickQuoteUnits(definition.tickQuoteUnits()).lotBaseUnits(definition.lotBaseUnits())
-                .minQuantityLots(definition.minQuantityLots()).maxQuantityLots(definition.maxQuantityLots())
-                .maxPriceTicks(definition.maxPriceTicks())
-                .minNotional(definition.minNotional()).maxNotional(definition.maxNotional())
-                .baseAssetId(definition.baseAssetId()).quoteAssetId(definition.quoteAssetId())
-                .makerFeePpm(definition.makerFeePpm()).takerFeePpm(definition.takerFeePpm())
-                .priceRangeBasisPoints(definition.priceRangeBasisPoints())
-                .initialState(definition.initialState())
-                .referencePriceTicks(definition.band().referencePriceTicks())
-                .priceBandBasisPoints(definition.band().basisPoints())
-                .priceBandMode((short) (definition.band().isExpiring() ? 1 : 0))
-                .referenceWindowMs(definition.band().referenceWindowMs());
+            encode(text, definition, message);
         });
+    }
+
+    static void encode(final Text text, final InstrumentDefinition definition, final DefineInstrumentEncoder message) {
+        text.encode(message.symbol());
+        message
+            .tickQuoteUnits(definition.tickQuoteUnits()).lotBaseUnits(definition.lotBaseUnits())
+            .minQuantityLots(definition.minQuantityLots()).maxQuantityLots(definition.maxQuantityLots())
+            .maxPriceTicks(definition.maxPriceTicks())
+            .minNotional(definition.minNotional()).maxNotional(definition.maxNotional())
+            .baseAssetId(definition.baseAssetId()).quoteAssetId(definition.quoteAssetId())
+            .makerFeePpm(definition.makerFeePpm()).takerFeePpm(definition.takerFeePpm())
+            .priceRangeBasisPoints(definition.priceRangeBasisPoints())
+            .initialState(definition.initialState())
+            .referencePriceTicks(definition.band().referencePriceTicks())
+            .priceBandBasisPoints(definition.band().basisPoints())
+            .priceBandMode((short) (definition.band().isExpiring() ? 1 : 0))
+            .referenceWindowMs(definition.band().referenceWindowMs());
     }
 
     /** Changes the state of an instrument. */

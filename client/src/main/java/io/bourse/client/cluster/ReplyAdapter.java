@@ -7,8 +7,12 @@ import io.bourse.client.cluster.ClusterRequests.Balances;
 import io.bourse.client.cluster.ClusterRequests.OpenOrder;
 import io.bourse.client.cluster.ClusterRequests.OrderPage;
 import io.bourse.client.cluster.ClusterRequests.StateHash;
+import io.bourse.client.perpetual.FuturesAccount;
+import io.bourse.client.perpetual.MarginsAtRisk;
+import io.bourse.client.perpetual.Perpetual;
 import io.bourse.schema.AccountsReplyDecoder;
 import io.bourse.schema.AssetTotalsReplyDecoder;
+import io.bourse.schema.AtRiskReplyDecoder;
 import io.bourse.schema.BalancesReplyDecoder;
 import io.bourse.schema.EngineTimeDecoder;
 import io.bourse.schema.ExchangeKindReplyDecoder;
@@ -16,9 +20,12 @@ import io.bourse.schema.GatewayLogonReplyDecoder;
 import io.bourse.schema.LimitReplyDecoder;
 import io.bourse.schema.MessageHeaderDecoder;
 import io.bourse.schema.OrdersReplyDecoder;
+import io.bourse.schema.PerpetualReplyDecoder;
+import io.bourse.schema.PositionsReplyDecoder;
 import io.bourse.schema.PriceCheckReplyDecoder;
 import io.bourse.schema.SequenceReplyDecoder;
 import io.bourse.schema.StateHashReplyDecoder;
+import io.bourse.wire.OrderFlag;
 import io.bourse.wire.OrderLabel;
 import io.bourse.wire.PackedAscii;
 import org.agrona.DirectBuffer;
@@ -43,7 +50,8 @@ final class ReplyAdapter {
 
     /** Whether a message is a reply; other messages contain events. */
     static boolean isReply(final int templateId) {
-        return templateId >= GatewayLogonReplyDecoder.TEMPLATE_ID && templateId <= PriceCheckReplyDecoder.TEMPLATE_ID;
+        return templateId >= GatewayLogonReplyDecoder.TEMPLATE_ID && templateId <= PriceCheckReplyDecoder.TEMPLATE_ID ||
+            templateId >= PositionsReplyDecoder.TEMPLATE_ID && templateId <= AtRiskReplyDecoder.TEMPLATE_ID;
     }
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -57,6 +65,9 @@ final class ReplyAdapter {
     private final LimitReplyDecoder limitReply = new LimitReplyDecoder();
     private final PriceCheckReplyDecoder priceReply = new PriceCheckReplyDecoder();
     private final AccountsReplyDecoder accountsReply = new AccountsReplyDecoder();
+    private final PositionsReplyDecoder positionsReply = new PositionsReplyDecoder();
+    private final PerpetualReplyDecoder perpetualReply = new PerpetualReplyDecoder();
+    private final AtRiskReplyDecoder atRiskReply = new AtRiskReplyDecoder();
     private final EngineTimeDecoder engineTime = new EngineTimeDecoder();
     private final Listener listener;
 
@@ -89,6 +100,12 @@ final class ReplyAdapter {
                 new ClusterRequests.LimitState(limitReply.value(), limitReply.used(), limitReply.max()));
             case PriceCheckReplyDecoder.TEMPLATE_ID ->
                 listener.onAnswer(priceReply.wrapAndApplyHeader(buffer, offset, header).correlationId(), priceReply.resultCode());
+            case PositionsReplyDecoder.TEMPLATE_ID -> listener.onAnswer(
+                positionsReply.wrapAndApplyHeader(buffer, offset, header).correlationId(), FuturesAccount.of(positionsReply));
+            case PerpetualReplyDecoder.TEMPLATE_ID -> listener.onAnswer(
+                perpetualReply.wrapAndApplyHeader(buffer, offset, header).correlationId(), Perpetual.of(perpetualReply));
+            case AtRiskReplyDecoder.TEMPLATE_ID -> listener.onAnswer(
+                atRiskReply.wrapAndApplyHeader(buffer, offset, header).correlationId(), MarginsAtRisk.of(atRiskReply));
             default -> throw new IllegalArgumentException("no reply has templateId=" + templateId);
         }
     }
@@ -136,7 +153,8 @@ final class ReplyAdapter {
             group.orderType(), group.timeInForce(), group.priceTicks(), group.quantityLots(), 0, group.stopPriceTicks(),
             group.trailingDeltaBasisPoints(), group.displayLots(), group.expireTimeNs(), group.selfTradePrevention(),
             group.sessionId(), group.cancelOnDisconnect() == 1, PackedAscii.unpack(group.clientOrderId()),
-            NewOrder.Entry.NONE, OrderLabel.read(label -> group.labels(label.ordinal())));
+            NewOrder.Entry.NONE, OrderLabel.read(label -> group.labels(label.ordinal())),
+            OrderFlag.of(group.labels(OrderFlag.SLOT)));
         return new OpenOrder(
             group.orderId(), group.instrumentId(), group.side(), terms, group.executedLots(), group.executedQuote(),
             group.preventedLots(), group.remainingLots(), group.timestampNs(), group.orderListId(), group.isPending() == 1,

@@ -1,5 +1,6 @@
 package io.bourse.node.recording;
 
+import io.bourse.derivatives.PerpetualViews;
 import io.bourse.engine.Engine;
 import io.bourse.node.exit.NodeException;
 import io.bourse.node.recording.MemberRecordings.Snapshot;
@@ -45,6 +46,10 @@ public final class StateAtEvent {
          * @param eventSequence sequence of the last event of the same command; there is no state within a command
          */
         void onState(long wanted, long eventSequence, Engine engine);
+
+        /** Called after {@link #onState}, with the perpetuals of the same state. */
+        default void onPerpetuals(final long eventSequence, final Engine engine, final PerpetualViews perpetuals) {
+        }
     }
 
     /** Also receives a market snapshot after the first state, and all events from there to the last state. */
@@ -159,6 +164,7 @@ public final class StateAtEvent {
     private void visitReached() {
         while (next < eventSequences.size() && replay.eventSequence() >= eventSequences.get(next)) {
             visitor.onState(eventSequences.get(next), replay.eventSequence(), replay.engine());
+            visitor.onPerpetuals(replay.eventSequence(), replay.engine(), replay.perpetuals());
             next++;
             if (next == 1 && visitor instanceof EventVisitor) {
                 replay.marketSnapshot(new Events());

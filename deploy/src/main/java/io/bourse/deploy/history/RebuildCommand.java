@@ -99,6 +99,11 @@ public final class RebuildCommand implements Callable<Integer> {
                 event.epoch(), event.eventSequence(), event.startPosition(), event.nextPosition(), event.chainHash()), first -> {
                     state.forEachRow(first::onRow);
                     StateRecords.forEach(state.engine(), (kind, fields) -> first.onRecord(kind.name(), fields));
+                    state.perpetuals().allWallets().forEach(wallet -> {
+                        first.onFuturesWallet(wallet.accountId(), wallet.assetId(), wallet.balance());
+                        wallet.positions().forEach(it -> first.onPosition(wallet.accountId(), it.instrumentId(), it.lots(),
+                            it.cost(), it.isolatedBalance()));
+                    });
                 }, progress::step);
             progress.say(String.format(Locale.ROOT, "wrote %,d rows; start persistence if it has stopped", rowCount));
             return 0;

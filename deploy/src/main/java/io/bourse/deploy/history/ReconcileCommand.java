@@ -9,6 +9,8 @@ import io.bourse.deploy.process.StartupException;
 import io.bourse.deploy.servers.RunFile;
 import io.bourse.deploy.servers.Stores;
 import io.bourse.deploy.status.WalletStatus;
+import io.bourse.derivatives.PerpetualViews;
+import io.bourse.engine.Engine;
 import io.bourse.gateway.core.WalletHealth;
 import io.bourse.marketdata.MarketDataException;
 import io.bourse.marketdata.MarketDataReader;
@@ -64,7 +66,7 @@ public final class ReconcileCommand implements Callable<Integer> {
         final List<Path> members = target.memberFolders();
         try {
             StateAtEvent.visit(members, Stream.of(databaseEvent, books.eventSequence()).distinct().sorted().toList(),
-                (wanted, eventSequence, engine) -> {
+                withPerpetuals(reconciliation, stored, (wanted, eventSequence, engine) -> {
                     if (eventSequence != wanted) {
                         // Persistence commits within a command only if the command has very many events.
                         throw new StartupException("event " + wanted + " was within a command; run it again");
@@ -75,7 +77,7 @@ public final class ReconcileCommand implements Callable<Integer> {
                     if (eventSequence == books.eventSequence()) {
                         reconciliation.checkBooks(engine, books);
                     }
-                });
+                }));
         } catch (final NodeException e) {
             throw new StartupException(e.getMessage(), e);
         }
@@ -97,7 +99,8 @@ public final class ReconcileCommand implements Callable<Integer> {
         final Reconciliation reconciliation = new Reconciliation();
         reconciliation.checkTables(stored.consistency());
         StateAtEvent.visit(members, List.of(stored.consistency().eventSequence()),
-            (wanted, eventSequence, engine) -> reconciliation.checkDatabase(engine, stored));
+            withPerpetuals(reconciliation, stored, (wanted, eventSequence, engine) -> reconciliation.checkDatabase(engine,
+                stored)));
         return reconciliation.checks().stream().filter(check -> check.differentCount() > 0)
             .map(check -> check.name() + ": " + check.differentCount() + " differ").toList();
     }
@@ -154,5 +157,22 @@ public final class ReconcileCommand implements Callable<Integer> {
             .put("compared", check.comparedCount()).put("different", check.differentCount()));
         reconciliation.examples().forEach(json.putArray("differences")::add);
         System.out.println(json.toPrettyString());
+    }
+
+    private static StateAtEvent.Visitor withPerpetuals(
+        final Reconciliation reconciliation, final StoredState stored, final StateAtEvent.Visitor spot) {
+        return new StateAtEvent.Visitor() {
+            @Override
+            public void onState(final long wanted, final long eventSequence, final Engine engine) {
+                spot.onState(wanted, eventSequence, engine);
+            }
+
+            @Override
+            public void onPerpetuals(final long eventSequence, final Engine engine, final PerpetualViews perpetuals) {
+                if (eventSequence == stored.consistency().eventSequence()) {
+                    reconciliation.checkPerpetuals(engine, perpetuals, stored.futures());
+                }
+            }
+        };
     }
 }

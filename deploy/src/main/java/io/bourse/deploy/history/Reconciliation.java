@@ -1,6 +1,8 @@
 package io.bourse.deploy.history;
 
 import io.bourse.accounts.data.Row;
+import io.bourse.derivatives.PerpetualViews;
+import io.bourse.derivatives.WalletView;
 import io.bourse.engine.Engine;
 import io.bourse.engine.RecordKind;
 import io.bourse.gateway.core.WalletHealth;
@@ -15,7 +17,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Compares the engine with PostgreSQL and Redis, and the tables of PostgreSQL with each other. */
 final class Reconciliation {
@@ -186,6 +192,44 @@ final class Reconciliation {
             checkSide(levels, expected, book, false, book.asks());
         }
         expected.forEach((level, lots) -> differ(levels, "Redis lacks " + level + " with " + lots + " lots"));
+    }
+
+    /** Compares futures wallets and positions, and checks that the clearing account holds exactly their money. */
+    void checkPerpetuals(final Engine engine, final PerpetualViews perpetuals, final StoredState.Futures stored) {
+        if (perpetuals.clearingAccountId() == 0) {
+            return;
+        }
+        final List<WalletView> wallets = perpetuals.allWallets().toList();
+        compareRows("futures wallets", stored.wallets(), wallets.stream().filter(it -> it.balance() != 0)
+            .map(it -> List.of(it.accountId(), (long) it.assetId(), it.balance())));
+        compareRows("positions and funds", stored.positions(), wallets.stream().flatMap(wallet -> wallet.positions().stream()
+            .filter(it -> it.lots() != 0 || it.isolatedBalance() != 0)
+            .map(it -> List.of(wallet.accountId(), (long) it.instrumentId(), it.lots(), it.cost(), it.isolatedBalance()))));
+        if (stored.booked() != null) {
+            compareRows("futures ledger", stored.booked(), wallets.stream().filter(it -> it.money() != 0)
+                .map(it -> List.of(it.accountId(), (long) it.assetId(), it.money())));
+        }
+        final Map<Integer, Long> owed = new HashMap<>();
+        wallets.forEach(it -> owed.merge(it.assetId(), it.money() - it.positions().stream().mapToLong(WalletView.Holding::cost)
+            .sum(), Long::sum));
+        perpetuals.markets().forEach(it -> owed.merge(engine.instrument(it.instrumentId()).quoteAssetId(), it.rates().pool(),
+            Long::sum));
+        final Check money = add("money of perpetuals = clearing account");
+        owed.forEach((assetId, amount) -> {
+            final long held = engine.available(perpetuals.clearingAccountId(), assetId);
+            compare(money, held == amount, () -> "asset " + assetId + ": perpetuals have " + amount + ", the clearing account " +
+                held);
+        });
+    }
+
+    private void compareRows(final String name, final Columns stored, final Stream<List<Long>> ofEngine) {
+        final Check check = add(name + ": engine = PostgreSQL");
+        final Set<List<Long>> rows = IntStream.range(0, stored.rowCount()).mapToObj(stored::row).collect(Collectors.toSet());
+        ofEngine.forEach(row -> {
+            final boolean isStored = rows.remove(row);
+            compare(check, isStored, () -> name + ": PostgreSQL lacks the row " + row);
+        });
+        rows.forEach(row -> differ(check, name + ": the engine lacks the row " + row));
     }
 
     private void checkSide(

@@ -3,6 +3,7 @@ package io.bourse.deploy.history;
 import io.bourse.deploy.config.TargetOption;
 import io.bourse.deploy.process.StartupException;
 import io.bourse.deploy.servers.Stores;
+import io.bourse.derivatives.WalletView;
 import io.bourse.engine.Account;
 import io.bourse.engine.Asset;
 import io.bourse.engine.Engine;
@@ -12,6 +13,7 @@ import io.bourse.gateway.reserves.Round;
 import io.bourse.node.exit.NodeException;
 import io.bourse.node.recording.StateAtEvent;
 import io.bourse.persistence.query.History;
+import io.bourse.service.LogReplay;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -58,8 +60,7 @@ public final class ReservesCommand implements Callable<Integer> {
         }
         final Path file = to == null ? target.folder().reserves() : to;
         try {
-            StateAtEvent.visit(target.memberFolders(), List.of(wanted == null ? newest() : wanted),
-                (event, eventSequence, engine) -> show(write(file, eventSequence, engine), file));
+            show(write(file, StateAtEvent.replayTo(target.memberFolders(), wanted == null ? newest() : wanted)), file);
         } catch (final NodeException e) {
             throw new StartupException(e.getMessage(), e);
         }
@@ -73,19 +74,20 @@ public final class ReservesCommand implements Callable<Integer> {
     }
 
     /** The file has all balances, so only its owner may read it. */
-    private static Round write(final Path file, final long eventSequence, final Engine engine) {
+    private static Round write(final Path file, final LogReplay state) {
+        final Engine engine = state.engine();
         final Path draft = file.resolveSibling(file.getFileName() + ".new");
         final List<Account> accounts = accounts(engine);
         try {
             Files.deleteIfExists(draft);
             Files.createFile(draft, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
             try (FileChannel channel = FileChannel.open(draft, StandardOpenOption.WRITE)) {
-                final ReservesWriter writer = new ReservesWriter(channel, eventSequence);
+                final ReservesWriter writer = new ReservesWriter(channel, state.eventSequence());
                 for (int assetId = 1; assetId <= engine.assetCount(); assetId++) {
                     final Asset asset = engine.asset(assetId);
                     if (asset != null) {
                         System.err.println("summing " + asset.symbol());
-                        writer.add(asset.symbol(), asset.decimals(), balances(engine, accounts, assetId));
+                        writer.add(asset.symbol(), asset.decimals(), balances(state, accounts, assetId));
                     }
                 }
                 final Round round = writer.finish(TimeUnit.NANOSECONDS.toMillis(engine.timestampNs()));
@@ -108,11 +110,18 @@ public final class ReservesCommand implements Callable<Integer> {
         return accounts;
     }
 
-    private static List<ReservesWriter.Balance> balances(final Engine engine, final List<Account> accounts, final int assetId) {
-        return accounts.stream().map(it -> new ReservesWriter.Balance(
-            it.accountId(), new UUID(it.externalIdHigh(), it.externalIdLow()),
-            engine.available(it.accountId(), assetId) + engine.locked(it.accountId(), assetId)))
+    /** The clearing account holds the money of futures wallets, which counts for their owners instead, at the mark prices. */
+    private static List<ReservesWriter.Balance> balances(final LogReplay state, final List<Account> accounts, final int assetId) {
+        return accounts.stream().filter(it -> it.accountId() != state.perpetuals().clearingAccountId())
+            .map(it -> new ReservesWriter.Balance(it.accountId(), new UUID(it.externalIdHigh(), it.externalIdLow()),
+            owed(state, it.accountId(), assetId)))
             .filter(balance -> balance.units() > 0).toList();
+    }
+
+    private static long owed(final LogReplay state, final long accountId, final int assetId) {
+        return state.engine().available(accountId, assetId) + state.engine().locked(accountId, assetId) +
+            state.perpetuals().wallets(accountId).stream().filter(it -> it.assetId() == assetId).mapToLong(WalletView::liability)
+            .sum();
     }
 
     private static void show(final Round round, final Path file) {

@@ -46,7 +46,7 @@ public final class BinaryServer implements AutoCloseable {
         adapters = new FastThreadLocal<>() {
             @Override
             protected RequestAdapter initialValue() {
-                return new RequestAdapter(requests);
+                return new RequestAdapter(requests, catalogue);
             }
         };
         port = clients.listen(loops, address, "--binary-port", connectionsPerAddressMax, tls,

@@ -1,6 +1,8 @@
 package io.bourse.gateway.binary;
 
 import io.bourse.client.Instrument;
+import io.bourse.client.perpetual.FuturesEntry;
+import io.bourse.client.perpetual.Mark;
 import io.bourse.gateway.identity.Principal;
 import io.bourse.gateway.limits.RequestBudget;
 import io.bourse.gateway.session.ClientConnection;
@@ -342,6 +344,26 @@ final class BinarySession extends SimpleChannelInboundHandler<ByteBuf> implement
     }
 
     @Override
+    public void onFuturesEntry(final FuturesEntry entry) {
+        answers.execute(() -> {
+            if (answers.isOverflowing()) {
+                logout(SessionCode.TOO_SLOW);
+            } else if (state == State.ACTIVE) {
+                queries.onFuturesEntry(entry);
+            }
+        });
+    }
+
+    @Override
+    public void onMark(final Mark mark) {
+        answers.execute(() -> {
+            if (state == State.ACTIVE) {
+                queries.onMark(mark);
+            }
+        });
+    }
+
+    @Override
     public void onRulesChanged(final int instrumentId) {
         answers.execute(() -> {
             final Instrument instrument = server.catalogue().instrument(instrumentId);
@@ -352,7 +374,7 @@ final class BinarySession extends SimpleChannelInboundHandler<ByteBuf> implement
     }
 
     private boolean follows(final int instrumentId) {
-        return state == State.ACTIVE && (queries.wantsInstruments() || subscriptions.contains(instrumentId));
+        return state == State.ACTIVE && (queries.wants(instrumentId) || subscriptions.contains(instrumentId));
     }
 
     @Override

@@ -1,14 +1,19 @@
 package io.bourse.gateway.binary;
 
+import io.bourse.client.Instrument;
 import io.bourse.client.cluster.ClusterRequests;
+import io.bourse.client.cluster.MarginChange;
 import io.bourse.client.cluster.RequestDeadline;
+import io.bourse.gateway.core.Catalogue;
 import io.bourse.gateway.session.OrderNumber;
 import io.bourse.schema.AmendOrderEncoder;
 import io.bourse.schema.CancelAllEncoder;
 import io.bourse.schema.CancelOrderEncoder;
 import io.bourse.schema.CancelOrderListEncoder;
+import io.bourse.schema.ChangeMarginEncoder;
 import io.bourse.schema.CommandHeaderEncoder;
 import io.bourse.schema.ListedOrderEncoder;
+import io.bourse.schema.MarginAction;
 import io.bourse.schema.MassQuoteEncoder;
 import io.bourse.schema.MessageHeaderEncoder;
 import io.bourse.schema.NewOrderEncoder;
@@ -25,6 +30,7 @@ import io.bourse.schema.TimeInForce;
 import io.bourse.trading.AmendOrderDecoder;
 import io.bourse.trading.CancelOrderDecoder;
 import io.bourse.trading.CancelOrderListDecoder;
+import io.bourse.trading.ChangeMarginDecoder;
 import io.bourse.trading.MassCancelDecoder;
 import io.bourse.trading.MassQuoteDecoder;
 import io.bourse.trading.NewOrderDecoder;
@@ -33,6 +39,7 @@ import io.bourse.trading.ReplaceOrderDecoder;
 import io.bourse.trading.ResetProtectionDecoder;
 import io.bourse.wire.EventFrame;
 import io.bourse.wire.LabelTail;
+import io.bourse.wire.OrderFlag;
 import io.bourse.wire.OrderLabel;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -58,10 +65,12 @@ final class CommandPublisher {
     private final MassQuoteEncoder massQuote = new MassQuoteEncoder();
     private final ResetProtectionEncoder resetProtection = new ResetProtectionEncoder();
     private final ClusterRequests requests;
+    private final Catalogue catalogue;
     /** Of the command that is being written; 0 while it has no labels. */
     private int labelsOffset;
 
-    CommandPublisher(final ClusterRequests requests) {
+    CommandPublisher(final ClusterRequests requests, final Catalogue catalogue) {
+        this.catalogue = catalogue;
         this.requests = requests;
     }
 
@@ -88,7 +97,7 @@ final class CommandPublisher {
             .pegOffsetLevels(isVersion0 ? 0 : request.pegOffsetLevels())
             .pricing(isVersion0 ? Pricing.FIXED : Pricing.get(request.pricingRaw()));
         label(0, 1, request.actingVersion(), request.strategyId(), request.strategyType());
-        return send(request.deadlineNs());
+        return sendOrder(session, request.request(), flags(request.actingVersion(), request.flags()), request.deadlineNs());
     }
 
     boolean cancelOrder(final BinarySession session, final CancelOrderDecoder request) {
@@ -129,7 +138,7 @@ final class CommandPublisher {
             .pricing(isVersion0 ? Pricing.FIXED : Pricing.get(request.pricingRaw()))
             .mode(isVersion0 ? 0 : request.mode());
         label(0, 1, request.actingVersion(), request.strategyId(), request.strategyType());
-        return send(request.deadlineNs());
+        return sendOrder(session, request.request(), flags(request.actingVersion(), request.flags()), request.deadlineNs());
     }
 
     boolean newOrderList(final BinarySession session, final NewOrderListDecoder request) {
@@ -239,5 +248,37 @@ final class CommandPublisher {
         final boolean hasDeadline = deadlineNs != 0 && deadlineNs != NewOrderDecoder.deadlineNsNullValue();
         return requests.sendNumbered(
             buffer, BEGIN + MessageHeaderEncoder.ENCODED_LENGTH + length, hasDeadline ? deadlineNs : RequestDeadline.NONE);
+    }
+
+    boolean changeMargin(final BinarySession session, final ChangeMarginDecoder request) {
+        final Instrument instrument = catalogue.instrument(request.instrumentId());
+        if (instrument == null || !instrument.isPerpetual()) {
+            return reject(session, request.request());
+        }
+        final ChangeMarginEncoder command = new ChangeMarginEncoder().wrapAndApplyHeader(buffer, BEGIN, messageHeader);
+        header(command.header(), session, request.request());
+        MarginChange.in(instrument, MarginAction.get(request.actionRaw()), request.value()).encode(command);
+        return send(request.deadlineNs());
+    }
+
+    private static int flags(final int version, final int flags) {
+        return version < NewOrderDecoder.flagsSinceVersion() ? 0 : flags;
+    }
+
+    private boolean sendOrder(final BinarySession session, final long request, final int flags, final long deadlineNs) {
+        if (flags == 0) {
+            return send(deadlineNs);
+        }
+        if (!catalogue.hasPerpetuals()) {
+            return reject(session, request);
+        }
+        LabelTail.put(buffer, labelsOffset == 0 ? LabelTail.append(buffer, BEGIN, 1) : labelsOffset, OrderFlag.SLOT, flags);
+        return send(deadlineNs);
+    }
+
+    /** Has a request rejected as malformed. Without a perpetual, the leader may be one that would drop it or ignore its flags. */
+    private boolean reject(final BinarySession session, final long request) {
+        labelsOffset = 0;
+        return catalogue.isRead() && requests.skip(session.accountId(), session.sessionId(), request);
     }
 }

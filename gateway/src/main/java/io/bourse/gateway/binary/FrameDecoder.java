@@ -9,6 +9,7 @@ import io.bourse.trading.BalancesRequestDecoder;
 import io.bourse.trading.CancelOrderBatchDecoder;
 import io.bourse.trading.CancelOrderDecoder;
 import io.bourse.trading.CancelOrderListDecoder;
+import io.bourse.trading.ChangeMarginDecoder;
 import io.bourse.trading.HeartbeatDecoder;
 import io.bourse.trading.InstrumentsRequestDecoder;
 import io.bourse.trading.LogonDecoder;
@@ -20,6 +21,8 @@ import io.bourse.trading.NewOrderBatchDecoder;
 import io.bourse.trading.NewOrderDecoder;
 import io.bourse.trading.NewOrderListDecoder;
 import io.bourse.trading.OpenOrdersRequestDecoder;
+import io.bourse.trading.PerpetualsRequestDecoder;
+import io.bourse.trading.PositionsRequestDecoder;
 import io.bourse.trading.ReplaceOrderDecoder;
 import io.bourse.trading.ResetProtectionDecoder;
 import io.bourse.trading.RetransmitRequestDecoder;
@@ -120,7 +123,8 @@ final class FrameDecoder {
                 : NewOrderListDecoder.OrdersDecoder.sbeBlockLength();
             case NewOrderBatchDecoder.TEMPLATE_ID -> header.version() < 3
                 ? NewOrderBatchDecoder.OrdersDecoder.strategyIdEncodingOffset()
-                : NewOrderBatchDecoder.OrdersDecoder.sbeBlockLength();
+                : NewOrderBatchDecoder.OrdersDecoder.flagsEncodingOffset() + flagsLength(NewOrderDecoder.TEMPLATE_ID,
+                    header.version());
             case CancelOrderBatchDecoder.TEMPLATE_ID -> CancelOrderBatchDecoder.CancelsDecoder.sbeBlockLength();
             case AmendOrderBatchDecoder.TEMPLATE_ID -> AmendOrderBatchDecoder.AmendsDecoder.sbeBlockLength();
             default -> 0;
@@ -142,9 +146,18 @@ final class FrameDecoder {
             case SubscribeDecoder.TEMPLATE_ID ->
                 version < 1 ? SubscribeDecoder.nextUpdateIdEncodingOffset() : SubscribeDecoder.BLOCK_LENGTH;
             case UnsubscribeDecoder.TEMPLATE_ID -> UnsubscribeDecoder.BLOCK_LENGTH;
+            case ChangeMarginDecoder.TEMPLATE_ID -> version < 5 ? Integer.MAX_VALUE : ChangeMarginDecoder.BLOCK_LENGTH;
+            case PositionsRequestDecoder.TEMPLATE_ID -> version < 5 ? Integer.MAX_VALUE : PositionsRequestDecoder.BLOCK_LENGTH;
+            case PerpetualsRequestDecoder.TEMPLATE_ID -> version < 5 ? Integer.MAX_VALUE : PerpetualsRequestDecoder.BLOCK_LENGTH;
             default -> version < NewOrderDecoder.deadlineNsSinceVersion() ?
-                lengthBeforeDeadline(templateId, version) : lengthBeforeDeadline(templateId, version) + Long.BYTES;
+                lengthBeforeDeadline(templateId, version) : lengthBeforeDeadline(templateId, version) + Long.BYTES +
+                flagsLength(templateId, version);
         };
+    }
+
+    private static int flagsLength(final int templateId, final int version) {
+        final boolean isOrder = templateId == NewOrderDecoder.TEMPLATE_ID || templateId == ReplaceOrderDecoder.TEMPLATE_ID;
+        return isOrder && version >= NewOrderDecoder.flagsSinceVersion() ? NewOrderDecoder.flagsEncodingLength() : 0;
     }
 
     /** Minimum length of the block of a request without the deadline, which version 4 has appended to all of them. */

@@ -1,5 +1,9 @@
 package io.bourse.gateway.binary;
 
+import io.bourse.client.Instrument;
+import io.bourse.client.perpetual.FuturesEntry;
+import io.bourse.client.perpetual.Mark;
+import io.bourse.gateway.core.Futures;
 import io.bourse.gateway.session.ClientConnection;
 import io.bourse.gateway.session.ReportReader;
 import io.bourse.gateway.session.Subscriptions;
@@ -21,9 +25,12 @@ final class Queries {
     private final BinaryServer server;
     private final RequestGate gate;
     private final AnswerPublisher answers;
+    private final FuturesPublisher futures;
     private final Subscriptions subscriptions;
     private boolean isQuerying;
     private boolean wantsInstruments;
+    private boolean wantsPerpetuals;
+    private boolean wantsPositions;
     private Retransmission retransmission;
 
     Queries(
@@ -34,11 +41,47 @@ final class Queries {
         this.server = server;
         this.gate = gate;
         this.answers = answers;
+        futures = new FuturesPublisher(answers);
     }
 
-    /** Whether the client has asked for the instruments, and so for the changes of their states. */
-    boolean wantsInstruments() {
-        return wantsInstruments;
+    /** Whether the client has asked for the instruments of this one's kind, and so gets their changes. */
+    boolean wants(final int instrumentId) {
+        final Instrument instrument = server.catalogue().instrument(instrumentId);
+        return instrument != null && instrument.isPerpetual() ? wantsPerpetuals : wantsInstruments;
+    }
+
+    void onFuturesEntry(final FuturesEntry entry) {
+        if (wantsPositions) {
+            futures.update(entry);
+        }
+    }
+
+    /** A slow client misses a mark, which the next one replaces. */
+    void onMark(final Mark mark) {
+        if (wantsPerpetuals && answers.hasRoom()) {
+            futures.mark(mark);
+        }
+    }
+
+    void positions(final long queryId) {
+        if (beginQuery(queryId)) {
+            withCatalogue(queryId, () -> answerPositions(queryId));
+        }
+    }
+
+    private void answerPositions(final long queryId) {
+        wantsPositions = true;
+        Futures.account(server.requests(), server.catalogue(), connection.accountId(), false)
+            .whenCompleteAsync((account, failure) -> {
+            if (failure != null) {
+                endQuery(queryId, 0, 0, SessionCode.NO_LEADER.value());
+                return;
+            }
+            account.wallets().forEach(it -> futures.wallet(queryId, account.eventSequence(), it));
+            account.positions().forEach(it -> futures.position(queryId, account.eventSequence(), it));
+            endQuery(queryId, account.reportNumber(), account.wallets().size() + account.positions().size(),
+                ResultCode.OK.value());
+        }, answers);
     }
 
     void openOrders(final long queryId) {
@@ -82,11 +125,12 @@ final class Queries {
         }, answers);
     }
 
-    void instruments(final long queryId) {
+    void instruments(final long queryId, final boolean arePerpetuals) {
         if (beginQuery(queryId)) {
             withCatalogue(queryId, () -> {
-                wantsInstruments = true;
-                final var instruments = server.catalogue().instruments();
+                wantsInstruments |= !arePerpetuals;
+                wantsPerpetuals |= arePerpetuals;
+                final var instruments = arePerpetuals ? server.catalogue().perpetuals() : server.catalogue().instruments();
                 instruments.forEach(instrument -> answers.instrument(queryId, instrument));
                 endQuery(queryId, 0, instruments.size(), ResultCode.OK.value());
             });

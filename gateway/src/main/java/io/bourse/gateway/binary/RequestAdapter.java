@@ -1,10 +1,12 @@
 package io.bourse.gateway.binary;
 
 import io.bourse.client.cluster.ClusterRequests;
+import io.bourse.gateway.core.Catalogue;
 import io.bourse.trading.AmendOrderDecoder;
 import io.bourse.trading.BalancesRequestDecoder;
 import io.bourse.trading.CancelOrderDecoder;
 import io.bourse.trading.CancelOrderListDecoder;
+import io.bourse.trading.ChangeMarginDecoder;
 import io.bourse.trading.HeartbeatDecoder;
 import io.bourse.trading.InstrumentsRequestDecoder;
 import io.bourse.trading.LogonDecoder;
@@ -15,6 +17,8 @@ import io.bourse.trading.MessageHeaderDecoder;
 import io.bourse.trading.NewOrderDecoder;
 import io.bourse.trading.NewOrderListDecoder;
 import io.bourse.trading.OpenOrdersRequestDecoder;
+import io.bourse.trading.PerpetualsRequestDecoder;
+import io.bourse.trading.PositionsRequestDecoder;
 import io.bourse.trading.ReplaceOrderDecoder;
 import io.bourse.trading.ResetProtectionDecoder;
 import io.bourse.trading.RetransmitRequestDecoder;
@@ -46,8 +50,8 @@ final class RequestAdapter {
     private final UnsubscribeDecoder unsubscribe = new UnsubscribeDecoder();
     private final CommandPublisher commands;
 
-    RequestAdapter(final ClusterRequests requests) {
-        commands = new CommandPublisher(requests);
+    RequestAdapter(final ClusterRequests requests, final Catalogue catalogue) {
+        commands = new CommandPublisher(requests, catalogue);
     }
 
     void onMessage(final BinarySession session, final DirectBuffer message) {
@@ -122,6 +126,8 @@ final class RequestAdapter {
                     gate.onRequested(resetProtection.request(), commands.resetProtection(session, resetProtection));
                 }
             }
+            case ChangeMarginDecoder.TEMPLATE_ID -> changeMargin(session, new ChangeMarginDecoder().wrap(message, BLOCK,
+                blockLength, version));
             default -> onQuery(session, message);
         }
     }
@@ -133,12 +139,22 @@ final class RequestAdapter {
             case BalancesRequestDecoder.TEMPLATE_ID ->
                 session.queries().balances(balances.wrapAndApplyHeader(message, 0, header).queryId());
             case InstrumentsRequestDecoder.TEMPLATE_ID ->
-                session.queries().instruments(instruments.wrapAndApplyHeader(message, 0, header).queryId());
+                session.queries().instruments(instruments.wrapAndApplyHeader(message, 0, header).queryId(), false);
+            case PerpetualsRequestDecoder.TEMPLATE_ID -> session.queries().instruments(new PerpetualsRequestDecoder()
+                .wrapAndApplyHeader(message, 0, header).queryId(), true);
+            case PositionsRequestDecoder.TEMPLATE_ID -> session.queries().positions(new PositionsRequestDecoder()
+                .wrapAndApplyHeader(message, 0, header).queryId());
             case RetransmitRequestDecoder.TEMPLATE_ID ->
                 session.queries().retransmit(retransmit.wrapAndApplyHeader(message, 0, header), session.nextReport());
             case SubscribeDecoder.TEMPLATE_ID ->
                 session.queries().subscribe(subscribe.wrapAndApplyHeader(message, 0, header));
             default -> session.subscriptions().unsubscribe(unsubscribe.wrapAndApplyHeader(message, 0, header).instrumentId());
+        }
+    }
+
+    private void changeMargin(final BinarySession session, final ChangeMarginDecoder request) {
+        if (session.gate().mayRequest(request.request(), request.sendTimeNs(), false)) {
+            session.gate().onRequested(request.request(), commands.changeMargin(session, request));
         }
     }
 }

@@ -94,8 +94,23 @@ public final class Catalogue implements ClusterEventListener {
         return List.copyOf(listed().assets.values());
     }
 
-    /** All instruments, ordered by id; NOT_READY while some may be missing. */
+    /** The spot markets. Programs that know no perpetuals would take one for a spot market, so lists keep them apart. */
     public List<Instrument> instruments() {
+        return all().stream().filter(it -> !it.isPerpetual()).toList();
+    }
+
+    /** The perpetuals. */
+    public List<Instrument> perpetuals() {
+        return all().stream().filter(Instrument::isPerpetual).toList();
+    }
+
+    /** Whether it knows any perpetual yet. */
+    public boolean hasPerpetuals() {
+        return contents.hasPerpetuals;
+    }
+
+    /** The markets of both kinds, by id. */
+    public List<Instrument> all() {
         return List.copyOf(listed().instruments.values());
     }
 
@@ -436,6 +451,7 @@ public final class Catalogue implements ClusterEventListener {
     private static final class Contents {
         private final Map<Integer, Asset> assets;
         private final Map<Integer, Instrument> instruments;
+        private final boolean hasPerpetuals;
         private final Map<String, Instrument> bySymbol;
         private final long eventSequence;
         private final CompletableFuture<Void> replaced = new CompletableFuture<>();
@@ -445,6 +461,7 @@ public final class Catalogue implements ClusterEventListener {
             this.assets = assets;
             this.instruments = instruments;
             this.eventSequence = eventSequence;
+            hasPerpetuals = instruments.values().stream().anyMatch(Instrument::isPerpetual);
             bySymbol = instruments.values().stream().collect(Collectors.toMap(Instrument::symbol, i -> i));
             instruments.values().forEach(i -> bySymbol.putIfAbsent(i.symbol().replace("_", ""), i));
         }

@@ -18,10 +18,12 @@ import io.bourse.persistence.query.OrderHistory;
 import io.bourse.persistence.query.OrderHistory.Entry;
 import io.bourse.schema.OrderListType;
 import io.bourse.schema.OrderStatus;
+import io.bourse.schema.OrderType;
 import io.bourse.schema.Pricing;
 import io.bourse.schema.ResultCode;
 import io.bourse.schema.SelfTradePrevention;
 import io.bourse.schema.Side;
+import io.bourse.wire.OrderFlag;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -198,12 +200,16 @@ public final class OrderEntry {
             order.timeInForce().name().equals(row.timeInForce()) &&
             (order.entry().pricing() != Pricing.FIXED || order.priceTicks() == entry.priceTicks()) &&
             (form.side() == Side.SELL && order.quoteAmount() != 0 || order.quoteAmount() == row.quoteAmount() &&
-            (!isQuantityAsSent || order.quantityLots() == entry.quantityLots())) &&
+            (!isQuantityAsSent || takesQuantityFromPosition(order) || order.quantityLots() == entry.quantityLots())) &&
             order.trailingDeltaBasisPoints() == terms.trailingDeltaBasisPoints() &&
             (order.trailingDeltaBasisPoints() != 0 || order.stopPriceTicks() == terms.stopPriceTicks()) &&
             order.displayLots() == terms.displayLots() && order.expireTimeNs() == terms.expireTimeNs() &&
             isSame(order.selfTradePrevention(), SelfTradePrevention.valueOf(terms.selfTradePrevention())) &&
-            order.labels().equals(terms.labels());
+            order.labels().equals(terms.labels()) && order.flags().equals(terms.flags());
+    }
+
+    private static boolean takesQuantityFromPosition(final NewOrder order) {
+        return order.flags().contains(order.type() == OrderType.MARKET ? OrderFlag.REDUCE_ONLY : OrderFlag.CLOSE_POSITION);
     }
 
     /** An order that names no mode has got the default of its account, which may have changed since. */

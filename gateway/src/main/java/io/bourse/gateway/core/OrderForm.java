@@ -8,13 +8,16 @@ import io.bourse.gateway.request.Field;
 import io.bourse.gateway.request.OrderField;
 import io.bourse.gateway.request.RequestCode;
 import io.bourse.gateway.request.RequestError;
+import io.bourse.gateway.request.RequestErrors;
 import io.bourse.gateway.request.RequestedOrder;
 import io.bourse.gateway.request.TradingCode;
 import io.bourse.schema.OrderType;
 import io.bourse.schema.Pricing;
+import io.bourse.schema.ResultCode;
 import io.bourse.schema.SelfTradePrevention;
 import io.bourse.schema.Side;
 import io.bourse.schema.TimeInForce;
+import io.bourse.wire.OrderFlag;
 import io.bourse.wire.PackedAscii;
 
 import java.math.BigDecimal;
@@ -53,12 +56,15 @@ public record OrderForm(Instrument instrument, Side side, NewOrder order) {
         final OrderType type = Objects.requireNonNullElse(it.type, OrderType.LIMIT);
         final TimeInForce timeInForce = timeInForce(it.timeInForce, type);
         rejectOtherTerms(it, type);
+        if (!it.flags.isEmpty() && !instrument.isPerpetual()) {
+            throw RequestErrors.of(ResultCode.INVALID_ORDER_FLAGS);
+        }
         final boolean isByAmount = it.quoteQuantity != null;
         final NewOrder.Entry entry = entry(it, instrument);
         final boolean isPegged = entry.pricing() == Pricing.PRIMARY_PEG || entry.pricing() == Pricing.MARKET_PEG;
         final boolean hasPrice = hasLimit(type) && (!isPegged || it.price != null);
         final long priceTicks = hasPrice ? price(it.price, instrument) : 0;
-        final long quantityLots = isByAmount ? 0 : quantity(it.quantity, instrument);
+        final long quantityLots = isByAmount ? 0 : quantity(it, instrument);
         final int trailingDelta = trailingDelta(it.trailingDeltaBasisPoints);
         final long stopPriceTicks = isStop(type) ? stopPrice(it, instrument) : 0;
         final long quoteAmount = !isByAmount ? 0 :
@@ -67,7 +73,7 @@ public record OrderForm(Instrument instrument, Side side, NewOrder order) {
         return new OrderForm(instrument, it.side, new NewOrder(type, timeInForce, priceTicks, quantityLots, quoteAmount,
             stopPriceTicks, trailingDelta, displayLots, expireTimeNs(it.expireTimeMs, timeInForce),
             selfTradePrevention(it.selfTradePrevention, isByAmount), 0, false, Objects.requireNonNullElse(it.clientOrderId, ""),
-            entry, it.labels));
+            entry, it.labels, it.flags));
     }
 
     /** The order as it was entered, with the mode of self-trade prevention that the engine has given it. */
@@ -98,7 +104,7 @@ public record OrderForm(Instrument instrument, Side side, NewOrder order) {
         return new OrderForm(instrument, side, new NewOrder(order.type(), order.timeInForce(), order.priceTicks(),
             order.quantityLots(), order.quoteAmount(), order.stopPriceTicks(), order.trailingDeltaBasisPoints(),
             order.displayLots(), order.expireTimeNs(), order.selfTradePrevention(), sessionId, cancelOnDisconnect,
-            clientOrderId, order.entry(), order.labels()));
+            clientOrderId, order.entry(), order.labels(), order.flags()));
     }
 
     /** This order as part of a list. It is rejected if it has terms that lists do not support. */
@@ -139,6 +145,15 @@ public record OrderForm(Instrument instrument, Side side, NewOrder order) {
                 instrument.quantityText(instrument.maxQuantityLots()));
         }
         return lots;
+    }
+
+    private static long quantity(final RequestedOrder it, final Instrument instrument) {
+        if (it.flags.contains(OrderFlag.CLOSE_POSITION)) {
+            requireAbsent(QUANTITY, it.quantity, "an order that closes the whole position", null);
+            return 0;
+        }
+        return it.flags.contains(OrderFlag.REDUCE_ONLY) ? units(TradingCode.INVALID_QUANTITY, QUANTITY, it.quantity,
+            instrument::parseQuantity) : quantity(it.quantity, instrument);
     }
 
     private static boolean isStop(final OrderType type) {

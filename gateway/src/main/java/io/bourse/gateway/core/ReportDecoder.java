@@ -11,6 +11,7 @@ import io.bourse.schema.OrderCancelledDecoder;
 import io.bourse.schema.OrderExpiredDecoder;
 import io.bourse.schema.OrderListAcceptedDecoder;
 import io.bourse.schema.OrderTriggeredDecoder;
+import io.bourse.schema.PositionChangedDecoder;
 import io.bourse.schema.PreventedMatchDecoder;
 import io.bourse.schema.QuoteRejectedDecoder;
 import io.bourse.schema.TradeDecoder;
@@ -52,6 +53,7 @@ public final class ReportDecoder {
     private final BalanceChangedDecoder balance = new BalanceChangedDecoder();
     private final TransferAppliedDecoder transfer = new TransferAppliedDecoder();
     private final DeadManTimerSetDecoder countdown = new DeadManTimerSetDecoder();
+    private final PositionChangedDecoder position = new PositionChangedDecoder();
     private final Party party = new Party();
     private final ClosedOrder closed = new ClosedOrder();
     private final Readers readers;
@@ -110,6 +112,8 @@ public final class ReportDecoder {
                 readers.of(transfer.accountId(), UNNUMBERED).onTransfer(transfer, false);
                 readers.of(transfer.toAccountId(), UNNUMBERED).onTransfer(transfer, true);
             }
+            case PositionChangedDecoder.TEMPLATE_ID ->
+                readers.of(position.wrapAndApplyHeader(buffer, offset, header).accountId(), UNNUMBERED).onPosition(position);
             case DeadManTimerSetDecoder.TEMPLATE_ID ->
                 readers.of(countdown.wrapAndApplyHeader(buffer, offset, header).accountId(), UNNUMBERED).onCountdown(countdown);
             default -> {

@@ -7,6 +7,7 @@ import io.bourse.schema.OrderAcceptedDecoder;
 import io.bourse.schema.OrderAmendedDecoder;
 import io.bourse.schema.OrderListAcceptedDecoder;
 import io.bourse.schema.OrderTriggeredDecoder;
+import io.bourse.schema.PositionChangedDecoder;
 import io.bourse.schema.PreventedMatchDecoder;
 import io.bourse.schema.QuoteRejectedDecoder;
 import io.bourse.schema.TradeDecoder;
@@ -60,5 +61,9 @@ public interface ReportListener {
 
     /** The countdown that cancels all orders has been set or cleared. Has no report number. */
     default void onCountdown(final DeadManTimerSetDecoder event) {
+    }
+
+    /** A futures wallet or a position has changed. */
+    default void onPosition(final PositionChangedDecoder event) {
     }
 }

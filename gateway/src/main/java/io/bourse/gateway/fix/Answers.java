@@ -136,6 +136,7 @@ final class Answers {
             report.setString(StopPx.FIELD, order.instrument.priceText(order.stopPriceTicks));
         }
         FixLabels.write(order.labels, report);
+        FuturesMessages.writeFlags(order.flags, report);
         final boolean isEnd = status == OrdStatus.CANCELED || status == OrdStatus.EXPIRED;
         report.setString(LeavesQty.FIELD, order.instrument.quantityText(isEnd ? 0 : remainingLots));
         report.setString(CumQty.FIELD, order.instrument.quantityText(order.executedLots(remainingLots)));
@@ -157,7 +158,7 @@ final class Answers {
         if (Queries.TYPES.contains(type)) {
             return QueryAnswers.refusal(request, reason);
         }
-        if (reason == MAYBE_ENTERED) {
+        if (reason == MAYBE_ENTERED || FuturesMessages.MARGIN_CHANGE_REQUEST.equals(type)) {
             return refusal(request.getHeader().getOptionalString(MsgSeqNum.FIELD).orElseThrow(), type,
                 request.getOptionalString(ClOrdID.FIELD).orElse(""), reason);
         }
@@ -345,7 +346,8 @@ final class Answers {
             case INSTRUMENT_NOT_TRADING -> OrdRejReason.EXCHANGE_CLOSED;
             case INVALID_QUANTITY, QUANTITY_ABOVE_MAXIMUM, QUANTITY_BELOW_MINIMUM -> OrdRejReason.INCORRECT_QUANTITY;
             case DUPLICATE_CLIENT_ORDER_ID -> OrdRejReason.DUPLICATE_ORDER;
-            case INSUFFICIENT_BALANCE, OPEN_NOTIONAL_ABOVE_LIMIT, TOO_MANY_OPEN_ORDERS -> OrdRejReason.ORDER_EXCEEDS_LIMIT;
+            case INSUFFICIENT_BALANCE, OPEN_NOTIONAL_ABOVE_LIMIT, TOO_MANY_OPEN_ORDERS, INSUFFICIENT_MARGIN,
+                POSITION_ABOVE_BRACKET, TOO_MANY_POSITIONS -> OrdRejReason.ORDER_EXCEEDS_LIMIT;
             case UNKNOWN_ORDER -> OrdRejReason.UNKNOWN_ORDER;
             case DEADLINE_EXCEEDED -> OrdRejReason.STALE_ORDER;
             case ACCOUNT_BLOCKED, ALREADY_EXECUTED, DUPLICATE_SYMBOL, IDEMPOTENCY_MISMATCH, INVALID_AMOUNT, INVALID_CANCEL,
@@ -357,7 +359,9 @@ final class Answers {
                 ORDER_ALREADY_TRADED, ORDER_NOT_AMENDABLE, OTHER_CLIENT_ORDER_ID, OTHER_STATUS, OVERFLOW, POST_ONLY_WOULD_CROSS,
                 PRICE_ABOVE_MAXIMUM, PRICE_OFF_STEP, PRICE_OUTSIDE_BAND, QUANTITY_OFF_STEP, QUOTE_CROSSED, QUOTE_SET_DISABLED,
                 SBE_UNKNOWN, SESSION_BLOCKED, UNFUNDED_REBATE, UNKNOWN_ACCOUNT, UNKNOWN_ASSET, UNKNOWN_SESSION,
-                UNKNOWN_WITHDRAWAL, WOULD_TRIGGER_IMMEDIATELY, WRONG_EXCHANGE_KIND -> OrdRejReason.OTHER;
+                UNKNOWN_WITHDRAWAL, WOULD_TRIGGER_IMMEDIATELY, WRONG_EXCHANGE_KIND, INVALID_ORDER_FLAGS, NOT_ALLOWED_ON_PERPETUAL,
+                REDUCE_ONLY_REJECTED, INVALID_LEVERAGE, STALE_INDEX, IN_LIQUIDATION, POSITION_NOT_EMPTY, NO_ISOLATED_POSITION,
+                INVALID_PRICE_TIME, FUND_IN_DEFICIT, INVALID_BRACKETS, MARK_CLAMP_TOO_WIDE -> OrdRejReason.OTHER;
         };
     }
 

@@ -26,11 +26,16 @@ public final class Dictionary {
     private static byte[] extendStandard() {
         try (InputStream standard = Message.class.getResourceAsStream("/FIX44.xml")) {
             String xml = new String(standard.readAllBytes(), StandardCharsets.UTF_8);
+            xml = addMessage(xml, FuturesMessages.MARGIN_CHANGE_REQUEST, "MarginChangeRequest");
+            xml = addMessage(xml, FuturesMessages.MARGIN_CHANGE_ACK, "MarginChangeAck");
+            for (final FuturesField field : FuturesField.values()) {
+                xml = add(xml, field.tag(), field.fixName, field.type, field.messages);
+            }
             xml = add(xml, Logon.GRACE_MS, "DisconnectGraceMs", "INT", "Logon");
             xml = add(xml, Logon.REQUEST_TIMEOUT_MS, "RequestTimeoutMs", "INT", "Logon");
             xml = add(xml, Deadlines.DEADLINE, "RequestDeadline", "UTCTIMESTAMP", "NewOrderSingle", "NewOrderList",
                 "OrderCancelReplaceRequest", "OrderCancelRequest", "OrderMassCancelRequest", "ListCancelRequest", "MassQuote",
-                "QuoteCancel");
+                "QuoteCancel", "MarginChangeRequest");
             xml = add(xml, RequestFields.WINDOW_MS, "ProtectionWindowMs", "INT", "MassQuote");
             xml = add(xml, RequestFields.MAX_LOTS, "ProtectionMaxLots", "QTY", "MassQuote");
             xml = add(xml, RequestFields.MAX_FILLS, "ProtectionMaxFills", "INT", "MassQuote");
@@ -51,5 +56,15 @@ public final class Dictionary {
     /** The replacement that puts an optional field behind what was found. */
     private static String use(final String name) {
         return "$0\n<field name=\"" + name + "\" required=\"N\"/>";
+    }
+
+    private static String addMessage(final String xml, final String type, final String name) {
+        return xml.replace("</messages>", """
+            <message name="%s" msgtype="%s" msgcat="app">
+            <field name="ClOrdID" required="Y"/>
+            <field name="Symbol" required="Y"/>
+            </message>
+            </messages>""".formatted(name, type))
+            .replaceFirst("<field number=\"35\"[^/>]*>", "$0\n<value enum=\"" + type + "\" description=\"" + name + "\"/>");
     }
 }

@@ -1,5 +1,7 @@
 package io.bourse.gateway.fix;
 
+import io.bourse.client.perpetual.FuturesEntry;
+import io.bourse.client.perpetual.Mark;
 import io.bourse.gateway.core.Catalogue;
 import io.bourse.gateway.identity.Principal;
 import io.bourse.gateway.request.AccessCode;
@@ -37,6 +39,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * One connection: authenticates the client, finds the state of its session, then hands over to {@link FixSession}. Each FIX
@@ -375,9 +378,23 @@ final class FixConnection extends SimpleChannelInboundHandler<String> implements
 
     @Override
     public void onInstrumentStatus(final long timeNs, final int instrumentId, final InstrumentState state) {
+        tell(queries -> queries.onInstrumentStatus(instrumentId, state));
+    }
+
+    @Override
+    public void onFuturesEntry(final FuturesEntry entry) {
+        tell(queries -> queries.onFuturesEntry(entry));
+    }
+
+    @Override
+    public void onMark(final Mark mark) {
+        tell(queries -> queries.onMark(mark));
+    }
+
+    private void tell(final Consumer<Queries> event) {
         final FixSession current = session;
         if (current != null) {
-            current.execute(() -> current.onInstrumentStatus(instrumentId, state));
+            current.execute(() -> event.accept(current.queries()));
         }
     }
 

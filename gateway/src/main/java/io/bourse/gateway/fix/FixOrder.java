@@ -8,6 +8,7 @@ import io.bourse.schema.OrderType;
 import io.bourse.schema.SelfTradePrevention;
 import io.bourse.schema.Side;
 import io.bourse.schema.TimeInForce;
+import io.bourse.wire.OrderFlag;
 import io.bourse.wire.OrderLabel;
 import quickfix.field.OrdStatus;
 import quickfix.field.OrdType;
@@ -15,6 +16,7 @@ import quickfix.field.OrdType;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Map;
+import java.util.Set;
 
 /** The state of an order, as reported in ExecutionReports. Used by one thread. */
 final class FixOrder {
@@ -41,6 +43,7 @@ final class FixOrder {
     SelfTradePrevention prevention;
     boolean cancelsOnDisconnect;
     Map<OrderLabel, Long> labels;
+    Set<OrderFlag> flags = Set.of();
     /** 0 unless it is a side of a quote. */
     int quoteSetId;
     /** QuoteID of the MassQuote of this connection that has last changed it; null for none. */
@@ -92,6 +95,7 @@ final class FixOrder {
         order.prevention = open.terms().selfTradePrevention();
         order.quoteSetId = open.quoteSetId();
         order.labels = open.terms().labels();
+        order.flags = open.terms().flags();
         return order;
     }
 
@@ -104,6 +108,7 @@ final class FixOrder {
         order.executedLots = row.executedLots();
         order.executedQuote = row.executedQuote();
         order.labels = row.terms().labels();
+        order.flags = row.terms().flags();
         order.prevention = SelfTradePrevention.valueOf(row.terms().selfTradePrevention());
         order.endStatus = switch (row.status()) {
             case NEW, PARTIALLY_FILLED -> 0;

@@ -4,7 +4,6 @@ import io.bourse.gateway.limits.RequestBudget;
 import io.bourse.gateway.request.RequestError;
 import io.bourse.gateway.session.ClientConnection;
 import io.bourse.gateway.session.ClientSessions;
-import io.bourse.trading.InstrumentState;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import org.slf4j.Logger;
@@ -426,8 +425,8 @@ final class FixSession extends ApplicationAdapter implements Responder {
         requests.onNotSent(request);
     }
 
-    void onInstrumentStatus(final int instrumentId, final InstrumentState state) {
-        queries.onInstrumentStatus(instrumentId, state);
+    Queries queries() {
+        return queries;
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.bourse.gateway.fix;
 
 import io.bourse.client.cluster.ClusterRequests;
+import io.bourse.client.cluster.MarginChange;
 import io.bourse.client.cluster.NewOrder;
 import io.bourse.client.cluster.NewOrderList;
 import io.bourse.client.cluster.QuoteRequests.Quote;
@@ -10,6 +11,7 @@ import io.bourse.schema.AmendAndRenameOrderEncoder;
 import io.bourse.schema.CancelAllEncoder;
 import io.bourse.schema.CancelOrderEncoder;
 import io.bourse.schema.CancelOrderListEncoder;
+import io.bourse.schema.ChangeMarginEncoder;
 import io.bourse.schema.CommandHeaderEncoder;
 import io.bourse.schema.MassQuoteEncoder;
 import io.bourse.schema.MessageHeaderEncoder;
@@ -120,5 +122,12 @@ final class OrderPublisher {
 
     private boolean send(final Request request, final int blockLength) {
         return requests.sendOrSkip(buffer, BEGIN + MessageHeaderEncoder.ENCODED_LENGTH + blockLength, request.deadlineNs());
+    }
+
+    boolean changeMargin(final Request request, final MarginChange change) {
+        final ChangeMarginEncoder command = new ChangeMarginEncoder().wrapAndApplyHeader(buffer, BEGIN, messageHeader);
+        header(command.header(), request);
+        change.encode(command);
+        return send(request, ChangeMarginEncoder.BLOCK_LENGTH);
     }
 }

@@ -10,6 +10,7 @@ import io.bourse.gateway.request.TradingCode;
 import io.bourse.schema.OrderType;
 import io.bourse.schema.Pricing;
 import io.bourse.schema.Side;
+import io.bourse.wire.OrderFlag;
 import quickfix.FieldMap;
 import quickfix.FieldNotFound;
 import quickfix.Message;
@@ -43,13 +44,14 @@ final class OrderTerms {
     static final int PREVENTION_MODE = 20_004;
 
     /** The values of ExecInst that are honoured. */
-    private static final String INSTRUCTIONS = "690aRPQ ";
+    private static final String INSTRUCTIONS = "690aERPQ ";
     /**
      * Fields of an order that are honoured, and those that only describe it or its sender: ids, parties, accounts, names of
      * the security and the venue, texts and times.
      */
     private static final Set<Integer> ORDER_FIELDS = Set.of(11, 18, 38, 40, 44, 54, 55, 59, 99, 110, 111, 126, 152, 211, 432, 836,
-        848, PREVENTION_MODE, Deadlines.DEADLINE, 1, 15, 21, 22, 37, 41, 48, 58, 60, 66, 67, 75, 100, 107, 167, 207, 229, 354,
+        848, PREVENTION_MODE, Deadlines.DEADLINE, FuturesField.CLOSE_POSITION.tag(), FuturesField.TRIGGER_ON_MARK.tag(), 1, 15,
+            21, 22, 37, 41, 48, 58, 60, 66, 67, 75, 100, 107, 167, 207, 229, 354,
         355, 376, 453, 460, 461, 526, 528, 581, 582, 583, 586, 660);
     private static final char STAY_ON_BID_SIDE = '9';
     private static final char STAY_ON_OFFER_SIDE = '0';
@@ -71,7 +73,7 @@ final class OrderTerms {
             }
         });
         if (order.getOptionalString(ExecInst.FIELD).orElse("").chars().anyMatch(each -> INSTRUCTIONS.indexOf(each) < 0)) {
-            throw RequestCode.UNEXPECTED_FIELD.error("ExecInst (18) may have only 0, 6, 9, a, P, Q and R.");
+            throw RequestCode.UNEXPECTED_FIELD.error("ExecInst (18) may have only 0, 6, 9, a, E, P, Q and R.");
         }
     }
 
@@ -126,6 +128,7 @@ final class OrderTerms {
             case STAY_ON_BID_SIDE -> order.isPostOnly() && order.side == Side.BUY;
             case STAY_ON_OFFER_SIDE -> order.isPostOnly() && order.side == Side.SELL;
             case ExecInst.CANCEL_ON_SYSTEM_FAILURE -> order.cancelsOnDisconnect;
+            case FuturesMessages.REDUCE_ONLY -> order.flags.contains(OrderFlag.REDUCE_ONLY);
             case ExecInst.TRAILING_STOP_PEG -> order.trailingDeltaBasisPoints != 0;
             default -> instruction == ' ';
         };
@@ -153,6 +156,7 @@ final class OrderTerms {
     private static RequestedOrder terms(final FieldMap message) throws FieldNotFound {
         final RequestedOrder order = new RequestedOrder();
         order.labels = FixLabels.read(message);
+        order.flags = FuturesMessages.flags(message);
         final char type = message.getChar(OrdType.FIELD);
         final boolean isTrailing = has(message, ExecInst.TRAILING_STOP_PEG);
         order.type = type(message, isTrailing);

@@ -4,6 +4,8 @@ import io.bourse.client.Instrument;
 import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.client.cluster.ClusterRequests.OpenOrder;
 import io.bourse.client.cluster.ClusterRequests.OrderPage;
+import io.bourse.client.perpetual.FuturesEntry;
+import io.bourse.client.perpetual.Mark;
 import io.bourse.gateway.core.Catalogue;
 import io.bourse.gateway.core.ReadYourWrites;
 import io.bourse.gateway.limits.Work;
@@ -28,6 +30,7 @@ import quickfix.field.OrderID;
 import quickfix.field.SecurityListRequestType;
 import quickfix.field.SecurityReqID;
 import quickfix.field.SecurityStatusReqID;
+import quickfix.field.SecurityType;
 import quickfix.field.SubscriptionRequestType;
 import quickfix.field.Symbol;
 import quickfix.field.TotNumTradeReports;
@@ -45,6 +48,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 
 /**
  * Answers the messages that ask for lists and market data. A long answer is read page by page as the client takes it, and there
@@ -52,7 +56,8 @@ import java.util.concurrent.Callable;
  */
 final class Queries {
     static final Set<String> TYPES = Set.of(MsgType.MARKET_DATA_REQUEST, MsgType.SECURITY_LIST_REQUEST,
-        MsgType.SECURITY_STATUS_REQUEST, MsgType.ORDER_MASS_STATUS_REQUEST, MsgType.TRADE_CAPTURE_REPORT_REQUEST);
+        MsgType.SECURITY_STATUS_REQUEST, MsgType.ORDER_MASS_STATUS_REQUEST, MsgType.TRADE_CAPTURE_REPORT_REQUEST,
+        MsgType.REQUEST_FOR_POSITIONS, MsgType.COLLATERAL_INQUIRY);
 
     private static final int SECURITIES_OF_MESSAGE = 100;
     private static final int TRADES_OF_PAGE = 500;
@@ -75,6 +80,7 @@ final class Queries {
     private final ReadYourWrites readYourWrites;
     private final RequestFields fields;
     private final MarketData marketData;
+    private final FuturesQueries futures;
     private final long accountId;
     /** The request whose answer is being sent; null for none. */
     private Message answered;
@@ -92,6 +98,7 @@ final class Queries {
         this.readYourWrites = readYourWrites;
         this.accountId = accountId;
         this.marketData = marketData;
+        futures = new FuturesQueries(session, cluster, catalogue, accountId);
         fields = new RequestFields(catalogue);
     }
 
@@ -108,6 +115,8 @@ final class Queries {
             case MsgType.SECURITY_STATUS_REQUEST -> securityStatus(request);
             case MsgType.SECURITY_LIST_REQUEST -> begin(request, securityList(request));
             case MsgType.ORDER_MASS_STATUS_REQUEST -> begin(request, massStatus(request));
+            case MsgType.REQUEST_FOR_POSITIONS -> begin(request, onePage(futures.positions(request)));
+            case MsgType.COLLATERAL_INQUIRY -> begin(request, onePage(futures.wallets(request)));
             default -> begin(request, tradeCapture(request));
         }
     }
@@ -161,7 +170,30 @@ final class Queries {
         if (type == MarketData.SUBSCRIBE) {
             statusRequests.put(instrument.instrumentId(), request);
         }
-        session.send(QueryAnswers.securityStatus(request, InstrumentState.get(instrument.state().value())));
+        if (instrument.isPerpetual()) {
+            session.whenComplete(cluster.perpetuals().market(instrument.instrumentId()), (market, failure) -> session.send(
+                failure == null ? FuturesMessages.status(request, instrument, market.mark()) :
+                QueryAnswers.refusal(request, RequestErrors.of(failure))));
+        } else {
+            session.send(QueryAnswers.securityStatus(request, InstrumentState.get(instrument.state().value())));
+        }
+    }
+
+    void onFuturesEntry(final FuturesEntry entry) {
+        futures.onEntry(entry);
+    }
+
+    /** A slow client misses a mark, which the next one replaces. */
+    void onMark(final Mark mark) {
+        final Message request = statusRequests.get(mark.instrumentId());
+        final Instrument instrument = catalogue.instrument(mark.instrumentId());
+        if (request != null && instrument != null && session.hasRoom()) {
+            session.send(FuturesMessages.status(request, instrument, mark));
+        }
+    }
+
+    private static Callable<Page> onePage(final Supplier<List<Message>> messages) {
+        return () -> new Page(messages.get(), null);
     }
 
     void onInstrumentStatus(final int instrumentId, final InstrumentState state) {
@@ -172,10 +204,15 @@ final class Queries {
 
     private Callable<Page> securityList(final Message request) throws FieldNotFound {
         RequestFields.allowOnly(
-            request, SecurityReqID.FIELD, SecurityListRequestType.FIELD, Symbol.FIELD, SubscriptionRequestType.FIELD);
+            request, SecurityReqID.FIELD, SecurityListRequestType.FIELD, SecurityType.FIELD, Symbol.FIELD,
+            SubscriptionRequestType.FIELD);
         RequestFields.choice(request, SubscriptionRequestType.FIELD, "0");
-        final boolean isAll = "4".equals(RequestFields.choice(request, SecurityListRequestType.FIELD, "4", "0"));
-        final List<Instrument> instruments = isAll ? catalogue.instruments() : instruments(request);
+        final List<Instrument> instruments = switch (RequestFields.choice(request, SecurityListRequestType.FIELD, "4", "0",
+            "1")) {
+            case "4" -> catalogue.instruments();
+            case "1" -> SecurityType.FUTURE.equals(request.getString(SecurityType.FIELD)) ? catalogue.perpetuals() : List.of();
+            default -> request.isSetField(Symbol.FIELD) ? instruments(request) : catalogue.instruments();
+        };
         return () -> securities(request, instruments, 0);
     }
 
@@ -187,7 +224,7 @@ final class Queries {
 
     /** The instrument of a request, or all if it names none. */
     private List<Instrument> instruments(final Message request) throws FieldNotFound {
-        return request.isSetField(Symbol.FIELD) ? List.of(fields.instrument(request)) : catalogue.instruments();
+        return request.isSetField(Symbol.FIELD) ? List.of(fields.instrument(request)) : catalogue.all();
     }
 
     private Callable<Page> massStatus(final Message request) throws FieldNotFound {

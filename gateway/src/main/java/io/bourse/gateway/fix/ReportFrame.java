@@ -17,6 +17,7 @@ import io.bourse.trading.OrderStatus;
 import io.bourse.trading.OrderTriggeredDecoder;
 import io.bourse.trading.QuoteRejectedDecoder;
 import io.bourse.trading.RequestDoneDecoder;
+import io.bourse.wire.OrderFlag;
 import io.bourse.wire.OrderLabel;
 import io.bourse.wire.PackedAscii;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -133,6 +134,7 @@ final class ReportFrame {
         order.trailingDeltaBasisPoints = accepted.trailingDeltaBasisPoints();
         order.prevention = SelfTradePrevention.get(accepted.selfTradePreventionRaw());
         order.quoteSetId = accepted.quoteSetId();
+        order.flags = OrderFlag.of(accepted.flags());
         order.labels = OrderLabel.read(label -> switch (label) {
             case STRATEGY_ID -> accepted.strategyId();
             case STRATEGY_TYPE -> accepted.strategyType();

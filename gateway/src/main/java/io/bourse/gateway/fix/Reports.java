@@ -370,7 +370,9 @@ final class Reports {
         final Message message = request.message();
         final RequestDoneDecoder done = frame.done;
         final boolean isEntered = !entered.isEmpty() && entered.getFirst().orderId == done.orderId();
-        if (type == 'q') {
+        if (FuturesMessages.MARGIN_CHANGE_REQUEST.equals(Answers.type(message))) {
+            flow.send(FuturesMessages.changed(message), report);
+        } else if (type == 'q') {
             flow.send(Answers.massCancelled(message, done.count()), report);
         } else if (MsgType.QUOTE_CANCEL.equals(Answers.type(message))) {
             if (RequestNumber.isLastPart(request.number())) {

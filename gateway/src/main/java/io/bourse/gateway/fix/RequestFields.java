@@ -77,7 +77,11 @@ final class RequestFields {
         final String type = Answers.type(message);
         rejectUnknownFields(message, RequestNumber.isNumbered(type), switch (type) {
             case MsgType.MASS_QUOTE -> PROTECTION;
-            case MsgType.NEW_ORDER_SINGLE, MsgType.NEW_ORDER_LIST, MsgType.ORDER_CANCEL_REPLACE_REQUEST ->
+            case FuturesMessages.MARGIN_CHANGE_REQUEST -> Set.of(FuturesField.MARGIN_ACTION.tag(),
+                FuturesField.MARGIN_VALUE.tag());
+            case MsgType.NEW_ORDER_SINGLE -> Set.of(OrderTerms.PREVENTION_MODE, FuturesField.CLOSE_POSITION.tag(),
+                FuturesField.TRIGGER_ON_MARK.tag());
+            case MsgType.NEW_ORDER_LIST, MsgType.ORDER_CANCEL_REPLACE_REQUEST ->
                 Set.of(OrderTerms.PREVENTION_MODE);
             default -> Set.of();
         });

@@ -40,9 +40,9 @@ final class RequestNumber {
         return LAYOUT | (((long) numbering << SEQUENCE_BITS | msgSeqNum) << KIND_BITS | kind(type)) << PART_BITS | LAST_PART;
     }
 
-    /** A QuoteCancel is executed as quotes without a quantity. */
+    /** A QuoteCancel is executed as quotes without a quantity. No kind is left for a MarginChangeRequest, so it shares one. */
     private static int kind(final char type) {
-        return KINDS.indexOf(type == 'Z' ? 'i' : type);
+        return KINDS.indexOf(type == 'Z' ? 'i' : type == 'U' ? 'q' : type);
     }
 
     /** A number from the exchange in the present layout. */
@@ -80,6 +80,7 @@ final class RequestNumber {
 
     /** Whether requests of this MsgType have a number. */
     static boolean isNumbered(final String type) {
-        return type.length() == 1 && type.charAt(0) != MARK && kind(type.charAt(0)) >= 0;
+        return FuturesMessages.MARGIN_CHANGE_REQUEST.equals(type) ||
+            type.length() == 1 && type.charAt(0) != 'U' && type.charAt(0) != MARK && kind(type.charAt(0)) >= 0;
     }
 }

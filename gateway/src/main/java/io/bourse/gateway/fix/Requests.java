@@ -1,6 +1,7 @@
 package io.bourse.gateway.fix;
 
 import io.bourse.client.cluster.ClusterRequests.OpenOrder;
+import io.bourse.client.cluster.MarginChange;
 import io.bourse.client.cluster.NewOrderList;
 import io.bourse.client.cluster.QuoteRequests;
 import io.bourse.client.cluster.QuoteRequests.Quote;
@@ -262,7 +263,8 @@ final class Requests {
             answerSlowly(message, () -> orders.findList(listId), list -> Answers.status(list, false));
         } else if (mayRepeat && MsgType.NEW_ORDER_SINGLE.equals(Answers.type(message))) {
             enterOnce(message);
-        } else if (mayRepeat && MsgType.NEW_ORDER_LIST.equals(Answers.type(message))) {
+        } else if (mayRepeat && Set.of(MsgType.NEW_ORDER_LIST, FuturesMessages.MARGIN_CHANGE_REQUEST)
+            .contains(Answers.type(message))) {
             throw Answers.MAYBE_ENTERED;
         } else {
             switch (Answers.type(message)) {
@@ -273,6 +275,7 @@ final class Requests {
                 case MsgType.LIST_CANCEL_REQUEST -> cancelList(message);
                 case MsgType.MASS_QUOTE -> quote(message);
                 case MsgType.QUOTE_CANCEL -> cancelQuotes(message);
+                case FuturesMessages.MARGIN_CHANGE_REQUEST -> changeMargin(message);
                 default -> cancelAll(message);
             }
         }
@@ -483,5 +486,10 @@ final class Requests {
     long orderId(final Message message, final String clientOrderId) {
         final String orderId = message.getOptionalString(OrderID.FIELD).orElse("");
         return orderId.matches("[1-9][0-9]{0,17}") ? Long.parseLong(orderId) : orders.replaced(clientOrderId);
+    }
+
+    private void changeMargin(final Message message) throws FieldNotFound {
+        final MarginChange change = FuturesMessages.change(message, fields.instrument(message));
+        onSent(publisher.changeMargin(remember(message, 0, null), change));
     }
 }

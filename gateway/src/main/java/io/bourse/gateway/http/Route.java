@@ -93,7 +93,7 @@ public record Route(
             case TRADE -> "DELETE".equals(method) || path.endsWith("/cancel") || path.endsWith("/countdown") ?
                 Work.CANCEL : Work.ORDER;
             case READ, WITHDRAW, LOGIN -> Work.ACCOUNT;
-            case INSPECT, CUSTODY, VERIFY, OPERATE -> Work.OPERATOR;
+            case INSPECT, CUSTODY, VERIFY, OPERATE, INDEX -> Work.OPERATOR;
         };
     }
 

@@ -19,5 +19,7 @@ public enum Access {
     /** An operator, or a provider of identity checks with a key that an operator has made. */
     VERIFY,
     /** An operator. */
-    OPERATE
+    OPERATE,
+    /** A feeder of index prices. */
+    INDEX
 }

@@ -264,6 +264,11 @@ public final class Authenticator {
         listenKeys.extend(listenKey);
     }
 
+    /** Extends all listen keys of an API key. */
+    public void extendListenKeys(final String apiKey) {
+        listenKeys.extendAll(apiKey);
+    }
+
     /** Ends the listen keys of an API key at all gateways; their streams end within seconds. */
     public void endListenKeys(final String apiKey) {
         users.apiKeys().endListenKeys(apiKey);

@@ -26,6 +26,7 @@ public final class ListenKeys {
     private static final int DAY_LENGTH = 5;
     private static final int RANDOM_BYTES = 6;
     private static final int TAG_LENGTH = 43;
+    private static final long ANY_DAY = 0;
     private static final Pattern FORM = Pattern.compile("[A-Za-z0-9_-]{22}[0-9]{5}[A-Za-z0-9_-]{51}");
 
     private final SecureRandom random = new SecureRandom();
@@ -77,10 +78,21 @@ public final class ListenKeys {
         }
     }
 
+    /** Extends every listen key of an API key, for a keepalive that names none. */
+    public void extendAll(final String apiKey) {
+        if (!isExtendedTo(today() + 1, apiKey, ANY_DAY)) {
+            users.apiKeys().extendListenKeys(apiKey, ANY_DAY);
+        }
+    }
+
+    private boolean isExtendedTo(final long day, final String apiKey, final long createdDay) {
+        return TimeUnit.DAYS.toMillis(day) < users.apiKeys().listenKeysEnd(apiKey, createdDay).toEpochMilli();
+    }
+
     private boolean isValidOn(final long day, final String listenKey) {
         final long createdDay = createdDay(listenKey);
         return day <= createdDay + 1 ||
-            TimeUnit.DAYS.toMillis(day) < users.apiKeys().listenKeysEnd(apiKey(listenKey), createdDay).toEpochMilli();
+            isExtendedTo(day, apiKey(listenKey), createdDay) || isExtendedTo(day, apiKey(listenKey), ANY_DAY);
     }
 
     private static String apiKey(final String listenKey) {

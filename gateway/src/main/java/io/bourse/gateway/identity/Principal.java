@@ -53,6 +53,11 @@ public record Principal(Users.User user, Set<Scope> scopes, boolean isFreshLogin
             case CUSTODY -> requireOperator(Scope.CUSTODY);
             case VERIFY -> requireOperator(scopes.contains(Scope.OPERATE) ? Scope.OPERATE : Scope.VERIFY);
             case OPERATE -> requireOperator(Scope.OPERATE);
+            case INDEX -> {
+                if (!scopes.contains(Scope.INDEX)) {
+                    throw AccessCode.SCOPE_MISSING.error("This needs the key of a feeder, from ./bourse operator add --feeder.");
+                }
+            }
             default -> {
                 // Everybody may.
             }

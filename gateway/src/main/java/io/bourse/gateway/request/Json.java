@@ -69,4 +69,12 @@ public final class Json {
             throw new IllegalStateException("cannot write as JSON: " + value.getClass(), ex);
         }
     }
+
+    /** The fields of a record, with the names that they have in JSON. */
+    public static Map<String, Object> fields(final Record value) {
+        final Map<String, Object> fields = object();
+        final Map<?, ?> named = convert(value, Map.class);
+        named.forEach((name, each) -> fields.put(name.toString(), each));
+        return fields;
+    }
 }

@@ -5,6 +5,7 @@ import io.bourse.schema.Pricing;
 import io.bourse.schema.SelfTradePrevention;
 import io.bourse.schema.Side;
 import io.bourse.schema.TimeInForce;
+import io.bourse.wire.OrderFlag;
 import io.bourse.wire.OrderLabel;
 
 import java.math.BigDecimal;
@@ -33,6 +34,7 @@ public final class RequestedOrder {
     public Pricing pricing;
     public SelfTradePrevention selfTradePrevention;
     public Map<OrderLabel, Long> labels = Map.of();
+    public Set<OrderFlag> flags = Set.of();
 
     /**
      * Reads the terms of a protocol that sends them as text.

@@ -1,5 +1,7 @@
 package io.bourse.gateway.session;
 
+import io.bourse.client.perpetual.FuturesEntry;
+import io.bourse.client.perpetual.Mark;
 import io.bourse.trading.InstrumentState;
 
 /**
@@ -59,5 +61,13 @@ public interface ClientConnection {
 
     /** The gateway has lost the cluster. The client has to try another gateway. */
     default void onCutOff() {
+    }
+
+    /** A futures wallet or a position of the account has changed. */
+    default void onFuturesEntry(final FuturesEntry entry) {
+    }
+
+    /** A perpetual has the prices of a new second. */
+    default void onMark(final Mark mark) {
     }
 }

@@ -100,6 +100,7 @@ final class ReportAdapter implements ReportListener {
             .quoteSetId(event.quoteSetId())
             .orderListId(event.orderListId())
             .isPending(event.isPending())
+            .flags((short) LabelTail.flags(event))
             .strategyId(LabelTail.get(event, OrderLabel.STRATEGY_ID))
             .strategyType(LabelTail.get(event, OrderLabel.STRATEGY_TYPE));
         append(event.accountId(), event.reportNumber(), event.clientOrderId());

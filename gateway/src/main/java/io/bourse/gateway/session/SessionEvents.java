@@ -1,12 +1,16 @@
 package io.bourse.gateway.session;
 
 import io.bourse.client.cluster.ClientSessionListener;
+import io.bourse.client.perpetual.FuturesEntry;
+import io.bourse.client.perpetual.Mark;
 import io.bourse.schema.CommandResultDecoder;
 import io.bourse.schema.FeeRatesChangedDecoder;
 import io.bourse.schema.InstrumentChangedDecoder;
 import io.bourse.schema.InstrumentStateChangedDecoder;
+import io.bourse.schema.MarkSetDecoder;
 import io.bourse.schema.MessageHeaderDecoder;
 import io.bourse.schema.OpenSessionDecoder;
+import io.bourse.schema.PositionChangedDecoder;
 import io.bourse.schema.ResultCode;
 import io.bourse.trading.InstrumentState;
 import io.bourse.wire.EventFrame;
@@ -20,6 +24,7 @@ import org.agrona.collections.LongArrayList;
 final class SessionEvents implements ClientSessionListener, ReportAdapter.Listener {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final CommandResultDecoder result = new CommandResultDecoder();
+    private final PositionChangedDecoder position = new PositionChangedDecoder();
     private final InstrumentStateChangedDecoder stateChanged = new InstrumentStateChangedDecoder();
     private final InstrumentChangedDecoder rulesChanged = new InstrumentChangedDecoder();
     private final FeeRatesChangedDecoder feesChanged = new FeeRatesChangedDecoder();
@@ -55,6 +60,13 @@ final class SessionEvents implements ClientSessionListener, ReportAdapter.Listen
             final long timeNs = stateChanged.header().timestampNs();
             wakeReaders();
             sessions.all().forEach(session -> session.onInstrumentStatus(timeNs, instrumentId, state));
+        } else if (templateId == PositionChangedDecoder.TEMPLATE_ID) {
+            for (final ClientConnection session : sessions.of(position.wrapAndApplyHeader(buffer, offset, header).accountId())) {
+                session.onFuturesEntry(FuturesEntry.of(position));
+            }
+        } else if (templateId == MarkSetDecoder.TEMPLATE_ID) {
+            final Mark mark = Mark.of(new MarkSetDecoder().wrapAndApplyHeader(buffer, offset, header));
+            sessions.all().forEach(session -> session.onMark(mark));
         } else if (templateId == CommandResultDecoder.TEMPLATE_ID &&
             result.wrapAndApplyHeader(buffer, offset, header).commandTemplateId() == OpenSessionDecoder.TEMPLATE_ID) {
             onSessionOpened(result);

@@ -49,7 +49,7 @@ public final class Users {
     public enum Role {
         /** A trader. All other roles are those of {@link Operators}. */
         USER(EnumSet.of(Scope.READ, Scope.TRADE, Scope.WITHDRAW)),
-        OPERATOR(EnumSet.allOf(Scope.class)),
+        OPERATOR(EnumSet.range(Scope.READ, Scope.VERIFY)),
         CUSTODIAN(EnumSet.of(Scope.READ, Scope.CUSTODY)),
         VIEWER(EnumSet.of(Scope.READ));
 
@@ -78,7 +78,9 @@ public final class Users {
         /** All other operator functions. */
         OPERATE,
         /** Set the verification levels of users, which {@code OPERATE} also may. */
-        VERIFY
+        VERIFY,
+        /** Report index prices. No role has it, so such a key can only be made on a host of the exchange. */
+        INDEX
     }
 
     /**
@@ -114,7 +116,7 @@ public final class Users {
      */
     public record KeyTerms(String name, Set<Scope> scopes, Instant expires, List<String> addresses) {
         /** All permissions of the user's role, without expiry. */
-        public static final KeyTerms ALL = new KeyTerms("", EnumSet.allOf(Scope.class), null);
+        public static final KeyTerms ALL = new KeyTerms("", Role.OPERATOR.scopes(), null);
 
         /** Creates terms without address restrictions. */
         public KeyTerms(final String name, final Set<Scope> scopes, final Instant expires) {

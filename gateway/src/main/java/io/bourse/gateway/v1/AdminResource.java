@@ -153,7 +153,7 @@ public final class AdminResource {
                     REFERENCE_WINDOW_MS : bounded(parameters, "reference_window_ms", DURATION_MS_MAX)));
     }
 
-    private static Instrument market(final OperatorRequests.InstrumentDefinition it, final Asset base, final Asset quote) {
+    static Instrument market(final OperatorRequests.InstrumentDefinition it, final Asset base, final Asset quote) {
         return new Instrument(0, it.symbol(), base, quote, it.tickQuoteUnits(), it.lotBaseUnits(),
             unitsPerTickLot(it.tickQuoteUnits(), it.lotBaseUnits(), base.decimals()), it.maxPriceTicks(), it.initialState(),
             Map.of(InstrumentRule.MIN_QUANTITY_LOTS, it.minQuantityLots(), InstrumentRule.MAX_QUANTITY_LOTS, it.maxQuantityLots(),
@@ -161,7 +161,7 @@ public final class AdminResource {
     }
 
     /** Value of one lot at a price of one tick, in minor units of the quote asset. */
-    private static long unitsPerTickLot(final long tick, final long lot, final int baseDecimals) {
+    static long unitsPerTickLot(final long tick, final long lot, final int baseDecimals) {
         final BigInteger max = BigInteger.valueOf(Long.MAX_VALUE);
         final BigInteger product = BigInteger.valueOf(tick).multiply(BigInteger.valueOf(lot));
         final BigInteger[] unitsPerTickLot = product.divideAndRemainder(BigInteger.TEN.pow(baseDecimals));
@@ -304,7 +304,7 @@ public final class AdminResource {
             state.openOrderCount(), state.accountCount());
     }
 
-    private static Changed done(final Outcome outcome, final String status, final String symbol) {
+    static Changed done(final Outcome outcome, final String status, final String symbol) {
         RequestErrors.requireOk(outcome.code());
         return new Changed(status, symbol, outcome.instrumentId());
     }
@@ -317,7 +317,7 @@ public final class AdminResource {
         return symbol;
     }
 
-    private static InstrumentState instrumentState(final String text) {
+    static InstrumentState instrumentState(final String text) {
         for (final InstrumentState state : InstrumentState.values()) {
             if (state != InstrumentState.NULL_VAL && state != InstrumentState.SBE_UNKNOWN && state.name().equals(text)) {
                 return state;
@@ -327,7 +327,7 @@ public final class AdminResource {
             "The state must be PRE_OPEN, TRADING, HALT, CANCEL_ONLY, CLOSED, AUCTION or DELISTED.");
     }
 
-    private static long steps(
+    static long steps(
         final Parameters parameters, final String name, final Asset asset, final long step, final long otherwise) {
         if (parameters.text(name) == null) {
             return otherwise;
@@ -339,7 +339,7 @@ public final class AdminResource {
         return units / step;
     }
 
-    private static long amount(final Parameters parameters, final String name, final String otherwise, final Asset asset) {
+    static long amount(final Parameters parameters, final String name, final String otherwise, final Asset asset) {
         try {
             return asset.parseAmount(otherwise == null ? parameters.required(name) : parameters.text(name, otherwise));
         } catch (final NumberFormatException ex) {
@@ -348,7 +348,7 @@ public final class AdminResource {
     }
 
     /** Parts per million; negative for a rebate. */
-    private static int makerFeePpm(final Parameters parameters) {
+    static int makerFeePpm(final Parameters parameters) {
         final String text = parameters.text("maker_fee_ppm", "0");
         if (!text.matches("-?[0-9]{1,7}") || Integer.parseInt(text) < -REBATE_PPM_MAX || Integer.parseInt(text) > PPM_MAX) {
             throw RequestCode.OUT_OF_RANGE.error(
@@ -357,7 +357,7 @@ public final class AdminResource {
         return Integer.parseInt(text);
     }
 
-    private static int bounded(final Parameters parameters, final String name, final int max) {
+    static int bounded(final Parameters parameters, final String name, final int max) {
         final long number = parameters.number(name, 0);
         if (number > max) {
             throw RequestCode.OUT_OF_RANGE.error("The field " + name + " must be 0 to " + max + ".");

@@ -21,7 +21,8 @@ import java.util.stream.Stream;
 public final class Api {
     /** What the operator's port has of this API. */
     private static final Pattern OF_OPERATORS =
-        Pattern.compile("/api/v1/(admin/.*|markets|assets|networks|levels|order|sessions?|user/password|user/second-factor)");
+        Pattern.compile(
+        "/api/v1/(admin/.*|markets|perpetuals|assets|networks|levels|order|sessions?|user/password|user/second-factor)");
 
     private Api() {
     }
@@ -60,7 +61,8 @@ public final class Api {
 
     /** The report of a wallet changes nothing that matters later, and would fill the audit log. */
     private static boolean isNeverAudited(final Route route) {
-        return "GET".equals(route.method()) || route.access() == Access.PUBLIC || route.path().equals(WalletCareResource.REPORT);
+        return "GET".equals(route.method()) || route.access() == Access.PUBLIC || route.access() == Access.INDEX ||
+            route.path().equals(WalletCareResource.REPORT);
     }
 
     private static HttpAnswer audited(final Audit audit, final Route route, final HttpCall call) {

@@ -4,6 +4,7 @@ import io.bourse.client.Instrument;
 import io.bourse.gateway.core.Catalogue;
 import io.bourse.gateway.http.HttpCall;
 import io.bourse.gateway.http.Route;
+import io.bourse.gateway.request.Field;
 import io.bourse.gateway.request.Json;
 import io.bourse.gateway.request.OrMissing;
 import io.bourse.marketdata.MarketFields;
@@ -16,6 +17,8 @@ import static io.bourse.gateway.identity.Access.PUBLIC;
 
 /** Assets and markets. */
 public final class CatalogueResource {
+    static final Field WITH_PERPETUALS = Field.flag("with_perpetuals");
+
     private final Catalogue catalogue;
 
     public CatalogueResource(final Catalogue catalogue) {
@@ -24,13 +27,18 @@ public final class CatalogueResource {
 
     public List<Route> routes() {
         return List.of(
-            Route.get("/api/v1/markets", PUBLIC, many(Market.class, this::markets)),
+            Route.get("/api/v1/markets", PUBLIC, many(Market.class, this::markets), WITH_PERPETUALS),
             Route.get("/api/v1/assets", PUBLIC, many(ListedAsset.class, this::assets)));
     }
 
     private List<Market> markets(final HttpCall call) {
         catalogue.refreshIfIncomplete();
-        return catalogue.instruments().stream().map(CatalogueResource::market).toList();
+        return (wantsPerpetuals(call) ? catalogue.all() : catalogue.instruments()).stream().map(CatalogueResource::market)
+            .toList();
+    }
+
+    static boolean wantsPerpetuals(final HttpCall call) {
+        return Boolean.parseBoolean(call.parameters().text(WITH_PERPETUALS.name()));
     }
 
     private List<ListedAsset> assets(final HttpCall call) {

@@ -1,6 +1,7 @@
 package io.bourse.gateway.v1;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.bourse.client.Instrument;
 import io.bourse.gateway.core.Catalogue;
@@ -73,6 +74,7 @@ public final class MarketResource {
             Route.get("/api/v1/klines", PUBLIC, many(Bar.class, this::klines), Field.text("symbol"), Field.text("interval"),
                 Field.integer("startTime"), Field.integer("endTime"), Field.integer("limit")),
             Route.get("/api/v1/tickers", PUBLIC, new Answering(Ticker.class, Form.OBJECT_OR_LIST, this::tickers),
+                CatalogueResource.WITH_PERPETUALS,
                 Field.text("symbol")));
     }
 
@@ -119,6 +121,9 @@ public final class MarketResource {
         final boolean isAll = call.parameters().text("symbol") == null;
         final JsonNode tickers =
             Json.tree(isAll ? marketData.tickers() : '[' + marketData.ticker(instrument(call).symbol()) + ']');
+        if (isAll && !CatalogueResource.wantsPerpetuals(call)) {
+            ((ArrayNode) tickers).removeIf(it -> catalogue.instrument(it.path("symbol").asText()).isPerpetual());
+        }
         final List<Instrument> instruments =
             tickers.findValuesAsText("symbol").stream().map(symbol -> catalogue.instrument(symbol)).toList();
         final List<long[]> best = marketData.bestPrices(instruments);

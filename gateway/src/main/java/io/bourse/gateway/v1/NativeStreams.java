@@ -22,7 +22,8 @@ import static io.bourse.gateway.websocket.WebSocketSession.USER_STREAM;
 /** The streams of this API: {@code KIND.MARKET}, and {@code user}. */
 public final class NativeStreams implements Streams {
     private static final String BEST = "bookTicker";
-    private static final Set<String> KINDS = Set.of("depth", "depth_100ms", "depth_1s", "trade", "ticker", BEST, "market");
+    private static final Set<String> KINDS = Set.of("depth", "depth_100ms", "depth_1s", "trade", "ticker", BEST, "market", "mark",
+        "liquidation");
 
     private final Catalogue catalogue;
     private final MarketDataView marketData;

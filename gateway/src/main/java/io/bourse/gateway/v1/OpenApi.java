@@ -195,6 +195,7 @@ final class OpenApi {
             case LOGIN -> "a session that was opened in the last 10 minutes";
             case INSPECT -> "an operator with the scope `READ` or `OPERATE`";
             case VERIFY -> "an operator with the scope `VERIFY` or `OPERATE`";
+            case INDEX -> "a feeder, whose key has the scope `INDEX`";
             case CUSTODY, OPERATE -> "an operator with the scope `" + access + "`";
         };
     }

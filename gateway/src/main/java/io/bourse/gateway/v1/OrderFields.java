@@ -7,15 +7,19 @@ import io.bourse.gateway.request.OrderField;
 import io.bourse.gateway.request.Parameters;
 import io.bourse.gateway.request.RequestedOrder;
 import io.bourse.schema.Side;
+import io.bourse.wire.OrderFlag;
 import io.bourse.wire.OrderLabel;
 
+import java.util.EnumSet;
 import java.util.stream.Stream;
 
 /** The fields of a new order in {@code /api/v1}. */
 public final class OrderFields {
     /** Fields of every new order, except market, side and client order id. */
     static final Field[] TERMS = Stream.concat(Stream.of(OrderField.values()).map(term -> term.named(term.toString())),
-        Stream.of(OrderLabel.values()).map(label -> Field.integer(label.field()))).toArray(Field[]::new);
+        Stream.concat(Stream.of(OrderLabel.values()).map(label -> Field.integer(label.field())),
+            EnumSet.range(OrderFlag.REDUCE_ONLY, OrderFlag.TRIGGER_ON_MARK).stream().map(flag -> Field.flag(flag.field()))))
+                .toArray(Field[]::new);
     /** Several orders of one market, with their terms. */
     static final Field LIST = Field.objects("orders",
         Stream.concat(Stream.of(Field.text("side"), Field.text("client_order_id")), Stream.of(TERMS)).toArray(Field[]::new));
@@ -32,6 +36,7 @@ public final class OrderFields {
         final Parameters parameters, final Instrument instrument, final Side side, final String clientOrderId) {
         final RequestedOrder order = RequestedOrder.read(side, clientOrderId, term -> parameters.text(term.toString()));
         order.labels = OrderLabel.read(label -> parameters.number(label.field(), 0));
+        order.flags = OrderFlag.where(flag -> Boolean.parseBoolean(parameters.text(flag.field())));
         return OrderForm.of(order, instrument);
     }
 }

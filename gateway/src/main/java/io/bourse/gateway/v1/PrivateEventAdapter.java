@@ -2,6 +2,7 @@ package io.bourse.gateway.v1;
 
 import io.bourse.client.Asset;
 import io.bourse.client.Instrument;
+import io.bourse.client.perpetual.FuturesEntry;
 import io.bourse.gateway.core.Catalogue;
 import io.bourse.gateway.core.ClosedOrder;
 import io.bourse.gateway.core.Party;
@@ -16,12 +17,14 @@ import io.bourse.schema.OrderAcceptedDecoder;
 import io.bourse.schema.OrderAmendedDecoder;
 import io.bourse.schema.OrderTriggeredDecoder;
 import io.bourse.schema.Packed4Decoder;
+import io.bourse.schema.PositionChangedDecoder;
 import io.bourse.schema.PreventedMatchDecoder;
 import io.bourse.schema.QuoteRejectedDecoder;
 import io.bourse.schema.Side;
 import io.bourse.schema.TradeDecoder;
 import io.bourse.schema.TransferAppliedDecoder;
 import io.bourse.wire.LabelTail;
+import io.bourse.wire.OrderFlag;
 import io.bourse.wire.PackedAscii;
 
 import java.util.ArrayList;
@@ -80,6 +83,7 @@ final class PrivateEventAdapter implements ReportListener, ReportDecoder.Readers
             report.put("expire_time", TimeUnit.NANOSECONDS.toMillis(event.expireTimeNs()));
         }
         LabelTail.of(event).forEach((label, value) -> report.put(label.field(), value));
+        OrderFlag.of(LabelTail.flags(event)).forEach(flag -> report.put(flag.field(), true));
         if (event.orderListId() != 0) {
             report.put("order_list_id", Long.toString(event.orderListId()));
             report.put("is_pending", event.isPending() == 1);
@@ -187,6 +191,17 @@ final class PrivateEventAdapter implements ReportListener, ReportDecoder.Readers
             streams.publish(isIncoming ? event.toAccountId() : event.accountId(), UNNUMBERED,
                 report("transfer", event.header(),
                 "asset", asset.symbol(), "direction", isIncoming ? "IN" : "OUT", "quantity", asset.amountText(event.amount())));
+        }
+    }
+
+    @Override
+    public void onPosition(final PositionChangedDecoder event) {
+        final Asset asset = catalogue.asset(event.assetId());
+        if (asset != null) {
+            final Map<String, Object> report = report("futures", event.header());
+            report.putAll(Json.fields(FuturesAnswers.Entry.of(asset, catalogue.instrument(event.instrumentId()),
+                FuturesEntry.of(event))));
+            streams.publish(event.accountId(), UNNUMBERED, report);
         }
     }
 

@@ -76,8 +76,7 @@ public final class PrivateStreams implements ClusterEventListener, UserReports {
 
     private void publish(final long accountId, final String kind, final long eventSequence, final Record fields) {
         final Map<String, Object> report = Json.object("e", kind, "E", eventSequence);
-        final Map<?, ?> named = Json.convert(fields, Map.class);
-        named.forEach((name, value) -> report.put(name.toString(), value));
+        report.putAll(Json.fields(fields));
         publish(accountId, ReportDecoder.UNNUMBERED, report);
     }
 

@@ -13,7 +13,6 @@ import io.bourse.gateway.request.ServerCode;
 import io.bourse.persistence.query.FeeRates;
 import io.bourse.persistence.query.History;
 import io.bourse.persistence.query.Overview;
-import io.bourse.persistence.query.Reports;
 
 import java.math.BigDecimal;
 import java.util.List;
@@ -56,7 +55,9 @@ public final class StatementResource {
                 Field.integer("limit")),
             Route.get("/api/v1/user/statement", READ, many(Line.class, this::statement), Field.integer("from_time"),
                 Field.integer("before_time")),
-            Route.get("/api/v1/user/markets", READ, many(Market.class, this::markets)));
+            Route.get("/api/v1/user/markets", READ, many(Market.class, this::markets), CatalogueResource.WITH_PERPETUALS),
+            Route.get("/api/v1/futures/statement", READ, many(FuturesLine.class, this::futuresStatement),
+                Field.integer("from_time"), Field.integer("before_time")));
     }
 
     /** A period of a request, in ms since 1970. */
@@ -97,20 +98,34 @@ public final class StatementResource {
     }
 
     private List<Line> statement(final HttpCall call) {
+        return ofPeriod(call, overview.reports()::statement).stream().map(row -> {
+            final Asset it = catalogue.requiredAsset(row.assetId());
+            return new Line(it.symbol(), coins(it, row.opening()), coins(it, row.deposits()), coins(it, row.withdrawals()),
+                coins(it, row.transfers()), coins(it, row.trades()), coins(it, row.fees()), coins(it, row.closing()));
+        }).toList();
+    }
+
+    private List<FuturesLine> futuresStatement(final HttpCall call) {
+        return ofPeriod(call, history.futures()::statement).stream().map(row -> {
+            final Asset it = catalogue.requiredAsset(row.assetId());
+            return new FuturesLine(it.symbol(), coins(it, row.opening()), coins(it, row.transfers()), coins(it, row.profit()),
+                coins(it, row.funding()), coins(it, row.fees()), coins(it, row.liquidation()), coins(it, row.closing()));
+        }).toList();
+    }
+
+    private interface StatementQuery<T> {
+        List<T> read(long accountId, long fromNs, long toNs);
+    }
+
+    private <T> List<T> ofPeriod(final HttpCall call, final StatementQuery<T> query) {
         final Period period = Period.of(call.parameters());
         final long fromNs = TimeUnit.MILLISECONDS.toNanos(period.fromMs);
         final long accountId = call.principal().accountId();
         readYourWrites.awaitAccount(accountId);
-        final Reports reports = overview.reports();
-        if (reports.isArchived(fromNs)) {
+        if (overview.reports().isArchived(fromNs)) {
             throw RequestCode.ARCHIVED.error("The start of this period has been archived: choose a later one.");
         }
-        return inTurn(accountId, () -> reports.statement(accountId, fromNs, TimeUnit.MILLISECONDS.toNanos(period.beforeMs)))
-            .stream().map(row -> {
-                final Asset it = catalogue.requiredAsset(row.assetId());
-                return new Line(it.symbol(), coins(it, row.opening()), coins(it, row.deposits()), coins(it, row.withdrawals()),
-                    coins(it, row.transfers()), coins(it, row.trades()), coins(it, row.fees()), coins(it, row.closing()));
-            }).toList();
+        return inTurn(accountId, () -> query.read(accountId, fromNs, TimeUnit.MILLISECONDS.toNanos(period.beforeMs)));
     }
 
     private <T> T inTurn(final long accountId, final Supplier<T> query) {
@@ -134,7 +149,8 @@ public final class StatementResource {
         readYourWrites.awaitAccount(accountId);
         final Map<Integer, FeeRates> rates = history.feeRates(accountId);
         final List<Integer> traded = overview.reports().tradedInstruments(accountId);
-        return catalogue.instruments().stream().filter(each -> rates.containsKey(each.instrumentId()))
+        return (CatalogueResource.wantsPerpetuals(call) ? catalogue.all() : catalogue.instruments()).stream()
+            .filter(each -> rates.containsKey(each.instrumentId()))
             .map(each -> new Market(each.symbol(), rates.get(each.instrumentId()).makerPpm(),
                 rates.get(each.instrumentId()).takerPpm(), traded.contains(each.instrumentId()))).toList();
     }
@@ -150,5 +166,10 @@ public final class StatementResource {
     }
 
     record Market(String market, int makerFeePpm, int takerFeePpm, boolean hasTraded) {
+    }
+
+    record FuturesLine(
+        String asset, String opening, String transferred, String realisedProfit, String funding, String feesPaid,
+        String insurance, String closing) {
     }
 }

@@ -76,7 +76,8 @@ final class StrictControls {
         });
     }
 
-    private void propose(final HttpCall call, final Consent consent) {
+    /** Returns only with consent, also without strict controls. */
+    void propose(final HttpCall call, final Consent consent) {
         final String request =
             call.request().method() + ' ' + call.request().path() + call.parameters().asQueryWithout(Router.USER_ID);
         if (request.length() > Row.Proposal.REQUEST_LENGTH_MAX) {

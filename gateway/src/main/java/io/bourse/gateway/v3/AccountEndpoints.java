@@ -92,7 +92,7 @@ public final class AccountEndpoints {
 
     /** The filters of a market with the caller's own limit of open orders. */
     private HttpAnswer filters(final Call call) {
-        final Instrument instrument = catalogue.instrument(call.form().required("symbol"));
+        final Instrument instrument = call.instrument(catalogue);
         readYourWrites.awaitAccount(call.accountId());
         final int ordersMax = history.accountSettings(call.accountId()).map(History.AccountSettings::maxOpenOrders)
             .filter(own -> own > 0 && own < OPEN_ORDERS_MAX).orElse(OPEN_ORDERS_MAX);
@@ -102,7 +102,7 @@ public final class AccountEndpoints {
     }
 
     private HttpAnswer commission(final Call call) {
-        final Instrument instrument = catalogue.instrument(call.form().required("symbol"));
+        final Instrument instrument = call.instrument(catalogue);
         final Map<String, Object> answer = Json.object("symbol", MarketEndpoints.symbol(instrument));
         answer.putAll(commission(history, readYourWrites, call, instrument, ""));
         return HttpAnswer.ok(answer);
@@ -121,7 +121,7 @@ public final class AccountEndpoints {
     }
 
     /** The rates of the caller's tier. An account or market that PostgreSQL does not have yet has the public rates. */
-    private static Function<Instrument, FeeRates> feeRates(final History history, final Call call) {
+    static Function<Instrument, FeeRates> feeRates(final History history, final Call call) {
         final Map<Integer, FeeRates> stored = history.feeRates(call.accountId());
         return instrument ->
             stored.getOrDefault(instrument.instrumentId(), new FeeRates(instrument.makerFeePpm(), instrument.takerFeePpm()));
@@ -205,7 +205,7 @@ public final class AccountEndpoints {
         return balances;
     }
 
-    private static String rate(final int ppm) {
+    static String rate(final int ppm) {
         return BigDecimal.valueOf(ppm, RATE_PLACES).toPlainString();
     }
 }

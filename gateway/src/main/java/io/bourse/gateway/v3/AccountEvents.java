@@ -3,6 +3,7 @@ package io.bourse.gateway.v3;
 import io.bourse.client.cluster.ClusterEventListener;
 import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.gateway.core.Catalogue;
+import io.bourse.gateway.core.Futures;
 import io.bourse.gateway.core.OpenOrders;
 import io.bourse.gateway.core.ReadYourWrites;
 import io.bourse.gateway.core.ReportDecoder;
@@ -72,6 +73,7 @@ public final class AccountEvents implements ClusterEventListener {
             reportsByAccountId.computeIfAbsent(accountId, id -> new AccountReports(id, catalogue, cancelIds));
         if (reports.loading == null) {
             reports.loading = catalogue.whenRead()
+                .thenCompose(read -> Futures.account(cluster, catalogue, accountId, false)).thenAccept(reports.futures::onLoaded)
                 .thenCompose(read -> OpenOrders.read(cluster, accountId, 0, 0, page -> onOpenOrders(reports, page)))
                 .thenAccept(last -> onLoaded(reports, last.eventSequence()));
         }

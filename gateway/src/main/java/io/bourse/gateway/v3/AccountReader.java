@@ -17,7 +17,7 @@ import java.util.function.Supplier;
  * @param renewal see {@link WebSocketSession#subscribe(String, Runnable, Supplier)}
  */
 record AccountReader(
-    WebSocketSession session, String name, Function<String, Update> frame,
+    Product product, WebSocketSession session, String name, Function<String, Update> frame,
     Supplier<CompletableFuture<Principal>> renewal) {
 
     /** Called before the first event. */

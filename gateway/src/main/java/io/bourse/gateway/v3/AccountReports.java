@@ -5,6 +5,7 @@ import io.bourse.client.Instrument;
 import io.bourse.client.OrderTypes;
 import io.bourse.client.cluster.ClusterRequests.OpenOrder;
 import io.bourse.client.cluster.NewOrder;
+import io.bourse.client.perpetual.FuturesEntry;
 import io.bourse.gateway.core.Catalogue;
 import io.bourse.gateway.core.ClosedOrder;
 import io.bourse.gateway.core.Party;
@@ -24,12 +25,14 @@ import io.bourse.schema.OrderListType;
 import io.bourse.schema.OrderStatus;
 import io.bourse.schema.OrderTriggeredDecoder;
 import io.bourse.schema.OrderType;
+import io.bourse.schema.PositionChangedDecoder;
 import io.bourse.schema.PreventedMatchDecoder;
 import io.bourse.schema.SelfTradePrevention;
 import io.bourse.schema.Side;
 import io.bourse.schema.TradeDecoder;
 import io.bourse.wire.EventFrame;
 import io.bourse.wire.LabelTail;
+import io.bourse.wire.OrderFlag;
 import io.bourse.wire.PackedAscii;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -53,6 +56,7 @@ final class AccountReports implements ReportListener {
         BalanceCause.WITHDRAWAL_REJECTED, BalanceCause.TRANSFER_OUT, BalanceCause.TRANSFER_IN);
 
     final long accountId;
+    final FuturesReports futures;
     final List<AccountReader> readers = new ArrayList<>();
     /** Includes readers that wait until the open orders are known. */
     int userCount;
@@ -79,6 +83,7 @@ final class AccountReports implements ReportListener {
         this.cancelIds = cancelIds;
         this.accountId = accountId;
         this.catalogue = catalogue;
+        futures = new FuturesReports(catalogue, event -> publish(Product.PERPETUAL, event));
     }
 
     boolean keepUntilLoaded(final DirectBuffer event) {
@@ -150,11 +155,11 @@ final class AccountReports implements ReportListener {
         final NewOrder terms = new NewOrder(event.orderType(), event.timeInForce(), event.priceTicks(), event.quantityLots(),
             event.quoteAmount(), event.stopPriceTicks(), event.trailingDeltaBasisPoints(), event.displayLots(),
             event.expireTimeNs(), event.selfTradePrevention(), 0, false, PackedAscii.unpack(event.clientOrderId()),
-            NewOrder.Entry.NONE, LabelTail.of(event));
+            NewOrder.Entry.NONE, LabelTail.of(event), OrderFlag.of(LabelTail.flags(event)));
         final Order order = new Order(new OpenOrder(event.orderId(), event.instrumentId(), event.side(), terms, 0, 0, 0,
             event.quantityLots(), event.header().timestampNs(), event.orderListId(), event.isPending() == 1), sequence);
         orders.put(event.orderId(), order);
-        publish(report(order, event.header(), "NEW", "NEW"));
+        publish(order, report(order, event.header(), "NEW", "NEW"));
         final AccountOrderList list = lists.get(event.orderListId());
         if (list != null) {
             list.add(event.orderId(), terms.clientOrderId());
@@ -178,7 +183,7 @@ final class AccountReports implements ReportListener {
             if (report != null && cancelId != null && event.status() == OrderStatus.CANCELLED) {
                 report.put("c", cancelId);
             }
-            publish(report);
+            publish(order, report);
             remove(order, timeMs(event.header()));
         }
     }
@@ -191,7 +196,7 @@ final class AccountReports implements ReportListener {
             order.quantityLots = event.quantityLots();
             // A pending order of a list enters the market, with this quantity.
             final String execution = order.isPending ? "NEW" : "REPLACED";
-            order.isWaiting = order.isPending && order.terms.type().value() >= OrderType.STOP_LOSS.value();
+            order.isWaiting &= order.terms.type().value() >= OrderType.STOP_LOSS.value();
             order.isPending = false;
             final String original = Spelling.clientOrderId(order.clientOrderId, order.orderId);
             order.clientOrderId = PackedAscii.unpack(event.clientOrderId());
@@ -199,7 +204,7 @@ final class AccountReports implements ReportListener {
             if (report != null && !original.equals(report.get("c"))) {
                 report.put("C", original);
             }
-            publish(report);
+            publish(order, report);
         }
     }
 
@@ -208,7 +213,7 @@ final class AccountReports implements ReportListener {
         final Order order = changed(event.orderId(), event.header());
         if (order != null) {
             order.isWaiting = false;
-            publish(report(order, event.header(), "NEW", "NEW"));
+            publish(order, report(order, event.header(), "NEW", "NEW"));
         }
     }
 
@@ -217,7 +222,7 @@ final class AccountReports implements ReportListener {
     public void onPrevented(final PreventedMatchDecoder event, final Party party) {
         final Order order = changed(party.orderId(), event.header());
         if (order != null && event.selfTradePrevention() == SelfTradePrevention.DECREMENT && party.remainingLots() > 0) {
-            publish(report(order, event.header(), "TRADE_PREVENTION", order.openStatus()));
+            publish(order, report(order, event.header(), "TRADE_PREVENTION", order.openStatus()));
         }
     }
 
@@ -245,11 +250,16 @@ final class AccountReports implements ReportListener {
             undecided = order;
             undecidedFill = report;
         } else {
-            publish(report);
+            publish(order, report);
         }
         if (isFilled) {
             remove(order, timeMs(event.header()));
         }
+    }
+
+    @Override
+    public void onPosition(final PositionChangedDecoder event) {
+        futures.onEntry(FuturesEntry.of(event));
     }
 
     @Override
@@ -322,9 +332,29 @@ final class AccountReports implements ReportListener {
     private void publish(final Map<String, Object> event) {
         if (undecided != null) {
             behindUndecided.add(event);
-        } else if (event != null && !readers.isEmpty()) {
+        } else {
+            publish(Product.SPOT, event);
+        }
+    }
+
+    private void publish(final Order order, final Map<String, Object> report) {
+        final Instrument instrument = catalogue.instrument(order.instrumentId);
+        if (report == null || !instrument.isPerpetual()) {
+            publish(report);
+            return;
+        }
+        final OpenOrder now = new OpenOrder(order.orderId, order.instrumentId, order.side, order.terms, 0, 0, 0, 0,
+            order.timestampNs, 0, false, !order.isWaiting, 0, TimeUnit.MILLISECONDS.toNanos((Long) report.get("T")));
+        final OrderStatus status = "CANCELED".equals(report.get("X")) ? OrderStatus.CANCELLED :
+            OrderStatus.valueOf((String) report.get("X"));
+        futures.onOrder(instrument, FuturesOrderTexts.row(now, status, order.priceTicks, order.quantityLots, order.executedLots,
+            order.executedQuote), report);
+    }
+
+    private void publish(final Product product, final Map<String, Object> event) {
+        if (event != null && !readers.isEmpty()) {
             final String text = Json.text(event);
-            readers.forEach(reader -> reader.onEvent(text));
+            readers.stream().filter(reader -> reader.product() == product).forEach(reader -> reader.onEvent(text));
         }
     }
 

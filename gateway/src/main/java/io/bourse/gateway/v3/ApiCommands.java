@@ -104,7 +104,7 @@ public final class ApiCommands extends SessionCommands {
                 reply(id, HttpAnswer.ok(Map.of()), true);
                 tellEnd(ended);
             }
-            default -> answerAfter(id, request, api.answer(request), Function.identity());
+            default -> answerAfter(id, request, api.answer(request, product()), Function.identity());
         }
     }
 
@@ -149,7 +149,7 @@ public final class ApiCommands extends SessionCommands {
                 throw RequestCode.ALREADY_SUBSCRIBED.error("User Data Stream subscription already active.");
             }
             accountIds.put(name, found.principal().accountId());
-            return accountEvents.subscribe(found.principal().accountId(), new AccountReader(session(), name,
+            return accountEvents.subscribe(found.principal().accountId(), new AccountReader(product(), session(), name,
                 event -> Update.ofSubscription(name, event), () -> authenticator.submit(
                     client.address(), () -> authenticator.key(found.apiKey(), client.address()))));
         }).thenApply(nothing -> HttpAnswer.ok(Json.object("subscriptionId", Integer.parseInt(name))));
@@ -201,5 +201,9 @@ public final class ApiCommands extends SessionCommands {
         if (header != null) {
             reply.put(name, Long.parseLong(header));
         }
+    }
+
+    private Product product() {
+        return client.isForFutures() ? Product.PERPETUAL : Product.SPOT;
     }
 }

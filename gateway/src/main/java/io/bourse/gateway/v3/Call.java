@@ -1,5 +1,7 @@
 package io.bourse.gateway.v3;
 
+import io.bourse.client.Instrument;
+import io.bourse.gateway.core.Catalogue;
 import io.bourse.gateway.core.OrderForm;
 import io.bourse.gateway.identity.Principal;
 import io.bourse.gateway.request.RequestCode;
@@ -13,9 +15,9 @@ import io.bourse.gateway.request.RequestCode;
  * @param address   of the client
  * @param session   whose end cancels the new orders of the call; null for none
  */
-record Call(Form form, String apiKey, Principal principal, String address, CancelOnDisconnect session) {
+record Call(Form form, String apiKey, Principal principal, String address, CancelOnDisconnect session, Product product) {
     Call(final Form form, final String apiKey, final Principal principal, final String address) {
-        this(form, apiKey, principal, address, null);
+        this(form, apiKey, principal, address, null, Product.SPOT);
     }
 
     /** A new order of this call, with cancel on disconnect if its connection has asked for that. */
@@ -32,5 +34,22 @@ record Call(Form form, String apiKey, Principal principal, String address, Cance
 
     long accountId() {
         return principal.accountId();
+    }
+
+    Call in(final Product other) {
+        return new Call(form, apiKey, principal, address, session, other);
+    }
+
+    Call with(final Form entry) {
+        return new Call(entry, apiKey, principal, address, session, product);
+    }
+
+    Instrument instrument(final Catalogue catalogue) {
+        return product.instrument(catalogue, form.required("symbol"));
+    }
+
+    /** It is 0 if the call names no symbol. */
+    int instrumentIdOrAll(final Catalogue catalogue) {
+        return form.text("symbol") == null ? 0 : instrument(catalogue).instrumentId();
     }
 }

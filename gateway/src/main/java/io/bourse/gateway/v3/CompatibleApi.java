@@ -72,6 +72,18 @@ public final class CompatibleApi {
         Map.entry("userDataStream.start", "POST /api/v3/userDataStream"),
         Map.entry("userDataStream.ping", "PUT /api/v3/userDataStream"),
         Map.entry("userDataStream.stop", "DELETE /api/v3/userDataStream"));
+    /** The same for {@code /ws-fapi/v1}. */
+    private static final Map<String, String> FUTURES_MESSAGES = Map.ofEntries(
+        Map.entry("ping", "GET /fapi/v1/ping"), Map.entry("time", "GET /fapi/v1/time"), Map.entry("depth", "GET /fapi/v1/depth"),
+        Map.entry("ticker.price", "GET /fapi/v2/ticker/price"), Map.entry("ticker.book", "GET /fapi/v1/ticker/bookTicker"),
+        Map.entry("order.place", "POST /fapi/v1/order"), Map.entry("order.modify", "PUT /fapi/v1/order"),
+        Map.entry("order.cancel", "DELETE /fapi/v1/order"), Map.entry("order.status", "GET /fapi/v1/order"),
+        Map.entry("algoOrder.place", "POST /fapi/v1/algoOrder"), Map.entry("algoOrder.cancel", "DELETE /fapi/v1/algoOrder"),
+        Map.entry("account.position", "GET /fapi/v2/positionRisk"), Map.entry("v2/account.position", "GET /fapi/v3/positionRisk"),
+        Map.entry("account.balance", "GET /fapi/v2/balance"), Map.entry("v2/account.balance", "GET /fapi/v3/balance"),
+        Map.entry("account.status", "GET /fapi/v2/account"), Map.entry("v2/account.status", "GET /fapi/v3/account"),
+        Map.entry("userDataStream.start", "POST /fapi/v1/listenKey"), Map.entry("userDataStream.ping", "PUT /fapi/v1/listenKey"),
+        Map.entry("userDataStream.stop", "DELETE /fapi/v1/listenKey"));
 
     private static final int LOG_IN_WEIGHT = 2;
 
@@ -123,6 +135,8 @@ public final class CompatibleApi {
         this.limits = limits;
         signedForms = new SignedForms(authenticator, System::currentTimeMillis);
         groups.forEach(group -> group.accept(endpoints));
+        endpoints.replaceAll((name, it) -> product(name) == Product.SPOT ? it :
+            new Endpoint(it.weight, it.scope, it.isSigned, call -> it.handler.handle(call.in(Product.PERPETUAL))));
     }
 
     /** The route table, by method and path. */
@@ -137,8 +151,8 @@ public final class CompatibleApi {
     }
 
     /** Answers a request that was received as a message. Never completes exceptionally. */
-    CompletableFuture<HttpAnswer> answer(final SocketRequest request) {
-        final String name = MESSAGES.getOrDefault(request.method(), "");
+    CompletableFuture<HttpAnswer> answer(final SocketRequest request, final Product product) {
+        final String name = (product == Product.SPOT ? MESSAGES : FUTURES_MESSAGES).getOrDefault(request.method(), "");
         return answer(name, request.network(), endpoint -> handle(request, endpoint, name.startsWith("GET ")));
     }
 
@@ -212,7 +226,7 @@ public final class CompatibleApi {
             SignedForms.limitToWindow(form);
         }
         return endpoint.handler.handle(
-            new Call(form, login.apiKey(), login.principal(), request.address(), request.cancelOnDisconnect()));
+            new Call(form, login.apiKey(), login.principal(), request.address(), request.cancelOnDisconnect(), Product.SPOT));
     }
 
     private CompletableFuture<HttpAnswer> answer(
@@ -262,8 +276,12 @@ public final class CompatibleApi {
             LOG.error("{} failed", name, failure);
         }
         RequestMetrics.refused(error.code());
-        final HttpAnswer answer = ErrorCodes.answer(error, isQuery);
+        final HttpAnswer answer = ErrorCodes.answer(error, isQuery, product(name));
         return error.retryAfterSeconds() == 0 ? answer :
             answer.with("Retry-After", Long.toString(error.retryAfterSeconds()));
+    }
+
+    private static Product product(final String name) {
+        return name.contains(" /fapi/") ? Product.PERPETUAL : Product.SPOT;
     }
 }

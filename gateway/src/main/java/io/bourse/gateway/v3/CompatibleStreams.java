@@ -28,8 +28,8 @@ import java.util.regex.Pattern;
  * market-data's updates, once for all readers. The other public streams are polled.
  */
 public final class CompatibleStreams implements Streams {
-    private static final Pattern TRANSLATED = Pattern.compile("trade|aggTrade|depth(@100ms|@1000ms)?");
-    private static final Pattern BOOKS = Pattern.compile("bookTicker|depth(5|10|20)(@100ms|@1000ms)?");
+    private static final Pattern TRANSLATED = Pattern.compile("trade|aggTrade|depth(@100ms|@500ms|@1000ms)?");
+    private static final Pattern BOOKS = Pattern.compile("bookTicker|depth(5|10|20)(@100ms|@500ms|@1000ms)?");
     private static final Pattern STATISTICS = Pattern.compile("ticker|miniTicker|avgPrice|ticker_(1h|4h|1d)");
     private static final Pattern ALL_MARKETS =
         Pattern.compile("!(ticker|miniTicker|ticker_1h|ticker_4h|ticker_1d)@arr(@1000ms)?");
@@ -40,12 +40,15 @@ public final class CompatibleStreams implements Streams {
     private final StreamHub hub;
     private final PolledStreams polled;
     private final AccountEvents accountEvents;
+    private final Product product;
     private final Samples samples;
 
     /** Publishes to the hub. */
     public CompatibleStreams(
         final Catalogue catalogue, final MarketDataView marketData, final Authenticator authenticator,
-        final PublicBars publicBars, final StreamHub hub, final PolledStreams polled, final AccountEvents accountEvents) {
+        final PublicBars publicBars, final StreamHub hub, final PolledStreams polled, final AccountEvents accountEvents,
+            final Product product) {
+        this.product = product;
         this.catalogue = catalogue;
         this.authenticator = authenticator;
         this.hub = hub;
@@ -55,19 +58,31 @@ public final class CompatibleStreams implements Streams {
     }
 
     @Override
+    public boolean areForFutures() {
+        return product == Product.PERPETUAL;
+    }
+
+    @Override
     public boolean isName(final String name) {
+        if (FuturesMarkStreams.NAMES.matcher(name).matches()) {
+            return areForFutures();
+        }
         final int at = name.indexOf('@');
         return ListenKeys.isOne(name) || ALL_MARKETS.matcher(name).matches() || at > 0 && isKind(name.substring(at + 1));
     }
 
     @Override
     public String canonical(final String name) {
-        if (ListenKeys.isOne(name) || ALL_MARKETS.matcher(name).matches()) {
+        if (ListenKeys.isOne(name)) {
             return name;
         }
+        final String prefix = areForFutures() ? Update.FUTURES : "";
+        if (name.startsWith("!") && name.contains("@arr")) {
+            return prefix + name;
+        }
         final int at = name.indexOf('@');
-        return catalogue.find(name.substring(0, at)).map(instrument ->
-            MarketEndpoints.symbol(instrument).toLowerCase(Locale.ROOT) + name.substring(at)).orElse(null);
+        return product.find(catalogue, name.substring(0, at)).map(instrument ->
+            prefix + MarketEndpoints.symbol(instrument).toLowerCase(Locale.ROOT) + name.substring(at)).orElse(null);
     }
 
     @Override
@@ -76,9 +91,10 @@ public final class CompatibleStreams implements Streams {
             return listen(name, subscriber);
         }
         subscriber.session().subscribe(name);
-        if (ALL_MARKETS.matcher(name).matches()) {
-            polled.followStatistics(name, () -> samples.ofAllMarkets(name.substring(1, name.indexOf('@'))));
-        } else {
+        final String shown = Update.shown(name);
+        if (ALL_MARKETS.matcher(shown).matches()) {
+            polled.followStatistics(name, () -> samples.ofAllMarkets(product, shown.substring(1, shown.indexOf('@'))));
+        } else if (!FuturesMarkStreams.NAMES.matcher(shown).matches()) {
             follow(name, instrument(name), name.substring(name.indexOf('@') + 1));
         }
         return CompletableFuture.completedFuture(null);
@@ -113,7 +129,7 @@ public final class CompatibleStreams implements Streams {
         final Supplier<CompletableFuture<Principal>> renewal =
             () -> authenticator.submit(address, () -> authenticator.listener(listenKey, address));
         return renewal.get().thenCompose(listener -> accountEvents.subscribe(listener.accountId(),
-            new AccountReader(subscriber.session(), listenKey, event -> new Update(listenKey, event), renewal)));
+            new AccountReader(product, subscriber.session(), listenKey, event -> new Update(listenKey, event), renewal)));
     }
 
     private static boolean isKind(final String kind) {
@@ -122,16 +138,19 @@ public final class CompatibleStreams implements Streams {
     }
 
     private Instrument instrument(final String name) {
-        return catalogue.find(name.substring(0, name.indexOf('@'))).orElseThrow();
+        return product.find(catalogue, Update.shown(name.substring(0, name.indexOf('@')))).orElseThrow();
     }
 
     private String translated(final String name, final String data) {
         final Instrument instrument = instrument(name);
         final ObjectNode event = (ObjectNode) Json.tree(data);
-        event.put("s", event.path("s").asText().replace("_", ""));
+        event.put("s", MarketEndpoints.symbol(instrument));
         if (name.contains("@depth")) {
             // Strict client libraries refuse members that they do not know.
             event.remove("c");
+            if (areForFutures()) {
+                event.put("pu", event.path("U").asLong() - 1).set("T", event.path("E"));
+            }
             Spelling.levels(instrument, event.path("b"));
             Spelling.levels(instrument, event.path("a"));
             return event.put("e", "depthUpdate").toString();

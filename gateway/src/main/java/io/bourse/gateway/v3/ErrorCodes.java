@@ -33,6 +33,21 @@ final class ErrorCodes {
         return withDetail(answer, AS_OF_HEADER, error.details().get(RequestErrors.AS_OF));
     }
 
+    /** The futures API has other numbers for a few errors. */
+    static HttpAnswer answer(final RequestError error, final boolean isQuery, final Product product) {
+        if (product == Product.SPOT) {
+            return answer(error, isQuery);
+        }
+        return switch (error.code()) {
+            case TradingCode.POST_ONLY_WOULD_CROSS ->
+                of(400, -5022, "Due to the order could not be executed as maker, the Post Only order will be rejected.");
+            case TradingCode.WOULD_TRIGGER_IMMEDIATELY -> of(400, -2021, "Order would immediately trigger.");
+            case TradingCode.NOTIONAL_BELOW_MINIMUM -> of(400, -4164, error.getMessage());
+            case TradingCode.DUPLICATE_CLIENT_ORDER_ID -> of(400, -4116, "ClientOrderId is duplicated.");
+            default -> answer(error, isQuery);
+        };
+    }
+
     private static HttpAnswer withDetail(final HttpAnswer answer, final String header, final Object value) {
         return value == null ? answer : answer.with(header, value.toString());
     }
@@ -76,6 +91,16 @@ final class ErrorCodes {
             case NOT_LOWER -> of(400, -2038, reason);
             case OTHER_CLIENT_ORDER_ID -> of(400, -2039, reason);
             case UNKNOWN_ASSET -> of(400, -4018, reason);
+            case INSUFFICIENT_MARGIN -> of(400, -2019, "Margin is insufficient.");
+            case REDUCE_ONLY_REJECTED -> of(400, -2022, "ReduceOnly Order is rejected.");
+            case IN_LIQUIDATION -> of(400, -2023, "User in liquidation mode now.");
+            case POSITION_ABOVE_BRACKET -> of(400, -2027, "Exceeded the maximum allowable position at current leverage.");
+            case INVALID_LEVERAGE -> of(400, -4028, reason);
+            case POSITION_NOT_EMPTY -> of(400, -4048, reason);
+            case NO_ISOLATED_POSITION -> of(400, -4049, reason);
+            case INVALID_ORDER_FLAGS, NOT_ALLOWED_ON_PERPETUAL -> of(400, -1106, reason);
+            case FUND_IN_DEFICIT, INVALID_BRACKETS, INVALID_PRICE_TIME, MARK_CLAMP_TOO_WIDE, STALE_INDEX, TOO_MANY_POSITIONS ->
+                of(400, -2010, reason);
             case ALREADY_EXECUTED, DUPLICATE_SYMBOL, IDEMPOTENCY_MISMATCH, INVALID_AMOUNT, INVALID_CANCEL, INVALID_DEFINITION,
                 INVALID_EXPIRY, INVALID_MINIMUM_QUANTITY, INVALID_MODE, INVALID_ORDER_LIST, INVALID_PRICING, INVALID_REPLACE,
                 INVALID_SELF_TRADE_PREVENTION, INVALID_SETTING, INVALID_STATE, INVALID_TIMEOUT, LIMIT_REACHED, MALFORMED,
@@ -163,7 +188,7 @@ final class ErrorCodes {
         return of(400, -1013, "Filter failure: " + name);
     }
 
-    private static HttpAnswer of(final int status, final int code, final String text) {
+    static HttpAnswer of(final int status, final int code, final String text) {
         return HttpAnswer.json(status, Json.object("code", code, "msg", text));
     }
 }

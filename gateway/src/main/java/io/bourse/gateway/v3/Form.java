@@ -1,6 +1,7 @@
 package io.bourse.gateway.v3;
 
 import io.bourse.gateway.http.RawRequest;
+import io.bourse.gateway.request.Field;
 import io.bourse.gateway.request.Json;
 import io.bourse.gateway.request.Parameters;
 import io.bourse.gateway.request.RequestCode;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /** Form-encoded parameters of query and body. If both have one, that of the query is used. */
@@ -171,5 +173,11 @@ final class Form {
             }
         }
         return symbols;
+    }
+
+    /** A mandatory decimal above zero, in the units of a parser. */
+    long units(final String name, final ToLongFunction<String> parser) {
+        return Field.units(required(name), parser, problem -> RequestCode.BAD_NUMBER.error("The parameter '" + name + "' " +
+            problem + "."));
     }
 }

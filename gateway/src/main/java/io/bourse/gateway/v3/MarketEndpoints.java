@@ -68,8 +68,8 @@ public final class MarketEndpoints {
         endpoints.put("GET /api/v3/historicalTrades", new Endpoint(25, null, this::historicalTrades));
         endpoints.put("GET /api/v3/klines", new Endpoint(2, null, this::klines));
         endpoints.put("GET /api/v3/uiKlines", new Endpoint(2, null, this::klines));
-        // Clients also request the markets of futures and shares; there are none.
-        for (final String others : List.of("fapi/v1", "dapi/v1", "sapi/v1/equity/market")) {
+        // Clients also request the markets of inverse futures and shares; there are none.
+        for (final String others : List.of("dapi/v1", "sapi/v1/equity/market")) {
             endpoints.put("GET /" + others + "/exchangeInfo",
                 new Endpoint(1, null, call -> HttpAnswer.ok(Json.object("timezone", "UTC", "symbols", List.of()))));
         }
@@ -77,7 +77,7 @@ public final class MarketEndpoints {
 
     /** The symbol as this API writes it, without underscore. */
     static String symbol(final Instrument instrument) {
-        return instrument.symbol().replace("_", "");
+        return instrument.symbol().replace("_", "").replace(Instrument.PERPETUAL_SUFFIX, "");
     }
 
     private HttpAnswer exchangeInfo(final Call call) {
@@ -263,7 +263,7 @@ public final class MarketEndpoints {
     private HttpAnswer klines(final Call call) {
         requireUtc(call);
         final String interval = KlineInterval.parse(call.form().required("interval"), false);
-        final int limit = call.form().limit(ROWS, ROWS_MAX);
+        final int limit = call.form().limit(ROWS, call.product() == Product.SPOT ? ROWS_MAX : FuturesMarketEndpoints.CANDLES_MAX);
         final long fromMs = call.form().text("startTime") == null ? 0 : Math.max(1, call.form().timeMs("startTime", 0));
         final long toMs = Math.min(call.form().timeMs("endTime", Long.MAX_VALUE - 1), System.currentTimeMillis()) + 1;
         final Instrument instrument = instrument(call);
@@ -284,7 +284,7 @@ public final class MarketEndpoints {
             catalogue.refreshIfIncomplete();
         }
         final List<Instrument> instruments = symbols.isEmpty() ?
-            catalogue.instruments() : symbols.stream().map(symbol -> catalogue.instrument(symbol)).toList();
+            call.product().all(catalogue) : symbols.stream().map(symbol -> call.product().instrument(catalogue, symbol)).toList();
         if (call.form().text("symbol") != null) {
             requireStatus(call, instruments.getFirst());
         }
@@ -300,6 +300,6 @@ public final class MarketEndpoints {
     }
 
     private Instrument instrument(final Call call) {
-        return catalogue.instrument(call.form().required("symbol"));
+        return call.instrument(catalogue);
     }
 }

@@ -80,7 +80,7 @@ public final class OrderEndpoints {
     }
 
     private Instrument instrument(final Call call) {
-        return catalogue.instrument(call.form().required("symbol"));
+        return call.instrument(catalogue);
     }
 
     private OrderForm form(final Call call) {
@@ -113,11 +113,7 @@ public final class OrderEndpoints {
         if (!page.orders().isEmpty()) {
             return HttpAnswer.ok(OrderTexts.order(instrument, checked(page, instrument, name)));
         }
-        ReadYourWrites.await(storedOrders, page.eventSequence());
-        final History.OrderRow row = storedOrders.find(call.accountId(), name.orderId, name.clientOrderId)
-            .or(() -> storedOrders.find(call.accountId(), Spelling.orderId(name.clientOrderId), "")
-                .filter(found -> found.clientOrderId().isEmpty()))
-            .orElseThrow(() -> RequestErrors.asOf(unknown(), page));
+        final History.OrderRow row = name.stored(storedOrders, call, page);
         checkMarket(instrument, row.instrumentId());
         name.check(row.clientOrderId());
         return HttpAnswer.ok(OrderTexts.order(instrument, row));
@@ -270,8 +266,9 @@ public final class OrderEndpoints {
     }
 
     private HttpAnswer open(final Call call) {
-        final int instrumentId = call.form().text("symbol") == null ? 0 : instrument(call).instrumentId();
+        final int instrumentId = call.instrumentIdOrAll(catalogue);
         return HttpAnswer.ok(OpenOrders.all(cluster, call.accountId(), instrumentId).join().stream()
+            .filter(order -> !catalogue.requiredInstrument(order.instrumentId()).isPerpetual())
             .map(order -> OrderTexts.order(
             catalogue.requiredInstrument(order.instrumentId()), order)).toList());
     }
@@ -320,7 +317,7 @@ public final class OrderEndpoints {
     }
 
     /** How a request names an order: by its id, or if that is 0 by its client order id. Empty if that was not sent. */
-    private record Name(long orderId, String clientOrderId) {
+    record Name(long orderId, String clientOrderId) {
         static Name of(final Form form) {
             return of(form, "orderId", "origClientOrderId");
         }
@@ -344,6 +341,15 @@ public final class OrderEndpoints {
             }
             final OrderPage byId = cluster.openOrder(call.accountId(), Spelling.orderId(clientOrderId), "").join();
             return byId.orders().stream().allMatch(order -> order.terms().clientOrderId().isEmpty()) ? byId : page;
+        }
+
+        /** The order from the history, after a query has not found it open. */
+        History.OrderRow stored(final StoredOrders storedOrders, final Call call, final OrderPage page) {
+            ReadYourWrites.await(storedOrders, page.eventSequence());
+            return storedOrders.find(call.accountId(), orderId, clientOrderId)
+                .or(() -> storedOrders.find(call.accountId(), Spelling.orderId(clientOrderId), "")
+                    .filter(found -> found.clientOrderId().isEmpty()))
+                .orElseThrow(() -> RequestErrors.asOf(unknown(), page));
         }
 
         /** If both ids were sent, they must be of the same order. */

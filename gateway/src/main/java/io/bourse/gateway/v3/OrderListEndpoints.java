@@ -80,7 +80,7 @@ public final class OrderListEndpoints {
     }
 
     private Instrument instrument(final Call call) {
-        return catalogue.instrument(call.form().required("symbol"));
+        return call.instrument(catalogue);
     }
 
     /** Enters a list. The parameters of each order have a prefix, such as {@code working}. */

@@ -139,7 +139,7 @@ final class OrderTexts {
         return answer;
     }
 
-    private static String status(final OrderStatus status) {
+    static String status(final OrderStatus status) {
         return status == OrderStatus.CANCELLED ? "CANCELED" : status.name();
     }
 
@@ -178,6 +178,6 @@ final class OrderTexts {
             order.executedLots(), order.executedQuote(), status, null, order.timestampNs(), order.updatedNs(),
             new History.OrderTerms(terms.stopPriceTicks(), terms.trailingDeltaBasisPoints(), 0, terms.displayLots(),
                 terms.expireTimeNs(), terms.selfTradePrevention().name(), order.preventedLots(), order.orderListId(),
-                terms.labels()));
+                terms.labels(), terms.flags()));
     }
 }

@@ -9,7 +9,6 @@ import io.bourse.gateway.users.Users.Scope;
 import io.bourse.gateway.v3.CompatibleApi.Endpoint;
 import io.bourse.persistence.query.History;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -39,7 +38,7 @@ public final class PastEndpoints {
     }
 
     private Instrument instrument(final Call call) {
-        return catalogue.instrument(call.form().required("symbol"));
+        return call.instrument(catalogue);
     }
 
     /** Orders from an id or a time on, else the newest; always oldest first. */
@@ -57,24 +56,18 @@ public final class PastEndpoints {
     }
 
     private HttpAnswer trades(final Call call) {
-        final int limit = call.form().limit(ROWS, ROWS_MAX);
-        final boolean isFromStart = call.form().text("fromId") != null || call.form().text("startTime") != null;
-        final long fromNs = fromNs(call);
-        final long toNs = toNs(call);
-        final long orderId = call.form().number("orderId", 0);
-        final long fromId = call.form().number("fromId", 0);
         final Instrument instrument = instrument(call);
         readYourWrites.awaitAccount(call.accountId());
-        final List<Map<String, Object>> trades = new ArrayList<>();
-        for (final History.OwnTradeRow row : history.ownTrades(new History.OwnTradesQuery(call.accountId(),
-            instrument.instrumentId(), orderId, fromId, Long.MAX_VALUE, fromNs, toNs, isFromStart), limit)) {
-            if (isFromStart) {
-                trades.addLast(OrderTexts.trade(instrument, row));
-            } else {
-                trades.addFirst(OrderTexts.trade(instrument, row));
-            }
-        }
-        return HttpAnswer.ok(trades);
+        return HttpAnswer.ok(trades(history, call, instrument).stream().map(row -> OrderTexts.trade(instrument, row)).toList());
+    }
+
+    /** The caller's trades, oldest first. */
+    static List<History.OwnTradeRow> trades(final History history, final Call call, final Instrument instrument) {
+        final boolean isFromStart = call.form().text("fromId") != null || call.form().text("startTime") != null;
+        final History.OwnTradesQuery query = new History.OwnTradesQuery(call.accountId(), instrument.instrumentId(), call.form()
+            .number("orderId", 0), call.form().number("fromId", 0), Long.MAX_VALUE, fromNs(call), toNs(call), isFromStart);
+        final List<History.OwnTradeRow> rows = history.ownTrades(query, call.form().limit(ROWS, ROWS_MAX));
+        return isFromStart ? rows : rows.reversed();
     }
 
     /** Prevented matches by id, by order, or from an id on; oldest first. */

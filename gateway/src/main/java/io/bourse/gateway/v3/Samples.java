@@ -28,18 +28,22 @@ final class Samples {
             return Sample.of(() -> top(instrument, levels));
         }
         return Sample.of(switch (kind) {
-            case "bookTicker" -> () -> best(instrument);
+            case "bookTicker" -> () -> instrument.isPerpetual() ? stamped("bookTicker", best(instrument)) : best(instrument);
             case "avgPrice" -> () -> average(instrument);
             default -> () -> ticker(instrument, kind);
         });
     }
 
-    Sample ofAllMarkets(final String kind) {
-        return Sample.ofList(() -> catalogue.instruments().stream().map(each -> ticker(each, kind)).toList());
+    Sample ofAllMarkets(final Product product, final String kind) {
+        return Sample.ofList(() -> product.all(catalogue).stream().map(each -> ticker(each, kind)).toList());
     }
 
     private Map<String, Object> top(final Instrument instrument, final int levels) {
         final JsonNode depth = MarketEndpoints.depth(marketData, instrument, levels);
+        if (instrument.isPerpetual()) {
+            return stamped("depthUpdate", Json.object("s", MarketEndpoints.symbol(instrument), "U", depth.path("lastUpdateId"),
+                "u", depth.path("lastUpdateId"), "b", depth.path("bids"), "a", depth.path("asks")));
+        }
         return Json.object("lastUpdateId", depth.path("lastUpdateId"), "bids", depth.path("bids"), "asks", depth.path("asks"));
     }
 
@@ -83,6 +87,12 @@ final class Samples {
             event.putAll(Json.object("x", from.get("prevClosePrice"), "Q", from.get("lastQty"), "b", from.get("bidPrice"),
                 "B", from.get("bidQty"), "a", from.get("askPrice"), "A", from.get("askQty")));
         }
+        return event;
+    }
+
+    /** The events of futures have a kind and times that those of spot lack. */
+    private static Map<String, Object> stamped(final String kind, final Map<String, Object> event) {
+        event.putAll(Json.object("e", kind, "E", System.currentTimeMillis(), "T", System.currentTimeMillis()));
         return event;
     }
 }

@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.bourse.client.Asset;
 import io.bourse.client.Instrument;
 
+import java.util.concurrent.TimeUnit;
+
 /**
  * Values as published client libraries expect them. Numbers have at least eight decimals, and all prices of a market equally
  * many: clients use the text as a key, and recognize a removed level by {@link #ZERO}.
@@ -82,5 +84,9 @@ final class Spelling {
     private static int decimals(final String text) {
         final int point = text.indexOf('.');
         return point < 0 ? 0 : text.length() - point - 1;
+    }
+
+    static long ms(final long timeNs) {
+        return TimeUnit.NANOSECONDS.toMillis(timeNs);
     }
 }

@@ -67,6 +67,9 @@ final class MergedDepth implements PendingUpdates.Slot {
             put(next.get("a"), asks);
             if (merged != null) {
                 next.set("U", merged.get("U"));
+                if (merged.has("pu")) {
+                    next.set("pu", merged.get("pu"));
+                }
             }
             merged = next;
             stream = update.stream();

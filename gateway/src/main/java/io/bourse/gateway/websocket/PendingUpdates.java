@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
 final class PendingUpdates {
     private static final String CLOSED_BAR = "\"x\":true";
     /** Kinds of which only the newest update is kept: statistics, the best prices, the top of a book. */
-    private static final Pattern LATEST = Pattern.compile("ticker.*|market|miniTicker|bookTicker|avgPrice|depth[0-9]+");
+    private static final Pattern LATEST =
+        Pattern.compile("ticker.*|market|mark|markPrice|miniTicker|bookTicker|avgPrice|depth[0-9]+");
 
     private final Map<String, Slot> slots = new LinkedHashMap<>();
     private int byteCount;

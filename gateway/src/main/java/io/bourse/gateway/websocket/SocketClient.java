@@ -8,5 +8,5 @@ package io.bourse.gateway.websocket;
  * @param isForwarded     whether a proxy has forwarded the request
  * @param wantsRateLimits false if the URL has {@code returnRateLimits=false}
  */
-public record SocketClient(String address, String network, boolean isForwarded, boolean wantsRateLimits) {
+public record SocketClient(String address, String network, boolean isForwarded, boolean wantsRateLimits, boolean isForFutures) {
 }

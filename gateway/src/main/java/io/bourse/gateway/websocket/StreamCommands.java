@@ -31,7 +31,8 @@ import java.util.function.Supplier;
  */
 final class StreamCommands extends SessionCommands {
     private static final String KNOWN =
-        "Valid streams are depth, depth_100ms, depth_1s, trade, ticker, bookTicker, market and kline_<interval> of a market, " +
+        "Valid streams are depth, depth_100ms, depth_1s, trade, ticker, bookTicker, market, mark, liquidation and " +
+        "kline_<interval> of a market, " +
             "and user after AUTH.";
     private static final String COMBINED = "combined";
     private static final String NEXT_REPORT = "next_report";
@@ -119,7 +120,7 @@ final class StreamCommands extends SessionCommands {
                 session().unsubscribe(names(message).stream().map(this::canonical).toList());
                 succeed(null, id);
             }
-            case "LIST", "LIST_SUBSCRIPTIONS" -> succeed(List.copyOf(session().subscriptions()), id);
+            case "LIST", "LIST_SUBSCRIPTIONS" -> succeed(session().subscriptions().stream().map(Update::shown).toList(), id);
             case "SET_PROPERTY" -> {
                 if (!(message.get("params") instanceof final List<?> params) || params.size() != 2 ||
                     !COMBINED.equals(params.getFirst()) || !(params.getLast() instanceof final Boolean isCombined)) {
@@ -218,7 +219,7 @@ final class StreamCommands extends SessionCommands {
     }
 
     private CompletableFuture<Void> subscribe(final String stream, final long nextReport) {
-        return streamsOf(stream).orElseThrow()
+        return streamsOf(Update.shown(stream)).orElseThrow()
             .subscribe(stream, new Streams.Subscriber(session(), client, principal, principalRenewal, nextReport));
     }
 

@@ -29,4 +29,9 @@ public interface Streams {
         /** In place of a report number: only reports that happen from now on. */
         public static final long NEW_REPORTS = 0;
     }
+
+    /** Whether they are served at the paths of Binance's futures instead of the others. */
+    default boolean areForFutures() {
+        return false;
+    }
 }

@@ -7,6 +7,9 @@ import java.nio.charset.StandardCharsets;
 
 /** An immutable frame of a stream, shared by all its readers. */
 public final class Update {
+    /** Binance gives the streams of spot and futures the same names. Within the gateway, those of futures begin with this. */
+    public static final String FUTURES = "futures:";
+
     private final String stream;
     private final String data;
     private final byte[] frame;
@@ -19,7 +22,7 @@ public final class Update {
      * @param data   JSON of the frame's data
      */
     public Update(final String stream, final String data) {
-        this(stream, "{\"stream\":\"" + stream + "\",\"data\":", data);
+        this(stream, "{\"stream\":\"" + shown(stream) + "\",\"data\":", data);
     }
 
     private Update(final String stream, final String prefix, final String data) {
@@ -54,5 +57,10 @@ public final class Update {
     /** Only the data, without the name of the stream. */
     ByteBuf bare() {
         return Unpooled.wrappedBuffer(frame, dataOffset, frame.length - dataOffset - 1);
+    }
+
+    /** The name of a stream for clients. */
+    public static String shown(final String stream) {
+        return stream.startsWith(FUTURES) ? stream.substring(FUTURES.length()) : stream;
     }
 }

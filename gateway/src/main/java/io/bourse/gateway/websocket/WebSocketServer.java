@@ -35,6 +35,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
 
 /**
  * Upgrades connections to {@code /ws} and, for published client libraries, to {@code /ws/<streams>}, {@code /stream} and
@@ -43,6 +44,8 @@ import java.util.function.BooleanSupplier;
 public final class WebSocketServer implements WebSocketUpgrade, AutoCloseable {
     private static final String API_PATH = "/ws-api/v3";
     private static final String WRAPPED_PATH = "/stream";
+    private static final String FUTURES_API_PATH = "/ws-fapi/v1";
+    private static final Pattern FUTURES_PREFIX = Pattern.compile("^/(public|market|private)(?=/ws(/|$)|/stream$)");
     private static final String VERSION = "13";
     private static final int KEY_LENGTH = 24;
     private static final WebSocketDecoderConfig CONFIG = WebSocketDecoderConfig.newBuilder()
@@ -88,7 +91,7 @@ public final class WebSocketServer implements WebSocketUpgrade, AutoCloseable {
 
     @Override
     public boolean isUpgrade(final RawRequest request) {
-        final String path = request.path();
+        final String path = path(request);
         // The front end of the original system connects to the root path, which is also the path of the web page.
         return "/".equals(path) && request.headers().containsValue("Upgrade", "websocket", true) ||
             "/ws".equals(path) || path.startsWith("/ws/") || WRAPPED_PATH.equals(path) || API_PATH.equals(path);
@@ -134,7 +137,7 @@ public final class WebSocketServer implements WebSocketUpgrade, AutoCloseable {
     @Override
     public void upgrade(final ChannelHandlerContext context, final RawRequest request) {
         final Channel channel = context.channel();
-        final CompletableFuture<Void> lookUp = StreamCommands.lookUp(catalogue, protocols, names(request));
+        final CompletableFuture<Void> lookUp = StreamCommands.lookUp(catalogue, protocols(request), names(request));
         if (lookUp.isDone()) {
             open(channel, request);
             return;
@@ -151,13 +154,13 @@ public final class WebSocketServer implements WebSocketUpgrade, AutoCloseable {
         final ChannelPipeline pipeline = channel.pipeline();
         final FullHttpRequest upgrade = new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, request.target(),
             Unpooled.EMPTY_BUFFER, request.headers(), EmptyHttpHeaders.INSTANCE);
-        final String path = request.path();
+        final String path = path(request);
         final WebSocketSession session = new WebSocketSession(channel, hub.fanout(channel.eventLoop()),
             WRAPPED_PATH.equals(path) || API_PATH.equals(path), isInMicroseconds(request));
         sessions.add(session);
         channel.closeFuture().addListener(closed -> sessions.remove(session));
         final SocketClient client = new SocketClient(request.remoteAddress(), request.network(), request.isForwarded(),
-            !List.of(request.query().split("&")).contains("returnRateLimits=false"));
+            !List.of(request.query().split("&")).contains("returnRateLimits=false"), isForFutures(request));
         final ChannelHandler frames = new FrameAssembler(session);
         pipeline.addLast("frames", frames);
         for (final String name : HttpServer.HANDLERS) {
@@ -165,7 +168,7 @@ public final class WebSocketServer implements WebSocketUpgrade, AutoCloseable {
         }
         channel.config().setAutoRead(true);
         session.onOpen(API_PATH.equals(path) ? api.apply(session, client) :
-            new StreamCommands(session, catalogue, authenticator, protocols, client, names(request)));
+            new StreamCommands(session, catalogue, authenticator, protocols(request), client, names(request)));
         // Last, because bytes that came with the request are decoded as frames at once.
         new WebSocketServerHandshaker13(null, null, CONFIG)
             .handshake(channel, upgrade, EmptyHttpHeaders.INSTANCE, channel.newPromise())
@@ -186,9 +189,24 @@ public final class WebSocketServer implements WebSocketUpgrade, AutoCloseable {
 
     /** The stream names in the URL: {@code /ws/a/b} or {@code /stream?streams=a/b}. */
     private static List<String> names(final RawRequest request) {
-        final String text = WRAPPED_PATH.equals(request.path()) ? parameter(request, "streams", "") :
-            request.path().substring(Math.min("/ws/".length(), request.path().length()));
-        return Arrays.stream(text.replaceAll("(?i)%40", "@").replaceAll("(?i)%2F", "/").replace("%21", "!").split("/"))
+        final String text = WRAPPED_PATH.equals(path(request)) ? parameter(request, "streams", "") :
+            path(request).substring(Math.min("/ws/".length(), path(request).length()));
+        final String listenKey = isForFutures(request) ? parameter(request, "listenKey", "") : "";
+        return Arrays.stream((text + '/' + listenKey).replaceAll("(?i)%40", "@").replaceAll("(?i)%2F", "/").replace("%21", "!")
+            .split("/"))
             .filter(name -> !name.isEmpty()).distinct().limit(WebSocketLimits.SUBSCRIPTIONS_MAX).toList();
+    }
+
+    private List<Streams> protocols(final RawRequest request) {
+        return protocols.stream().filter(it -> it.areForFutures() == isForFutures(request)).toList();
+    }
+
+    private static boolean isForFutures(final RawRequest request) {
+        return !path(request).equals(request.path());
+    }
+
+    /** The path of a request. For one of futures, it is the path that has the same form for spot. */
+    private static String path(final RawRequest request) {
+        return FUTURES_API_PATH.equals(request.path()) ? API_PATH : FUTURES_PREFIX.matcher(request.path()).replaceFirst("");
     }
 }

@@ -5,22 +5,29 @@ import io.bourse.persistence.database.AccountTable;
 import io.bourse.persistence.database.Postgres;
 import io.bourse.persistence.query.Consistency;
 import org.jooq.DSLContext;
+import org.jooq.Field;
 import org.jooq.Record3;
 import org.jooq.ResultQuery;
 import org.jooq.exception.DataAccessException;
 import org.jooq.impl.DSL;
 
+import java.math.BigDecimal;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 import static io.bourse.persistence.jooq.Tables.ARCHIVED_TRADES;
 import static io.bourse.persistence.jooq.Tables.ASSETS;
 import static io.bourse.persistence.jooq.Tables.BALANCES;
+import static io.bourse.persistence.jooq.Tables.FUTURES_ENTRIES;
+import static io.bourse.persistence.jooq.Tables.FUTURES_WALLETS;
+import static io.bourse.persistence.jooq.Tables.MONTHS;
 import static io.bourse.persistence.jooq.Tables.ORDERS;
+import static io.bourse.persistence.jooq.Tables.POSITIONS;
 import static io.bourse.persistence.jooq.Tables.TRADES;
 import static io.bourse.persistence.jooq.Tables.WALLET_STATEMENTS;
 import static io.bourse.persistence.jooq.enums.OrderStatus.NEW;
@@ -37,7 +44,7 @@ import static io.bourse.persistence.jooq.enums.OrderStatus.PARTIALLY_FILLED;
  */
 public record StoredState(
     Consistency consistency, Columns balances, Columns openOrders, Map<Integer, Trades> trades,
-    Map<Row.Statement, Integer> statements) {
+    Map<Row.Statement, Integer> statements, Futures futures) {
     private static final int FETCH_ROWS = 10_000;
     private static final int PARALLEL_WORKERS = 2;
 
@@ -62,6 +69,11 @@ public record StoredState(
         /** Returns a value; rows and columns are numbered from 0. */
         public long get(final int row, final int column) {
             return columns[column][row];
+        }
+
+        /** All values of a row. */
+        public List<Long> row(final int row) {
+            return Arrays.stream(columns).map(column -> column[row]).toList();
         }
 
         /** Returns the row with this value in the first column, by which the rows must be sorted; negative if there is none. */
@@ -116,9 +128,29 @@ public record StoredState(
             return new StoredState(Consistency.read(dsl), balances, openOrders, trades,
                 dsl.select(WALLET_STATEMENTS.fields()).select(ASSETS.DECIMALS).from(WALLET_STATEMENTS)
                     .join(ASSETS).on(ASSETS.SYMBOL.eq(WALLET_STATEMENTS.ASSET))
-                    .fetchMap(row -> AccountTable.read(Row.Statement.class, row), row -> row.get(ASSETS.DECIMALS, int.class)));
+                    .fetchMap(row -> AccountTable.read(Row.Statement.class, row), row -> row.get(ASSETS.DECIMALS, int.class)),
+                futures(dsl));
         } catch (final DataAccessException failure) {
             throw Postgres.plain(failure);
         }
+    }
+
+    /**
+     * The rows of the tables futures_wallets and positions that are not empty.
+     *
+     * @param booked account, asset and the sum of its futures ledger; null if a month of the ledger is archived
+     */
+    public record Futures(Columns wallets, Columns positions, Columns booked) {
+    }
+
+    private static Futures futures(final DSLContext dsl) throws SQLException {
+        final Field<BigDecimal> booked = DSL.sum(FUTURES_ENTRIES.AMOUNT.minus(FUTURES_ENTRIES.FEE));
+        return new Futures(
+            Columns.read(dsl.selectFrom(FUTURES_WALLETS).where(FUTURES_WALLETS.BALANCE.ne(0L))),
+            Columns.read(dsl.selectFrom(POSITIONS).where(POSITIONS.LOTS.ne(0L).or(POSITIONS.COST.ne(0L))
+                .or(POSITIONS.ISOLATED_BALANCE.ne(0L)))),
+            dsl.fetchExists(MONTHS, MONTHS.IS_ARCHIVED.isTrue()) ? null : Columns.read(dsl
+                .select(FUTURES_ENTRIES.ACCOUNT_ID, FUTURES_ENTRIES.ASSET_ID, booked).from(FUTURES_ENTRIES)
+                .groupBy(FUTURES_ENTRIES.ACCOUNT_ID, FUTURES_ENTRIES.ASSET_ID).having(booked.ne(BigDecimal.ZERO))));
     }
 }

@@ -12,6 +12,7 @@ import io.bourse.persistence.jooq.enums.TransferStatus;
 import io.bourse.persistence.jooq.tables.records.LedgerEntriesRecord;
 import io.bourse.persistence.jooq.tables.records.TransfersRecord;
 import io.bourse.schema.OrderStatus;
+import io.bourse.wire.OrderFlag;
 import io.bourse.wire.OrderLabel;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
@@ -30,6 +31,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
@@ -84,7 +86,7 @@ public final class History implements AutoCloseable {
      */
     public record OrderTerms(
         long stopPriceTicks, int trailingDeltaBasisPoints, long triggeredNs, long displayLots, long expireTimeNs,
-        String selfTradePrevention, long preventedLots, long orderListId, Map<OrderLabel, Long> labels) {
+        String selfTradePrevention, long preventedLots, long orderListId, Map<OrderLabel, Long> labels, Set<OrderFlag> flags) {
     }
 
     /**
@@ -266,6 +268,11 @@ public final class History implements AutoCloseable {
     /** Orders and order lists. */
     public OrderHistory orders() {
         return new OrderHistory(dsl);
+    }
+
+    /** The past of perpetuals. */
+    public FuturesHistory futures() {
+        return new FuturesHistory(dsl);
     }
 
     /** Creates the locks of one gateway, which the caller closes. Does not connect yet. */

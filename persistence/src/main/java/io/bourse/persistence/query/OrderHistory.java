@@ -10,6 +10,7 @@ import io.bourse.persistence.query.History.OrderListRow;
 import io.bourse.persistence.query.History.OrderRow;
 import io.bourse.persistence.query.History.OrderTerms;
 import io.bourse.schema.OrderStatus;
+import io.bourse.wire.OrderFlag;
 import io.bourse.wire.OrderLabel;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
@@ -126,6 +127,13 @@ public final class OrderHistory implements StoredOrders {
     public List<OrderRow> inOrder(
         final long accountId, final int instrumentId, final long fromOrderId, final long fromNs, final long toNs,
         final boolean isOldest, final int limit) {
+        return inOrder(accountId, instrumentId, fromOrderId, fromNs, toNs, isOldest, limit, false);
+    }
+
+    /** The same, or only the stops among them. */
+    public List<OrderRow> inOrder(
+        final long accountId, final int instrumentId, final long fromOrderId, final long fromNs, final long toNs,
+        final boolean isOldest, final int limit, final boolean onlyStops) {
         final long fromId = fromNs <= 0 ? fromOrderId : Math.max(fromOrderId, firstOrderId(fromNs));
         final long behindId = toNs == Long.MAX_VALUE ? Long.MAX_VALUE : firstOrderId(toNs + 1);
         final List<OrderRow> rows = dsl.selectFrom(ORDERS)
@@ -133,6 +141,7 @@ public final class OrderHistory implements StoredOrders {
             .and(ORDERS.INSTRUMENT_ID.eq(instrumentId))
             .and(ORDERS.ORDER_ID.ge(fromId))
             .and(ORDERS.ORDER_ID.lt(behindId))
+            .and(onlyStops ? ORDERS.STOP_PRICE_TICKS.ne(0L) : DSL.noCondition())
             .orderBy(isOldest ? ORDERS.ORDER_ID.asc() : ORDERS.ORDER_ID.desc())
             .limit(bounded(limit))
             .fetch(OrderHistory::orderRow);
@@ -204,6 +213,7 @@ public final class OrderHistory implements StoredOrders {
             new OrderTerms(row.getStopPriceTicks(), row.getTrailingDeltaBasisPoints(), row.getTriggeredNs(),
                 row.getDisplayLots(), row.getExpireTimeNs(), row.getSelfTradePrevention().getLiteral(),
                 row.getPreventedLots(), row.getOrderListId() == null ? 0 : row.getOrderListId(),
-                OrderLabel.read(label -> Objects.requireNonNullElse(row.get(LabelColumns.of(label)), 0L))));
+                OrderLabel.read(label -> Objects.requireNonNullElse(row.get(LabelColumns.of(label)), 0L)),
+                OrderFlag.of(Objects.requireNonNullElse(row.getFlags(), 0L))));
     }
 }

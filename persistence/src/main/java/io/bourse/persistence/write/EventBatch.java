@@ -14,11 +14,13 @@ import io.bourse.schema.CommandResultDecoder;
 import io.bourse.schema.DeadManTimerSetDecoder;
 import io.bourse.schema.DepositAppliedDecoder;
 import io.bourse.schema.FeeRatesChangedDecoder;
+import io.bourse.schema.FundingRoundDecoder;
 import io.bourse.schema.GatewayLoggedOnDecoder;
 import io.bourse.schema.InstrumentChangedDecoder;
 import io.bourse.schema.InstrumentDefinedDecoder;
 import io.bourse.schema.InstrumentRemovedDecoder;
 import io.bourse.schema.InstrumentStateChangedDecoder;
+import io.bourse.schema.MarkSetDecoder;
 import io.bourse.schema.MarketSnapshotAssetDecoder;
 import io.bourse.schema.MarketSnapshotBeginDecoder;
 import io.bourse.schema.MarketSnapshotEndDecoder;
@@ -34,6 +36,7 @@ import io.bourse.schema.OrderExpiredDecoder;
 import io.bourse.schema.OrderListAcceptedDecoder;
 import io.bourse.schema.OrderRecordDecoder;
 import io.bourse.schema.OrderTriggeredDecoder;
+import io.bourse.schema.PositionChangedDecoder;
 import io.bourse.schema.PreventedMatchDecoder;
 import io.bourse.schema.QuoteRejectedDecoder;
 import io.bourse.schema.RowChangedDecoder;
@@ -95,6 +98,8 @@ final class EventBatch implements RecordHandler {
     private final TradeRows trades = new TradeRows();
     private final PreventedMatchRows preventedMatches = new PreventedMatchRows();
     private final AccountChanges accounts = new AccountChanges();
+    private final FuturesChanges futures = new FuturesChanges();
+    private final PositionChangedDecoder positionChanged = new PositionChangedDecoder();
     private final BalanceChanges balances;
     private EventCheckpoint from = new EventCheckpoint();
     private final EventCheckpoint to = new EventCheckpoint();
@@ -121,6 +126,7 @@ final class EventBatch implements RecordHandler {
         preventedMatches.clear();
         balances.clear();
         accounts.clear();
+        futures.clear();
         completeUntilNs = 0;
         size = 0;
         endsCommand = false;
@@ -224,6 +230,7 @@ final class EventBatch implements RecordHandler {
         preventedMatches.write(connection);
         balances.write(connection, dsl);
         accounts.write(dsl);
+        futures.write(connection, dsl);
     }
 
     private void check(
@@ -282,6 +289,11 @@ final class EventBatch implements RecordHandler {
                 endsCommand = true;
             }
             case RowChangedDecoder.TEMPLATE_ID -> accounts.onEvent(buffer, offset);
+            case PositionChangedDecoder.TEMPLATE_ID -> futures.onPosition(positionChanged.wrap(buffer, block, blockLength,
+                version));
+            case MarkSetDecoder.TEMPLATE_ID -> futures.onMark(new MarkSetDecoder().wrap(buffer, block, blockLength, version));
+            case FundingRoundDecoder.TEMPLATE_ID -> futures.onRound(new FundingRoundDecoder().wrap(buffer, block, blockLength,
+                version));
             case GatewayLoggedOnDecoder.TEMPLATE_ID -> endsCommand = true;
             case BookDeltaDecoder.TEMPLATE_ID, AuctionIndicatedDecoder.TEMPLATE_ID -> { /* depth is market-data's */ }
             default -> applyRare(buffer, block, eventSequence, timestampNs);

@@ -49,10 +49,12 @@ import static io.bourse.persistence.jooq.Tables.ASSETS;
 import static io.bourse.persistence.jooq.Tables.BALANCES;
 import static io.bourse.persistence.jooq.Tables.BLOCKED_SESSIONS;
 import static io.bourse.persistence.jooq.Tables.FEE_RATES;
+import static io.bourse.persistence.jooq.Tables.FUTURES_WALLETS;
 import static io.bourse.persistence.jooq.Tables.INSTRUMENTS;
 import static io.bourse.persistence.jooq.Tables.MONTHS;
 import static io.bourse.persistence.jooq.Tables.ORDERS;
 import static io.bourse.persistence.jooq.Tables.ORDER_LISTS;
+import static io.bourse.persistence.jooq.Tables.POSITIONS;
 import static io.bourse.persistence.jooq.Tables.TRANSFERS;
 
 /**
@@ -152,6 +154,18 @@ public final class FirstState {
                 // No table has them.
             }
         }
+    }
+
+    /** Adds a futures wallet. */
+    public void onFuturesWallet(final long accountId, final int assetId, final long balance) {
+        add(FUTURES_WALLETS, null, "account_id", accountId, "asset_id", assetId, "balance", balance);
+    }
+
+    /** Adds a position or an insurance fund. */
+    public void onPosition(
+        final long accountId, final int instrumentId, final long lots, final long cost, final long isolatedBalance) {
+        add(POSITIONS, null, "account_id", accountId, "instrument_id", instrumentId, "lots", lots, "cost", cost,
+            "isolated_balance", isolatedBalance);
     }
 
     private void asset(final Fields it) {

@@ -37,6 +37,7 @@ final class OrderChange {
     long orderListId;
     boolean cancelOnDisconnect;
     Map<OrderLabel, Long> labels;
+    int flags;
     long executedLots;
     long executedQuote;
     long preventedLots;

@@ -87,6 +87,7 @@ final class OrderChanges {
             change.orderListId = event.orderListId();
         }
         change.labels = LabelTail.of(event);
+        change.flags = LabelTail.flags(event);
     }
 
     private OrderChange begin(final long orderId, final long priceTicks, final long quantityLots, final long timestampNs) {

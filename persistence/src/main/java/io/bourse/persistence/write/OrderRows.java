@@ -22,7 +22,7 @@ final class OrderRows {
         ORDERS.CLOSE_REASON, ORDERS.TIMESTAMP_NS, ORDERS.UPDATED_NS, ORDERS.ENTRY_PRICE_TICKS, ORDERS.ENTRY_QUANTITY_LOTS);
     private static final List<TableField<?, ?>> RARE = List.of(
         ORDERS.STOP_PRICE_TICKS, ORDERS.TRAILING_DELTA_BASIS_POINTS, ORDERS.TRIGGERED_NS, ORDERS.DISPLAY_LOTS,
-        ORDERS.EXPIRE_TIME_NS, ORDERS.ORDER_LIST_ID, ORDERS.PREVENTED_LOTS);
+        ORDERS.EXPIRE_TIME_NS, ORDERS.ORDER_LIST_ID, ORDERS.PREVENTED_LOTS, ORDERS.FLAGS);
 
     private final CopyRows plain = new CopyRows(COMMON.toArray(TableField<?, ?>[]::new));
     private final CopyRows complete = new CopyRows(Stream.of(COMMON, RARE, LABELS.stream().map(LabelColumns::of).toList())
@@ -35,14 +35,15 @@ final class OrderRows {
 
     void add(final OrderChange order) {
         final long rareTerms = order.stopPriceTicks | order.trailingDeltaBasisPoints | order.triggeredNs | order.displayLots |
-            order.expireTimeNs | order.orderListId | order.preventedLots;
+            order.expireTimeNs | order.orderListId | order.preventedLots | order.flags;
         if (rareTerms == 0 && order.labels.isEmpty()) {
             putCommon(plain, order);
             return;
         }
         putCommon(complete, order);
         complete.putLong(order.stopPriceTicks).putInt(order.trailingDeltaBasisPoints).putLong(order.triggeredNs)
-            .putLong(order.displayLots).putLong(order.expireTimeNs).putLongOrNull(order.orderListId).putLong(order.preventedLots);
+            .putLong(order.displayLots).putLong(order.expireTimeNs).putLongOrNull(order.orderListId).putLong(order.preventedLots)
+            .putLongOrNull(order.flags);
         LABELS.forEach(label -> complete.putLongOrNull(order.labels.getOrDefault(label, 0L)));
     }
 

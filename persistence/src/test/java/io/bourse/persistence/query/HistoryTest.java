@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -110,7 +111,7 @@ class HistoryTest {
 
         assertEquals(new OrderRow(5, "run7-m1", 1, 1, "BUY", "LIMIT", "GTC", 98, 5, 0, 3, 2940, OrderStatus.CANCELLED,
             "CANCEL_ALL",
-            TIME_NS + 1, TIME_NS + 1, new History.OrderTerms(0, 0, 0, 0, 0, "NONE", 0, 0, Map.of())), order);
+            TIME_NS + 1, TIME_NS + 1, new History.OrderTerms(0, 0, 0, 0, 0, "NONE", 0, 0, Map.of(), Set.of())), order);
     }
 
     @Test

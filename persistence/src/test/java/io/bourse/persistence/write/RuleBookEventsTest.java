@@ -17,6 +17,7 @@ import java.sql.SQLException;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
@@ -53,7 +54,7 @@ class RuleBookEventsTest {
 
         assertStop("STOP_LOSS_LIMIT,GTD,15021," + (TIME_NS + 500) + ",1," + (TIME_NS + 1) + ",DECREMENT,99,t,NEW", 1);
         try (History history = new History(database, InstantSource.system())) {
-            assertEquals(new History.OrderTerms(15_021, 0, TIME_NS + 500, 1, TIME_NS + 1, "DECREMENT", 0, 0, Map.of()),
+            assertEquals(new History.OrderTerms(15_021, 0, TIME_NS + 500, 1, TIME_NS + 1, "DECREMENT", 0, 0, Map.of(), Set.of()),
                 history.orders().find(1, 1, null).orElseThrow().terms());
         }
         assertRow("150.210000,0.001000000",

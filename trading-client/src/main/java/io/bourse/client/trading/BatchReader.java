@@ -62,6 +62,12 @@ public final class BatchReader {
             group.offset() + group.encodedLength() + index * group.blockLength(), length);
         // The entries of an older version lack the last fields.
         frame.setMemory(BLOCK + PREFIX_LENGTH + length, entryEnd - PREFIX_LENGTH - length, (byte) 0);
+        if (blockLength > entryEnd + Long.BYTES) {
+            // The flags of an order follow the deadline, which its entry does not have.
+            final boolean hasFlags = batchHeader.version() >= NewOrderEncoder.flagsSinceVersion();
+            final int offset = group.offset() + group.encodedLength() + index * group.blockLength() + length;
+            frame.putByte(BLOCK + NewOrderEncoder.flagsEncodingOffset(), hasFlags ? group.buffer().getByte(offset) : 0);
+        }
         return frame;
     }
 

@@ -7,5 +7,11 @@ public enum Query {
     /** All balances of the account, see {@link TradingListener#onBalance}. */
     BALANCES,
     /** All instruments, see {@link TradingListener#onInstrument}. From then on, changes of their state are sent, too. */
-    INSTRUMENTS
+    INSTRUMENTS,
+    /**
+     * All futures wallets and positions, and then their changes. It is repeated after each logon, because changes may be missed.
+     */
+    POSITIONS,
+    /** The instruments of all perpetuals, and then their mark prices. It is repeated after each logon. */
+    PERPETUALS
 }

@@ -2,9 +2,11 @@ package io.bourse.client.trading;
 
 import io.bourse.trading.BalanceDecoder;
 import io.bourse.trading.FillDecoder;
+import io.bourse.trading.FuturesWalletDecoder;
 import io.bourse.trading.InstrumentDecoder;
 import io.bourse.trading.InstrumentRulesDecoder;
 import io.bourse.trading.InstrumentStatusDecoder;
+import io.bourse.trading.MarkPriceDecoder;
 import io.bourse.trading.MatchPreventedDecoder;
 import io.bourse.trading.MessageHeaderDecoder;
 import io.bourse.trading.OpenOrderDecoder;
@@ -12,6 +14,8 @@ import io.bourse.trading.OrderAcceptedDecoder;
 import io.bourse.trading.OrderAmendedDecoder;
 import io.bourse.trading.OrderClosedDecoder;
 import io.bourse.trading.OrderTriggeredDecoder;
+import io.bourse.trading.PositionDecoder;
+import io.bourse.trading.PositionUpdateDecoder;
 import io.bourse.trading.QuoteRejectedDecoder;
 import org.agrona.DirectBuffer;
 
@@ -31,6 +35,10 @@ final class ReportAdapter {
     private final QuoteRejectedDecoder rejected = new QuoteRejectedDecoder();
     private final OpenOrderDecoder openOrder = new OpenOrderDecoder();
     private final BalanceDecoder balance = new BalanceDecoder();
+    private final FuturesWalletDecoder wallet = new FuturesWalletDecoder();
+    private final PositionDecoder position = new PositionDecoder();
+    private final PositionUpdateDecoder update = new PositionUpdateDecoder();
+    private final MarkPriceDecoder mark = new MarkPriceDecoder();
     private final InstrumentDecoder instrument = new InstrumentDecoder();
     private final InstrumentStatusDecoder status = new InstrumentStatusDecoder();
     private final InstrumentRulesDecoder rules = new InstrumentRulesDecoder();
@@ -66,6 +74,11 @@ final class ReportAdapter {
                 listener.onInstrumentStatus(status.wrapAndApplyHeader(buffer, offset, header));
             case InstrumentRulesDecoder.TEMPLATE_ID ->
                 listener.onInstrumentRules(rules.wrapAndApplyHeader(buffer, offset, header));
+            case FuturesWalletDecoder.TEMPLATE_ID -> listener.onFuturesWallet(wallet.wrapAndApplyHeader(buffer, offset, header));
+            case PositionDecoder.TEMPLATE_ID -> listener.onPosition(position.wrapAndApplyHeader(buffer, offset, header));
+            case PositionUpdateDecoder.TEMPLATE_ID -> listener.onPositionUpdate(update.wrapAndApplyHeader(buffer, offset,
+                header));
+            case MarkPriceDecoder.TEMPLATE_ID -> listener.onMarkPrice(mark.wrapAndApplyHeader(buffer, offset, header));
             default -> {
                 // A heartbeat, or a message of a later version.
             }

@@ -8,6 +8,8 @@ import io.bourse.trading.LogonEncoder;
 import io.bourse.trading.LogoutEncoder;
 import io.bourse.trading.MessageHeaderEncoder;
 import io.bourse.trading.OpenOrdersRequestEncoder;
+import io.bourse.trading.PerpetualsRequestEncoder;
+import io.bourse.trading.PositionsRequestEncoder;
 import io.bourse.trading.SessionCode;
 import io.bourse.trading.SubscribeEncoder;
 import io.bourse.trading.UnsubscribeEncoder;
@@ -72,6 +74,14 @@ final class SessionPublisher {
             case BALANCES -> {
                 balances.wrapAndApplyHeader(frame, HEADER, header).queryId(queryId);
                 yield send(BalancesRequestEncoder.BLOCK_LENGTH);
+            }
+            case POSITIONS -> {
+                new PositionsRequestEncoder().wrapAndApplyHeader(frame, HEADER, header).queryId(queryId);
+                yield send(PositionsRequestEncoder.BLOCK_LENGTH);
+            }
+            case PERPETUALS -> {
+                new PerpetualsRequestEncoder().wrapAndApplyHeader(frame, HEADER, header).queryId(queryId);
+                yield send(PerpetualsRequestEncoder.BLOCK_LENGTH);
             }
             case INSTRUMENTS -> {
                 instruments.wrapAndApplyHeader(frame, HEADER, header).queryId(queryId);

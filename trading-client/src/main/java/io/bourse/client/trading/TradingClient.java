@@ -6,7 +6,9 @@ import io.bourse.trading.BookDepth;
 import io.bourse.trading.CancelOrderBatchEncoder;
 import io.bourse.trading.CancelOrderEncoder;
 import io.bourse.trading.CancelOrderListEncoder;
+import io.bourse.trading.ChangeMarginEncoder;
 import io.bourse.trading.GroupSizeEncodingDecoder;
+import io.bourse.trading.MarginAction;
 import io.bourse.trading.MassCancelEncoder;
 import io.bourse.trading.MassQuoteDecoder;
 import io.bourse.trading.MassQuoteEncoder;
@@ -104,6 +106,7 @@ public final class TradingClient implements AutoCloseable {
     private final MassCancelEncoder massCancel = new MassCancelEncoder();
     private final MassQuoteEncoder massQuote = new MassQuoteEncoder();
     private final ResetProtectionEncoder resetProtection = new ResetProtectionEncoder();
+    private final ChangeMarginEncoder changeMargin = new ChangeMarginEncoder();
     private final NewOrderListEncoder newOrderList = new NewOrderListEncoder();
     private final CancelOrderListEncoder cancelOrderList = new CancelOrderListEncoder();
     private final NewOrderBatchEncoder newOrderBatch = new NewOrderBatchEncoder();
@@ -202,6 +205,12 @@ public final class TradingClient implements AutoCloseable {
         return resetProtection.wrapAndApplyHeader(requestFrame, HEADER, headerEncoder);
     }
 
+    /** Prepares a change of the leverage, the margin mode or the money of a perpetual. */
+    public ChangeMarginEncoder changeMargin() {
+        prepare(ChangeMarginEncoder.BLOCK_LENGTH, ChangeMarginEncoder.deadlineNsEncodingOffset());
+        return changeMargin.wrapAndApplyHeader(requestFrame, HEADER, headerEncoder).action(MarginAction.NULL_VAL);
+    }
+
     /**
      * Prepares orders that depend on each other: two for OCO and OTO, three for OTOCO. All are entered, or none. Set at least
      * side, type, time in force and quantity of each, then call {@link #send}. A profit target with a stop:
@@ -277,14 +286,14 @@ public final class TradingClient implements AutoCloseable {
         if (!isLoggedOn()) {
             return NOT_LOGGED_ON;
         }
-        final boolean hasDeadline = deadlineNs() != 0;
-        if (!session.gatewayHasVersion4() && (hasDeadline || templateId() == AmendOrderBatchEncoder.TEMPLATE_ID)) {
+        final boolean needsRelease010 = deadlineNs() != 0 || isForPerpetuals();
+        if (!session.gatewayIsOfRelease010() && (needsRelease010 || templateId() == AmendOrderBatchEncoder.TEMPLATE_ID)) {
             return NOT_SUPPORTED;
         }
         final long request = session.nextRequest();
         requestFrame.putLong(REQUEST_NUMBER, request, ByteOrder.LITTLE_ENDIAN);
         requestFrame.putLong(SEND_TIME, nowNs, ByteOrder.LITTLE_ENDIAN);
-        if (!session.send(requestFrame, requestLength, hasDeadline)) {
+        if (!session.send(requestFrame, requestLength, needsRelease010)) {
             return BACK_PRESSURED;
         }
         requestLength = 0;
@@ -419,5 +428,24 @@ public final class TradingClient implements AutoCloseable {
     private void setLength(final int length) {
         requestLength = BLOCK + length;
         requestFrame.putShort(0, (short) (requestLength - HEADER), ByteOrder.LITTLE_ENDIAN);
+    }
+
+    private boolean isForPerpetuals() {
+        return switch (templateId()) {
+            case ChangeMarginEncoder.TEMPLATE_ID -> true;
+            case NewOrderEncoder.TEMPLATE_ID -> requestFrame.getByte(BLOCK + NewOrderEncoder.flagsEncodingOffset()) != 0;
+            case ReplaceOrderEncoder.TEMPLATE_ID -> requestFrame.getByte(BLOCK + ReplaceOrderEncoder.flagsEncodingOffset()) != 0;
+            case NewOrderBatchEncoder.TEMPLATE_ID -> batchHasFlags();
+            default -> false;
+        };
+    }
+
+    private boolean batchHasFlags() {
+        final int first = group.offset() + group.encodedLength() + NewOrderBatchEncoder.OrdersEncoder.flagsEncodingOffset();
+        int flags = 0;
+        for (int i = 0; i < group.numInGroup(); i++) {
+            flags |= requestFrame.getByte(first + i * group.blockLength());
+        }
+        return flags != 0;
     }
 }

@@ -8,16 +8,20 @@ import io.bourse.trading.BookChangeDecoder;
 import io.bourse.trading.BookLevelDecoder;
 import io.bourse.trading.BookOrderDecoder;
 import io.bourse.trading.FillDecoder;
+import io.bourse.trading.FuturesWalletDecoder;
 import io.bourse.trading.InstrumentDecoder;
 import io.bourse.trading.InstrumentRulesDecoder;
 import io.bourse.trading.InstrumentStatusDecoder;
 import io.bourse.trading.LogonAckDecoder;
+import io.bourse.trading.MarkPriceDecoder;
 import io.bourse.trading.MatchPreventedDecoder;
 import io.bourse.trading.OpenOrderDecoder;
 import io.bourse.trading.OrderAcceptedDecoder;
 import io.bourse.trading.OrderAmendedDecoder;
 import io.bourse.trading.OrderClosedDecoder;
 import io.bourse.trading.OrderTriggeredDecoder;
+import io.bourse.trading.PositionDecoder;
+import io.bourse.trading.PositionUpdateDecoder;
 import io.bourse.trading.PublicTradeDecoder;
 import io.bourse.trading.QueryDoneDecoder;
 import io.bourse.trading.QuoteRejectedDecoder;
@@ -165,5 +169,21 @@ public interface TradingListener {
 
     /** A public trade. After a loss of the connection, trades continue where they stopped. */
     default void onPublicTrade(final PublicTradeDecoder trade) {
+    }
+
+    /** A futures wallet, in response to {@link Query#POSITIONS}. */
+    default void onFuturesWallet(final FuturesWalletDecoder wallet) {
+    }
+
+    /** A position, in response to {@link Query#POSITIONS}. */
+    default void onPosition(final PositionDecoder position) {
+    }
+
+    /** A fill, funding payment, margin call or other change, after {@link Query#POSITIONS}. */
+    default void onPositionUpdate(final PositionUpdateDecoder update) {
+    }
+
+    /** The prices of a perpetual, once a second after {@link Query#PERPETUALS}. */
+    default void onMarkPrice(final MarkPriceDecoder mark) {
     }
 }

@@ -27,9 +27,11 @@ final class TradingSession {
     /** Highest request that was sent again on this connection. An earlier copy may still arrive through another gateway. */
     private long repeatedRequest;
     /** Highest request that has a deadline. */
-    private long lastRequestWithDeadline;
-    private boolean gatewayHasVersion4;
+    private long lastRequestOfRelease010;
+    private boolean gatewayIsOfRelease010;
     private int queriesWanted;
+    /** The queries that subscribe to perpetuals. */
+    private int queriesRepeated;
     private Query queryInFlight;
 
     TradingSession(
@@ -50,12 +52,12 @@ final class TradingSession {
         return nextRequest;
     }
 
-    boolean gatewayHasVersion4() {
-        return gatewayHasVersion4;
+    boolean gatewayIsOfRelease010() {
+        return gatewayIsOfRelease010;
     }
 
     /** Sends the request or batch with the number {@link #nextRequest}. Returns false if there is no room for it. */
-    boolean send(final DirectBuffer frame, final int length, final boolean hasDeadline) {
+    boolean send(final DirectBuffer frame, final int length, final boolean needsRelease010) {
         final int batchCount = batch.wrap(frame);
         final boolean hasRoom =
             batchCount == 0 ? unanswered.hasRoom(1, length) : unanswered.hasRoom(batchCount, batch.frameLength());
@@ -69,21 +71,23 @@ final class TradingSession {
         for (int i = 0; i < batchCount; i++) {
             unanswered.add(nextRequest++, batch.frame(i), batch.frameLength());
         }
-        if (hasDeadline) {
-            lastRequestWithDeadline = nextRequest - 1;
+        if (needsRelease010) {
+            lastRequestOfRelease010 = nextRequest - 1;
         }
         return true;
     }
 
     void query(final Query query) {
         queriesWanted |= 1 << query.ordinal();
+        queriesRepeated |= query.compareTo(Query.POSITIONS) >= 0 ? 1 << query.ordinal() : 0;
     }
 
     /** Sends the subscriptions and the next query. */
     void sendPending(final SessionPublisher publisher, final long nowNs) {
         subscriptions.send(publisher, nowNs);
-        if (queryInFlight == null && queriesWanted != 0) {
-            final Query query = QUERIES[Integer.numberOfTrailingZeros(queriesWanted)];
+        final int possible = gatewayIsOfRelease010 ? queriesWanted : queriesWanted & ~queriesRepeated;
+        if (queryInFlight == null && possible != 0) {
+            final Query query = QUERIES[Integer.numberOfTrailingZeros(possible)];
             if (publisher.query(query)) {
                 queryInFlight = query;
                 queriesWanted &= ~(1 << query.ordinal());
@@ -92,10 +96,10 @@ final class TradingSession {
     }
 
     void onLoggedOn(final LogonAckDecoder answer) throws IOException {
-        gatewayHasVersion4 = answer.actingVersion() >= NewOrderEncoder.deadlineNsSinceVersion();
+        gatewayIsOfRelease010 = answer.actingVersion() >= NewOrderEncoder.flagsSinceVersion();
         final long firstResent = Math.max(unanswered.oldest(), answer.lastRequest() + 1);
-        if (!gatewayHasVersion4 && lastRequestWithDeadline >= firstResent) {
-            throw new IOException("it is older than release 0.10 and would ignore the deadlines of unanswered requests");
+        if (!gatewayIsOfRelease010 && lastRequestOfRelease010 >= firstResent) {
+            throw new IOException("it is older than release 0.10 and would ignore the deadlines or flags of unanswered requests");
         }
         // Requests of an earlier run of this program may still be in transit. Their numbers are skipped.
         nextRequest = nextRequest == 0 ? answer.lastRequest() + 1 + TradingClient.UNANSWERED_MAX :
@@ -103,6 +107,7 @@ final class TradingSession {
         nextReport = answer.nextReport();
         repeatedRequest = unanswered.sendAgain(channel, answer.lastRequest());
         subscriptions.onLoggedOn();
+        queriesWanted |= queriesRepeated;
         if (queryInFlight != null) {
             query(queryInFlight);
             queryInFlight = null;

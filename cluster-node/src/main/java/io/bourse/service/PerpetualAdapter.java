@@ -1,0 +1,91 @@
+package io.bourse.service;
+
+import io.bourse.derivatives.Perpetuals;
+import io.bourse.derivatives.Terms;
+import io.bourse.engine.CommandHeader;
+import io.bourse.engine.Engine;
+import io.bourse.schema.ChangeMarginDecoder;
+import io.bourse.schema.DefineInstrumentDecoder;
+import io.bourse.schema.Id128Decoder;
+import io.bourse.schema.ListPerpetualDecoder;
+import io.bourse.schema.MarginAction;
+import io.bourse.schema.MessageHeaderDecoder;
+import io.bourse.schema.ObserveIndexDecoder;
+import io.bourse.schema.PayFundDecoder;
+import io.bourse.schema.PerpetualTermsDecoder;
+import io.bourse.schema.SetPerpetualTermsDecoder;
+import org.agrona.DirectBuffer;
+
+import java.util.UUID;
+import java.util.stream.IntStream;
+
+/** Decodes the commands of perpetuals. {@link IngressAdapter} has checked the length of the messages. */
+final class PerpetualAdapter {
+    private final MessageHeaderDecoder messageHeader = new MessageHeaderDecoder();
+    private final Engine engine;
+    private final Perpetuals perpetuals;
+
+    PerpetualAdapter(final Engine engine, final Perpetuals perpetuals) {
+        this.engine = engine;
+        this.perpetuals = perpetuals;
+    }
+
+    /** Returns false if the message is another command. */
+    boolean execute(final CommandHeader header, final DirectBuffer message) {
+        switch (header.commandTemplateId) {
+            case ChangeMarginDecoder.TEMPLATE_ID -> changeMargin(header, new ChangeMarginDecoder().wrapAndApplyHeader(message, 0,
+                messageHeader));
+            case ObserveIndexDecoder.TEMPLATE_ID -> {
+                final ObserveIndexDecoder it = new ObserveIndexDecoder().wrapAndApplyHeader(message, 0, messageHeader);
+                perpetuals.observe(header, it.instrumentId(), it.source(), it.priceTicks(), it.timeNs());
+            }
+            case ListPerpetualDecoder.TEMPLATE_ID -> {
+                final ListPerpetualDecoder it = new ListPerpetualDecoder().wrapAndApplyHeader(message, 0, messageHeader);
+                final DefineInstrumentDecoder definition = new DefineInstrumentDecoder().wrap(message,
+                    it.offset() + ListPerpetualDecoder.definitionEncodingOffset(), ListPerpetualDecoder.definitionLength(),
+                    DefineInstrumentDecoder.referenceWindowMsSinceVersion());
+                perpetuals.list(header, AccountCommandAdapter.definition(definition), terms(it.terms()));
+            }
+            case SetPerpetualTermsDecoder.TEMPLATE_ID -> {
+                final SetPerpetualTermsDecoder it = new SetPerpetualTermsDecoder().wrapAndApplyHeader(message, 0, messageHeader);
+                perpetuals.setTerms(header, it.instrumentId(), terms(it.terms()));
+            }
+            case PayFundDecoder.TEMPLATE_ID -> {
+                final PayFundDecoder it = new PayFundDecoder().wrapAndApplyHeader(message, 0, messageHeader);
+                perpetuals.payFund(header, it.instrumentId(), it.otherAccountId(), it.amount(), id(it.idempotencyId()));
+            }
+            default -> {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private void changeMargin(final CommandHeader header, final ChangeMarginDecoder it) {
+        switch (it.action()) {
+            case TRANSFER -> perpetuals.transfer(header, it.subjectId(), it.value(), id(it.idempotencyId()));
+            case SET_LEVERAGE -> perpetuals.setLeverage(header, it.subjectId(), Math.clamp(it.value(), 0, Integer.MAX_VALUE));
+            case ADJUST_ISOLATED -> perpetuals.adjustMargin(header, it.subjectId(), it.value());
+            case USE_CROSS, USE_ISOLATED -> {
+                if (it.value() == 0) {
+                    perpetuals.setMarginMode(header, it.subjectId(), it.action() == MarginAction.USE_ISOLATED);
+                } else {
+                    engine.rejectMalformed(header);
+                }
+            }
+            default -> engine.rejectMalformed(header);
+        }
+    }
+
+    /** An impossible number of brackets becomes none, which the command rejects. */
+    private static Terms terms(final PerpetualTermsDecoder it) {
+        final int count = it.bracketCount() > Terms.BRACKETS_MAX ? 0 : it.bracketCount();
+        return new Terms(term -> it.values(term.ordinal()), it::weights,
+            IntStream.range(0, count).mapToObj(i -> new Terms.Bracket(it.floors(i), it.leverages(i), it.maintenancePpms(i)))
+                .toList());
+    }
+
+    private static UUID id(final Id128Decoder id) {
+        return new UUID(id.high(), id.low());
+    }
+}

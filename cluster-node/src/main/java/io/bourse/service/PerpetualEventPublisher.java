@@ -1,0 +1,59 @@
+package io.bourse.service;
+
+import io.bourse.derivatives.MarketView;
+import io.bourse.derivatives.PerpetualListener;
+import io.bourse.derivatives.PositionChange;
+import io.bourse.schema.FundingRoundEncoder;
+import io.bourse.schema.MarkSetEncoder;
+import io.bourse.schema.PerpetualStateEncoder;
+import io.bourse.schema.PositionCause;
+import io.bourse.schema.PositionChangedEncoder;
+
+/** Encodes the events of perpetuals. */
+final class PerpetualEventPublisher implements PerpetualListener {
+    private final PositionChangedEncoder position = new PositionChangedEncoder();
+    private final MarkSetEncoder mark = new MarkSetEncoder();
+    private final FundingRoundEncoder funding = new FundingRoundEncoder();
+    private final EventFrames frames;
+
+    PerpetualEventPublisher(final EventFrames frames) {
+        this.frames = frames;
+    }
+
+    @Override
+    public void onPositionChanged(final PositionChange it) {
+        frames.head(position.wrapAndApplyHeader(frames.clear(), 0, frames.messageHeader()).header());
+        position.accountId(it.accountId).referenceId(it.referenceId).orderId(it.orderId).filledLots(it.filledLots)
+            .priceTicks(it.priceTicks).amount(it.amount).fee(it.fee).walletBalance(it.walletBalance)
+            .isolatedBalance(it.isolatedBalance).lots(it.lots).cost(it.cost).markTicks(it.markTicks).maintenance(it.maintenance)
+            .assetId(it.assetId).instrumentId(it.instrumentId).leverage(it.leverage).isIsolated(flag(it.isIsolated))
+            .cause(PositionCause.get((short) it.cause.ordinal()));
+        frames.publish();
+    }
+
+    @Override
+    public void onMark(final MarketView market) {
+        frames.head(mark.wrapAndApplyHeader(frames.clear(), 0, frames.messageHeader()).header());
+        encode(market, mark.state());
+        frames.publish();
+    }
+
+    @Override
+    public void onFundingRound(final int instrumentId, final int round, final long rate, final long markTicks) {
+        frames.head(funding.wrapAndApplyHeader(frames.clear(), 0, frames.messageHeader()).header());
+        funding.rate(rate).markTicks(markTicks).instrumentId(instrumentId).round(round);
+        frames.publish();
+    }
+
+    static void encode(final MarketView it, final PerpetualStateEncoder state) {
+        state.markTicks(it.markTicks()).indexTicks(it.indexTicks()).premium(it.rates().premium()).lastRate(it.rates().lastRate())
+            .nextRate(it.rates().nextRate()).nextRoundNs(it.rates().nextRoundNs()).openInterestLots(it.openInterestLots())
+            .fundBalance(it.fund().balance()).fundLots(it.fund().lots()).fundEquity(it.fund().equity())
+            .instrumentId(it.instrumentId()).holderCount(it.holderCount()).unsafeCount(it.unsafeCount())
+            .isStale(flag(it.isStale())).isInDeficit(flag(it.isInDeficit()));
+    }
+
+    static short flag(final boolean value) {
+        return (short) (value ? 1 : 0);
+    }
+}

@@ -1,0 +1,115 @@
+package io.bourse.service;
+
+import io.aeron.cluster.service.ClientSession;
+import io.bourse.derivatives.MarketView;
+import io.bourse.derivatives.PerpetualViews;
+import io.bourse.derivatives.Term;
+import io.bourse.derivatives.Terms;
+import io.bourse.derivatives.WalletView;
+import io.bourse.engine.Account;
+import io.bourse.engine.CommandHeader;
+import io.bourse.engine.Engine;
+import io.bourse.schema.AtRiskReplyEncoder;
+import io.bourse.schema.MessageHeaderDecoder;
+import io.bourse.schema.MessageHeaderEncoder;
+import io.bourse.schema.PerpetualReplyEncoder;
+import io.bourse.schema.PerpetualTermsEncoder;
+import io.bourse.schema.PositionsReplyEncoder;
+import io.bourse.schema.QueryPerpetualDecoder;
+import io.bourse.schema.QueryPositionsDecoder;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.util.List;
+
+/** Answers the queries about perpetuals. The limits of an account's wallets and positions let each reply fit into one message. */
+final class PerpetualReplies {
+    private static final int AT_RISK_MAX = 100;
+
+    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[Egress.MAX_LENGTH]);
+    private final MessageHeaderDecoder queryHeader = new MessageHeaderDecoder();
+    private final MessageHeaderEncoder replyHeader = new MessageHeaderEncoder();
+    private final Engine engine;
+    private final PerpetualViews views;
+    private final EventPublisher events;
+    private final Egress egress;
+
+    PerpetualReplies(final Engine engine, final PerpetualViews views, final EventPublisher events, final Egress egress) {
+        this.engine = engine;
+        this.views = views;
+        this.events = events;
+        this.egress = egress;
+    }
+
+    void positions(final ClientSession session, final CommandHeader header, final DirectBuffer query) {
+        final boolean withQuantiles = new QueryPositionsDecoder().wrapAndApplyHeader(query, 0, queryHeader).withQuantiles() == 1;
+        final List<WalletView> wallets = header.accountId == views.clearingAccountId() ? List.of() :
+            views.wallets(header.accountId);
+        final Account account = engine.account(header.accountId);
+        final PositionsReplyEncoder reply = new PositionsReplyEncoder().wrapAndApplyHeader(buffer, 0, replyHeader).correlationId(
+            header.correlationId).eventSequence(events.eventSequence()).reportNumber(account == null ? 0 : account.reportCount());
+        final PositionsReplyEncoder.WalletsEncoder walletGroup = reply.walletsCount(wallets.size());
+        for (final WalletView it : wallets) {
+            walletGroup.next().balance(it.balance()).equity(it.equity()).available(it.available()).withdrawable(it.withdrawable())
+                .assetId(it.assetId());
+        }
+        final List<WalletView.Holding> positions = wallets.stream().flatMap(it -> it.positions().stream()).toList();
+        final PositionsReplyEncoder.PositionsEncoder group = reply.positionsCount(positions.size());
+        for (final WalletView.Holding it : positions) {
+            final WalletView.Needs needs = it.needs();
+            final int quantile = withQuantiles ? views.deleveragingQuantile(header.accountId, it.instrumentId()) : 0;
+            group.next().lots(it.lots()).cost(it.cost()).markTicks(it.markTicks()).isolatedBalance(it.isolatedBalance())
+                .bids(needs.bids()).asks(needs.asks()).positionMargin(needs.positionMargin()).orderMargin(needs.orderMargin())
+                .maintenance(needs.maintenance()).liquidationMicroTicks(it.liquidationMicroTicks())
+                .instrumentId(it.instrumentId()).leverage(it.leverage()).isIsolated(PerpetualEventPublisher.flag(it.isIsolated()))
+                .quantile((short) quantile);
+        }
+        egress.send(session, buffer, reply.limit());
+    }
+
+    void perpetual(final ClientSession session, final CommandHeader header, final DirectBuffer query) {
+        final MarketView market = views.market(new QueryPerpetualDecoder().wrapAndApplyHeader(query, 0, queryHeader)
+            .instrumentId());
+        final PerpetualReplyEncoder reply = new PerpetualReplyEncoder().wrapAndApplyHeader(buffer, 0, replyHeader);
+        buffer.setMemory(reply.offset(), PerpetualReplyEncoder.BLOCK_LENGTH, (byte) 0);
+        reply.correlationId(header.correlationId);
+        if (market == null) {
+            reply.sourcesCount(0);
+        } else {
+            encode(market, reply.timestampNs(engine.timestampNs()));
+        }
+        egress.send(session, buffer, reply.limit());
+    }
+
+    void atRisk(final ClientSession session, final CommandHeader header) {
+        final List<PerpetualViews.AtRisk> margins = views.atRisk(header.accountId == 0 ? AT_RISK_MAX : 0);
+        final AtRiskReplyEncoder reply = new AtRiskReplyEncoder().wrapAndApplyHeader(buffer, 0, replyHeader)
+            .correlationId(header.correlationId).totalCount(views.atRiskCount());
+        final AtRiskReplyEncoder.MarginsEncoder group = reply.marginsCount(margins.size());
+        for (final PerpetualViews.AtRisk it : margins) {
+            group.next().accountId(it.accountId()).equity(it.equity()).maintenance(it.maintenance()).assetId(it.assetId())
+                .instrumentId(it.instrumentId());
+        }
+        egress.send(session, buffer, reply.limit());
+    }
+
+    private void encode(final MarketView market, final PerpetualReplyEncoder reply) {
+        final Terms terms = market.terms();
+        final PerpetualTermsEncoder encoded = reply.defaultLeverage(terms.defaultLeverage()).terms()
+            .bracketCount(terms.bracketCount());
+        for (final Term term : Term.values()) {
+            encoded.values(term.ordinal(), terms.get(term));
+        }
+        for (int i = 0; i < terms.bracketCount(); i++) {
+            final Terms.Bracket it = terms.bracket(i);
+            encoded.floors(i, it.floor()).leverages(i, it.leverageMax()).maintenancePpms(i, it.maintenancePpm());
+        }
+        PerpetualEventPublisher.encode(market, reply.state());
+        final PerpetualReplyEncoder.SourcesEncoder sources = reply.sourcesCount(Terms.SOURCES_MAX);
+        for (int source = 0; source < Terms.SOURCES_MAX; source++) {
+            final PerpetualViews.Observation it = views.observation(market.instrumentId(), source);
+            encoded.weights(source, terms.weight(source));
+            sources.next().priceTicks(it.priceTicks()).timeNs(it.timeNs());
+        }
+    }
+}

@@ -1,0 +1,202 @@
+package io.bourse.gateway.v1;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.bourse.client.Asset;
+import io.bourse.client.Instrument;
+import io.bourse.client.cluster.ClusterRequests;
+import io.bourse.client.cluster.Outcome;
+import io.bourse.client.perpetual.MarginsAtRisk;
+import io.bourse.client.perpetual.Mark;
+import io.bourse.client.perpetual.Perpetual;
+import io.bourse.client.perpetual.PerpetualTerms;
+import io.bourse.gateway.core.Catalogue;
+import io.bourse.gateway.core.Futures;
+import io.bourse.gateway.http.HttpCall;
+import io.bourse.gateway.http.Route;
+import io.bourse.gateway.identity.Access;
+import io.bourse.gateway.request.Field;
+import io.bourse.gateway.request.OrNull;
+import io.bourse.gateway.request.Parameters;
+import io.bourse.gateway.request.RequestErrors;
+import io.bourse.gateway.request.TradingCode;
+import io.bourse.gateway.users.Registry;
+import io.bourse.gateway.users.Users;
+import io.bourse.persistence.query.Overview;
+import io.bourse.schema.ResultCode;
+
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+
+import static io.bourse.gateway.http.Answering.one;
+import static io.bourse.gateway.identity.Access.INSPECT;
+import static io.bourse.gateway.identity.Access.OPERATE;
+
+/** The routes with which operators list and watch perpetuals, and feeders report index prices. */
+public final class PerpetualAdminResource {
+    private static final String PATH = "/api/v1/admin/perpetuals";
+    private static final int SOURCES_MAX = 8;
+
+    private final ClusterRequests cluster;
+    private final Catalogue catalogue;
+    private final Futures futures;
+    private final Users users;
+    private final Overview overview;
+    private final StrictControls controls;
+
+    public PerpetualAdminResource(
+        final ClusterRequests cluster, final Catalogue catalogue, final Futures futures, final Registry registry,
+        final Users users, final Overview overview) {
+        this.cluster = cluster;
+        this.catalogue = catalogue;
+        this.futures = futures;
+        this.users = users;
+        this.overview = overview;
+        controls = new StrictControls(registry);
+    }
+
+    /** Its routes. */
+    public List<Route> routes() {
+        return List.of(
+            Route.get(PATH, INSPECT, one(Risks.class, call -> risks())),
+            Route.get(PATH + "/draft", INSPECT, one(Draft.class, this::draft), PerpetualListing.FIELDS),
+            Route.post(PATH, OPERATE, one(AdminResource.Changed.class, this::list), PerpetualListing.FIELDS),
+            Route.post(PATH + "/{symbol}/terms", OPERATE, one(Done.class, this::setTerms), TermFields.with()),
+            Route.post(PATH + "/{symbol}/fund", OPERATE, one(Done.class, this::payFund), Field.decimal("amount"),
+                Field.text("other_user_id"), Field.id("idempotency_key")),
+            Route.post("/api/v1/admin/index", Access.INDEX, one(Done.class, this::observe), Field.text("market"),
+                Field.integer("source"), Field.decimal("price"), Field.integer("timestamp")));
+    }
+
+    private PerpetualListing listing(final Parameters parameters) {
+        return PerpetualListing.of(parameters, catalogue.asset(parameters.required("base")),
+            catalogue.asset(parameters.required("quote")));
+    }
+
+    private Draft draft(final HttpCall call) {
+        final PerpetualListing listing = listing(call.parameters());
+        final Instrument it = listing.instrument();
+        return new Draft(it.symbol(), it.priceText(it.maxPriceTicks()), it.quantityText(it.maxQuantityLots()),
+            TermFields.texts(it, listing.terms()));
+    }
+
+    private AdminResource.Changed list(final HttpCall call) {
+        final PerpetualListing listing = listing(call.parameters());
+        final Outcome outcome = awaitValid(cluster.perpetuals().list(listing.definition(), listing.terms()));
+        catalogue.awaitInstrument(outcome.instrumentId());
+        return AdminResource.done(outcome, "Listed Perpetual", listing.instrument().symbol());
+    }
+
+    /** New terms can liquidate open positions, so strict controls ask for consent. */
+    private Done setTerms(final HttpCall call) {
+        final Instrument instrument = futures.instrument(call.parameters().required("symbol"));
+        futures.forget(instrument);
+        final PerpetualTerms present = futures.market(instrument).terms();
+        final PerpetualTerms terms = TermFields.read(call.parameters(), instrument, present);
+        TermFields.texts(instrument, present).forEach((name, value) -> {
+            if (call.parameters().text(name) != null) {
+                call.was(name, value);
+            }
+        });
+        controls.require(call, StrictControls.Consent.SECOND_OPERATOR_OR_DELAY);
+        awaitValid(cluster.perpetuals().setTerms(instrument.instrumentId(), terms));
+        futures.forget(instrument);
+        return new Done("Set Terms");
+    }
+
+    private Done payFund(final HttpCall call) {
+        final Instrument instrument = futures.instrument(call.parameters().required("symbol"));
+        final long amount = FuturesResource.signedAmount(call, instrument.quote());
+        final UUID id = FuturesResource.idempotencyId(call, "fund", instrument.symbol());
+        final String user = amount < 0 ? call.parameters().required("other_user_id") : call.parameters().text("other_user_id");
+        final long accountId = user == null ? 0 : UserLookup.byId(users, UserLookup.id(user)).accountId();
+        if (amount < 0) {
+            controls.propose(call, StrictControls.Consent.SECOND_OPERATOR);
+        } else if (user != null) {
+            controls.require(call, StrictControls.Consent.SECOND_OPERATOR);
+        }
+        RequestErrors.awaitOk(cluster.perpetuals().payFund(instrument.instrumentId(), accountId, amount, id));
+        futures.forget(instrument);
+        return new Done("Paid");
+    }
+
+    private Done observe(final HttpCall call) {
+        final Parameters parameters = call.parameters();
+        final Instrument instrument = futures.instrument(parameters.required("market"));
+        final int source = parameters.count("source", 0, SOURCES_MAX);
+        final long priceTicks = new BigDecimal(parameters.required("price")).divide(new BigDecimal(instrument.priceText(1)), 0,
+            RoundingMode.HALF_UP)
+            .max(BigDecimal.ZERO).min(BigDecimal.valueOf(Long.MAX_VALUE)).longValue();
+        final long timeNs = TimeUnit.MILLISECONDS.toNanos(Long.parseLong(parameters.required("timestamp")));
+        final ResultCode code = cluster.perpetuals().observe(instrument.instrumentId(), source - 1, priceTicks, timeNs).join()
+            .code();
+        if (code == ResultCode.INVALID_SETTING) {
+            throw TradingCode.INVALID_SETTING.error("The source " + source +
+                " has no weight in the source_weights of this market.");
+        }
+        RequestErrors.requireOk(code);
+        return new Done("Recorded Price");
+    }
+
+    private Risks risks() {
+        catalogue.refreshIfIncomplete();
+        final List<Instrument> markets = catalogue.perpetuals();
+        final MarginsAtRisk margins = markets.isEmpty() ? new MarginsAtRisk(0, List.of()) : cluster.perpetuals().atRisk().join();
+        final List<Long> accountIds = margins.entries().stream().map(MarginsAtRisk.Entry::accountId).toList();
+        final Map<Long, Overview.Person> people = accountIds.isEmpty() ? Map.of() : overview.people(accountIds);
+        return new Risks(markets.stream().map(this::risk).toList(), margins.totalCount(), margins.entries().stream()
+            .map(it -> atRisk(it, people.get(it.accountId()))).toList());
+    }
+
+    private Risk risk(final Instrument it) {
+        final Perpetual market = futures.market(it);
+        final Mark.Fund fund = market.mark().fund();
+        final List<Source> sources = IntStream.range(0, SOURCES_MAX).filter(i -> market.terms().weights().get(i) > 0)
+            .mapToObj(i -> {
+            final Perpetual.Observation last = market.sources().get(i);
+            return new Source(i + 1, it.priceText(last.priceTicks()), TimeUnit.NANOSECONDS.toMillis(last.timeNs()));
+        }).toList();
+        return new Risk(FuturesAnswers.Market.of(it, market), market.mark().holderCount(), it.quantityText(fund.lots()),
+            fund.isInDeficit(), sources);
+    }
+
+    private AtRisk atRisk(final MarginsAtRisk.Entry it, final Overview.Person person) {
+        final Asset asset = catalogue.requiredAsset(it.assetId());
+        return new AtRisk(person == null ? null : person.userId().toString(), person == null ? null : person.username(),
+            asset.symbol(),
+            it.instrumentId() == 0 ? null : catalogue.requiredInstrument(it.instrumentId()).symbol(),
+                asset.amountText(it.equity()), asset.amountText(it.maintenance()));
+    }
+
+    private static Outcome awaitValid(final CompletableFuture<Outcome> command) {
+        if (command.join().code() == ResultCode.INVALID_SETTING) {
+            throw TradingCode.INVALID_SETTING.error(
+                "A term is out of the range that /docs gives, or min_sources exceeds the sources with a weight.");
+        }
+        return RequestErrors.awaitOk(command);
+    }
+
+    record Draft(String symbol, String maxPrice, String maxQuantity, Map<String, String> terms) {
+    }
+
+    record Source(int source, String price, long timestamp) {
+    }
+
+    record Risk(
+        @JsonUnwrapped FuturesAnswers.Market market, int holderCount, String fundQuantity, boolean isInDeficit,
+        List<Source> sources) {
+    }
+
+    record AtRisk(
+        @OrNull String userId, @OrNull String username, String asset, @OrNull String market, String equity,
+        String maintenanceMargin) {
+    }
+
+    record Risks(List<Risk> perpetuals, int atRiskCount, List<AtRisk> atRisk) {
+    }
+}

@@ -1,0 +1,133 @@
+package io.bourse.gateway.v1;
+
+import io.bourse.client.Asset;
+import io.bourse.client.Instrument;
+import io.bourse.client.cluster.OperatorRequests;
+import io.bourse.client.perpetual.PerpetualTerm;
+import io.bourse.client.perpetual.PerpetualTerms;
+import io.bourse.gateway.request.Field;
+import io.bourse.gateway.request.Parameters;
+import io.bourse.gateway.request.TradingCode;
+import io.bourse.wire.PackedAscii;
+
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+
+/** A new perpetual. What the request leaves out is proposed from today's price and the highest leverage. */
+record PerpetualListing(OperatorRequests.InstrumentDefinition definition, Instrument instrument, PerpetualTerms terms) {
+    static final Field[] FIELDS = TermFields.with(Field.text("base"), Field.text("quote"), Field.decimal("tick_size"),
+        Field.decimal("step_size"), Field.decimal("price"), Field.integer("max_leverage"), Field.decimal("max_price"),
+        Field.decimal("min_quantity"), Field.decimal("max_quantity"), Field.decimal("min_notional"),
+        Field.decimal("maker_fee_ppm"), Field.integer("taker_fee_ppm"), Field.integer("price_range_bps"),
+        Field.integer("price_band_bps"), Field.text("state"));
+
+    /** The limits of the members, within which the proposal stays. */
+    private static final long VALUE_MAX = 1L << 55;
+    private static final long LOTS_MAX = 1L << 36;
+    private static final long TICKS_MAX = 1L << 40;
+    private static final int LEVERAGE_MAX = 200;
+    private static final int PPM = 1_000_000;
+    private static final int BASIS_POINT_PPM = 100;
+    private static final int PRICE_HEADROOM = 20;
+    private static final long OPEN_INTEREST_QUOTE_UNITS = 50_000_000;
+    private static final int IMPACT_QUOTE_UNITS = 200;
+    /** With rates in whole basis points, floors that are multiples of this have whole deductions. */
+    private static final long FLOOR_STEP = 10_000;
+
+    static PerpetualListing of(final Parameters parameters, final Asset base, final Asset quote) {
+        final String symbol = base.symbol() + '_' + quote.symbol() + Instrument.PERPETUAL_SUFFIX;
+        if (symbol.length() > PackedAscii.SYMBOL_MAX_LENGTH) {
+            throw TradingCode.INVALID_DEFINITION.error("The symbol " + symbol + " would have more than 18 characters.");
+        }
+        final long tick = parameters.units(TradingCode.INVALID_DEFINITION, "tick_size", quote::parseAmount);
+        final long lot = parameters.units(TradingCode.INVALID_DEFINITION, "step_size", base::parseAmount);
+        final long unit = AdminResource.unitsPerTickLot(tick, lot, base.decimals());
+        final long priceTicks = Math.ceilDiv(parameters.units(TradingCode.INVALID_DEFINITION, "price", quote::parseAmount), tick);
+        final long maxTicks = AdminResource.steps(parameters, "max_price", quote, tick, PRICE_HEADROOM * Math.min(priceTicks,
+            TICKS_MAX / PRICE_HEADROOM));
+        if (maxTicks < priceTicks) {
+            throw TradingCode.INVALID_DEFINITION.error("The price must not exceed max_price or 2^40 ticks.");
+        }
+        final long lotsMax = Math.min(LOTS_MAX, VALUE_MAX / maxTicks / unit);
+        final long usualLots = round(Math.min(lotsMax, units(quote, OPEN_INTEREST_QUOTE_UNITS) / priceTicks / unit));
+        final long interestLots = AdminResource.steps(parameters, PerpetualTerm.MAX_OPEN_INTEREST.field(), base, lot, usualLots);
+        if (interestLots < 1 || interestLots > lotsMax) {
+            throw TradingCode.OVERFLOW.error("With this max_price, max_open_interest must be 1 to " + lotsMax +
+                " times the step_size.");
+        }
+        final OperatorRequests.InstrumentDefinition definition = new OperatorRequests.InstrumentDefinition(
+            symbol, base.assetId(), quote.assetId(), tick, lot, AdminResource.steps(parameters, "min_quantity", base, lot, 1),
+            AdminResource.steps(parameters, "max_quantity", base, lot, Math.ceilDiv(interestLots, 4)), maxTicks,
+            AdminResource.amount(parameters, "min_notional", "0", quote), VALUE_MAX, AdminResource.makerFeePpm(parameters),
+            AdminResource.bounded(parameters, "taker_fee_ppm", PPM), parameters.count("price_range_bps", 200, 10_000),
+            AdminResource.instrumentState(parameters.text("state", "TRADING")),
+            new OperatorRequests.PriceBand(AdminResource.bounded(parameters, "price_band_bps", PPM), false, 0, 0));
+        final Instrument instrument = AdminResource.market(definition, base, quote);
+        final PerpetualTerms proposed = propose(parameters, instrument, interestLots, priceTicks * unit);
+        return new PerpetualListing(definition, instrument, TermFields.read(parameters, instrument, proposed));
+    }
+
+    private static PerpetualTerms propose(
+        final Parameters parameters, final Instrument instrument, final long interestLots, final long lotValue) {
+        final long notionalMax = TermFields.value(parameters, instrument, PerpetualTerm.MAX_POSITION_NOTIONAL,
+            round(Math.ceilDiv(interestLots, 5) * lotValue));
+        final List<PerpetualTerms.Bracket> brackets = TermFields.brackets(parameters, instrument,
+            brackets(notionalMax, parameters.count("max_leverage", 20, LEVERAGE_MAX)));
+        final int leverage = brackets.getFirst().leverageMax();
+        if (leverage != parameters.number("max_leverage", leverage)) {
+            throw TradingCode.INVALID_BRACKETS.error("The max_leverage differs from that of the first bracket.");
+        }
+        final List<Integer> weights = TermFields.weights(parameters, List.of(1, 1, 1));
+        final long rateBasisPoints = brackets.getFirst().maintenancePpm() / BASIS_POINT_PPM;
+        final Map<PerpetualTerm, Long> values = new EnumMap<>(PerpetualTerm.class);
+        for (final PerpetualTerm term : PerpetualTerm.values()) {
+            values.put(term, switch (term) {
+                case MAX_POSITION_NOTIONAL -> notionalMax;
+                case MAX_OPEN_INTEREST -> interestLots;
+                case MARK_CLAMP_BPS -> rateBasisPoints * 3 / 10;
+                case MIN_SOURCES -> weights.stream().filter(weight -> weight > 0).count() / 2 + 1;
+                case RESUME_MS -> 5_000L;
+                case FUNDING_HOURS -> 8L;
+                case IMPACT_NOTIONAL -> units(instrument.quote(), IMPACT_QUOTE_UNITS * leverage);
+                case LIQUIDATION_FEE_PPM -> Math.min(100, rateBasisPoints / 2) * BASIS_POINT_PPM;
+                case FUND_MAX_QUANTITY -> Math.ceilDiv(interestLots, 50);
+                case FUND_SALE_PPM -> PPM / 4L;
+                case FUND_SALE_MAX_QUANTITY -> Math.ceilDiv(interestLots, 500);
+                case FUND_SALE_ALL_QUANTITY -> Math.ceilDiv(interestLots, 5_000);
+                case FUND_SALE_BPS -> rateBasisPoints / 5;
+            });
+        }
+        return new PerpetualTerms(values, weights, brackets);
+    }
+
+    /**
+     * Each bracket is three to five times as large as the one before and has half its leverage. Maintenance is half the initial
+     * margin.
+     */
+    private static List<PerpetualTerms.Bracket> brackets(final long notionalMax, final int leverageMax) {
+        final List<PerpetualTerms.Bracket> brackets = new ArrayList<>();
+        long floor = notionalMax;
+        for (int halvings = Integer.SIZE - 1 - Integer.numberOfLeadingZeros(leverageMax); halvings >= 0; halvings--) {
+            final int leverage = leverageMax >> halvings;
+            floor = halvings == 0 ? 0 : round(floor / 3) / FLOOR_STEP * FLOOR_STEP;
+            if (floor > 0 || halvings == 0) {
+                brackets.addFirst(new PerpetualTerms.Bracket(floor, leverage,
+                    PPM / BASIS_POINT_PPM / (2 * leverage) * BASIS_POINT_PPM));
+            }
+        }
+        return brackets;
+    }
+
+    private static long round(final long value) {
+        return BigDecimal.valueOf(value).round(new MathContext(1, RoundingMode.DOWN)).longValue();
+    }
+
+    private static long units(final Asset asset, final long whole) {
+        return BigDecimal.valueOf(whole, -asset.decimals()).min(BigDecimal.valueOf(VALUE_MAX)).longValue();
+    }
+}

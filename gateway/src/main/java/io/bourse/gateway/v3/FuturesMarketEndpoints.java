@@ -1,0 +1,189 @@
+package io.bourse.gateway.v3;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.bourse.client.Instrument;
+import io.bourse.client.perpetual.Mark;
+import io.bourse.client.perpetual.Perpetual;
+import io.bourse.client.perpetual.PerpetualTerm;
+import io.bourse.client.perpetual.PerpetualTerms;
+import io.bourse.gateway.core.Catalogue;
+import io.bourse.gateway.core.Futures;
+import io.bourse.gateway.core.KlineInterval;
+import io.bourse.gateway.http.HttpAnswer;
+import io.bourse.gateway.limits.OrderCounts;
+import io.bourse.gateway.limits.RequestWeights;
+import io.bourse.gateway.request.Json;
+import io.bourse.gateway.request.RequestCode;
+import io.bourse.gateway.users.Users.Scope;
+import io.bourse.gateway.v3.CompatibleApi.Endpoint;
+import io.bourse.marketdata.MarketDataView;
+import io.bourse.persistence.database.MarkSeries;
+import io.bourse.persistence.query.FuturesHistory;
+import io.bourse.persistence.query.History;
+import io.bourse.schema.InstrumentState;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.LongFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The public routes of {@code /fapi}. They are added after those of spot, whose books, trades and tickers they share. */
+public final class FuturesMarketEndpoints {
+    /** What Binance gives as the delivery date of a perpetual. */
+    private static final long NEVER_MS = 4_133_404_800_000L;
+    static final int CANDLES_MAX = 1_500;
+
+    private final Catalogue catalogue;
+    private final Futures futures;
+    private final MarketDataView marketData;
+    private final History history;
+
+    public FuturesMarketEndpoints(
+        final Catalogue catalogue, final Futures futures, final MarketDataView marketData, final History history) {
+        this.catalogue = catalogue;
+        this.futures = futures;
+        this.marketData = marketData;
+        this.history = history;
+    }
+
+    /** Adds its routes. */
+    public void addTo(final Map<String, Endpoint> endpoints) {
+        for (final String name : List.of("ping", "time", "trades", "historicalTrades", "aggTrades", "klines", "ticker/24hr",
+            "ticker/price", "ticker/bookTicker")) {
+            endpoints.put("GET /fapi/v1/" + name, endpoints.get("GET /api/v3/" + name));
+        }
+        endpoints.put("GET /fapi/v2/ticker/price", endpoints.get("GET /api/v3/ticker/price"));
+        endpoints.put("GET /fapi/v1/exchangeInfo", new Endpoint(1, null, this::exchangeInfo));
+        endpoints.put("GET /fapi/v1/depth", new Endpoint(5, null, this::depth));
+        endpoints.put("GET /fapi/v1/premiumIndex", new Endpoint(1, null, this::premiumIndex));
+        endpoints.put("GET /fapi/v1/openInterest", new Endpoint(1, null, this::openInterest));
+        endpoints.put("GET /fapi/v1/fundingInfo", new Endpoint(1, null, call -> HttpAnswer.ok(each(call, this::fundingInfo))));
+        endpoints.put("GET /fapi/v1/fundingRate", new Endpoint(5, null, this::fundingRates));
+        endpoints.put("GET /fapi/v1/markPriceKlines", new Endpoint(5, null, call -> candles(call, "symbol", MarkSeries.MARK)));
+        endpoints.put("GET /fapi/v1/indexPriceKlines", new Endpoint(5, null, call -> candles(call, "pair", MarkSeries.INDEX)));
+        endpoints.put("GET /fapi/v1/premiumIndexKlines",
+            new Endpoint(5, null, call -> candles(call, "symbol", MarkSeries.PREMIUM)));
+        endpoints.put("GET /fapi/v1/leverageBracket", new Endpoint(1, Scope.READ, call ->
+            HttpAnswer.ok(each(call, this::brackets))));
+    }
+
+    /** The rows from the start time if there is one, and otherwise the newest. */
+    static FuturesHistory.Window window(final Call call, final int limit, final int limitMax) {
+        return new FuturesHistory.Window(PastEndpoints.fromNs(call), PastEndpoints.toNs(call),
+            call.form().text("startTime") != null, call.form().limit(limit, limitMax));
+    }
+
+    static <T> List<T> oldestFirst(final List<T> rows, final FuturesHistory.Window window) {
+        return window.isOldestFirst() ? rows : rows.reversed();
+    }
+
+    private List<Map<String, Object>> each(final Call call, final BiFunction<Instrument, Perpetual, Map<String, Object>> fields) {
+        return MarketEndpoints.instruments(catalogue, call).stream().map(it -> {
+            final Map<String, Object> object = Json.object("symbol", MarketEndpoints.symbol(it));
+            object.putAll(fields.apply(it, futures.market(it)));
+            return object;
+        }).toList();
+    }
+
+    private HttpAnswer exchangeInfo(final Call call) {
+        final List<Map<String, Object>> symbols = each(call, FuturesMarketEndpoints::market);
+        return HttpAnswer.ok(Json.object("timezone", "UTC", "serverTime", System.currentTimeMillis(), "futuresType", "U_MARGINED",
+            "rateLimits", List.of(LimitTexts.limit("REQUEST_WEIGHT", "MINUTE", 1, RequestWeights.WEIGHT_MAX),
+                LimitTexts.limit("ORDERS", "SECOND", 10, OrderCounts.MAX_10S)),
+            "exchangeFilters", List.of(), "symbols", symbols, "assets", catalogue.perpetuals().stream().map(Instrument::quote)
+                .distinct().map(it -> Json.object("asset", it.symbol(), "marginAvailable", true, "autoAssetExchange", "0"))
+                .toList()));
+    }
+
+    private static Map<String, Object> market(final Instrument it, final Perpetual market) {
+        final PerpetualTerms.Bracket first = market.terms().brackets().getFirst();
+        return Json.object("pair", MarketEndpoints.symbol(it), "contractType", "PERPETUAL", "deliveryDate", NEVER_MS,
+            "onboardDate", 0, "status", it.state() == InstrumentState.TRADING ? "TRADING" :
+                it.state() == InstrumentState.DELISTED ? "CLOSE" : "PENDING_TRADING",
+            "maintMarginPercent", BigDecimal.valueOf(first.maintenancePpm(), 4).toPlainString(),
+            "requiredMarginPercent", BigDecimal.valueOf(1_000_000 / first.leverageMax(), 4).toPlainString(),
+            "baseAsset", it.base().symbol(), "quoteAsset", it.quote().symbol(), "marginAsset", it.quote().symbol(),
+            "pricePrecision", new BigDecimal(it.tickSizeText()).scale(),
+            "quantityPrecision", new BigDecimal(it.stepSizeText()).scale(), "baseAssetPrecision", it.base().decimals(),
+            "quotePrecision", it.quote().decimals(), "underlyingType", "COIN", "underlyingSubType", List.of(),
+            "liquidationFee", BigDecimal.valueOf(market.terms().values().get(PerpetualTerm.LIQUIDATION_FEE_PPM), 6)
+                .toPlainString(),
+            "marketTakeBound", BigDecimal.valueOf(it.priceRangeBasisPoints(), 4).toPlainString(), "filters", filters(it),
+            "orderTypes", List.of(FuturesOrderType.values()), "timeInForce", List.of("GTC", "IOC", "FOK", "GTX", "GTD"));
+    }
+
+    private static List<Object> filters(final Instrument it) {
+        final List<Object> filters = new ArrayList<>(MarketEndpoints.filters(it, MarketEndpoints.OPEN_ORDERS_MAX));
+        filters.removeIf(filter -> !Set.of("PRICE_FILTER", "LOT_SIZE", "MARKET_LOT_SIZE", "PERCENT_PRICE")
+            .contains(((Map<?, ?>) filter).get("filterType")));
+        filters.add(Json.object("filterType", "MAX_NUM_ORDERS", "limit", MarketEndpoints.OPEN_ORDERS_MAX));
+        filters.add(Json.object("filterType", "MIN_NOTIONAL", "notional", it.quoteText(it.minNotional())));
+        return filters;
+    }
+
+    private HttpAnswer depth(final Call call) {
+        final ObjectNode depth = (ObjectNode) MarketEndpoints.depth(marketData, call.instrument(catalogue),
+            call.form().limit(500, 1_000));
+        return HttpAnswer.ok(depth.put("E", System.currentTimeMillis()).put("T", System.currentTimeMillis()));
+    }
+
+    private HttpAnswer premiumIndex(final Call call) {
+        final List<Map<String, Object>> all = each(call, (it, market) -> {
+            final Mark mark = market.mark();
+            final String index = Spelling.price(it, mark.indexTicks());
+            // Despite its name, Binance's lastFundingRate is the estimate for the next round.
+            return Json.object("markPrice", Spelling.price(it, mark.markTicks()), "indexPrice", index,
+                "estimatedSettlePrice", index, "lastFundingRate", Mark.rateText(mark.nextRate()), "interestRate", "0.00010000",
+                "nextFundingTime", Spelling.ms(mark.nextRoundNs()), "time", Spelling.ms(mark.timestampNs()));
+        });
+        return HttpAnswer.ok(call.form().text("symbol") == null ? all : all.getFirst());
+    }
+
+    private HttpAnswer openInterest(final Call call) {
+        call.form().required("symbol");
+        return HttpAnswer.ok(each(call, (it, market) -> Json.object("time", Spelling.ms(market.mark().timestampNs()),
+            "openInterest", it.quantityText(market.mark().openInterestLots()))).getFirst());
+    }
+
+    private Map<String, Object> fundingInfo(final Instrument it, final Perpetual market) {
+        final long cap = 75L * market.terms().brackets().getFirst().maintenancePpm();
+        return Json.object("adjustedFundingRateCap", Mark.rateText(cap), "adjustedFundingRateFloor", Mark.rateText(-cap),
+            "fundingIntervalHours", market.terms().values().get(PerpetualTerm.FUNDING_HOURS), "disclaimer", false);
+    }
+
+    private Map<String, Object> brackets(final Instrument it, final Perpetual market) {
+        final PerpetualTerms terms = market.terms();
+        return Json.object("brackets", IntStream.range(0, terms.brackets().size()).mapToObj(i -> Json.object(
+            "bracket", i + 1, "initialLeverage", terms.brackets().get(i).leverageMax(),
+            "notionalCap", Json.raw(it.quoteText(terms.cap(i))),
+            "notionalFloor", Json.raw(it.quoteText(terms.brackets().get(i).floor())),
+            "maintMarginRatio", BigDecimal.valueOf(terms.brackets().get(i).maintenancePpm(), 6),
+            "cum", Json.raw(it.quoteText(terms.deduction(i))))).toList());
+    }
+
+    private HttpAnswer fundingRates(final Call call) {
+        final FuturesHistory.Window window = window(call, 100, 1_000);
+        return HttpAnswer.ok(oldestFirst(history.futures().rounds(call.instrumentIdOrAll(catalogue), window), window).stream()
+            .flatMap(round -> Stream.ofNullable(catalogue.instrument(round.instrumentId())).map(it -> Json.object(
+                "symbol", MarketEndpoints.symbol(it), "fundingTime", Spelling.ms(round.timestampNs()),
+                "fundingRate", Mark.rateText(round.rate()), "markPrice", Spelling.price(it, round.markTicks())))).toList());
+    }
+
+    private HttpAnswer candles(final Call call, final String parameter, final MarkSeries series) {
+        final Instrument it = call.product().instrument(catalogue, call.form().required(parameter));
+        final String interval = KlineInterval.parse(call.form().required("interval"), false);
+        if ("1s".equals(interval)) {
+            throw RequestCode.UNKNOWN_INTERVAL.error("The shortest interval is 1m.");
+        }
+        final LongFunction<String> text = series == MarkSeries.PREMIUM ? Mark::rateText : ticks -> Spelling.price(it, ticks);
+        return HttpAnswer.ok(history.futures().candles(it.instrumentId(), series, interval, window(call, 500, CANDLES_MAX))
+            .stream()
+            .map(bar -> List.of(bar.startMs(), text.apply(bar.open()), text.apply(bar.high()), text.apply(bar.low()),
+                text.apply(bar.close()), "0", bar.endMs() - 1, "0", 0, "0", "0", "0")).toList());
+    }
+}

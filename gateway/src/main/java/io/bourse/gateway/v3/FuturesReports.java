@@ -1,0 +1,139 @@
+package io.bourse.gateway.v3;
+
+import io.bourse.client.Asset;
+import io.bourse.client.Instrument;
+import io.bourse.client.perpetual.FuturesAccount;
+import io.bourse.client.perpetual.FuturesEntry;
+import io.bourse.client.perpetual.Holding;
+import io.bourse.gateway.core.Catalogue;
+import io.bourse.gateway.request.Json;
+import io.bourse.persistence.query.History;
+import io.bourse.schema.PositionCause;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.stream.Stream;
+
+/** Writes the events of one account's futures stream. */
+final class FuturesReports {
+    /** The short names of a stream's fields, and the names that they have in a response. */
+    private static final String SHARED = "s=symbol S=side f=timeInForce p=price R=reduceOnly wt=workingType ps=positionSide " +
+        "cp=closePosition pP=priceProtect V=selfTradePreventionMode pm=priceMatch gtd=goodTillDate ";
+    private static final String ORDER = SHARED +
+        "c=clientOrderId o=type ot=origType q=origQty ap=avgPrice sp=stopPrice X=status i=orderId z=executedQty T=updateTime";
+    private static final String ALGO = SHARED + "caid=clientAlgoId aid=algoId at=algoType o=orderType q=quantity X=algoStatus " +
+        "ai=actualOrderId ap=actualPrice aq=actualQty tp=triggerPrice tt=triggerTime";
+
+    /** The fills of the current trade by order. Each waits for the change of its position, which has the realised profit. */
+    private final Map<Long, LongConsumer> fills = new HashMap<>();
+    /** By instrument. Binance's wallet balance includes the wallets of isolated positions. */
+    private final Map<Integer, Long> isolatedBalances = new HashMap<>();
+    private final Catalogue catalogue;
+    private final Consumer<Map<String, Object>> publisher;
+
+    FuturesReports(final Catalogue catalogue, final Consumer<Map<String, Object>> publisher) {
+        this.catalogue = catalogue;
+        this.publisher = publisher;
+    }
+
+    void onLoaded(final FuturesAccount account) {
+        account.positions().forEach(it -> isolatedBalances.put(it.holding().instrumentId(), it.holding().isolatedBalance()));
+    }
+
+    /** The report is the executionReport that the event would have on a spot market. */
+    void onOrder(final Instrument it, final History.OrderRow row, final Map<String, Object> report) {
+        final Map<String, Object> order = shortened(FuturesOrderTexts.order(it, row), ORDER);
+        List.of("l", "L", "n", "m").forEach(name -> order.put(name, report.get(name)));
+        final boolean isFill = "TRADE".equals(report.get("x"));
+        order.putAll(Json.object("N", it.quote().symbol(), "t", isFill ? report.get("t") : 0, "x",
+            switch ((String) report.get("x")) {
+            case "REPLACED" -> "AMENDMENT";
+            case "TRADE_PREVENTION" -> row.isOpen() ? "AMENDMENT" : "EXPIRED";
+            case String same -> same;
+        }));
+        if (isFill) {
+            fills.put(row.orderId(), profit -> publishOrder(it, row, order, profit));
+        } else {
+            publishOrder(it, row, order, 0);
+        }
+    }
+
+    void onEntry(final FuturesEntry entry) {
+        final Instrument it = catalogue.instrument(entry.after().instrumentId());
+        final Asset asset = catalogue.asset(entry.assetId());
+        if (asset == null) {
+            return;
+        }
+        final List<Object> positions = it == null ? List.of() : List.of(position(it, entry.after()));
+        if (it != null) {
+            isolatedBalances.put(it.instrumentId(), entry.after().isolatedBalance());
+        }
+        if (entry.cause() == PositionCause.MARGIN_CALL) {
+            publish("MARGIN_CALL", entry.timestampNs(), "cw", asset.amountText(entry.walletBalance()), "p", positions);
+            return;
+        }
+        if (it != null && entry.cause() == PositionCause.SETTINGS) {
+            publish("ACCOUNT_CONFIG_UPDATE", entry.timestampNs(), "ac", Json.object("s", MarketEndpoints.symbol(it), "l",
+                entry.after().leverage()));
+        }
+        publish("ACCOUNT_UPDATE", entry.timestampNs(), "a", Json.object("m", reason(entry), "B", List.of(balance(asset, entry)),
+            "P", positions));
+        final LongConsumer fill = fills.remove(entry.fill().orderId());
+        if (fill != null) {
+            fill.accept(entry.amount());
+        }
+    }
+
+    private void publishOrder(
+        final Instrument it, final History.OrderRow row, final Map<String, Object> order, final long profit) {
+        final boolean isStop = FuturesOrderType.of(row).isConditional();
+        if (!isStop || row.terms().triggeredNs() != 0) {
+            order.put("rp", it.quoteText(profit));
+            publish("ORDER_TRADE_UPDATE", row.updatedNs(), "o", order);
+        }
+        if (isStop) {
+            publish("ALGO_UPDATE", row.updatedNs(), "o", shortened(FuturesOrderTexts.algo(it, row), ALGO));
+        }
+    }
+
+    private Map<String, Object> balance(final Asset asset, final FuturesEntry entry) {
+        isolatedBalances.values().removeIf(balance -> balance == 0);
+        final long isolated = isolatedBalances.keySet().stream().flatMap(id -> Stream.ofNullable(catalogue.instrument(id)))
+            .filter(it -> it.quote().equals(asset)).mapToLong(it -> isolatedBalances.get(it.instrumentId())).sum();
+        return Json.object("a", asset.symbol(), "wb", asset.amountText(entry.walletBalance() + isolated),
+            "cw", asset.amountText(entry.walletBalance()), "bc", asset.amountText(entry.fill().lots() == 0 ? entry.amount() : 0));
+    }
+
+    private static Map<String, Object> position(final Instrument it, final Holding held) {
+        return Json.object("s", MarketEndpoints.symbol(it), "ps", "BOTH", "pa", it.quantityText(held.lots()),
+            "ep", held.entryPriceText(it), "up", it.quoteText(held.profit(it)), "mt", held.isIsolated() ? "isolated" : "cross",
+            "iw", it.quoteText(held.isolatedBalance()), "mp", it.priceText(held.markTicks()), "mm",
+                it.quoteText(held.maintenance()));
+    }
+
+    private static String reason(final FuturesEntry entry) {
+        return switch (entry.cause()) {
+            case TRANSFER -> entry.amount() > 0 ? "DEPOSIT" : "WITHDRAW";
+            case FUNDING -> "FUNDING_FEE";
+            case INSURANCE -> "INSURANCE_CLEAR";
+            case ISOLATED_MARGIN -> "MARGIN_TRANSFER";
+            case SETTINGS -> "MARGIN_TYPE_CHANGE";
+            default -> "ORDER";
+        };
+    }
+
+    private static Map<String, Object> shortened(final Map<String, Object> response, final String names) {
+        final Map<String, Object> fields = Json.object();
+        Stream.of(names.split(" ")).map(pair -> pair.split("=")).forEach(pair -> fields.put(pair[0], response.get(pair[1])));
+        return fields;
+    }
+
+    private void publish(final String kind, final long timeNs, final Object... fields) {
+        final Map<String, Object> event = Json.object("e", kind, "E", Spelling.ms(timeNs), "T", Spelling.ms(timeNs));
+        event.putAll(Json.object(fields));
+        publisher.accept(event);
+    }
+}

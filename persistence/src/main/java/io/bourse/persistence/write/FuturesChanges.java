@@ -1,0 +1,109 @@
+package io.bourse.persistence.write;
+
+import io.bourse.persistence.database.MarkSeries;
+import io.bourse.schema.FundingRoundDecoder;
+import io.bourse.schema.MarkSetDecoder;
+import io.bourse.schema.PositionChangedDecoder;
+import org.jooq.DSLContext;
+import org.jooq.Table;
+import org.jooq.TableField;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+import static io.bourse.persistence.jooq.Tables.FUNDING_ROUNDS;
+import static io.bourse.persistence.jooq.Tables.FUTURES_ENTRIES;
+import static io.bourse.persistence.jooq.Tables.FUTURES_WALLETS;
+import static io.bourse.persistence.jooq.Tables.MARK_CANDLES;
+import static io.bourse.persistence.jooq.Tables.POSITIONS;
+
+/** The entries, wallets, positions, funding rounds and mark prices of perpetuals in one batch. */
+final class FuturesChanges {
+    private final CopyRows entries = new CopyRows(FUTURES_ENTRIES.fieldStream().toArray(TableField<?, ?>[]::new));
+    private final CopyRows rounds = new CopyRows(FUNDING_ROUNDS.fieldStream().toArray(TableField<?, ?>[]::new));
+    private final Map<Key, Object[]> wallets = new LinkedHashMap<>();
+    private final Map<Key, Object[]> positions = new LinkedHashMap<>();
+    private final Map<CandleKey, Candle> candles = new LinkedHashMap<>();
+
+    private record Key(long accountId, int id) {
+    }
+
+    private record CandleKey(int instrumentId, MarkSeries series, int minutes, long startMs) {
+    }
+
+    private record Candle(long open, long high, long low, long close) {
+        Candle then(final Candle next) {
+            return new Candle(open, Math.max(high, next.high), Math.min(low, next.low), next.close);
+        }
+
+        Object[] row(final CandleKey key) {
+            return new Object[] {key.instrumentId, key.series.name(), key.minutes, key.startMs, open, high, low, close};
+        }
+    }
+
+    void clear() {
+        entries.clear();
+        rounds.clear();
+        wallets.clear();
+        positions.clear();
+        candles.clear();
+    }
+
+    void onPosition(final PositionChangedDecoder it) {
+        entries.row().putLong(it.header().eventSequence()).putLong(it.header().timestampNs()).putLong(it.accountId())
+            .putLong(it.referenceId()).putLong(it.orderId()).putLong(it.filledLots()).putLong(it.priceTicks())
+            .putLong(it.amount()).putLong(it.fee()).putLong(it.walletBalance()).putLong(it.isolatedBalance()).putLong(it.lots())
+            .putLong(it.cost()).putLong(it.markTicks()).putLong(it.maintenance()).putInt(it.assetId()).putInt(it.instrumentId())
+            .putInt(it.leverage()).putBoolean(it.isIsolated() == 1).putAscii(it.cause().name());
+        wallets.put(new Key(it.accountId(), it.assetId()), new Object[] {it.accountId(), it.assetId(), it.walletBalance()});
+        if (it.instrumentId() != 0) {
+            positions.put(new Key(it.accountId(), it.instrumentId()), new Object[] {it.accountId(), it.instrumentId(), it.lots(),
+                it.cost(), it.isolatedBalance()});
+        }
+    }
+
+    void onRound(final FundingRoundDecoder it) {
+        rounds.row().putInt(it.instrumentId()).putLong(it.header().timestampNs()).putInt(it.round()).putLong(it.rate())
+            .putLong(it.markTicks());
+    }
+
+    /** While prices are stale, the candles continue with the frozen ones. */
+    void onMark(final MarkSetDecoder event) {
+        if (event.state().markTicks() != 0) {
+            add(event, MarkSeries.MARK, event.state().markTicks());
+            add(event, MarkSeries.INDEX, event.state().indexTicks());
+            add(event, MarkSeries.PREMIUM, event.state().premium());
+        }
+    }
+
+    void write(final Connection connection, final DSLContext dsl) throws SQLException {
+        entries.write(connection);
+        rounds.write(connection);
+        upsert(dsl, FUTURES_WALLETS, wallets.values(), "balance = excluded.balance");
+        upsert(dsl, POSITIONS, positions.values(),
+            "lots = excluded.lots, cost = excluded.cost, isolated_balance = excluded.isolated_balance");
+        upsert(dsl, MARK_CANDLES, candles.entrySet().stream().map(it -> it.getValue().row(it.getKey())).toList(),
+            "high = greatest(stored.high, excluded.high), low = least(stored.low, excluded.low), close = excluded.close");
+    }
+
+    private void add(final MarkSetDecoder event, final MarkSeries series, final long value) {
+        final long minute = TimeUnit.NANOSECONDS.toMinutes(event.header().timestampNs());
+        for (final int minutes : MarkSeries.MINUTES) {
+            final CandleKey key = new CandleKey(event.state().instrumentId(), series, minutes,
+                TimeUnit.MINUTES.toMillis(minute - minute % minutes));
+            candles.merge(key, new Candle(value, value, value, value), Candle::then);
+        }
+    }
+
+    private static void upsert(final DSLContext dsl, final Table<?> table, final Collection<Object[]> rows, final String update) {
+        if (!rows.isEmpty()) {
+            dsl.batch("insert into %1$s as stored values (?%2$s) on conflict on constraint %1$s_pkey do update set %3$s"
+                .formatted(table.getName(), ", ?".repeat(table.fields().length - 1), update), rows.toArray(Object[][]::new))
+                .execute();
+        }
+    }
+}
