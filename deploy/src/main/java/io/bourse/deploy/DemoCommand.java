@@ -2,6 +2,7 @@ package io.bourse.deploy;
 
 import io.bourse.deploy.coins.WalletDemoCommand;
 import io.bourse.deploy.failover.FailoverCommand;
+import io.bourse.deploy.failover.LiquidationCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ParameterException;
@@ -10,7 +11,7 @@ import picocli.CommandLine.Spec;
 /** Demonstrations. Each starts its own exchange and removes it afterwards. */
 @Command(
     name = "demo", mixinStandardHelpOptions = true, synopsisSubcommandLabel = "COMMAND",
-    subcommands = {FailoverCommand.class, WalletDemoCommand.class},
+    subcommands = {FailoverCommand.class, LiquidationCommand.class, WalletDemoCommand.class},
     description = "Demonstrations that start an exchange of their own and remove it again.")
 final class DemoCommand implements Runnable {
     @Spec
@@ -18,6 +19,6 @@ final class DemoCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "a demonstration is missing: failover or wallet");
+        throw new ParameterException(spec.commandLine(), "a demonstration is missing: failover, liquidation or wallet");
     }
 }

@@ -38,7 +38,7 @@ final class RunCommand implements Callable<Integer> {
 
     private static final String NAME_CACHE_SECONDS = "3";
 
-    @Parameters(paramLabel = "ROLE", description = "member, gateway, persistence, market-data, wallet or standby.")
+    @Parameters(paramLabel = "ROLE", description = "member, gateway, persistence, market-data, wallet, index or standby.")
     private String name;
 
     @Mixin

@@ -1,6 +1,8 @@
 package io.bourse.deploy.config;
 
 import io.bourse.config.ClusterOptions;
+import io.bourse.deploy.index.IndexFeeder;
+import io.bourse.deploy.index.IndexOptions;
 import io.bourse.gateway.Gateway;
 import io.bourse.gateway.GatewayOptions;
 import io.bourse.marketdata.MarketData;
@@ -32,6 +34,8 @@ public enum HostRole {
     MARKET_DATA(MarketDataOptions::new, MarketData::main),
     /** Moves coins between chains and the exchange. */
     WALLET(WalletOptions::new, Wallet::main),
+    /** Reports outside prices for the index of perpetuals. */
+    INDEX(IndexOptions::new, IndexFeeder::main),
     /** Follows the first site from the second. */
     STANDBY(StandbyOptions::new, null),
     /** Operator commands on this host. It has no process. */

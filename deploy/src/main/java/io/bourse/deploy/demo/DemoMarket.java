@@ -31,12 +31,17 @@ public record DemoMarket(
     /** Decimals of each asset. */
     public static final Map<String, Integer> ASSETS = Map.of("SOL", 9, "BTC", 8, "ETH", 9, "USDC", 6, "USDT", 8);
 
+    /** The perpetual. Its definition has the fields of {@code POST /api/v1/admin/perpetuals}. */
+    public static final DemoMarket PERPETUAL = new DemoMarket("BTC_USDC-PERP", "BTC", "USDC", 1, 3, 950_000, 500, Map.of(
+        "base", "BTC", "quote", "USDC", "tick_size", "0.1", "step_size", "0.001", "price", "95000", "source_weights", "1",
+        "resume_ms", "0", "maker_fee_ppm", "200", "taker_fee_ppm", "500"));
+
     private static final int MAKER_FEE_PPM = 200;
     private static final int TAKER_FEE_PPM = 500;
     private static final int PRICE_RANGE_BASIS_POINTS = 1_000;
     private static final int PRICE_BAND_BASIS_POINTS = 5_000;
 
-    /** All markets of the demonstration. */
+    /** The spot markets of the demonstration. */
     public static List<DemoMarket> all() {
         return List.of(
             market("SOL", "USDC", 2, 3, 15_000, 20_000, "100000", "100000"),

@@ -1,5 +1,6 @@
 package io.bourse.deploy.demo;
 
+import io.bourse.client.Decimals;
 import io.bourse.client.rest.RestClient;
 import io.bourse.client.rest.RestClient.Answer;
 import io.bourse.deploy.demo.DemoCredentials.Credential;
@@ -19,6 +20,8 @@ public final class DemoSetup {
     public static final String OPERATOR = "operator";
     /** Name of the operator's restricted key, which can only credit deposits and complete withdrawals. */
     public static final String CUSTODIAN = "custodian";
+    /** Name of the key that reports index prices. */
+    public static final String FEEDER = "feeder";
     /** Names of the demo users in the credentials file. */
     public static final List<String> USERS = List.of("alice", "bob");
     /** Name of the bot's quoting user. */
@@ -61,6 +64,52 @@ public final class DemoSetup {
             fund(name, LiquidityBot.FULL_BALANCES);
         }
         credentials.complete();
+    }
+
+    /** Lists the perpetual with these changes to its definition, and fills its insurance fund. */
+    public void listPerpetual(final Map<String, String> changes, final String fund) throws IOException, InterruptedException {
+        final Map<String, String> fields = new HashMap<>(DemoMarket.PERPETUAL.definition());
+        fields.putAll(changes);
+        require(client(OPERATOR), "/api/v1/admin/perpetuals", fields);
+        deposit(BOT_MAKER, DemoMarket.PERPETUAL.quote(), fund, "demo-fund");
+        require(client(OPERATOR), "/api/v1/admin/perpetuals/" + DemoMarket.PERPETUAL.symbol() + "/fund", Map.of("amount", fund,
+            "other_user_id", credentials.of(BOT_MAKER).orElseThrow().userId(), "idempotency_key", "demo-fund"));
+    }
+
+    /** Lists the perpetual for the bot to quote, and gives margin to the demo users, unless that has been done. */
+    public void openPerpetual() throws IOException, InterruptedException {
+        if (!client(BOT_TAKER).get("/api/v1/futures/account").json().path("wallets").isEmpty()) {
+            return;
+        }
+        listPerpetual(Map.of(), "100000");
+        for (final String name : USERS) {
+            addMargin(name, "100000", "demo-margin-" + name);
+        }
+        for (final String name : List.of(BOT_MAKER, BOT_TAKER)) {
+            addTrader(name, LiquidityBot.FULL_MARGIN, 1);
+        }
+    }
+
+    /** Creates a user if it is missing, and gives it margin and a leverage for the perpetual. */
+    public RestClient addTrader(
+        final String name, final String margin, final int leverage) throws IOException, InterruptedException {
+        user(name);
+        addMargin(name, margin, "demo-margin-" + name);
+        require(client(name), "/api/v1/futures/leverage", Map.of("market", DemoMarket.PERPETUAL.symbol(), "leverage", leverage));
+        return client(name);
+    }
+
+    /** Reports the index price of the perpetual. */
+    public Answer reportIndex(final long priceTicks) {
+        return client(FEEDER).post("/api/v1/admin/index", Map.of("market", DemoMarket.PERPETUAL.symbol(), "source", 1, "price",
+            Decimals.format(priceTicks, DemoMarket.PERPETUAL.priceDecimals()), "timestamp", System.currentTimeMillis()));
+    }
+
+    /** Credits the futures wallet of a user, once per reference. */
+    void addMargin(final String name, final String amount, final String reference) throws IOException, InterruptedException {
+        final String asset = DemoMarket.PERPETUAL.quote();
+        deposit(name, asset, amount, reference);
+        require(client(name), "/api/v1/futures/transfer", Map.of("asset", asset, "amount", amount, "idempotency_key", reference));
     }
 
     /** Returns a client that signs with the key of a user. */

@@ -28,6 +28,8 @@ public final class LiquidityBot implements AutoCloseable {
     static final Map<String, String> FULL_BALANCES =
         Map.of("SOL", "100000", "BTC", "1000", "ETH", "10000", "USDC", "20000000", "USDT", "100000000");
 
+    /** The same for their futures wallets. */
+    static final String FULL_MARGIN = "10000000";
     /** Time between two steps; the markets take turns. */
     static final long STEP_INTERVAL_MS = 750;
 
@@ -49,6 +51,7 @@ public final class LiquidityBot implements AutoCloseable {
     private final RestClient taker;
     private final RandomGenerator random;
     private final List<Market> markets = new ArrayList<>();
+    private final Market perpetual;
     private final Thread thread = new Thread(this::run, "liquidity-bot");
     private volatile boolean isRunning = true;
     private int stepCount;
@@ -60,11 +63,14 @@ public final class LiquidityBot implements AutoCloseable {
         this.taker = setup.client(DemoSetup.BOT_TAKER);
         this.random = new Random();
         DemoMarket.all().forEach(each -> markets.add(new Market(each, random)));
+        perpetual = new Market(DemoMarket.PERPETUAL, random);
+        markets.add(perpetual);
     }
 
     /** Fills the order books, so that the first user can trade at once, and starts the thread. */
     public LiquidityBot start() {
         try {
+            setup.reportIndex(perpetual.walk.priceTicks());
             for (final Market market : markets) {
                 refill(market);
             }
@@ -118,6 +124,7 @@ public final class LiquidityBot implements AutoCloseable {
             topUp(maker, DemoSetup.BOT_MAKER);
             topUp(taker, DemoSetup.BOT_TAKER);
         }
+        setup.reportIndex(perpetual.walk.priceTicks());
         final Market market = markets.get(stepCount++ % markets.size());
         if (market.isUncertain) {
             refill(market);
@@ -188,7 +195,8 @@ public final class LiquidityBot implements AutoCloseable {
             quantityLots, "IOC"));
     }
 
-    private static Answer order(
+    /** Sends a limit order. */
+    public static Answer order(
         final RestClient user, final DemoMarket market, final boolean isBuy, final long priceTicks, final long quantityLots,
         final String timeInForce) {
         return user.post("/api/v1/order", Map.of(
@@ -212,6 +220,9 @@ public final class LiquidityBot implements AutoCloseable {
         final Answer answer = user.get("/api/v1/user/balances");
         if (!answer.isOk()) {
             return;
+        }
+        if (isLow(user.get("/api/v1/futures/account").json().path("wallets"), perpetual.definition.quote(), FULL_MARGIN)) {
+            setup.addMargin(name, FULL_MARGIN, UUID.randomUUID().toString());
         }
         for (final Map.Entry<String, String> full : FULL_BALANCES.entrySet()) {
             if (isLow(answer.json(), full.getKey(), full.getValue())) {

@@ -1,32 +1,23 @@
 package io.bourse.deploy.failover;
 
 import io.bourse.deploy.config.DataFolder;
-import io.bourse.deploy.config.Ports;
-import io.bourse.deploy.config.Settings;
 import io.bourse.deploy.local.LocalCluster;
 import io.bourse.deploy.metrics.MemberCounters;
 import io.bourse.deploy.process.Processes;
-import io.bourse.deploy.process.Progress;
 import io.bourse.deploy.process.StartupException;
 import io.bourse.deploy.status.ReaderPositions;
 import io.bourse.tools.load.Acknowledgements;
-import io.bourse.tools.load.LoadException;
 import io.bourse.tools.load.SteadyLoad;
 import io.bourse.tools.load.SteadyLoad.Comparison;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 import java.io.IOException;
-import java.io.OutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
-import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
@@ -40,9 +31,7 @@ import static io.bourse.config.ClusterOptions.requireRange;
         "charts the effect on clients. Finally every acknowledged order is looked up in PostgreSQL. Exit code 1 if one is lost " +
         "or duplicated.")
 public final class FailoverCommand implements Callable<Integer> {
-    private static final int MEMBERS = 3;
     private static final String MARKET = "SOL_USDC";
-    private static final String HEAP = "1g";
     private static final int KILLS_MAX = 20;
     private static final int INTERVAL_SECONDS_MIN = 10;
     private static final int INTERVAL_SECONDS_MAX = 120;
@@ -53,8 +42,6 @@ public final class FailoverCommand implements Callable<Integer> {
     private static final long STORED_TIMEOUT_MS = 60_000;
     /** The last kill happens at least this long before the end, so that requests are still due after it. */
     private static final long LAST_KILL_NS = TimeUnit.SECONDS.toNanos(3);
-    private static final long STOP_TIMEOUT_MS = 10_000;
-    private static final int EXIT_INTERRUPTED = 130;
 
     @Option(names = "--kills", defaultValue = "3", paramLabel = "N",
         description = "Number of leader kills, 1 to " + KILLS_MAX + ". Default: ${DEFAULT-VALUE}")
@@ -72,36 +59,14 @@ public final class FailoverCommand implements Callable<Integer> {
         description = "Output file for the chart. Default: ${DEFAULT-VALUE}")
     private Path picture;
 
-    private final CountDownLatch end = new CountDownLatch(1);
-    /** If set, the logs are kept. */
-    private volatile boolean hasFailed;
-    private volatile boolean isInterrupted;
-
     @Override
     public Integer call() throws Exception {
         requireSane();
-        final Progress progress = new Progress(System.out);
-        final DataFolder folder = DataFolder.at(Files.createTempDirectory("bourse-failover-"));
-        final Thread thread = Thread.currentThread();
-        // Ctrl-C cleans up in the same way as a normal end.
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> remove(folder, thread), "failover-stop"));
-        try {
-            return demonstrate(folder, progress);
-        } catch (final Exception e) {
-            if (isInterrupted) {
-                return EXIT_INTERRUPTED;
-            }
-            hasFailed = true;
-            throw e instanceof LoadException ? new StartupException(e.getMessage(), e) : e;
-        } finally {
-            end.countDown();
-        }
+        return new TemporaryCluster().run("failover", picture, this::demonstrate);
     }
 
-    private int demonstrate(final DataFolder folder, final Progress progress)
+    private int demonstrate(final DataFolder folder, final LocalCluster cluster)
         throws IOException, InterruptedException, SQLException {
-        progress.step("starting " + MEMBERS + " members and all that belongs to an exchange in " + folder.root());
-        final LocalCluster cluster = start(folder, progress);
         final SteadyLoad load = SteadyLoad.start(
             folder.root(), MARKET, rate, WARM_UP_NS + kills * TimeUnit.SECONDS.toNanos(intervalSeconds));
         final FailoverView view = new FailoverView(
@@ -134,21 +99,6 @@ public final class FailoverCommand implements Callable<Integer> {
         } catch (final IllegalArgumentException wrong) {
             throw new StartupException(wrong.getMessage(), wrong);
         }
-        if (!Files.isWritable(picture.toAbsolutePath().getParent())) {
-            throw new StartupException("cannot write to the folder " + picture.toAbsolutePath().getParent()
-                + ": choose another location for the chart with --out");
-        }
-    }
-
-    private static LocalCluster start(final DataFolder folder, final Progress progress) {
-        folder.prepare(MEMBERS);
-        final int httpPort = Ports.freeTcpPort(0);
-        final Settings settings = new Settings(folder, MEMBERS, httpPort, Ports.binaryPort(0, httpPort),
-            Ports.clusterPortBase(0, MEMBERS), false).with(1, false, true, HEAP, List.of());
-        settings.remember();
-        final LocalCluster cluster = new LocalCluster(folder, progress);
-        cluster.up(settings);
-        return cluster;
     }
 
     /** Kills are evenly spaced; the first is due after half an interval. */
@@ -185,23 +135,5 @@ public final class FailoverCommand implements Callable<Integer> {
     private static String times(final LeaderKills leaders, final ToLongFunction<LeaderKills.Kill> time) {
         return leaders.kills().stream().map(kill -> LeaderKills.seconds(time.applyAsLong(kill)))
             .collect(Collectors.joining("  "));
-    }
-
-    /** Runs when this process ends for any reason. */
-    private void remove(final DataFolder folder, final Thread demonstration) {
-        if (end.getCount() > 0) {
-            // Let a start in progress end first, because processes that do not run yet cannot be stopped.
-            isInterrupted = true;
-            demonstration.interrupt();
-            Processes.await(() -> end.getCount() == 0, STOP_TIMEOUT_MS);
-        }
-        System.out.println("\nstopping the exchange");
-        new LocalCluster(folder, new Progress(
-            new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8))).down();
-        if (hasFailed) {
-            System.out.println("its logs are in " + folder.log());
-        } else {
-            DataFolder.deleteTree(folder.root());
-        }
     }
 }

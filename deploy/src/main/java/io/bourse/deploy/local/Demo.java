@@ -58,6 +58,7 @@ final class Demo implements AutoCloseable {
             if (!settings.hasBotAndWallet()) {
                 return new Demo(null, null);
             }
+            setup.openPerpetual();
             final PlayWallet wallet = new PlayWallet(settings.playWalletUrl(),
                 Secrets.read(new Secrets(settings.folder().secrets()).webhookSecretFile()), setup.client(DemoSetup.CUSTODIAN));
             return new Demo(wallet, new LiquidityBot(setup).start());

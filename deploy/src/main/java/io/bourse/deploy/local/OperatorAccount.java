@@ -10,6 +10,7 @@ import io.bourse.deploy.demo.DemoCredentials;
 import io.bourse.deploy.demo.DemoCredentials.Credential;
 import io.bourse.deploy.demo.DemoSetup;
 import io.bourse.deploy.servers.RunFile;
+import io.bourse.gateway.identity.Identity;
 import io.bourse.gateway.users.Registry;
 import io.bourse.gateway.users.Users;
 
@@ -28,6 +29,7 @@ public final class OperatorAccount {
     /** The user of keys that belong to no person. It has the same id in every installation. */
     public static final UUID USER_ID = Row.User.SHARED_OPERATOR_ID;
     public static final Users.KeyTerms CUSTODIAN = new Users.KeyTerms("custodian", EnumSet.of(Users.Scope.CUSTODY), null);
+    public static final Users.KeyTerms FEEDER = new Users.KeyTerms("feeder", EnumSet.of(Users.Scope.INDEX), null);
 
     private static final String LOG_IN = "admin";
 
@@ -36,7 +38,9 @@ public final class OperatorAccount {
 
     /** Creates what the folder lacks: the key of the operator, that of a custodian, and a log-in for the operator's page. */
     static void ensure(final DemoCredentials credentials, final Settings settings) throws IOException {
-        if (credentials.isComplete() && credentials.of(DemoSetup.CUSTODIAN).isPresent() && Files.exists(passwordFile(settings))) {
+        final boolean needsFeeder = settings.identity() == Identity.DEMO && credentials.of(DemoSetup.FEEDER).isEmpty();
+        if (!needsFeeder && credentials.isComplete() && credentials.of(DemoSetup.CUSTODIAN).isPresent() &&
+            Files.exists(passwordFile(settings))) {
             return;
         }
         try (ClusterOperator members =
@@ -51,6 +55,9 @@ public final class OperatorAccount {
             // The credentials of data format 2 have no custodian.
             if (isNew || credentials.of(DemoSetup.CUSTODIAN).isEmpty()) {
                 credentials.put(DemoSetup.CUSTODIAN, credential(newKey(users, CUSTODIAN)));
+            }
+            if (needsFeeder) {
+                credentials.put(DemoSetup.FEEDER, credential(newKey(users, FEEDER)));
             }
             if (!Files.exists(passwordFile(settings))) {
                 final String password = users.secondFactors().newSecret();
