@@ -74,10 +74,12 @@ export const own = {
   delete: (path, query = {}) => call('DELETE', path, { query: { ...query, ...caller() } }),
 };
 
+const ALL_MARKETS = { with_perpetuals: true };
+
 export const api = {
   health: () => get('health'),
-  markets: () => get('markets'),
-  tickers: () => get('tickers'),
+  markets: () => get('markets', ALL_MARKETS),
+  tickers: () => get('tickers', ALL_MARKETS),
   depth: (symbol, limit = 1000) => get('depth', { symbol, limit }),
   trades: (symbol, limit) => get('trades', { symbol, limit }),
   klines: (symbol, interval, limit, endTime) => get('klines', { symbol, interval, limit, endTime }),
@@ -96,7 +98,7 @@ export const api = {
   withdraw: (asset, quantity, key, addressId) =>
     own.post('user/withdraw', { asset, quantity, idempotency_key: key, ...(addressId && { address_id: addressId }) }),
   fills: (market, limit = 100) => own.get('user/trades', { market, limit }),
-  ownMarkets: () => own.get('user/markets'),
+  ownMarkets: () => own.get('user/markets', ALL_MARKETS),
   logInOptions: () => get('session/options'),
   newPasskeyOptions: () => own.get('user/passkeys/options'),
   addPasskey: (answer) => own.post('user/passkeys', answer),

@@ -7,6 +7,7 @@ import { brand, languageChoice } from './controls.js';
 import { firstBook } from './first-book.js';
 import { html, nothing, render } from './lib/lit-html-3.3.3/lit-html.js';
 import { language, moment, time } from './locale.js';
+import { isPerpetual } from './margin.js';
 import { changed, dismiss, drawWith, state } from './state.js';
 import { Stream } from './stream.js';
 import { t } from './texts.js';
@@ -26,6 +27,7 @@ let areDialogsWanted = false;
 let dialogs = null;
 let pages = null;
 let arePagesWanted = false;
+let areFuturesWanted = false;
 let marketUpdateCount = 0;
 const stream = new Stream((live) => changed({ live, liveSince: Date.now() }));
 
@@ -47,6 +49,9 @@ function choose(market) {
   }
   const { symbol } = market;
   changed({ market, trades: [], tab: before ? 'trade' : state.tab });
+  if (state.accountTab === (isPerpetual(symbol) ? 'orders' : 'positions')) {
+    changed({ accountTab: isPerpetual(symbol) ? 'positions' : 'orders' });
+  }
   newTicket(market);
   loadFills([market]);
   if (!isOnPage()) {
@@ -193,6 +198,9 @@ function warning() {
   if (market && market.state !== 'TRADING') {
     return t.notTrading(`${market.base}/${market.quote}`, t.states[market.state]);
   }
+  if (state.futures?.isStale()) {
+    return t.errors.STALE_INDEX;
+  }
   if (health && health.persistence.status !== 'fresh') {
     return t.staleHistory;
   }
@@ -274,6 +282,11 @@ drawWith(() => {
       areDialogsWanted = true;
       loadDialogs();
     }
+    if (!areFuturesWanted && areDialogsWanted && state.markets.some((market) => isPerpetual(market.symbol))) {
+      areFuturesWanted = true;
+      later('./futures/views.js').then((futures) => changed({ futures }));
+    }
+    state.futures?.follow(stream);
     dialogs?.showDialog();
   }
   if (account) {

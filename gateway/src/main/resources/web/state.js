@@ -24,6 +24,8 @@ export const state = {
 
   user: null,
   own: NOTHING,
+  /** The module futures/views.js, once it is loaded. */
+  futures: null,
   /** The user's own fees, by market. */
   rates: new Map(),
   isHistoryRead: false,

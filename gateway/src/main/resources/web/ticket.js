@@ -2,6 +2,7 @@
 
 import { affordable, taken } from './book.js';
 import { decimalsOf, parse, rescale, shortText, text } from './decimals.js';
+import { isPerpetual } from './margin.js';
 import { warningsOf } from './review.js';
 
 /** The fields of each order kind. `type` is the API order type. With `postOnly`, LIMIT becomes LIMIT_MAKER. */
@@ -50,7 +51,7 @@ export function timesInForce(ticket) {
 /** Whether a part of the order can be hidden. */
 export function canHide(ticket) {
   const { hasPrice, isPair } = KINDS[ticket.kind];
-  return Boolean(hasPrice) && !isPair && !['IOC', 'FOK'].includes(ticket.timeInForce);
+  return Boolean(hasPrice) && !isPair && !isPerpetual(ticket.market) && !['IOC', 'FOK'].includes(ticket.timeInForce);
 }
 
 export function isByAmount(ticket) {
@@ -59,7 +60,7 @@ export function isByAmount(ticket) {
 
 /** Whether exit orders can be attached. They require a known quantity. */
 export function hasExits(ticket) {
-  return !isByAmount(ticket) && !KINDS[ticket.kind].isPair;
+  return !isByAmount(ticket) && !KINDS[ticket.kind].isPair && !isPerpetual(ticket.market);
 }
 
 /** Returns the market's scales and steps in integer units. */
@@ -272,5 +273,5 @@ export function orderOf(ticket, market, nowMs) {
   if (ticket.stp !== 'NONE') {
     order.stp_mode = ticket.stp;
   }
-  return { order };
+  return { order: { ...order, ...(ticket.reduceOnly && { reduce_only: true }), ...(hasStop && ticket.triggerOnMark && { trigger_on_mark: true }) } };
 }

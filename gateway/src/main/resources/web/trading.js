@@ -141,6 +141,7 @@ async function refresh() {
   const count = ++refreshCount;
   const reports = [];
   missed.add(reports);
+  state.futures?.refresh();
   try {
     const [orders, balances] = await Promise.all([openOrders(), api.balances()]);
     if (user !== state.user || count < newestRefresh) {
@@ -226,6 +227,7 @@ function onReport(report) {
   const before = state.own;
   missed.forEach((reports) => reports.push(report));
   changed({ own: withReport(before, report) });
+  state.futures?.onReport(report);
   if (report.e === 'fill' && state.own.fills !== before.fills) {
     tellFill(report);
   } else if (report.e === 'triggered') {

@@ -5,6 +5,7 @@ import { table } from './controls.js';
 import { decimalsOf } from './decimals.js';
 import { html, nothing } from './lib/lit-html-3.3.3/lit-html.js';
 import { moment, number, padded } from './locale.js';
+import { isPerpetual, marketName } from './margin.js';
 import { averagePrice, filledPercent, isOpen, isStop, isWaiting, total, worth } from './orders.js';
 import { changed, state } from './state.js';
 import { t } from './texts.js';
@@ -21,15 +22,18 @@ export function accountButton() {
 
 export function accountPanel() {
   const { accountTab, own, market, user } = state;
-  const labels = { orders: `${t.openOrders} (${own.orders.length})`, history: t.history, fills: t.fills, balances: t.balances };
+  const count = state.futures?.openPositions().length ?? 0;
+  const tabs = count || isPerpetual(market.symbol) || accountTab === 'positions' ? ['positions', ...TABS] : TABS;
+  const labels = { positions: `${t.positions} (${count})`,
+    orders: `${t.openOrders} (${own.orders.length})`, history: t.history, fills: t.fills, balances: t.balances };
   const isHere = own.orders.some((order) => order.market === market.symbol);
   return html`
     <div class="head"><h2 class="unseen">${t.account}</h2>
-      <div class="segments">${TABS.map((tab) => html`<button type="button" aria-pressed=${accountTab === tab}
+      <div class="segments">${tabs.map((tab) => html`<button type="button" aria-pressed=${accountTab === tab}
         @click=${() => choose(tab)}>${labels[tab]}</button>`)}</div>
       <span class="space"></span>
       ${user && accountTab === 'orders' ? html`<button type="button" ?disabled=${!isHere}
-        @click=${() => cancelAll(market.symbol)}>${t.cancelAll(`${market.base}/${market.quote}`)}</button>` : nothing}
+        @click=${() => cancelAll(market.symbol)}>${t.cancelAll(marketName(market))}</button>` : nothing}
       ${user && (accountTab === 'history' || accountTab === 'fills') ? html`<a class="button"
         href=${accountTab === 'fills' ? '#/trades' : '#/orders'}>${t.allAndCsv}</a>` : nothing}
       ${user && accountTab === 'balances' ? FUNDS.map((name) => html`<a class="button" href=${`#/${name}`}>${t[name]}</a>`) : nothing}
@@ -48,6 +52,8 @@ function choose(accountTab) {
 
 function content() {
   switch (state.accountTab) {
+    case 'positions':
+      return state.futures?.positionTable();
     case 'history': return table(historyTable());
     case 'fills': return table(fillTable());
     case 'balances': return table(balanceTable());
@@ -91,7 +97,7 @@ function validity(order) {
   return order.expire_time ? t.expires(moment(order.expire_time)) : t.timesInForce[order.time_in_force];
 }
 
-const market = [t.market, (row) => (marketOf(row) ? `${marketOf(row).base}/${marketOf(row).quote}` : row.market)];
+const market = [t.market, (row) => (marketOf(row) ? marketName(marketOf(row)) : row.market)];
 const when = [t.time, (row) => moment(row.timestamp), 'right'];
 
 function orderTable() {
@@ -101,7 +107,8 @@ function orderTable() {
     kind: (row) => (linked(row).length < 2 ? '' : linked(row)[0] === row ? 'linked' : 'linked further'),
     empty: t.noOrders,
     columns: [market, [t.type, kind], [t.side, side], [t.trigger, trigger, 'right'], [t.price, (row) => price(row, row.price), 'right'],
-      [t.quantity, (row) => number(row.quantity), 'right'], [t.filled, (row) => `${filledPercent(row)} %`, 'right'],
+      [t.quantity, (row) => (row.close_position ? t.closePosition : number(row.quantity)), 'right'],
+      [t.filled, (row) => `${filledPercent(row)} %`, 'right'],
       [t.validity, validity], when, [t.actions, buttons, 'buttons']],
   };
 }

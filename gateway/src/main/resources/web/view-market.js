@@ -4,6 +4,7 @@ import { depthCurve, grouped, priceSteps, withSums } from './book.js';
 import { decimalsOf, parse, text } from './decimals.js';
 import { html, nothing, svg } from './lib/lit-html-3.3.3/lit-html.js';
 import { brief, number, padded, time } from './locale.js';
+import { isPerpetual } from './margin.js';
 import { isWaiting } from './orders.js';
 import { changed, state, store } from './state.js';
 import { t } from './texts.js';
@@ -14,6 +15,7 @@ const ROWS_MAX = 40;
 
 const percentText = (ticker) => (ticker?.trades
   ? `${Number(ticker.priceChangePercent) > 0 ? '+' : ''}${number(ticker.priceChangePercent, 2)} %` : '–');
+const suffix = (market) => (isPerpetual(market.symbol) ? ' PERP' : '');
 const direction = (number) => (Number(number) < 0 ? 'down' : 'up');
 const priceText = (market, price) => padded(price, decimalsOf(market.tick_size));
 
@@ -25,22 +27,22 @@ export function marketHead() {
   const isDown = state.trades[0]?.isSell ?? Number(ticker?.priceChangePercent) < 0;
   const figure = (name, value) => html`<div><dt>${name}</dt><dd>${value}</dd></div>`;
   return html`
-    <h1>${market.base} / ${market.quote}</h1>
+    <h1>${market.base} / ${market.quote}${suffix(market)}</h1>
     ${market.state === 'TRADING' ? nothing : html`<strong class="halt">${t.states[market.state]}</strong>`}
     <strong class="last ${isDown ? 'down' : 'up'}" id="last">${last ? priceText(market, last) : '–'}</strong>
     <dl class="figures">
       ${figure(t.change, html`<span class=${direction(ticker?.priceChangePercent)}>${percentText(ticker)}</span>`)}
-      ${figure(t.high, hasTraded ? priceText(market, ticker.high) : '–')}
+      ${suffix(market) ? state.futures?.headFigures().map((each) => figure(...each)) : html`${figure(t.high, hasTraded ? priceText(market, ticker.high) : '–')}
       ${figure(t.low, hasTraded ? priceText(market, ticker.low) : '–')}
       ${figure(t.volume(market.base), hasTraded ? number(ticker.volume) : '–')}
-      ${figure(t.volume(market.quote), hasTraded ? number(ticker.quoteVolume, 0) : '–')}
+      ${figure(t.volume(market.quote), hasTraded ? number(ticker.quoteVolume, 0) : '–')}`}
     </dl>`;
 }
 
 export function marketList(choose) {
   const wanted = state.search.trim().toUpperCase().replace(/[/\s-]/g, '_');
   const isFavourite = (market) => state.favourites.includes(market.symbol);
-  const shown = state.markets.filter((market) => market.symbol.includes(wanted))
+  const shown = state.markets.filter((market) => market.symbol.replace('-', '_').includes(wanted))
     .filter((market) => wanted || market.state !== 'DELISTED' || market === state.market)
     .sort((a, b) => isFavourite(b) - isFavourite(a));
   const favour = (market) => {
@@ -60,7 +62,7 @@ export function marketList(choose) {
         <button type="button" class="star" aria-label=${t.favourite(market.symbol)} aria-pressed=${isFavourite(market)}
           @click=${() => favour(market)}>${isFavourite(market) ? '★' : '☆'}</button>
         <button type="button" class="market" aria-current=${market === state.market} @click=${() => choose(market)}>
-          <span><b>${market.base}</b><small>/${market.quote}</small></span>
+          <span><b>${market.base}</b><small>/${market.quote}${suffix(market)}</small></span>
           <span>${ticker?.trades ? priceText(market, ticker.lastPrice) : '–'}</span>
           <small class="halt">${market.state === 'TRADING' ? '' : t.states[market.state]}</small>
           <small class=${direction(ticker?.priceChangePercent)}>${percentText(ticker)}</small>

@@ -4,6 +4,7 @@ import { numberField, review } from './controls.js';
 import { decimalsOf, parse, rescale, shortText, text } from './decimals.js';
 import { html, nothing } from './lib/lit-html-3.3.3/lit-html.js';
 import { number, percent } from './locale.js';
+import { isPerpetual } from './margin.js';
 import { changed, state } from './state.js';
 import { t } from './texts.js';
 import { canHaveMinimum, canHide, estimate, firstOrder, hasExits, isByAmount, isPegged, KINDS, pricingOf, pricings,
@@ -15,28 +16,31 @@ const SHARES = [25, 50, 75, 100];
 export function orderTicket() {
   const { ticket, market } = state;
   const { hasPrice, hasStop, hasTrail } = KINDS[ticket.kind];
+  const isSpot = !isPerpetual(market.symbol);
+  const futures = isSpot ? null : state.futures;
   return html`
     <h2 class="unseen">${t.ticket}</h2>
     <form id="ticket" novalidate @submit=${send}>
-      ${state.isGuided ? guide() : nothing}
+      ${state.isGuided && isSpot ? guide() : futures?.ticketSettings()}
       <div class="sides" role="group" aria-label=${t.side}>
         ${['BUY', 'SELL'].map((side) => html`<button type="button" class=${side.toLowerCase()} data-side=${side}
           aria-pressed=${ticket.side === side} @click=${() => edit({ side })}>${side === 'BUY' ? t.buy : t.sell}</button>`)}
       </div>
-      ${choice('kind', t.type, Object.keys(KINDS), t.kinds)}
+      ${choice('kind', t.type, Object.keys(KINDS).filter((kind) => isSpot || !KINDS[kind].isPair), t.kinds)}
       ${hasTrail ? [field('trail', t.trailBy, '%'), field('activation', t.activation, market.quote, t.optional)] : nothing}
       ${hasStop ? field('stop', t.triggerPrice, market.quote, market.tick_size) : nothing}
       ${isPegged(ticket) ? field('price', t.cap, market.quote, t.optional)
         : hasPrice ? field('price', t.price, market.quote, market.tick_size) : nothing}
       ${isByAmount(ticket) ? field('amount', t.spend, market.quote) : field('quantity', t.quantity, market.base, market.step_size)}
-      ${amountSwitch()}
+      ${isSpot ? amountSwitch() : nothing}
       <div class="shares">${SHARES.map((share) => html`<button type="button" aria-label=${t.useShare(share)}
-        ?disabled=${!state.user} @click=${() => useShare(share)}>${share} %</button>`)}</div>
+        ?disabled=${!state.user} @click=${() => (isSpot ? useShare(share) : futures?.useShare(share))}>${share} %</button>`)}</div>
       <div class="pair">
         ${timesInForce(ticket).length ? choice('timeInForce', t.timeInForce, timesInForce(ticket), t.timesInForce) : nothing}
         ${ticket.kind === 'LIMIT' ? html`<label class="check"><input type="checkbox" .checked=${ticket.postOnly}
           @change=${(event) => edit({ postOnly: event.target.checked })}>${t.postOnly}</label>` : nothing}
       </div>
+      ${futures?.ticketFlags()}
       ${canHaveMinimum(ticket) ? field('minimum', t.minimum, market.base, t.optional) : nothing}
       ${ticket.timeInForce === 'GTD' && timesInForce(ticket).length ? expiry() : nothing}
       ${hasExits(ticket) ? html`<details id="exits">
@@ -51,9 +55,9 @@ export function orderTicket() {
         ${canHide(ticket) ? field('display', t.display, market.base, t.displayHint) : nothing}
         ${choice('stp', t.stp, STP_MODES, t.stpModes)}
       </details>
-      ${figures()}
+      ${isSpot ? figures() : futures?.ticketFigures()}
       ${button()}
-      ${state.user ? wallet() : nothing}
+      ${state.user && isSpot ? wallet() : nothing}
     </form>`;
 }
 

@@ -4,6 +4,7 @@ import { own } from '../api.js';
 import { choice, dateField, save } from '../controls.js';
 import { html, nothing } from '../lib/lit-html-3.3.3/lit-html.js';
 import { number } from '../locale.js';
+import { marketName } from '../margin.js';
 import { csv, isOpen } from '../orders.js';
 import { notify, state } from '../state.js';
 import { t } from '../texts.js';
@@ -100,7 +101,7 @@ const page = (kind, title, empty, columns) => ({
   load: (query) => newest(kind, query),
   draw: ({ list, count, isWhole }, query) => card(title, [
     filters(kind.name,
-      choice('market', t.market, [['', t.all], ...state.markets.map((/** @type {Row} */ each) => [each.symbol, `${each.base}/${each.quote}`])],
+      choice('market', t.market, [['', t.all], ...state.markets.map((/** @type {Row} */ each) => [each.symbol, marketName(each)])],
         query.market),
       choice('side', t.side, [['', t.all], ['BUY', t.buy], ['SELL', t.sell]], query.side),
       kind === ORDERS ? choice('status', t.status, [['', t.all], ...Object.entries(t.statuses)

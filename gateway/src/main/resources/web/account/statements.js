@@ -1,6 +1,6 @@
 // The user's figures: statements, fees and the proof of reserves.
 
-import { call, own } from '../api.js';
+import { api, call, own } from '../api.js';
 import { assetLabel, balance } from '../assets.js';
 import { dateField, review, save } from '../controls.js';
 import { shortText } from '../decimals.js';
@@ -11,11 +11,13 @@ import { state } from '../state.js';
 import { errorText, t } from '../texts.js';
 import { act } from '../trading.js';
 import { button, card, code, filters, period, rows } from './frame.js';
-import { saveLedger } from './ledger.js';
+import { FUTURES, saveLedger } from './ledger.js';
 
 /** @typedef {import('./frame.js').Row} Row */
 
 const PARTS = Object.entries(t.statementParts);
+const { opening, transferred, fees_paid: feesPaid, closing } = t.statementParts;
+const FUTURES_PARTS = Object.entries({ opening, transferred, ...t.futuresParts, fees_paid: feesPaid, closing });
 
 /** This month so far, unless the address names other dates. @param {import('./frame.js').Query} query */
 function dates(query) {
@@ -23,32 +25,44 @@ function dates(query) {
   return { from: `${today.slice(0, 8)}01`, to: today, ...query };
 }
 
-/** @type {import('./frame.js').Page<{lines?: Row[], problem?: string}>} */
+/** @type {(lines: Row[], parts: string[][]) => unknown} */
+const sheet = (lines, parts) => rows({ rows: lines, empty: t.noMovements, columns: [[t.asset, (row) => assetLabel(row.asset)],
+  ...parts.map(([name, title]) => /** @type {import('../controls.js').Column<Row>} */ ([title, (row) => balance(row[name], row.asset), 'right']))] });
+
+/** @param {string} file @param {Row[]} lines @param {string[][]} parts */
+function download(file, lines, parts) {
+  const names = ['asset', ...parts.map(([name]) => name)];
+  return button(t.download, () => save(file, [csv([names, ...lines.map((line) => names.map((name) => line[name]))])]));
+}
+
+/** @type {import('./frame.js').Page<{lines?: Row[], futures?: Row[], problem?: string}>} */
 export const statements = {
   title: t.statements,
-  load(query) {
+  async load(query) {
     const { fromMs, beforeMs } = period(dates(query));
-    return own.get('user/statement', { from_time: fromMs, before_time: beforeMs }).then(
-      (/** @type {Row[]} */ lines) => ({ lines: lines.filter((line) => PARTS.some(([name]) => Number(line[name]))) }),
-      (error) => ({ problem: errorText(error) }));
+    /** @type {(path: string, parts: string[][]) => Promise<Row[]>} */
+    const read = async (path, parts) => (await own.get(path, { from_time: fromMs, before_time: beforeMs }))
+      .filter((/** @type {Row} */ line) => parts.some(([name]) => Number(line[name])));
+    try {
+      return { lines: await read('user/statement', PARTS), futures: await read('futures/statement', FUTURES_PARTS) };
+    } catch (error) {
+      return { problem: errorText(error) };
+    }
   },
-  draw({ lines = [], problem }, query) {
+  draw({ lines = [], futures = [], problem }, query) {
     const { from, to } = dates(query);
-    const names = ['asset', ...PARTS.map(([name]) => name)];
-    const download = () => save(`statement-${from}-${to}.csv`, [csv([names, ...lines.map((line) => names.map((name) => line[name]))])]);
-    return card(t.statements, [filters('statements', dateField('from', t.from, from), dateField('to', t.to, to)),
-      problem ? html`<p class="problem" role="alert">${problem}</p>` : rows({ rows: lines, empty: t.noMovements, columns: [
-        [t.asset, (row) => assetLabel(row.asset)],
-        ...PARTS.map(([name, title]) => /** @type {import('../controls.js').Column<Row>} */ ([title, (row) => balance(row[name], row.asset), 'right'])),
-      ] }), html`<p>${t.statementHint}</p>`],
-    lines.length ? [button(t.taxLedger, () => act(() => saveLedger({ from, to }))), button(t.download, download)] : undefined);
+    return [card(t.statements, [filters('statements', dateField('from', t.from, from), dateField('to', t.to, to)),
+      problem ? html`<p class="problem" role="alert">${problem}</p>` : sheet(lines, PARTS), html`<p>${t.statementHint}</p>`],
+    lines.length ? [button(t.taxLedger, () => act(() => saveLedger({ from, to }))), download(`statement-${from}-${to}.csv`, lines, PARTS)] : undefined),
+    futures.length ? card(t.futuresWallets, sheet(futures, FUTURES_PARTS), [button(t.taxLedger, () => act(() => saveLedger({ from, to }, FUTURES))),
+      download(`futures-statement-${from}-${to}.csv`, futures, FUTURES_PARTS)]) : nothing];
   },
 };
 
 /** @type {import('./frame.js').Page<Row[][]>} */
 export const fees = {
   title: t.fees,
-  load: () => Promise.all([own.get('user/markets'), call('GET', 'banks'), call('GET', 'networks')]),
+  load: () => Promise.all([api.ownMarkets(), call('GET', 'banks'), call('GET', 'networks')]),
   draw: ([markets, banks, networks]) => [card(t.fees, [rows({ rows: markets, empty: t.noMarketYet, columns: [
     [t.market, (row) => row.market.replace('_', '/')], [t.makerFee, (row) => percent(row.maker_fee_ppm), 'right'],
     [t.takerFee, (row) => percent(row.taker_fee_ppm), 'right'],

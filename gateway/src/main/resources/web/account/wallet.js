@@ -4,6 +4,7 @@ import { own } from '../api.js';
 import { assetLabel, assetOption, balance } from '../assets.js';
 import { html, nothing } from '../lib/lit-html-3.3.3/lit-html.js';
 import { moment, number } from '../locale.js';
+import { isPerpetual } from '../margin.js';
 import { sumOf } from '../numbers.js';
 import { changed, state } from '../state.js';
 import { t } from '../texts.js';
@@ -25,13 +26,16 @@ export const wallet = {
     own.get('user/deposits'), own.get('user/withdrawals', { limit: RECENT })]),
   draw([recent, transfers, deposits, payouts]) {
     const incoming = deposits.filter((row) => row.deposit_status !== 'CREDITED');
-    return [balances(recent), incoming.length ? depositCard(t.pendingDeposits, incoming) : nothing, history(transfers, payouts)];
+    const futures = state.futures?.account().wallets.length ? card(t.futuresWallets, html`<div class="rows">${state.futures.walletTable()}</div>`) : nothing;
+    return [balances(recent), futures, incoming.length ? depositCard(t.pendingDeposits, incoming) : nothing, history(transfers, payouts)];
   },
 };
 
+const spotMarkets = () => state.markets.filter((/** @type {Row} */ market) => !isPerpetual(market.symbol));
+
 /** The asset in which most markets are quoted. */
 function currency() {
-  const quotes = state.markets.map((/** @type {Row} */ market) => market.quote);
+  const quotes = spotMarkets().map((/** @type {Row} */ market) => market.quote);
   const count = (/** @type {string} */ asset) => quotes.filter((/** @type {string} */ each) => each === asset).length;
   return quotes.toSorted((/** @type {string} */ a, /** @type {string} */ b) => count(b) - count(a))[0];
 }
@@ -41,7 +45,7 @@ function currency() {
  * @type {(asset: string, unit: string, hops?: number) => number}
  */
 function priceOf(asset, unit, hops = 2) {
-  const routes = (/** @type {number} */ left) => state.markets.map((/** @type {Row} */ { symbol, base, quote }) => {
+  const routes = (/** @type {number} */ left) => spotMarkets().map((/** @type {Row} */ { symbol, base, quote }) => {
     const last = Number(state.tickers.get(symbol)?.lastPrice);
     return last && base === asset ? last * priceOf(quote, unit, left) : last && quote === asset ? priceOf(base, unit, left) / last : 0;
   }).find(Boolean);
@@ -51,7 +55,7 @@ function priceOf(asset, unit, hops = 2) {
 /** Leads to a market of the asset, preferably the one against the currency. @param {string} asset @param {string} unit */
 function tradeLink(asset, unit) {
   /** @type {Row[]} */
-  const markets = state.markets.filter((/** @type {Row} */ each) => each.state !== 'DELISTED' && [each.base, each.quote].includes(asset));
+  const markets = spotMarkets().filter((/** @type {Row} */ each) => each.state !== 'DELISTED' && [each.base, each.quote].includes(asset));
   const market = markets.find((each) => each.quote === unit) ?? markets[0];
   return market ? html`<a class="button" href=${`#${market.symbol}`}>${t.trade}</a>` : nothing;
 }

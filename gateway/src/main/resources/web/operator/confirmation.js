@@ -42,12 +42,16 @@ function show(next) {
 
 const close = () => document.querySelector('dialog').close();
 
-function onFilled(event) {
+async function onFilled(event) {
   event.preventDefault();
   const values = valuesOf(event.target);
   const { fields, next } = open.action;
   const wrong = fields.find(({ name, decimals }) => decimals !== undefined && decimalsOf(values[name].replace(/(\.\d*?)0+$/, '$1')) > decimals);
-  const following = !wrong && next?.(values);
+  const asked = open;
+  const following = !wrong && next && await Promise.resolve(next(values)).catch(problemOf);
+  if (open !== asked) {
+    return;
+  }
   if (wrong || typeof following === 'string') {
     show({ ...open, problem: following || say`${wrong.label} can have at most ${wrong.decimals} decimals.` });
     return;

@@ -90,7 +90,7 @@ function chart(name, title, days, asset) {
 export const related = {
   title: say`Related accounts`,
   async read(query) {
-    const markets = await get('markets');
+    const markets = await get('markets', { with_perpetuals: true });
     const market = markets.find((/** @type {Row} */ each) => each.symbol === query.market) ?? markets[0];
     const { to } = dates(query);
     return [markets, market, market ? await get('/overview/pairs', { market: market.symbol, before_time: Date.parse(to) + DAY_MS })

@@ -433,6 +433,44 @@ export const TEXTS = {
   Payer: ['Auftraggeber', '付款人'],
   Batch: ['Sammelauftrag', '批次'],
   'Bank reference': ['Verwendungszweck', '汇款附言'],
+
+  // Perpetuals
+  'Brackets, each as floor:leverage:maintenance in millionths': [
+    'Stufen, je als Untergrenze:Hebel:Erhaltungssatz in Millionsteln', '档位，格式为 下限:杠杆:维持保证金率（百万分比）'],
+  'Largest value of a position': ['Größter Wert einer Position', '单个仓位的最大价值'],
+  'Largest open interest': ['Größtes Open Interest', '最大未平仓量'],
+  'Weights of the index sources': ['Gewichte der Indexquellen', '指数来源的权重'],
+  'Fewest fresh sources': ['Mindestzahl aktueller Quellen', '有效来源的最少数量'],
+  'Largest distance of the mark price from the index, in basis points': [
+    'Größter Abstand des Markpreises vom Index, in Basispunkten', '标记价格与指数的最大偏差（基点）'],
+  'New perpetual': ['Neues Perpetual', '新建永续合约'],
+  'Highest leverage': ['Höchster Hebel', '最高杠杆'],
+  'Everybody sees the perpetual at once. It can be delisted, but not removed.': [
+    'Alle sehen das Perpetual sofort. Es kann eingestellt, aber nicht entfernt werden.', '所有人会立即看到该合约。它可以下架，但不能删除。'],
+  'The perpetual is listed. Start its index feeder, pay into its fund, and set its state to TRADING.': [
+    'Das Perpetual ist angelegt. Starten Sie seinen Index-Feeder, zahlen Sie in seinen Fonds ein und setzen Sie den Zustand auf TRADING.', '合约已上线。请启动指数价格程序，向基金注资，并将状态设为 TRADING。'],
+  'Terms': ['Bedingungen', '条款'],
+  'The terms apply at once. Higher maintenance rates can liquidate open positions.': [
+    'Die Bedingungen gelten sofort. Höhere Erhaltungssätze können offene Positionen liquidieren.', '条款立即生效。提高维持保证金率可能导致现有仓位被强平。'],
+  'Pay in or out': ['Ein- oder auszahlen', '注资或支出'],
+  'User id, or empty for the collected fees': ['Benutzer-ID, oder leer für die eingenommenen Gebühren', '用户 ID，留空则使用已收手续费'],
+  'A positive amount goes into the fund. A negative amount goes to the user once a second operator approves it.': [
+    'Ein positiver Betrag geht in den Fonds. Ein negativer geht an den Benutzer, sobald ein zweiter Operator zustimmt.', '正数转入基金。负数在第二位操作员批准后转给该用户。'],
+  'Perpetuals': ['Perpetuals', '永续合约'],
+  'Index': ['Index', '指数'],
+  'Mark price': ['Markpreis', '标记价格'],
+  'Funding rate': ['Funding-Satz', '资金费率'],
+  'Open interest': ['Open Interest', '未平仓量'],
+  'Positions': ['Positionen', '仓位数'],
+  'Position': ['Position', '仓位'],
+  'Insurance funds': ['Versicherungsfonds', '保险基金'],
+  'Equity': ['Eigenkapital', '权益'],
+  'Accounts at risk': ['Gefährdete Konten', '风险账户'],
+  'Maintenance margin': ['Erhaltungsmargin', '维持保证金'],
+  'Margin calls: {0}': ['Margin Calls: {0}', '追加保证金通知：{0}'],
+  'Index sources': ['Indexquellen', '指数来源'],
+  'Source': ['Quelle', '来源'],
+  'Brackets': ['Stufen', '档位'],
 };
 
 /** @type {typeof TEXTS} The constants in answers. */

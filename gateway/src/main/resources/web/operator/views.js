@@ -11,6 +11,7 @@ import { customer, customers, SESSION } from './customers.js';
 import { newAsset, newMarket, removal } from './listing.js';
 import { assetCell, cut, get, link, panel, status, userLink } from './panel.js';
 import { corrections, payments } from './payments.js';
+import { perpetuals } from './perpetuals.js';
 import { related, reports } from './reports.js';
 import { inWords, say } from './say.js';
 import { today } from './today.js';
@@ -19,6 +20,7 @@ import { today } from './today.js';
 export const VIEWS = {
   today,
   markets: { title: say`Markets`, read: () => Promise.all([get('markets'), get('/overview/fees'), get('assets')]), draw: markets },
+  perpetuals,
   assets: { title: say`Assets`, read: () => Promise.all([get('assets'), get('admin/withdrawal-limits'), get('admin/banks')]), draw: assets },
   users: customers,
   payments,

@@ -55,6 +55,11 @@ export const texts = {
   requestOpen: 'No response in time. The request may have been carried out: look at your orders and balances before you repeat it.',
   /** @type {Record<string, string>} */
   errors: {
+    STALE_INDEX: 'The index price is stale. Only cancels and reduce-only orders are accepted.',
+    INSUFFICIENT_MARGIN: 'Your futures wallet has too little margin for this.',
+    REDUCE_ONLY_REJECTED: 'This order would not reduce your position.',
+    POSITION_ABOVE_BRACKET: 'The position would be too large for this leverage.',
+    POSITION_NOT_EMPTY: 'Close the position and cancel its orders first.',
     CODE_NEEDED: 'Enter the code of your authenticator app.', WRONG_CODE: 'This code is not the present one.',
     PASSKEY_NEEDED: 'This account needs its passkey. Open the page by its name, not by an IP address, to use it.',
     WRONG_PASSKEY: 'This passkey is not known here, or was removed.',
@@ -188,4 +193,22 @@ export const texts = {
     opening: 'Opening balance', deposited: 'Deposits', withdrawn: 'Withdrawals', transferred: 'Transfers', traded: 'Trades',
     fees_paid: 'Fees', closing: 'Closing balance',
   },
+
+  // Perpetuals
+  positions: 'Positions', noPositions: 'You have no open position.', leverage: 'Leverage', margin: 'Margin', marginMode: 'Margin mode',
+  markPrice: 'Mark price', indexPrice: 'Index', nextFunding: 'Funding / countdown', openInterest: 'Open interest',
+  entryPrice: 'Entry price', liquidationPrice: 'Liquidation price', profit: 'Profit', equity: 'Equity',
+  closePosition: 'Close position', reduceOnly: 'Reduce only', triggerOnMark: 'Trigger on mark price',
+  futuresWallets: 'Futures wallets', moveMargin: 'Transfer margin', direction: 'Direction', toFutures: 'From spot to futures',
+  toSpot: 'From futures to spot', addMargin: 'Add margin', removeMargin: 'Remove margin',
+  leverageHint: 'With high leverage, a small move of the price can cost all of your margin.',
+  marginModeHint: 'A cross position can lose the whole futures wallet. An isolated position can lose only its own margin.',
+  positionExitsHint: 'When the mark price gets there, a market order closes the whole position. Each order stays until it is triggered or cancelled.',
+  notClosed: 'The book could not take the whole order. Check your position.',
+  positionsPaused: 'These figures are not updated while the page is unused.',
+  marginCall: (market) => `Margin call for ${market}: add margin or reduce the position to avoid liquidation.`,
+  liquidated: (market) => `Your position in ${market} was liquidated in whole or in part.`,
+  deleveraged: (market) => `Your position in ${market} was reduced by auto-deleveraging.`,
+  marginModes: { CROSS: 'Cross', ISOLATED: 'Isolated' },
+  futuresParts: { realised_profit: 'Realised profit', funding: 'Funding', insurance: 'Liquidation' },
 };

@@ -51,6 +51,11 @@ export const texts = {
   unknownOutcome: '没有及时收到答复，订单可能已经提交：请查看当前委托。再次发送同一张单是安全的，不会重复下单。',
   requestOpen: '没有及时收到答复，请求可能已经执行：请先查看订单和余额，再决定是否重试。',
   errors: {
+    STALE_INDEX: '指数价格已过期，仅接受撤单和只减仓订单。',
+    INSUFFICIENT_MARGIN: '合约账户的保证金不足。',
+    REDUCE_ONLY_REJECTED: '该订单不会减少您的仓位。',
+    POSITION_ABOVE_BRACKET: '仓位将超过该杠杆允许的上限。',
+    POSITION_NOT_EMPTY: '请先平仓并撤销相关订单。',
     CODE_NEEDED: '请输入身份验证器应用中的验证码。', WRONG_CODE: '验证码不正确。',
     PASSKEY_NEEDED: '此账户需要通行密钥。请通过名称而不是 IP 地址打开本页。', WRONG_PASSKEY: '通行密钥未知或已被删除。',
     TIMEOUT: '没有及时收到答复，请求可能已经执行：请先查看订单再重试。',
@@ -173,4 +178,14 @@ export const texts = {
   statementParts: {
     opening: '期初余额', deposited: '充值', withdrawn: '提现', transferred: '划转', traded: '交易', fees_paid: '手续费', closing: '期末余额',
   },
+
+  // Perpetuals
+  positions: '持仓', noPositions: '暂无持仓。', leverage: '杠杆', margin: '保证金', marginMode: '保证金模式', markPrice: '标记价格', indexPrice: '指数价格',
+  nextFunding: '资金费率 / 倒计时', openInterest: '未平仓量', entryPrice: '开仓价格', liquidationPrice: '强平价格', profit: '盈亏', equity: '权益',
+  closePosition: '平仓', reduceOnly: '只减仓', triggerOnMark: '按标记价格触发', futuresWallets: '合约账户', moveMargin: '划转保证金', direction: '方向',
+  toFutures: '从现货到合约', toSpot: '从合约到现货', addMargin: '增加保证金', removeMargin: '减少保证金', leverageHint: '杠杆较高时，价格的小幅波动就可能使您损失全部保证金。',
+  marginModeHint: '全仓可能损失整个合约账户，逐仓最多损失该仓位的保证金。', positionExitsHint: '标记价格到达时，将以市价单全部平仓。订单在触发或撤销前一直有效。', notClosed: '订单未能全部成交，请检查您的持仓。',
+  positionsPaused: '页面闲置期间，这些数字不会更新。', marginCall: (market) => `${market} 追加保证金通知：请增加保证金或减仓，以免被强平。`,
+  liquidated: (market) => `您在 ${market} 的仓位已被全部或部分强平。`, deleveraged: (market) => `您在 ${market} 的仓位已被自动减仓。`,
+  marginModes: { CROSS: '全仓', ISOLATED: '逐仓' }, futuresParts: { realised_profit: '已实现盈亏', funding: '资金费用', insurance: '强平' },
 };

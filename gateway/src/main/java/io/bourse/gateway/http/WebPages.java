@@ -28,6 +28,7 @@ public final class WebPages {
         "account/addresses.js", "account/deposit.js", "account/frame.js", "account/keys.js", "account/pages.js",
         "account/paging.js", "account/records.js", "account/security.js", "account/start.js", "account/statements.js",
         "account/style.css", "account/wallet.js", "account/withdrawal.js", "account/ledger.js", "account/links.js", "assets.js",
+        "margin.js", "futures/data.js", "futures/forms.js", "futures/views.js",
         "lib/lightweight-charts-5.4.0.js", "lib/lightweight-charts.LICENSE.txt", "lib/lit-html-3.3.3/lit-html.js",
         "lib/lit-html-3.3.3/directive.js", "lib/lit-html-3.3.3/directive-helpers.js", "lib/lit-html-3.3.3/directives/repeat.js",
         "lib/lit-html.LICENSE.txt", "lib/qrcode-generator-2.0.4.js");
@@ -37,7 +38,7 @@ public final class WebPages {
         "operator/empty-states.js",
         "operator/listing.js", "operator/panel.js", "operator/payments.js", "operator/proposal.js", "operator/reports.js",
         "operator/say.js", "operator/style.css", "operator/translations.js", "operator/views.js", "operator/audit.js",
-        "operator/bank.js", "operator/today.js");
+        "operator/bank.js", "operator/today.js", "operator/perpetuals.js");
 
     /** For documents. Browsers ignore them in scripts and styles, where they would be a tenth of what is sent. */
     private static final Map<String, String> HEADERS = Map.of(

@@ -1,0 +1,94 @@
+// Keeps the perpetuals, and the user's futures wallets and positions, up to date.
+
+import { call, own } from '../api.js';
+import { isPerpetual } from '../margin.js';
+import { changed, notify, state } from '../state.js';
+import { t } from '../texts.js';
+
+/** @typedef {import('../margin.js').Row} Row */
+
+/** Profit and liquidation prices move with the mark price, without a report. */
+const REFRESH_MS = 3000;
+const NO_ACCOUNT = { user: null, wallets: [], positions: [] };
+
+/** @type {Map<string, Row>} */
+export const perpetuals = new Map();
+
+/** @type {{user: unknown, wallets: Row[], positions: Row[]}} */
+let read = NO_ACCOUNT;
+let isReading = false;
+let isOutdated = false;
+/** @type {string | null} */
+let followed = null;
+
+/** @returns {typeof read} */
+export const account = () => (read.user === state.user ? read : NO_ACCOUNT);
+export const openPositions = () => account().positions.filter((each) => Number(each.position_quantity));
+export const walletOf = (/** @type {string} */ asset) => account().wallets.find((each) => each.asset === asset);
+
+/** @type {(symbol: string) => Row} */
+export const positionOf = (symbol) => account().positions.find((each) => each.market === symbol) ??
+  { market: symbol, position_quantity: '0', margin_mode: 'CROSS', leverage: perpetuals.get(symbol)?.default_leverage ?? 1 };
+
+/** Reads the account, once more if it changes meanwhile. */
+export async function refresh() {
+  isOutdated = true;
+  const { user } = state;
+  if (isReading || !user) {
+    return;
+  }
+  isReading = true;
+  isOutdated = false;
+  const answer = await own.get('futures/account').catch(() => null);
+  isReading = false;
+  read = answer ? { ...answer, user } : read;
+  changed();
+  if (isOutdated) {
+    await refresh();
+  }
+  isOutdated ||= !answer;
+}
+
+/** @param {Row} report of the private stream */
+export function onReport(report) {
+  /** @type {Record<string, (market: string) => string>} */
+  const warnings = { MARGIN_CALL: t.marginCall, LIQUIDATION: t.liquidated, TAKEOVER: t.liquidated, DELEVERAGING: t.deleveraged };
+  if (report.e === 'futures' && warnings[report.cause]) {
+    notify(warnings[report.cause](report.position_after?.market ?? report.asset), 'bad');
+  }
+  if (report.e === 'futures' || isPerpetual(report.market ?? '')) {
+    refresh();
+  }
+}
+
+/** Follows the mark price of the chosen market. @param {import('../stream.js').Stream} stream */
+export function follow(stream) {
+  const symbol = isPerpetual(state.market.symbol) ? state.market.symbol : null;
+  if (symbol === followed) {
+    return;
+  }
+  stream.unsubscribe(`mark.${followed}`);
+  followed = symbol;
+  const update = (/** @type {Row} */ fields) => {
+    perpetuals.set(symbol, { ...perpetuals.get(symbol), ...fields });
+    changed();
+  };
+  const load = () => {
+    call('GET', 'perpetuals', { query: { symbol } }).then(([market]) => update(market),
+      () => setTimeout(() => symbol === followed && load(), REFRESH_MS));
+  };
+  if (symbol) {
+    stream.subscribe(`mark.${symbol}`, update, load);
+  }
+}
+
+/** Requests extend a session, so a page that nobody uses stops asking. Reports still arrive. */
+const UNATTENDED_MS = 5 * 60_000;
+let touchedMs = Date.now();
+for (const kind of ['pointerdown', 'pointermove', 'keydown']) {
+  addEventListener(kind, () => { touchedMs = Date.now(); }, { passive: true });
+}
+export const isPaused = () => Boolean(state.user?.token) && Date.now() - touchedMs > UNATTENDED_MS;
+
+setInterval(() => !document.hidden && !isPaused() && (isOutdated || openPositions().length) && refresh(), REFRESH_MS);
+refresh();
