@@ -35,7 +35,7 @@ const newPerpetual = (assets) => ({
     const { symbol, terms } = await get('admin/perpetuals/draft', { ...body, max_leverage: leverage });
     return { title: symbol, path: 'admin/perpetuals', body, warnings: marketWarnings,
       fields: [...steps(body), ...termFields(terms), ...fees({ maker_fee_ppm: 200, taker_fee_ppm: 500 })],
-      effect: say`Everybody sees the perpetual at once. It can be delisted, but not removed.`,
+      effect: say`Everybody sees the perpetual at once.`,
       result: () => say`The perpetual is listed. Start its index feeder, pay into its fund, and set its state to TRADING.` };
   },
 });

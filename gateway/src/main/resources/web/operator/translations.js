@@ -445,8 +445,8 @@ export const TEXTS = {
     'Größter Abstand des Markpreises vom Index, in Basispunkten', '标记价格与指数的最大偏差（基点）'],
   'New perpetual': ['Neues Perpetual', '新建永续合约'],
   'Highest leverage': ['Höchster Hebel', '最高杠杆'],
-  'Everybody sees the perpetual at once. It can be delisted, but not removed.': [
-    'Alle sehen das Perpetual sofort. Es kann eingestellt, aber nicht entfernt werden.', '所有人会立即看到该合约。它可以下架，但不能删除。'],
+  'Everybody sees the perpetual at once.': [
+    'Alle sehen das Perpetual sofort.', '所有人会立即看到该合约。'],
   'The perpetual is listed. Start its index feeder, pay into its fund, and set its state to TRADING.': [
     'Das Perpetual ist angelegt. Starten Sie seinen Index-Feeder, zahlen Sie in seinen Fonds ein und setzen Sie den Zustand auf TRADING.', '合约已上线。请启动指数价格程序，向基金注资，并将状态设为 TRADING。'],
   'Terms': ['Bedingungen', '条款'],

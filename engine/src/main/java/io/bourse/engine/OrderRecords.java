@@ -91,7 +91,11 @@ final class OrderRecords implements StatePart {
         for (int slot = 0; slot < Labels.SLOTS; slot++) {
             order.details.labels.set(slot, in.since(RuleLevel.V0_9) ? in.next() : 0);
         }
-        order.details.flags = in.since(RuleLevel.V0_10) && in.remainingFields() > 0 ? in.nextInt() : 0;
+        final boolean hasFlags = in.since(RuleLevel.V0_10) && in.remainingFields() > 0;
+        order.details.flags = hasFlags ? in.nextInt() : 0;
+        if (hasFlags && order.details.flags == 0) {
+            throw new IllegalStateException("an order record has empty flags");
+        }
         require(order.orderId > 0 && order.orderId <= matcher.lastOrderId && orders.get(order.orderId) == null &&
             order.account != null && order.instrument != null && order.location != null && order.side != null &&
             order.orderType != null && order.timeInForce != null && order.selfTradePrevention != null &&

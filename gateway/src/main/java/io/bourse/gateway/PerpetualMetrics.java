@@ -4,6 +4,7 @@ import io.bourse.client.Instrument;
 import io.bourse.client.perpetual.FuturesEntry;
 import io.bourse.client.perpetual.Mark;
 import io.bourse.gateway.core.Futures;
+import io.bourse.schema.InstrumentState;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Metrics;
@@ -25,6 +26,10 @@ final class PerpetualMetrics implements Futures.Listener {
     @Override
     public void onMark(final Instrument it, final Mark mark) {
         unsafeCount = mark.unsafeCount();
+        if (it.state() == InstrumentState.DELISTED) {
+            Metrics.globalRegistry.find("bourse.perpetual.stale").tag("market", it.symbol()).meters()
+                .forEach(Metrics.globalRegistry::remove);
+        }
         final boolean isFirst = marks.put(it.symbol(), mark) == null;
         if (isFirst) {
             register(it, () -> marks.get(it.symbol()));

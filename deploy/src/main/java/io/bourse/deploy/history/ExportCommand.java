@@ -34,11 +34,12 @@ import java.util.concurrent.Callable;
 @Command(
     name = "export", mixinStandardHelpOptions = true,
     description = {"Writes orders, trades, the ledger or candles (bars) as CSV or Parquet, with decimals and times in UTC.",
+        "futures is the ledger of perpetuals, with fills, funding and liquidations.",
         "database is a ZIP file with all tables, for ./bourse rebuild and ./bourse cluster restore. For example:",
         "  ./bourse export trades --market SOL_USDC --from 2026-01-01 --to 2026-02-01 --out trades.csv"})
 public final class ExportCommand implements Callable<Integer> {
     /** The data to export. */
-    private enum Kind { ORDERS, TRADES, LEDGER, BARS, DATABASE }
+    private enum Kind { ORDERS, TRADES, LEDGER, FUTURES, BARS, DATABASE }
 
     @Mixin
     private TargetOption target;
@@ -46,7 +47,7 @@ public final class ExportCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Parameters(paramLabel = "orders|trades|ledger|bars|database", description = "What to write.")
+    @Parameters(paramLabel = "orders|trades|ledger|futures|bars|database", description = "What to write.")
     private Kind kind;
 
     @Option(names = "--market", paramLabel = "SYMBOL", description = "Export this market only. Default: all")

@@ -1,11 +1,15 @@
 package io.bourse.gateway.fix;
 
+import quickfix.ConfigError;
+import quickfix.DataDictionary;
 import quickfix.Message;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.stream.Stream;
 
 /** The data dictionary for clients: that of QuickFIX for FIX 4.4, with the user-defined fields of this gateway. */
 public final class Dictionary {
@@ -24,24 +28,38 @@ public final class Dictionary {
     }
 
     private static byte[] extendStandard() {
+        String xml = withOwnMessages();
+        for (final FuturesField field : FuturesField.values()) {
+            xml = add(xml, field.tag(), field.fixName, field.type, field.messages);
+        }
+        xml = add(xml, Logon.GRACE_MS, "DisconnectGraceMs", "INT", "Logon");
+        xml = add(xml, Logon.REQUEST_TIMEOUT_MS, "RequestTimeoutMs", "INT", "Logon");
+        xml = add(xml, Deadlines.DEADLINE, "RequestDeadline", "UTCTIMESTAMP", "NewOrderSingle", "NewOrderList",
+            "OrderCancelReplaceRequest", "OrderCancelRequest", "OrderMassCancelRequest", "ListCancelRequest", "MassQuote",
+            "QuoteCancel", "MarginChangeRequest");
+        xml = add(xml, RequestFields.WINDOW_MS, "ProtectionWindowMs", "INT", "MassQuote");
+        xml = add(xml, RequestFields.MAX_LOTS, "ProtectionMaxLots", "QTY", "MassQuote");
+        xml = add(xml, RequestFields.MAX_FILLS, "ProtectionMaxFills", "INT", "MassQuote");
+        xml = add(xml, OrderTerms.PREVENTION_MODE, PREVENTION_MODE, "STRING", "NewOrderSingle", "OrderCancelReplaceRequest");
+        xml = xml.replaceFirst("(?s)<message name=\"NewOrderList\".*?<field name=\"ListSeqNo\".*?>",
+            use(PREVENTION_MODE, FuturesField.CLOSE_POSITION.fixName, FuturesField.TRIGGER_ON_MARK.fixName));
+        return xml.getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** The dictionary for received messages. It lacks the user-defined fields, which {@link RequestFields} checks. */
+    static DataDictionary ofGateway() {
+        try {
+            return new DataDictionary(new ByteArrayInputStream(withOwnMessages().getBytes(StandardCharsets.UTF_8)));
+        } catch (final ConfigError impossible) {
+            throw new IllegalStateException(impossible);
+        }
+    }
+
+    private static String withOwnMessages() {
         try (InputStream standard = Message.class.getResourceAsStream("/FIX44.xml")) {
             String xml = new String(standard.readAllBytes(), StandardCharsets.UTF_8);
             xml = addMessage(xml, FuturesMessages.MARGIN_CHANGE_REQUEST, "MarginChangeRequest");
-            xml = addMessage(xml, FuturesMessages.MARGIN_CHANGE_ACK, "MarginChangeAck");
-            for (final FuturesField field : FuturesField.values()) {
-                xml = add(xml, field.tag(), field.fixName, field.type, field.messages);
-            }
-            xml = add(xml, Logon.GRACE_MS, "DisconnectGraceMs", "INT", "Logon");
-            xml = add(xml, Logon.REQUEST_TIMEOUT_MS, "RequestTimeoutMs", "INT", "Logon");
-            xml = add(xml, Deadlines.DEADLINE, "RequestDeadline", "UTCTIMESTAMP", "NewOrderSingle", "NewOrderList",
-                "OrderCancelReplaceRequest", "OrderCancelRequest", "OrderMassCancelRequest", "ListCancelRequest", "MassQuote",
-                "QuoteCancel", "MarginChangeRequest");
-            xml = add(xml, RequestFields.WINDOW_MS, "ProtectionWindowMs", "INT", "MassQuote");
-            xml = add(xml, RequestFields.MAX_LOTS, "ProtectionMaxLots", "QTY", "MassQuote");
-            xml = add(xml, RequestFields.MAX_FILLS, "ProtectionMaxFills", "INT", "MassQuote");
-            xml = add(xml, OrderTerms.PREVENTION_MODE, PREVENTION_MODE, "STRING", "NewOrderSingle", "OrderCancelReplaceRequest");
-            xml = xml.replaceFirst("(?s)<message name=\"NewOrderList\".*?<field name=\"ListSeqNo\".*?>", use(PREVENTION_MODE));
-            return xml.getBytes(StandardCharsets.UTF_8);
+            return addMessage(xml, FuturesMessages.MARGIN_CHANGE_ACK, "MarginChangeAck");
         } catch (final IOException impossible) {
             throw new UncheckedIOException(impossible);
         }
@@ -53,9 +71,9 @@ public final class Dictionary {
             .replace("</fields>", "<field number=\"" + tag + "\" name=\"" + name + "\" type=\"" + type + "\"/>\n</fields>");
     }
 
-    /** The replacement that puts an optional field behind what was found. */
-    private static String use(final String name) {
-        return "$0\n<field name=\"" + name + "\" required=\"N\"/>";
+    /** The replacement that puts optional fields behind what was found. */
+    private static String use(final String... names) {
+        return Stream.of(names).map(name -> "\n<field name=\"" + name + "\" required=\"N\"/>").reduce("$0", String::concat);
     }
 
     private static String addMessage(final String xml, final String type, final String name) {

@@ -3,8 +3,11 @@ package io.bourse.gateway.fix;
 import quickfix.Application;
 import quickfix.ApplicationAdapter;
 import quickfix.ConfigError;
+import quickfix.DataDictionary;
+import quickfix.DefaultDataDictionaryProvider;
 import quickfix.DefaultMessageFactory;
 import quickfix.DefaultSessionFactory;
+import quickfix.MessageUtils;
 import quickfix.Session;
 import quickfix.SessionID;
 import quickfix.SessionSettings;
@@ -24,6 +27,7 @@ final class QuickFixSessions {
         ValidateUnorderedGroupFields=N
         ValidateUserDefinedFields=N
         """;
+    private static final DataDictionary DICTIONARY = Dictionary.ofGateway();
 
     private QuickFixSessions() {
     }
@@ -41,8 +45,13 @@ final class QuickFixSessions {
                 new SessionSettings(new ByteArrayInputStream(SETTINGS.getBytes(StandardCharsets.US_ASCII)));
             final SentMessages store = new SentMessages();
             settings.setBool(Session.SETTING_ENABLE_NEXT_EXPECTED_MSG_SEQ_NUM, sendsNextExpected);
-            return new DefaultSessionFactory(application, id -> store, null, new DefaultMessageFactory()).create(
+            final Session session = new DefaultSessionFactory(application, id -> store, null, new DefaultMessageFactory()).create(
                 new SessionID(FixSession.BEGIN_STRING, FixSession.COMP_ID, "", "", clientCompId, "", "", qualifier), settings);
+            final DefaultDataDictionaryProvider dictionaries =
+                (DefaultDataDictionaryProvider) session.getDataDictionaryProvider();
+            dictionaries.addTransportDictionary(FixSession.BEGIN_STRING, DICTIONARY);
+            dictionaries.addApplicationDictionary(MessageUtils.toApplVerID(FixSession.BEGIN_STRING), DICTIONARY);
+            return session;
         } catch (final ConfigError | IOException impossible) {
             throw new IllegalStateException(impossible);
         }

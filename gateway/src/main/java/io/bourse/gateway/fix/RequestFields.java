@@ -60,6 +60,8 @@ final class RequestFields {
 
     private static final int FIRST_USER_DEFINED = 5_000;
     private static final Set<Integer> PROTECTION = Set.of(WINDOW_MS, MAX_LOTS, MAX_FILLS);
+    private static final Set<Integer> OF_ORDER = Set.of(OrderTerms.PREVENTION_MODE, FuturesField.CLOSE_POSITION.tag(),
+        FuturesField.TRIGGER_ON_MARK.tag());
     /** Fields that only describe the account or the instrument. */
     private static final Set<Integer> DESCRIPTIONS = Set.of(1, 22, 48, 58, 107, 167, 207, 354, 355, 453, 460, 461, 581, 660);
     private static final int LIST_WEIGHT = 20;
@@ -79,8 +81,7 @@ final class RequestFields {
             case MsgType.MASS_QUOTE -> PROTECTION;
             case FuturesMessages.MARGIN_CHANGE_REQUEST -> Set.of(FuturesField.MARGIN_ACTION.tag(),
                 FuturesField.MARGIN_VALUE.tag());
-            case MsgType.NEW_ORDER_SINGLE -> Set.of(OrderTerms.PREVENTION_MODE, FuturesField.CLOSE_POSITION.tag(),
-                FuturesField.TRIGGER_ON_MARK.tag());
+            case MsgType.NEW_ORDER_SINGLE -> OF_ORDER;
             case MsgType.NEW_ORDER_LIST, MsgType.ORDER_CANCEL_REPLACE_REQUEST ->
                 Set.of(OrderTerms.PREVENTION_MODE);
             default -> Set.of();
@@ -96,7 +97,7 @@ final class RequestFields {
         });
         for (final int tag : fields.groupKeys()) {
             for (final Group entry : fields.getGroups(tag)) {
-                rejectUnknownFields(entry, isRequest, tag == NoOrders.FIELD ? known : Set.of());
+                rejectUnknownFields(entry, isRequest, tag == NoOrders.FIELD ? OF_ORDER : Set.of());
             }
         }
     }

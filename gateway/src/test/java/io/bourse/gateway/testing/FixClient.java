@@ -1,6 +1,7 @@
 package io.bourse.gateway.testing;
 
 import io.bourse.client.rest.RestClient;
+import io.bourse.gateway.fix.Dictionary;
 import quickfix.ApplicationAdapter;
 import quickfix.DefaultMessageFactory;
 import quickfix.FieldMap;
@@ -19,6 +20,7 @@ import quickfix.field.TransactTime;
 
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
@@ -60,12 +62,12 @@ public final class FixClient extends ApplicationAdapter implements AutoCloseable
     public FixClient(
         final int port, final RestClient user, final int sessionId, final Path store, final Map<Long, String> reports)
         throws Exception {
-        this(port, user, Integer.toString(sessionId), store, reports, "Y");
+        this(port, user, Integer.toString(sessionId), store, reports, "EnableNextExpectedMsgSeqNum=Y");
     }
 
     private FixClient(
         final int port, final RestClient user, final String compId, final Path store, final Map<Long, String> reports,
-        final String sendsNextExpected) throws Exception {
+        final String setting) throws Exception {
         this.reports = reports;
         final UUID name = NAMES.computeIfAbsent(store, unnamed -> UUID.randomUUID());
         final SessionSettings settings = new SessionSettings(new ByteArrayInputStream("""
@@ -79,7 +81,7 @@ public final class FixClient extends ApplicationAdapter implements AutoCloseable
             ReconnectInterval=1
             NonStopSession=Y
             ResendRequestChunkSize=2500
-            EnableNextExpectedMsgSeqNum=%s
+            %s
             [session]
             SenderCompID=%s
             SessionQualifier=%s
@@ -87,7 +89,7 @@ public final class FixClient extends ApplicationAdapter implements AutoCloseable
             FileStorePath=%s
             LogonTag=553=%s
             LogonTag1=554=%s
-            """.formatted(sendsNextExpected, compId, name, port, store, user.apiKey(), user.apiSecret())
+            """.formatted(setting, compId, name, port, store, user.apiKey(), user.apiSecret())
             .getBytes(StandardCharsets.US_ASCII)));
         initiator = new SocketInitiator(
             this, new FileStoreFactory(settings), settings, id -> null, new DefaultMessageFactory());
@@ -105,7 +107,13 @@ public final class FixClient extends ApplicationAdapter implements AutoCloseable
     public static FixClient withDefaults(
         final int port, final RestClient user, final String compId, final Path store, final Map<Long, String> reports)
         throws Exception {
-        return new FixClient(port, user, compId, store, reports, "N");
+        return new FixClient(port, user, compId, store, reports, "");
+    }
+
+    /** A client that validates messages with the dictionary of the gateway. */
+    public static FixClient withDictionary(final int port, final RestClient user, final Path store) throws Exception {
+        final Path file = Files.write(store.resolve("FIX44.xml"), Dictionary.xml());
+        return new FixClient(port, user, "7", store, noReports(), "DataDictionary=" + file);
     }
 
     /** Returns an empty report map for a new client. */

@@ -41,6 +41,8 @@ public final class Export {
         TRADES("trades_view", "symbol", "time", "symbol", "trade_id"),
         /** Ledger entries, sorted by event. Account -1 holds the assets outside the exchange. */
         LEDGER("ledger_view", "instrument", "time", "event_sequence", "account_id"),
+        /** The entries of the futures ledger, sorted by event. */
+        FUTURES("futures_entries_view", "symbol", "time", "event_sequence"),
         /** Bars, sorted by market and start. */
         BARS("klines_view", "symbol", "start", "symbol", "start");
 

@@ -9,7 +9,8 @@ public final class Layout {
         "months", "archived_trades", "archived_ledger", "definition_history", "order_amendments",
         "assets", "instruments", "accounts", "blocked_sessions", "fee_rates",
         "order_lists", "orders", "trades", "prevented_matches", "ledger_singles", "ledger_runs", "balances", "transfers",
-        "stored_klines", "open_minutes", "market_days");
+        "stored_klines", "open_minutes", "market_days",
+        "futures_wallets", "positions", "futures_entries", "funding_rounds", "mark_candles");
     /** The views of the ledger and the candles. How each is divided into its two tables depends on the batches. */
     public static final List<String> VIEWS = List.of("ledger_entries", "klines");
     /** The table of {@link CheckpointTable}. */

@@ -1,0 +1,205 @@
+package io.bourse.gateway;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.bourse.client.rest.RestClient;
+import io.bourse.client.trading.Query;
+import io.bourse.gateway.testing.FixClient;
+import io.bourse.gateway.testing.PolledClient;
+import io.bourse.gateway.testing.TestExchange;
+import io.bourse.gateway.testing.WebSocketClient;
+import io.bourse.gateway.users.Users;
+import io.bourse.trading.MarginAction;
+import io.bourse.trading.MarkPriceDecoder;
+import io.bourse.trading.PositionDecoder;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import static io.bourse.gateway.testing.TestExchange.ok;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+/** Perpetuals in every protocol. Each test has a market at 1,000, a user with 1,000 of margin, and an offer of 10. */
+@Timeout(120)
+final class PerpetualsTest {
+    private static final AtomicInteger MARKETS = new AtomicInteger();
+
+    private static TestExchange exchange;
+    private static Gateway gateway;
+    private static RestClient feeder;
+
+    private final String base = "P" + MARKETS.incrementAndGet();
+    private final String market = base + "_Q-PERP";
+    private RestClient user;
+    private RestClient maker;
+
+    @BeforeAll
+    static void start() throws Exception {
+        exchange = TestExchange.start();
+        exchange.defineAssets("Q");
+        gateway = exchange.gateway(2, "--binary-port", "0", "--fix-port", "0");
+        final Users.NewKey key = exchange.withUsers(users -> {
+            final UUID id = UUID.randomUUID();
+            users.create(id, null, null, Users.Role.OPERATOR);
+            return users.apiKeys().createKey(id, new Users.KeyTerms("feeder", EnumSet.of(Users.Scope.INDEX), null), null);
+        });
+        feeder = exchange.operator().signedBy(key.apiKey(), key.apiSecret());
+    }
+
+    @AfterAll
+    static void stop() {
+        exchange.close();
+    }
+
+    @BeforeEach
+    void list() throws Exception {
+        exchange.defineAssets(base);
+        ok(post(exchange.operator(), "admin/perpetuals?base=" + base + "&quote=Q&tick_size=1&step_size=1&price=1000" +
+            "&brackets=0:10:50000&source_weights=1&resume_ms=0&mark_clamp_bps=0&liquidation_fee_ppm=10000"));
+        user = exchange.trader("Q");
+        maker = exchange.trader("Q");
+        ok(post(user, "futures/transfer?asset=Q&amount=1000&idempotency_key=1"));
+        ok(post(maker, "futures/transfer?asset=Q&amount=5000&idempotency_key=1"));
+        moveIndex(1_000);
+        ok(order(maker, "side=SELL&price=1000&quantity=10"));
+    }
+
+    @Test
+    void shouldShowALiquidationInStreamsHistoryAndStatements() throws Exception {
+        ok(order(user, "side=BUY&price=1000&quantity=10"));
+        assertEquals("947.368421", get(user, "futures/account").at("/positions/0/liquidation_price").asText());
+        ok(order(maker, "side=BUY&price=940&quantity=10&reduce_only=true"));
+        final String key = ok(user.sendWith("POST", "/fapi/v1/listenKey", "", Map.of("X-MBX-APIKEY", user.apiKey())))
+            .text("listenKey");
+        final String forced = base.toLowerCase(Locale.ROOT) + "q@forceOrder";
+        try (WebSocketClient own = new WebSocketClient(exchange.port(), "/private/stream?streams=" + key);
+            WebSocketClient everybody = new WebSocketClient(exchange.port(), "/market/stream?streams=" + forced)) {
+            moveIndex(950);
+            assertEquals("MARGIN_CALL 10 BOTH -500 475", values(own.awaitStream(key), "e", "pa", "ps", "up", "mm"));
+            assertEquals("500 475", values(get(exchange.operator(), "admin/perpetuals").get("at_risk"), "equity",
+                "maintenance_margin"));
+            moveIndex(940);
+            assertEquals("SELL 10 940", values(everybody.awaitStream(forced), "S", "q", "ap"));
+        }
+        assertEquals("306", values(get(user, "futures/account"), "wallet_balance"));
+        assertEquals("-10 940 -600 94", values(get(user, "futures/ledger?cause=LIQUIDATION"), "quantity_change", "price",
+            "amount", "fee"));
+        assertEquals("0 1000 -600 -94 306", values(get(user, "futures/statement"), "opening", "transferred", "realised_profit",
+            "insurance", "closing"));
+        assertEquals("-1000 0 0", values(get(user, "user/statement"), "transferred", "traded", "fees_paid"));
+        assertEquals(List.of(), exchange.tablesThatARebuildChanges());
+    }
+
+    @Test
+    void shouldRejectBadInputAndChangeNothing() {
+        final String before = get(user, "futures/account").get("wallets").toString();
+        final String terms = "admin/perpetuals/" + market + "/terms?";
+        assertEquals("INSUFFICIENT_MARGIN", order(user, "side=BUY&price=1000&quantity=11").text("code"));
+        assertEquals("REDUCE_ONLY_REJECTED", order(user, "side=BUY&price=1000&quantity=1&reduce_only=true").text("code"));
+        assertEquals("INVALID_ORDER_FLAGS", order(user, "side=BUY&price=1000&quantity=1&trigger_on_mark=true").text("code"));
+        assertEquals("INVALID_LEVERAGE", post(user, "futures/leverage?leverage=4294967297&market=" + market).text("code"));
+        assertEquals("NO_ISOLATED_POSITION", post(user, "futures/margin?amount=1&market=" + market).text("code"));
+        assertEquals("INSUFFICIENT_MARGIN", post(user, "futures/transfer?asset=Q&amount=-1001&idempotency_key=2").text("code"));
+        assertEquals("IDEMPOTENCY_MISMATCH", post(user, "futures/transfer?asset=Q&amount=-1000&idempotency_key=1").text("code"));
+        ok(post(user, "futures/transfer?asset=Q&amount=1000&idempotency_key=1"));
+        assertEquals("INVALID_BRACKETS", post(exchange.operator(), terms + "brackets=0:10:50000,100:20:60000").text("code"));
+        assertEquals("MARK_CLAMP_TOO_WIDE", post(exchange.operator(), terms + "mark_clamp_bps=300").text("code"));
+        assertEquals("INVALID_PRICE", report(feeder, 0).text("code"));
+        report(user, 1).refused(403);
+        report(exchange.operator(), 1).refused(403);
+        post(feeder, terms + "resume_ms=1").refused(403);
+        assertEquals(before, get(user, "futures/account").get("wallets").toString());
+        assertEquals("[]", get(user, "markets").toString());
+    }
+
+    @Test
+    void shouldServeFixWithThePublishedDictionary(@TempDir final Path folder) throws Exception {
+        try (FixClient fix = FixClient.withDictionary(gateway.fixPort(), user, folder)) {
+            fix.send("UM", "11=a 55=" + market + " 20103=TRANSFER 20104=250");
+            fix.await("11=a");
+            fix.send("AN", "710=p 724=0 263=1 1=own 581=1 715=20270101 60=20270101-00:00:00");
+            fix.await("710=p 727=0");
+            fix.send("D", "11=b 55=" + market + " 54=1 40=2 44=1000 38=4");
+            assertEquals("4", fix.await("710=p 58=TRADE 20107=200").getGroup(1, 702).getString(704));
+            fix.send("D", "11=c 55=" + market + " 54=2 40=3 99=990 20100=Y 20101=Y");
+            fix.await("11=c 150=0 20100=Y");
+            fix.send("BB", "909=w");
+            fix.await("909=w 900=1250 899=850");
+            fix.send("e", "324=s 263=0 55=" + market);
+            fix.await("324=s 20109=1000 20113=N");
+            ok(order(maker, "side=BUY&price=985&quantity=4"));
+            moveIndex(989);
+            fix.await("11=c 39=2 32=4 31=985");
+        }
+    }
+
+    @Test
+    void shouldServeTheBinaryProtocol() {
+        final int id = MARKETS.get();
+        final Set<String> told = new HashSet<>();
+        try (PolledClient polled = new PolledClient(user, gateway.binaryPort()) {
+            @Override
+            public void onPosition(final PositionDecoder it) {
+                told.add(it.quantity() + " with " + it.isolatedBalance() * 100 / it.cost() + " %");
+            }
+
+            @Override
+            public void onMarkPrice(final MarkPriceDecoder it) {
+                told.add(it.instrumentId() + " at " + it.markPrice());
+            }
+        }) {
+            polled.awaitAnswers();
+            polled.client.query(Query.PERPETUALS);
+            polled.await(() -> told.contains(id + " at 1000"));
+            polled.client.changeMargin().instrumentId(id).action(MarginAction.USE_ISOLATED);
+            polled.client.send();
+            polled.client.changeMargin().instrumentId(id).action(MarginAction.SET_LEVERAGE).value(5);
+            polled.client.send();
+            polled.client.newOrder().instrumentId(id).side(io.bourse.trading.Side.BUY).price(1_000).quantity(2);
+            polled.client.send();
+            polled.awaitAnswers();
+            polled.client.query(Query.POSITIONS);
+            polled.await(() -> told.contains("2 with 20 %"));
+        }
+    }
+
+    private void moveIndex(final int price) throws Exception {
+        ok(report(feeder, price));
+        TestExchange.await(() -> get(exchange.operator(), "perpetuals?symbol=" + market).at("/0/mark_price").asInt() == price);
+    }
+
+    private RestClient.Answer report(final RestClient client, final int price) {
+        return post(client, "admin/index?source=1&market=" + market + "&price=" + price + "&timestamp=" +
+            (System.currentTimeMillis() - 5));
+    }
+
+    private RestClient.Answer order(final RestClient client, final String fields) {
+        return post(client, "order?market=" + market + "&" + fields);
+    }
+
+    private static RestClient.Answer post(final RestClient client, final String target) {
+        return client.post("/api/v1/" + target, Map.of());
+    }
+
+    private static JsonNode get(final RestClient client, final String target) {
+        return ok(client.get("/api/v1/" + target)).json();
+    }
+
+    private static String values(final JsonNode tree, final String... names) {
+        return Stream.of(names).map(name -> tree.findPath(name).asText()).collect(Collectors.joining(" "));
+    }
+}
