@@ -4,6 +4,7 @@ import io.bourse.engine.oracle.CommandKind;
 import org.junit.jupiter.api.Test;
 
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -45,6 +46,8 @@ class CommandKindTest {
                 schema.put(message.name(), message.fields().size() - message.headerFields());
             }
         }
+        // The module derivatives has the oracle of these.
+        schema.keySet().removeAll(Set.of("ListPerpetual", "SetPerpetualTerms", "ObserveIndex", "PayFund", "ChangeMargin"));
         final Map<String, Integer> known = new TreeMap<>();
         KINDS.forEach((name, kind) ->
             known.put(name, kind.fieldCount() - (kind == CommandKind.REPLACE ? NOT_IN_A_REPLACE : 0) +

@@ -76,6 +76,9 @@ public final class CommandSchema {
                     .matches("AccountsCommand|QueryAccounts|RowChanged|WithNonce|WithDeadline|SkipWhileConnected");
                 if (!isCarrier && !fields.isEmpty() && List.of(firstTypes).contains(fields.getFirst().getAttribute("type"))) {
                     messages.add(message(message, fields, types));
+                    if ("DefineInstrument".equals(messages.getLast().name())) {
+                        types.put("definitionBlock", messages.getLast().fields());
+                    }
                 }
             }
             return messages;
@@ -142,8 +145,11 @@ public final class CommandSchema {
             int offset = 0;
             for (final Element part : children(composite, "type")) {
                 if (LENGTHS.containsKey(part.getAttribute("primitiveType"))) {
-                    parts.add(new Field(part.getAttribute("name"), offset, LENGTHS.get(part.getAttribute("primitiveType"))));
-                    offset += parts.getLast().length();
+                    for (int i = 0; i < (part.hasAttribute("length") ? Integer.parseInt(part.getAttribute("length")) : 1); i++) {
+                        parts.add(new Field(part.getAttribute("name") + (part.hasAttribute("length") ? i : ""), offset,
+                            LENGTHS.get(part.getAttribute("primitiveType"))));
+                        offset += parts.getLast().length();
+                    }
                 }
             }
             types.put(composite.getAttribute("name"), parts);

@@ -3,6 +3,7 @@ package io.bourse.derivatives;
 import io.bourse.derivatives.Terms.Bracket;
 import io.bourse.engine.CloseReason;
 import io.bourse.engine.Engine;
+import io.bourse.engine.InstrumentState;
 import io.bourse.engine.OrderFlags;
 import io.bourse.engine.OrderRequest;
 import io.bourse.engine.RecordKind;
@@ -248,5 +249,16 @@ class IncidentsTest {
             }
         });
         return fields;
+    }
+
+    @Test
+    void shouldRejectAnIcebergAndTheOrdersOfAnAccountThatWaitsForItsLiquidation() {
+        final OrderRequest iceberg = Desk.request(1, 10, 990);
+        iceberg.displayLots = 5;
+        assertEquals(RejectReason.NOT_ALLOWED_ON_PERPETUAL, desk.order(1, iceberg));
+        desk.trade(1, RICH, 1, 100, 1_000);
+        ok(desk.state(1, InstrumentState.AUCTION));
+        desk.index(955);
+        assertEquals(RejectReason.IN_LIQUIDATION, desk.order(1, 1, -1, 955));
     }
 }

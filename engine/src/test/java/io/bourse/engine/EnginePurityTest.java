@@ -31,7 +31,7 @@ class EnginePurityTest {
         "java.lang.Class", "java.lang.runtime.ObjectMethods", "java.lang.invoke.MethodHandles",
         "java.lang.invoke.MethodHandles$Lookup", "java.lang.invoke.MethodHandle", "java.lang.invoke.MethodType",
         "java.lang.invoke.TypeDescriptor", "java.lang.invoke.CallSite", "java.lang.invoke.StringConcatFactory",
-        "java.util.Arrays", "java.util.Objects");
+        "java.lang.Runnable", "java.util.Arrays", "java.util.Objects");
 
     @Test
     void shouldDependOnNothingButItselfAndFewClassesOfJava() {

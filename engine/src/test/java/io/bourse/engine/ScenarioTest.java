@@ -58,12 +58,12 @@ class ScenarioTest {
             all.append(Files.readString(file));
         }
         final List<String> missing = new ArrayList<>();
-        for (final RejectReason reason : RejectReason.values()) {
+        for (final RejectReason reason : SpotReasons.REJECTS) {
             if (all.indexOf("\nresult " + reason.name()) < 0) {
                 missing.add(reason.name());
             }
         }
-        for (final CloseReason reason : CloseReason.values()) {
+        for (final CloseReason reason : SpotReasons.CLOSES) {
             if (all.indexOf(" " + reason.name() + "\n") < 0) {
                 missing.add(reason.name());
             }
@@ -92,7 +92,7 @@ class ScenarioTest {
     void shouldShowEveryRejectWhereTheRulesSaySo() throws IOException {
         final String rules = Files.readString(ERRORS);
         final List<String> wrong = new ArrayList<>();
-        for (final RejectReason reason : RejectReason.values()) {
+        for (final RejectReason reason : SpotReasons.REJECTS) {
             final Matcher row = Pattern.compile("\\| " + reason.code() + " \\| `" + reason.name() + "` \\| .+ \\| " +
                 "\\[[a-z-]+]\\(\\.\\./\\.\\./engine/src/test/resources/scenarios/([a-z-]+\\.txt)\\) \\|").matcher(rules);
             if (!row.find() || !Files.readString(FOLDER.resolve(row.group(1))).contains("\nresult " + reason.name())) {

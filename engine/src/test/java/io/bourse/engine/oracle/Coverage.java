@@ -4,13 +4,14 @@ import io.bourse.engine.BalanceCause;
 import io.bourse.engine.CloseReason;
 import io.bourse.engine.OrderStatus;
 import io.bourse.engine.RejectReason;
+import io.bourse.engine.SpotReasons;
 
 import java.util.ArrayList;
 import java.util.List;
 
 /** Tracks which outcomes have occurred. Without it, a run of only rejects would pass. */
 final class Coverage {
-    private static final int CODES = 80;
+    private static final int CODES = 128;
 
     final long[] kinds = new long[CommandKind.VALUES.length];
     final long[] events = new long[EventKind.VALUES.length];
@@ -63,10 +64,10 @@ final class Coverage {
     /** Returns the names of the outcomes that have not occurred. */
     List<String> missing() {
         final List<String> names = new ArrayList<>();
-        for (final RejectReason reason : RejectReason.values()) {
+        for (final RejectReason reason : SpotReasons.REJECTS) {
             add(names, reason.name(), rejects[reason.code()]);
         }
-        for (final CloseReason reason : CloseReason.values()) {
+        for (final CloseReason reason : SpotReasons.CLOSES) {
             add(names, reason.name(), closes[reason.code()]);
         }
         for (final BalanceCause cause : BalanceCause.values()) {
@@ -98,11 +99,11 @@ final class Coverage {
             text.append(' ').append(kind).append('=').append(of(kind));
         }
         text.append("\nrejects");
-        for (final RejectReason reason : RejectReason.values()) {
+        for (final RejectReason reason : SpotReasons.REJECTS) {
             text.append(' ').append(reason).append('=').append(rejects[reason.code()]);
         }
         text.append("\nends");
-        for (final CloseReason reason : CloseReason.values()) {
+        for (final CloseReason reason : SpotReasons.CLOSES) {
             text.append(' ').append(reason).append('=').append(closes[reason.code()]);
         }
         text.append("\nbalances");

@@ -9,6 +9,7 @@ import io.bourse.trading.LogoutEncoder;
 import io.bourse.trading.MassQuoteDecoder;
 import io.bourse.trading.MessageHeaderDecoder;
 import io.bourse.trading.MessageHeaderEncoder;
+import io.bourse.trading.NewOrderDecoder;
 import io.bourse.trading.OrderStatus;
 import io.bourse.trading.PublicTradeEncoder;
 import io.bourse.trading.QueryDoneEncoder;
@@ -125,8 +126,8 @@ final class ScriptedGateway implements AutoCloseable {
 
     /** The deadline of the request polled last, which is the last field of its block. */
     long deadlineNs() {
-        final int end = received.offset() + MessageHeaderDecoder.ENCODED_LENGTH + received.blockLength();
-        return inputView.getLong(end - Long.BYTES, ByteOrder.LITTLE_ENDIAN);
+        return inputView.getLong(received.offset() + MessageHeaderDecoder.ENCODED_LENGTH +
+            NewOrderDecoder.deadlineNsEncodingOffset(), ByteOrder.LITTLE_ENDIAN);
     }
 
     void sendLogonAck(final long lastRequest, final long nextReport) {
