@@ -1,5 +1,7 @@
 package io.bourse.simulator;
 
+import io.bourse.derivatives.PerpetualViews;
+import io.bourse.derivatives.WalletView;
 import io.bourse.engine.Engine;
 import io.bourse.engine.Order;
 import io.bourse.service.LogReplay;
@@ -43,6 +45,7 @@ final class EngineCheck {
         final LogReplay replay = new LogReplay(1, Long.MAX_VALUE, null);
         replay.load(member.snapshot());
         final Engine engine = replay.engine();
+        comparePositions(exchange, engine, replay.perpetuals());
         for (long accountId = 1; accountId <= engine.accountCount(); accountId++) {
             final List<Object> inEngine = state(engine, accountId);
             final List<Object> inEvents = state(exchange.truth.account(accountId));
@@ -66,9 +69,32 @@ final class EngineCheck {
     }
 
     private static List<Object> state(final TrueAccount account) {
-        final List<Object> state = new ArrayList<>(account.balances().values());
+        final List<Object> state = new ArrayList<>();
+        for (int assetId = 1; assetId <= Market.ASSETS.size(); assetId++) {
+            state.add(account.balances().getOrDefault(assetId, new TrueAccount.Balance(0, 0)));
+        }
         account.openOrders().values().forEach(order -> state.add(
             Stream.of(Fact.ORDER_ID, Fact.PRICE, Fact.REMAINING, Fact.EXECUTED).map(order.now()::number).toList()));
         return state;
+    }
+
+    private static void comparePositions(final Exchange exchange, final Engine engine, final PerpetualViews views) {
+        long lots = 0;
+        long unbacked = views.market(Market.PERPETUAL.id()).rates().pool() - engine.available(views.clearingAccountId(),
+            Market.QUOTE_ASSET_ID);
+        for (final WalletView wallet : views.allWallets().toList()) {
+            final TrueAccount.Position held = wallet.positions().stream().findFirst()
+                .map(it -> new TrueAccount.Position(it.lots(), it.cost(), wallet.balance(), it.isolatedBalance()))
+                .orElse(new TrueAccount.Position(0, 0, wallet.balance(), 0));
+            if (!held.equals(exchange.truth.account(wallet.accountId()).position())) {
+                exchange.scheduler.trace().violation("", "A snapshot has " + wallet + ", to which the events do not lead.");
+            }
+            lots += held.lots();
+            unbacked += held.money() - held.cost();
+        }
+        if (lots != 0 || unbacked != 0) {
+            exchange.scheduler.trace().violation("", "The perpetual has created " + lots + " lots and " + unbacked +
+                " of money.");
+        }
     }
 }

@@ -67,6 +67,7 @@ public final class Exchange {
     final OrderStore orders;
     final MarketStore markets;
     final List<GatewayProcess> gateways;
+    PerpetualOperator perpetual;
     private final Host operatorHost;
     private final Path masterKeyFile;
     private final Faults ownFaults;
@@ -232,11 +233,17 @@ public final class Exchange {
 
     private void defineMarkets() {
         Market.ASSETS.forEach(symbol -> done(operator.operator().defineAsset(symbol, Market.DECIMALS)));
-        for (final Market market : Market.values()) {
-            done(operator.operator().defineInstrument(new OperatorRequests.InstrumentDefinition(market.name(),
-                market.baseAssetId(), Market.QUOTE_ASSET_ID, Market.TICK_UNITS, Market.LOT_UNITS, 1, 1_000_000, 1_000_000, 0,
-                DEPOSIT, 200, 1_000, 0, InstrumentState.TRADING, new OperatorRequests.PriceBand(0, false, Workload.MIDDLE, 0))));
-        }
+        done(operator.operator().defineInstrument(definition(Market.SOL_USDC)));
+        done(operator.operator().defineInstrument(definition(Market.ETH_USDC)));
+        perpetual = new PerpetualOperator(scheduler, operatorHost, operator);
+        perpetual.list(definition(Market.PERPETUAL));
+    }
+
+    private static OperatorRequests.InstrumentDefinition definition(final Market market) {
+        final boolean isSpot = market != Market.PERPETUAL;
+        return new OperatorRequests.InstrumentDefinition(market.toString(), market.baseAssetId(), Market.QUOTE_ASSET_ID,
+            Market.TICK_UNITS, Market.LOT_UNITS, 1, 1_000_000, 1_000_000, 0, DEPOSIT, 200, 1_000, isSpot ? 0 : 200,
+            InstrumentState.TRADING, new OperatorRequests.PriceBand(0, false, isSpot ? Workload.MIDDLE : 0, 0));
     }
 
     private Customer newCustomer() {
@@ -248,6 +255,7 @@ public final class Exchange {
         }
         final SelfTradePrevention prevention = scheduler.pick(DEFAULT_PREVENTIONS);
         done(operator.setSelfTradePrevention(accountId, prevention));
+        perpetual.fund(accountId);
         return new Customer(accountId, key.apiKey(), key.apiSecret(), DEPOSIT, prevention);
     }
 

@@ -36,6 +36,9 @@ enum FaultKind {
     CLOCK_STEP(false),
     /** The operator halts a market or holds an auction. */
     MARKET_HALTED(false),
+    /** The index of the perpetual jumps, which liquidates positions. */
+    INDEX_JUMPS(false),
+    FEEDER_STOPPED(false),
     /** The operator rotates the master key, restarts the gateways for it, and repeats a step that another fault interrupts. */
     KEY_ROTATED(true);
 

@@ -114,6 +114,8 @@ final class Faults {
             case CLOCK_STEP -> (scheduler.chance(0.5) ? member().map(Member::host) : gateway().map(GatewayProcess::host))
                 .filter(host -> !steppedClocks.contains(host)).flatMap(this::stepClock);
             case MARKET_HALTED -> halt(scheduler.pick(List.of(Market.values())));
+            case INDEX_JUMPS -> Active.until("the index", exchange.perpetual.jump());
+            case FEEDER_STOPPED -> Active.until("the feeder", exchange.perpetual.stopFeeder());
             case KEY_ROTATED -> rotation.isDone() ? rotateKey() : Optional.empty();
         };
     }

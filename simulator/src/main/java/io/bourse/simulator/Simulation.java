@@ -3,6 +3,7 @@ package io.bourse.simulator;
 import io.bourse.simulator.client.BinaryClient;
 import io.bourse.simulator.client.Customer;
 import io.bourse.simulator.client.FixClient;
+import io.bourse.simulator.client.FuturesClient;
 import io.bourse.simulator.client.HealthProbe;
 import io.bourse.simulator.client.ModelClient;
 import io.bourse.simulator.client.Surroundings;
@@ -34,7 +35,7 @@ final class Simulation {
 
     /** The longest time that the faults of a round may take to end. */
     private static final long HEALING_NS_MAX = TimeUnit.SECONDS.toNanos(120);
-    private static final int CUSTOMER_COUNT = 6;
+    private static final int CUSTOMER_COUNT = 7;
     private static final int ROUND_FAULTS_MAX = 60;
 
     private final Scheduler scheduler;
@@ -79,7 +80,8 @@ final class Simulation {
             new BinaryClient("binary-2", customers.next(), world, BookDepth.ORDERS),
             new FixClient("fix-1", customers.next(), world, "1", scheduler.chance(0.5)),
             new FixClient("fix-2", customers.next(), world, "desk", scheduler.chance(0.5)),
-            new V1Client("api-v1", customers.next(), world), new V3Client("api-v3", customers.next(), world));
+            new V1Client("api-v1", customers.next(), world), new V3Client("api-v3", customers.next(), world),
+            new FuturesClient("fapi", customers.next(), world));
         probe = new HealthProbe(world);
         calm.disturb();
         clients.forEach(ModelClient::start);

@@ -4,6 +4,7 @@ import io.bourse.client.trading.Query;
 import io.bourse.client.trading.TradingClient;
 import io.bourse.client.trading.TradingClientConfiguration;
 import io.bourse.client.trading.TradingListener;
+import io.bourse.schema.MarginAction;
 import io.bourse.schema.ResultCode;
 import io.bourse.simulator.truth.Attempts;
 import io.bourse.simulator.truth.Fact;
@@ -36,6 +37,7 @@ public final class BinaryClient extends ModelClient {
     private long loggedOnNs;
     private long queriedNs;
     private boolean isQuerying;
+    private boolean needsPositions;
 
     /** A request without an outcome. The target is the existing order that it concerns, and may be null. */
     private record Pending(Request request, long sentNs, List<Attempts.Attempt> attempts, Facts target) {
@@ -43,7 +45,7 @@ public final class BinaryClient extends ModelClient {
 
     /** Creates a client that follows the books by price levels or order by order. */
     public BinaryClient(final String name, final Customer customer, final Surroundings world, final BookDepth depth) {
-        super(name, customer, world);
+        super(name, customer, world, Market.values());
         this.depth = depth;
     }
 
@@ -73,6 +75,12 @@ public final class BinaryClient extends ModelClient {
         while (!client.isClosed()) {
             if (client.isLoggedOn()) {
                 dueRequest().ifPresent(this::send);
+            }
+            if (needsPositions && !isQuerying) {
+                needsPositions = false;
+                isQuerying = true;
+                view.onPosition(0);
+                client.query(Query.POSITIONS);
             }
             if (client.poll(listener) == 0) {
                 checkDelays();
@@ -139,6 +147,9 @@ public final class BinaryClient extends ModelClient {
         }
         if (ResultCode.OK.name().equals(code)) {
             request.attempts.forEach(Attempts.Attempt::onSucceeded);
+            if (request.request instanceof Request.Margin it && it.action() == MarginAction.TRANSFER) {
+                view.onTransfer(it.value(), true);
+            }
             return;
         }
         witness.onRejected(code);
@@ -160,6 +171,7 @@ public final class BinaryClient extends ModelClient {
         @Override
         public void onLoggedOn(final LogonAckDecoder response) {
             loggedOnNs = scheduler.nowNs();
+            needsPositions = true;
             witness.note("is logged on after request " + response.lastRequest() + ", at report " + response.nextReport());
         }
 
@@ -192,6 +204,7 @@ public final class BinaryClient extends ModelClient {
         @Override
         public void onQueryDone(final Query query, final QueryDoneDecoder response) {
             isQuerying = false;
+            needsPositions |= query == Query.POSITIONS && response.code() != 0;
         }
     }
 }

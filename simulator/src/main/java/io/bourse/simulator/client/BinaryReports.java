@@ -18,10 +18,13 @@ import io.bourse.trading.OrderAcceptedDecoder;
 import io.bourse.trading.OrderAmendedDecoder;
 import io.bourse.trading.OrderClosedDecoder;
 import io.bourse.trading.OrderTriggeredDecoder;
+import io.bourse.trading.PositionDecoder;
+import io.bourse.trading.PositionUpdateDecoder;
 import io.bourse.trading.PublicTradeDecoder;
 import io.bourse.trading.QuoteRejectedDecoder;
 import io.bourse.trading.RequestDoneDecoder;
 import io.bourse.trading.Side;
+import io.bourse.wire.OrderFlag;
 
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -51,7 +54,7 @@ class BinaryReports implements TradingListener {
             .with(Fact.TYPE, io.bourse.schema.OrderType.valueOf(report.orderType().name()))
             .with(Fact.TIME_IN_FORCE, io.bourse.schema.TimeInForce.valueOf(report.timeInForce().name()))
             .with(Fact.LIST_ID, report.orderListId()).with(Fact.STRATEGY_ID, report.strategyId())
-            .with(Fact.STATUS, OrderStatus.NEW));
+            .with(Fact.FLAGS, OrderFlag.of(report.flags())).with(Fact.STATUS, OrderStatus.NEW));
     }
 
     /** The fills of an order by amount have no remaining quantity. Its RequestDone says whether it has ended. */
@@ -158,6 +161,18 @@ class BinaryReports implements TradingListener {
         final Long last = lastTradeIds.put(Market.of(trade.instrumentId()), trade.tradeId());
         if (last != null && trade.tradeId() <= last) {
             witness.fail("has received public trade " + trade.tradeId() + " after " + last);
+        }
+    }
+
+    @Override
+    public void onPosition(final PositionDecoder position) {
+        view.onPosition(position.quantity());
+    }
+
+    @Override
+    public void onPositionUpdate(final PositionUpdateDecoder update) {
+        if (update.instrumentId() != 0) {
+            view.onPosition(update.quantity());
         }
     }
 

@@ -5,6 +5,7 @@ import io.bourse.simulator.truth.Fact;
 import io.bourse.simulator.truth.Facts;
 import io.bourse.trading.AmendOrderBatchEncoder;
 import io.bourse.trading.CancelOrderBatchEncoder;
+import io.bourse.trading.MarginAction;
 import io.bourse.trading.NewOrderBatchEncoder;
 import io.bourse.trading.NewOrderListEncoder;
 import io.bourse.trading.OrderListType;
@@ -13,6 +14,7 @@ import io.bourse.trading.Pricing;
 import io.bourse.trading.SelfTradePrevention;
 import io.bourse.trading.Side;
 import io.bourse.trading.TimeInForce;
+import io.bourse.wire.OrderFlag;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -32,6 +34,7 @@ final class BinaryRequests {
                 .quantity(it.quantity).quoteAmount(it.quoteAmount).stopPrice(it.stopPrice).displayQuantity(it.displayQuantity)
                 .trailingDeltaBasisPoints(it.trailingDelta).expireTimeNs(TimeUnit.MILLISECONDS.toNanos(it.expireTimeMs))
                 .minimumQuantity(it.minimumQuantity).pricing(Pricing.valueOf(it.pricing.name())).strategyId(it.strategyId)
+                .flags((short) OrderFlag.bits(it.flags))
                 .cancelOnDisconnect((short) (it.cancelsOnDisconnect ? 1 : 0)).deadlineNs(deadlineNs);
             case Request.EnterBatch it ->
                 batch(client.newOrderBatch().deadlineNs(deadlineNs).ordersCount(it.orders().size()), it.orders());
@@ -61,6 +64,8 @@ final class BinaryRequests {
                 client.resetProtection().quoteSetId(QUOTE_SET).windowNs(TimeUnit.SECONDS.toNanos(10)).maxFills(it.maxFills());
             case Request.Quote it -> client.massQuote().quoteSetId(QUOTE_SET).quotesCount(1).next().instrumentId(it.market().id())
                 .bidPrice(it.bidPrice()).bidQuantity(it.quantity()).askPrice(it.askPrice()).askQuantity(it.quantity());
+            case Request.Margin it -> client.changeMargin().instrumentId(Market.PERPETUAL.id())
+                .action(MarginAction.valueOf(it.action().name())).value(it.value());
             case Request.Status _ -> throw new IllegalArgumentException("a query is not a request");
         }
     }
@@ -72,6 +77,7 @@ final class BinaryRequests {
                 .quoteAmount(it.quoteAmount).stopPrice(it.stopPrice).displayQuantity(it.displayQuantity)
                 .trailingDeltaBasisPoints(it.trailingDelta).expireTimeNs(TimeUnit.MILLISECONDS.toNanos(it.expireTimeMs))
                 .minimumQuantity(it.minimumQuantity).pricing(Pricing.valueOf(it.pricing.name())).strategyId(it.strategyId)
+                .flags((short) OrderFlag.bits(it.flags))
                 .cancelOnDisconnect((short) (it.cancelsOnDisconnect ? 1 : 0));
         }
     }

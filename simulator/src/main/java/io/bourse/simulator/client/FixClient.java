@@ -1,5 +1,6 @@
 package io.bourse.simulator.client;
 
+import io.bourse.schema.MarginAction;
 import io.bourse.simulator.truth.Attempts;
 import io.bourse.simulator.truth.Fact;
 import io.bourse.simulator.truth.Facts;
@@ -9,6 +10,7 @@ import quickfix.field.ExecType;
 import quickfix.field.ListID;
 import quickfix.field.ListOrderStatus;
 import quickfix.field.ListStatusText;
+import quickfix.field.LongQty;
 import quickfix.field.MDReqID;
 import quickfix.field.MassCancelRequestType;
 import quickfix.field.MsgType;
@@ -17,7 +19,9 @@ import quickfix.field.OrdType;
 import quickfix.field.OrderQty;
 import quickfix.field.Price;
 import quickfix.field.QuoteID;
+import quickfix.field.RefMsgType;
 import quickfix.field.RefSeqNum;
+import quickfix.field.ShortQty;
 import quickfix.field.Symbol;
 import quickfix.field.Text;
 import quickfix.field.TransactTime;
@@ -50,6 +54,7 @@ public final class FixClient extends ModelClient {
     private final FixReports reports;
     private long loggedOnNs;
     private long subscribeNs;
+    private boolean needsPositions;
 
     /** The attempt and the existing order that it concerns may be null. */
     private record Pending(Attempts.Attempt attempt, Facts target, long sentNs) {
@@ -59,7 +64,7 @@ public final class FixClient extends ModelClient {
     public FixClient(
         final String name, final Customer customer, final Surroundings world, final String compId,
         final boolean sendsNextExpected) {
-        super(name, customer, world);
+        super(name, customer, world, Market.values());
         session = new FixInitiator(this, new Application(), compId, sendsNextExpected);
         reports = new FixReports(view, witness);
     }
@@ -114,6 +119,10 @@ public final class FixClient extends ModelClient {
         if (scheduler.nowNs() >= subscribeNs) {
             unsubscribed.forEach(market -> session.send(FixRequests.subscription(market)));
             unsubscribed.clear();
+            if (needsPositions) {
+                session.send(FixRequests.positions(now()));
+            }
+            needsPositions = false;
         }
     }
 
@@ -135,6 +144,9 @@ public final class FixClient extends ModelClient {
             case Request.Replace it -> amend(new Request.Amend(it.original(), it.order().price, it.order().quantity, id));
             case Request.Protect it -> send(FixRequests.protection(id, it.maxFills()), id, null, null);
             case Request.Quote it -> send(FixRequests.quote(id, it), id, null, null);
+            // A response can be lost with a reset of the sequence, and then this client could not book a transfer.
+            case Request.Margin it when it.action() == MarginAction.TRANSFER -> needsPositions = true;
+            case Request.Margin it -> send(FixRequests.margin(id, it), id, null, null);
             case Request.Status it -> session.send(FixRequests.about(MsgType.ORDER_STATUS_REQUEST, id, it.order()));
         }
     }
@@ -205,6 +217,7 @@ public final class FixClient extends ModelClient {
         public void onLogon() {
             loggedOnNs = scheduler.nowNs();
             unsubscribed.addAll(List.of(Market.values()));
+            needsPositions = true;
         }
 
         @Override
@@ -219,7 +232,10 @@ public final class FixClient extends ModelClient {
             switch (message.type()) {
                 case MsgType.EXECUTION_REPORT -> onExecutionReport(message, id, text);
                 case MsgType.ORDER_CANCEL_REJECT -> onRejected(id, text);
-                case MsgType.ORDER_MASS_CANCEL_REPORT -> onExecuted(id);
+                case MsgType.ORDER_MASS_CANCEL_REPORT, "UA" -> onExecuted(id);
+                case MsgType.REQUEST_FOR_POSITIONS_ACK -> view.onPosition(0);
+                case MsgType.POSITION_REPORT ->
+                    view.onPosition(Market.lots(message.text(LongQty.FIELD)) - Market.lots(message.text(ShortQty.FIELD)));
                 case MsgType.MASS_QUOTE_ACK -> onExecuted(message.text(QuoteID.FIELD));
                 case MsgType.LIST_STATUS -> {
                     if (message.number(ListOrderStatus.FIELD) == ListOrderStatus.REJECT) {
@@ -255,6 +271,10 @@ public final class FixClient extends ModelClient {
 
         /** A message with several independent orders may have been executed in part, so only a named order has failed. */
         private void onBusinessReject(final FixMessage reject, final String text) {
+            if (MsgType.REQUEST_FOR_POSITIONS.equals(reject.text(RefMsgType.FIELD))) {
+                needsPositions = true;
+                subscribeNs = scheduler.nowNs() + RESUBSCRIBE_NS;
+            }
             final List<String> ids = requestIds.getOrDefault(reject.number(RefSeqNum.FIELD), List.of());
             final String named = reject.text(BusinessRejectRefID.FIELD);
             onRejected(ids.size() == 1 && unanswered.containsKey(ids.getFirst()) ? ids.getFirst() : named, text);

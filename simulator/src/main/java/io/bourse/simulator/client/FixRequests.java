@@ -1,14 +1,19 @@
 package io.bourse.simulator.client;
 
+import io.bourse.schema.MarginAction;
 import io.bourse.schema.Pricing;
 import io.bourse.simulator.truth.Attempts;
 import io.bourse.simulator.truth.Fact;
 import io.bourse.simulator.truth.Facts;
+import io.bourse.wire.OrderFlag;
+import quickfix.field.Account;
+import quickfix.field.AccountType;
 import quickfix.field.BidPx;
 import quickfix.field.BidSize;
 import quickfix.field.BidType;
 import quickfix.field.CashOrderQty;
 import quickfix.field.ClOrdID;
+import quickfix.field.ClearingBusinessDate;
 import quickfix.field.ExecInst;
 import quickfix.field.ExpireTime;
 import quickfix.field.ListExecInst;
@@ -34,6 +39,8 @@ import quickfix.field.OrderQty;
 import quickfix.field.OrigClOrdID;
 import quickfix.field.PegOffsetType;
 import quickfix.field.PegOffsetValue;
+import quickfix.field.PosReqID;
+import quickfix.field.PosReqType;
 import quickfix.field.Price;
 import quickfix.field.QuoteEntryID;
 import quickfix.field.QuoteID;
@@ -46,6 +53,7 @@ import quickfix.field.TargetStrategyParameters;
 import quickfix.field.TimeInForce;
 import quickfix.field.TotNoOrders;
 import quickfix.field.TotNoQuoteEntries;
+import quickfix.field.TransactTime;
 
 import java.util.List;
 import java.util.stream.Collectors;
@@ -57,6 +65,10 @@ final class FixRequests {
     private static final int PROTECTION_FILLS = 20_003;
     private static final int SELF_TRADE_PREVENTION = 20_004;
     private static final int DEADLINE = 20_006;
+    private static final int CLOSE_POSITION = 20_100;
+    private static final int TRIGGER_ON_MARK = 20_101;
+    private static final int MARGIN_ACTION = 20_103;
+    private static final int MARGIN_VALUE = 20_104;
 
     private FixRequests() {
     }
@@ -103,6 +115,18 @@ final class FixRequests {
             .with(BidSize.FIELD, Market.quantity(quote.quantity())).with(OfferSize.FIELD, Market.quantity(quote.quantity()));
     }
 
+    static FixMessage margin(final String id, final Request.Margin change) {
+        return new FixMessage("UM").with(ClOrdID.FIELD, id).with(Symbol.FIELD, Market.PERPETUAL).with(MARGIN_ACTION,
+            change.action()).with(MARGIN_VALUE, change.action() == MarginAction.ADJUST_ISOLATED ? Market.amount(change.value()) :
+            change.value());
+    }
+
+    static FixMessage positions(final String time) {
+        return new FixMessage(MsgType.REQUEST_FOR_POSITIONS).with(PosReqID.FIELD, "positions").with(PosReqType.FIELD, 0)
+            .with(SubscriptionRequestType.FIELD, 1).with(Account.FIELD, "own").with(AccountType.FIELD, 1)
+            .with(ClearingBusinessDate.FIELD, time.substring(0, time.indexOf('-'))).with(TransactTime.FIELD, time);
+    }
+
     static FixMessage subscription(final Market market) {
         return new FixMessage(MsgType.MARKET_DATA_REQUEST).with(MDReqID.FIELD, market).with(SubscriptionRequestType.FIELD, 1)
             .with(MarketDepth.FIELD, 0).with(MDUpdateType.FIELD, 1).with(NoMDEntryTypes.FIELD, 2).with(MDEntryType.FIELD, 0)
@@ -130,6 +154,8 @@ final class FixRequests {
             .with(PegOffsetValue.FIELD, order.trailingDelta == 0 ? null : order.trailingDelta)
             .with(PegOffsetType.FIELD, order.trailingDelta == 0 ? null : PegOffsetType.BASIS_POINTS)
             .with(TargetStrategyParameters.FIELD, order.strategyId == 0 ? null : "strategy_id:" + order.strategyId)
+            .with(CLOSE_POSITION, order.flags.contains(OrderFlag.CLOSE_POSITION) ? "Y" : null)
+            .with(TRIGGER_ON_MARK, order.flags.contains(OrderFlag.TRIGGER_ON_MARK) ? "Y" : null)
             .with(SELF_TRADE_PREVENTION, order.selfTradePrevention);
     }
 
@@ -141,7 +167,8 @@ final class FixRequests {
             default -> "";
         };
         return Stream.of(order.type == io.bourse.schema.OrderType.LIMIT_MAKER ? "6" : "", pricing,
-            order.trailingDelta == 0 ? "" : "a", order.cancelsOnDisconnect ? "Q" : "")
+            order.trailingDelta == 0 ? "" : "a", order.cancelsOnDisconnect ? "Q" : "",
+            order.flags.contains(OrderFlag.REDUCE_ONLY) ? "E" : "")
             .filter(each -> !each.isEmpty()).collect(Collectors.joining(" "));
     }
 

@@ -53,9 +53,7 @@ final class Line implements AutoCloseable {
     /** Sends a signed request to {@code /api/v3}, by HTTP or under its other name by the WebSocket API. */
     Reply v3(final String method, final String route, final String socketMethod, final Map<String, Object> parameters) {
         if (client.scheduler.chance(0.5)) {
-            final String query = query(parameters);
-            return exchange(method, "/api/v3" + route + "?" + query + "&signature=" + sign(query),
-                "X-MBX-APIKEY: " + client.customer.apiKey() + "\r\n", "", this::v3Reply);
+            return signed(method, "/api/v3" + route, parameters);
         }
         final long sentNs = client.scheduler.nowNs();
         try {
@@ -66,6 +64,16 @@ final class Line implements AutoCloseable {
         } catch (final IOException lost) {
             return checked(Reply.lost(sentNs));
         }
+    }
+
+    /** Sends a signed HTTP request to {@code /api/v3} or {@code /fapi}. */
+    Reply signed(final String method, final String path, final Map<String, Object> parameters) {
+        final String query = query(parameters);
+        return keyed(method, path + "?" + query + "&signature=" + sign(query));
+    }
+
+    Reply keyed(final String method, final String target) {
+        return exchange(method, target, "X-MBX-APIKEY: " + client.customer.apiKey() + "\r\n", "", this::v3Reply);
     }
 
     /** Sends a signed request on a connection of the WebSocket API. */

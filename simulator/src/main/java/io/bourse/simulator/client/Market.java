@@ -1,5 +1,6 @@
 package io.bourse.simulator.client;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import io.bourse.simulator.truth.Fact;
 import io.bourse.simulator.truth.Facts;
 
@@ -9,7 +10,7 @@ import java.util.stream.Stream;
 
 /** The markets of the simulated exchange. Their assets have six decimals, a tick is 0.01 and a lot is 0.001. */
 public enum Market {
-    SOL_USDC, ETH_USDC;
+    SOL_USDC, ETH_USDC, PERPETUAL;
 
     /** The symbols of the assets. The id of each is its index plus one. */
     public static final List<String> ASSETS = List.of("USDC", "SOL", "ETH");
@@ -34,11 +35,17 @@ public enum Market {
 
     /** The id of its base asset. */
     public int baseAssetId() {
-        return id() + 1;
+        return this == PERPETUAL ? SOL_USDC.baseAssetId() : id() + 1;
+    }
+
+    @Override
+    @JsonValue
+    public String toString() {
+        return this == PERPETUAL ? "SOL_USDC-PERP" : name();
     }
 
     String compactSymbol() {
-        return name().replace("_", "");
+        return toString().replace("_", "");
     }
 
     static Market of(final Facts order) {

@@ -7,6 +7,7 @@ import io.bourse.simulator.truth.Fact;
 import io.bourse.simulator.truth.Facts;
 import io.bourse.simulator.truth.Witness;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
@@ -24,13 +25,13 @@ public abstract class ModelClient {
     private boolean isTrading;
     private long nextRequestNs;
 
-    ModelClient(final String name, final Customer customer, final Surroundings world) {
+    ModelClient(final String name, final Customer customer, final Surroundings world, final Market... markets) {
         this.world = world;
         this.customer = customer;
         scheduler = world.scheduler();
         host = new Host(scheduler, name);
         witness = new Witness(world.truth(), world.calm(), scheduler.trace(), name, customer.accountId());
-        view = new Portfolio(customer.deposit());
+        view = new Portfolio(customer.deposit(), List.of(markets));
     }
 
     /** Its process. */

@@ -22,10 +22,28 @@ final class Portfolio {
     /** Available plus locked minor units by asset id. */
     private final Map<Integer, Long> holdings = new TreeMap<>();
     private final Map<Market, Book> books = new EnumMap<>(Market.class);
+    private final List<Market> markets;
     private Facts lastEnded;
+    private long positionLots;
+    private long transferred;
 
-    Portfolio(final long deposit) {
+    Portfolio(final long deposit, final List<Market> markets) {
+        this.markets = markets;
         IntStream.rangeClosed(1, Market.ASSETS.size()).forEach(assetId -> holdings.put(assetId, deposit));
+    }
+
+    List<Market> markets() {
+        return markets;
+    }
+
+    void onPosition(final long lots) {
+        positionLots = lots;
+    }
+
+    /** A transfer to the futures wallet has succeeded. A client without a stream of balances books it in its holdings too. */
+    void onTransfer(final long amount, final boolean booksHoldings) {
+        transferred += amount;
+        holdings.merge(Market.QUOTE_ASSET_ID, booksHoldings ? -amount : 0, Long::sum);
     }
 
     List<Facts> openOrders() {
@@ -59,6 +77,9 @@ final class Portfolio {
 
     /** Books a trade. */
     void onFill(final Facts fill, final int feeAssetId) {
+        if (Market.of(fill) == Market.PERPETUAL) {
+            return;
+        }
         final int sign = fill.isBuy() ? 1 : -1;
         final long lots = fill.number(Fact.LAST_QUANTITY);
         holdings.merge(Market.of(fill).baseAssetId(), sign * lots * Market.LOT_UNITS, Long::sum);
@@ -95,13 +116,19 @@ final class Portfolio {
                 return Difference.of(order.subject(), "has the order {" + known + "} where the engine has {" + order.now() + "}");
             }
         }
+        if (positionLots != account.position().lots()) {
+            return Difference.of("", "has a position of " + positionLots + " lots, the engine " + account.position());
+        }
+        if (transferred != account.transferred()) {
+            return Difference.of("", "has transferred " + transferred + " to futures, the engine " + account.transferred());
+        }
         for (final int assetId : holdings.keySet()) {
             final TrueAccount.Balance balance = account.balances().get(assetId);
             if (holdings.get(assetId) != balance.available() + balance.locked()) {
                 return Difference.of("", "holds " + holdings.get(assetId) + " of asset " + assetId + ", the engine " + balance);
             }
         }
-        for (final Market market : Market.values()) {
+        for (final Market market : markets) {
             if (book(market) == null || book(market).hash() != truth.book(market.id()).hash()) {
                 return Difference.of("", "has the book " + book(market) + " of " + market + ", the engine " +
                     truth.book(market.id()));

@@ -1,5 +1,6 @@
 package io.bourse.simulator.client;
 
+import io.bourse.schema.MarginAction;
 import io.bourse.schema.OrderListType;
 import io.bourse.simulator.truth.Fact;
 import io.bourse.simulator.truth.Facts;
@@ -49,6 +50,10 @@ sealed interface Request {
     }
 
     record Quote(Market market, long bidPrice, long askPrice, long quantity) implements Request {
+    }
+
+    /** Changes the futures wallet or a setting of the position. The value is in minor units, or a leverage. */
+    record Margin(MarginAction action, long value) implements Request {
     }
 
     /** Asks for the state of an order that may have ended. */

@@ -7,6 +7,9 @@ import io.bourse.schema.Side;
 import io.bourse.schema.TimeInForce;
 import io.bourse.simulator.truth.Fact;
 import io.bourse.simulator.truth.Facts;
+import io.bourse.wire.OrderFlag;
+
+import java.util.Set;
 
 /** A new order as a client wants it. 0 means that it does not have a term. */
 final class Terms {
@@ -28,6 +31,7 @@ final class Terms {
     long expireTimeMs;
     long strategyId;
     boolean cancelsOnDisconnect;
+    Set<OrderFlag> flags = Set.of();
 
     Terms(final String clientOrderId, final Market market, final Side side) {
         this.clientOrderId = clientOrderId;
@@ -37,9 +41,12 @@ final class Terms {
 
     /** What the engine must have when it has accepted the order. It calculates pegs, and the quantity of a sell by amount. */
     Facts facts() {
-        return new Facts().with(Fact.CLIENT_ORDER_ID, clientOrderId).with(Fact.MARKET, market.id()).with(Fact.SIDE, side)
+        final boolean isCut = type == OrderType.MARKET && flags.contains(OrderFlag.REDUCE_ONLY);
+        return new Facts().with(Fact.FLAGS, flags)
+            .with(Fact.CLIENT_ORDER_ID, clientOrderId).with(Fact.MARKET, market.id()).with(Fact.SIDE, side)
             .with(Fact.TYPE, type).with(Fact.TIME_IN_FORCE, timeInForce).with(Fact.SELF_TRADE_PREVENTION, selfTradePrevention)
-            .with(Fact.PRICE, pricing == Pricing.FIXED ? price : null).with(Fact.QUANTITY, quoteAmount == 0 ? quantity : null)
+            .with(Fact.PRICE, pricing == Pricing.FIXED ? price : null).with(Fact.QUANTITY, quantity == 0 || isCut ? null :
+            quantity)
             .with(Fact.QUOTE_AMOUNT, side == Side.BUY ? quoteAmount : null).with(Fact.DISPLAY_QUANTITY, displayQuantity)
             .with(Fact.EXPIRE_TIME_MS, timeInForce == TimeInForce.GTD ? expireTimeMs : null).with(Fact.STRATEGY_ID, strategyId);
     }

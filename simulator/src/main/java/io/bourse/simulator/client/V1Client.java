@@ -25,7 +25,7 @@ public final class V1Client extends WebClient {
 
     /** Creates the client. */
     public V1Client(final String name, final Customer customer, final Surroundings world) {
-        super(name, customer, world);
+        super(name, customer, world, Market.values());
     }
 
     @Override
@@ -47,6 +47,7 @@ public final class V1Client extends WebClient {
                 .with("market", it.market()).with("bid_price", it.bidPrice(), Market::price)
                 .with("bid_quantity", it.quantity(), Market::quantity).with("ask_price", it.askPrice(), Market::price)
                 .with("ask_quantity", it.quantity(), Market::quantity))));
+            case Request.Margin it -> changeMargin(it, line);
             case Request.Status it -> {
                 final Reply reply = line.v1("GET", "/order?order_id=" + it.order().get(Fact.ORDER_ID), null);
                 onOrder(reply, reply.body());
@@ -97,7 +98,31 @@ public final class V1Client extends WebClient {
             readOrders(line);
         }
         readBalances(line);
+        view.onPosition(Market.lots(bodyOf(line.v1("GET", "/futures/account", null)).at("/positions/0/position_quantity")
+            .asText("0")));
         return message -> onMessage(message.path("data"));
+    }
+
+    private void changeMargin(final Request.Margin change, final Line line) {
+        final Fields fields = new Fields().with("market", Market.PERPETUAL);
+        switch (change.action()) {
+            case TRANSFER -> transfer(change.value(), line);
+            case SET_LEVERAGE -> line.v1("POST", "/futures/leverage", fields.with("leverage", change.value()));
+            case ADJUST_ISOLATED -> line.v1("POST", "/futures/margin", fields.with("amount", Market.amount(change.value())));
+            default -> line.v1("POST", "/futures/margin-mode", fields.with("margin_mode", change.action().name().replace("USE_",
+                "")));
+        }
+    }
+
+    /** It pays in, which no rule rejects, and repeats the request with the same key until it has succeeded. */
+    private void transfer(final long value, final Line line) {
+        final long amount = Math.abs(value) + 1;
+        final Fields fields = new Fields().with("asset", Market.ASSETS.getFirst()).with("amount", Market.amount(amount))
+            .with("idempotency_key", world.workload().nextId());
+        while (line.v1("POST", "/futures/transfer", fields).outcome() != Outcome.SUCCESS) {
+            host.sleep(scheduler.durationNs(50, 2_000));
+        }
+        view.onTransfer(amount, false);
     }
 
     private void readOrders(final Line line) throws IOException {
@@ -139,6 +164,8 @@ public final class V1Client extends WebClient {
     private void onMessage(final JsonNode data) {
         if ("balance".equals(text(data, "e"))) {
             view.onBalance(text(data, "asset"), text(data, "available"), text(data, "locked"));
+        } else if (data.has("position_after")) {
+            view.onPosition(Market.lots(data.at("/position_after/position_quantity").asText()));
         } else if (data.has("report_number")) {
             final Facts told = report(data);
             witness.onReport(number(data, "report_number"), told);
@@ -272,7 +299,9 @@ public final class V1Client extends WebClient {
     }
 
     private static Fields fields(final Terms order) {
-        return new Fields().with("client_order_id", order.clientOrderId).with("side", order.side).with("type", order.type)
+        final Fields fields = new Fields();
+        order.flags.forEach(flag -> fields.with(flag.field(), true));
+        return fields.with("client_order_id", order.clientOrderId).with("side", order.side).with("type", order.type)
             .with("time_in_force", order.type == OrderType.MARKET ? null : order.timeInForce)
             .with("price", order.price, Market::price).with("quantity", order.quantity, Market::quantity)
             .with("quote_quantity", order.quoteAmount, Market::amount).with("stop_price", order.stopPrice, Market::price)

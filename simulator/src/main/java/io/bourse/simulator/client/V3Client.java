@@ -27,7 +27,7 @@ public final class V3Client extends WebClient {
 
     /** Creates the client. */
     public V3Client(final String name, final Customer customer, final Surroundings world) {
-        super(name, customer, world);
+        super(name, customer, world, Market.SOL_USDC, Market.ETH_USDC);
     }
 
     /** This API has no batches and no quotes. */
@@ -52,7 +52,7 @@ public final class V3Client extends WebClient {
                 final Reply reply = line.v3("GET", "/order", "order.status", about(it.order()));
                 onOrder(reply, reply.body());
             }
-            case Request.Protect _, Request.Quote _ -> readOpenOrders(line);
+            case Request.Protect _, Request.Quote _, Request.Margin _ -> readOpenOrders(line);
         }
     }
 

@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * A retail program: two threads send requests and wait for each response, one follows the private stream, and one for each
@@ -57,8 +56,8 @@ abstract class WebClient extends ModelClient {
     record Depth(long firstId, long lastId, JsonNode bids, JsonNode asks) {
     }
 
-    WebClient(final String name, final Customer customer, final Surroundings world) {
-        super(name, customer, world);
+    WebClient(final String name, final Customer customer, final Surroundings world, final Market... markets) {
+        super(name, customer, world, markets);
     }
 
     /** Sends a request, and finds out what became of the orders that it enters. */
@@ -73,7 +72,7 @@ abstract class WebClient extends ModelClient {
     /** Subscribes to the private stream, reads the present state, and returns the handler of the stream's messages. */
     abstract Consumer<JsonNode> subscribe(HttpConnection socket, Line line, List<JsonNode> early) throws IOException;
 
-    abstract String privateStreamPath();
+    abstract String privateStreamPath() throws IOException;
 
     /** Opens a subscription of the updates of a book. */
     abstract HttpConnection subscribeDepth(Market market) throws IOException;
@@ -84,7 +83,7 @@ abstract class WebClient extends ModelClient {
     public void start() {
         IntStream.range(0, REQUEST_THREADS).forEach(i -> host.threads().start(this::sendRequests));
         host.threads().start(() -> repeat("the private stream", this::followAccount));
-        Stream.of(Market.values()).forEach(market -> host.threads().start(() -> repeat("a book", () -> followBook(market))));
+        view.markets().forEach(market -> host.threads().start(() -> repeat("a book", () -> followBook(market))));
     }
 
     @Override

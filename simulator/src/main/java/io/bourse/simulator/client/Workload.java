@@ -1,5 +1,6 @@
 package io.bourse.simulator.client;
 
+import io.bourse.schema.MarginAction;
 import io.bourse.schema.OrderListType;
 import io.bourse.schema.OrderType;
 import io.bourse.schema.Pricing;
@@ -9,14 +10,17 @@ import io.bourse.schema.TimeInForce;
 import io.bourse.simulator.host.Scheduler;
 import io.bourse.simulator.truth.Fact;
 import io.bourse.simulator.truth.Facts;
+import io.bourse.wire.OrderFlag;
 
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /** Chooses the random requests of all clients. Prices stay near one level, so that orders trade and stops trigger. */
 public final class Workload {
-    /** The price around which both markets trade, in ticks. */
+    /** The price around which all markets trade, in ticks. */
     public static final long MIDDLE = 1_000;
 
     private static final int SPREAD = 6;
@@ -46,7 +50,7 @@ public final class Workload {
 
     Request next(final Portfolio view) {
         final List<Facts> open = view.openOrders();
-        final Market market = scheduler.pick(List.of(Market.values()));
+        final Market market = scheduler.pick(view.markets());
         if (open.size() > OPEN_ORDERS_MAX && scheduler.chance(0.2)) {
             return new Request.CancelAll(market);
         }
@@ -56,7 +60,7 @@ public final class Workload {
         }
         return switch (random.nextInt(25)) {
             case 0, 1 -> new Request.EnterBatch(Stream.generate(() -> order(market)).limit(random.nextInt(2, 6)).toList());
-            case 2, 3 -> list(market);
+            case 2, 3 -> market == Market.PERPETUAL ? margin() : list(market);
             case 4 -> new Request.Protect(random.nextInt(2, 20));
             case 5, 6 -> new Request.Quote(market, passivePrice(Side.BUY), passivePrice(Side.SELL), quantity());
             case 7 -> scheduler.chance(0.3) ? new Request.CancelAll(market) : new Request.Enter(order(market));
@@ -117,7 +121,28 @@ public final class Workload {
             case 13 -> order.cancelsOnDisconnect = true;
             default -> order.strategyId = random.nextInt(3);
         }
+        return market == Market.PERPETUAL ? withFlags(order) : order;
+    }
+
+    private Terms withFlags(final Terms order) {
+        if (order.stopPrice != 0 && scheduler.chance(0.5)) {
+            final boolean closes = order.price == 0;
+            order.flags = closes ? EnumSet.of(OrderFlag.CLOSE_POSITION, OrderFlag.TRIGGER_ON_MARK) :
+                Set.of(OrderFlag.TRIGGER_ON_MARK);
+            order.quantity = closes ? 0 : order.quantity;
+        } else if (scheduler.chance(0.25)) {
+            order.flags = Set.of(OrderFlag.REDUCE_ONLY);
+        }
         return order;
+    }
+
+    private Request margin() {
+        return switch (random.nextInt(6)) {
+            case 0 -> new Request.Margin(MarginAction.SET_LEVERAGE, random.nextInt(10, 55));
+            case 1 -> new Request.Margin(scheduler.chance(0.5) ? MarginAction.USE_CROSS : MarginAction.USE_ISOLATED, 0);
+            case 2 -> new Request.Margin(MarginAction.ADJUST_ISOLATED, random.nextInt(-2_000, 2_000));
+            default -> new Request.Margin(MarginAction.TRANSFER, random.nextInt(-20_000, 40_000));
+        };
     }
 
     /** An entry, a profit target and a stop, or two of these. */

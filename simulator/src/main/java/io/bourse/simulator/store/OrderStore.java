@@ -12,6 +12,7 @@ import io.bourse.simulator.truth.Fact;
 import io.bourse.simulator.truth.Facts;
 import io.bourse.simulator.truth.TrueOrder;
 import io.bourse.simulator.truth.Truth;
+import io.bourse.wire.OrderFlag;
 import io.bourse.wire.OrderLabel;
 import org.jooq.exception.DataAccessException;
 
@@ -20,7 +21,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -88,7 +88,7 @@ public final class OrderStore implements StoredOrders {
                 order.triggeredNs() <= version.timeNs() ? order.triggeredNs() : 0, it.number(Fact.DISPLAY_QUANTITY),
                 TimeUnit.MILLISECONDS.toNanos(it.number(Fact.EXPIRE_TIME_MS)), it.get(Fact.SELF_TRADE_PREVENTION).toString(),
                 it.number(Fact.QUANTITY) - it.number(Fact.NET_QUANTITY), it.number(Fact.LIST_ID),
-                strategyId == 0 ? Map.of() : Map.of(OrderLabel.STRATEGY_ID, strategyId), Set.of());
+                strategyId == 0 ? Map.of() : Map.of(OrderLabel.STRATEGY_ID, strategyId), OrderFlag.where(it::hasFlag));
             return new OrderRow(it.number(Fact.ORDER_ID), it.clientOrderId(), order.accountId(), (int) it.number(Fact.MARKET),
                 it.get(Fact.SIDE).toString(), OrderTypes.withLimit((OrderType) it.get(Fact.TYPE), it.number(Fact.PRICE)).name(),
                 it.get(Fact.TIME_IN_FORCE).toString(), it.number(Fact.PRICE), it.number(Fact.QUANTITY),

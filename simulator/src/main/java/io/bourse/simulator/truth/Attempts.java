@@ -67,8 +67,12 @@ public final class Attempts {
         watchedAccountIds.add(accountId);
     }
 
+    boolean watches(final long accountId) {
+        return watchedAccountIds.contains(accountId);
+    }
+
     void onExecuted(final Effect effect, final TrueOrder order, final long timeNs) {
-        if (!watchedAccountIds.contains(order.accountId())) {
+        if (!watches(order.accountId())) {
             return;
         }
         final Key key = new Key(effect, order.subject());

@@ -7,7 +7,8 @@ public enum Fact {
     QUANTITY,
     /** The total quantity without what self-trade prevention has removed, as FIX reports it. */
     NET_QUANTITY,
-    QUOTE_AMOUNT, DISPLAY_QUANTITY, EXPIRE_TIME_MS, SELF_TRADE_PREVENTION, STRATEGY_ID, LIST_ID, STATUS, EXECUTED, EXECUTED_QUOTE,
+    QUOTE_AMOUNT, DISPLAY_QUANTITY, EXPIRE_TIME_MS, SELF_TRADE_PREVENTION, STRATEGY_ID, FLAGS, LIST_ID, STATUS, EXECUTED,
+        EXECUTED_QUOTE,
     /** The quantity that is open, or was open when the order ended. */
     REMAINING,
     /** The number of the event behind a report. */

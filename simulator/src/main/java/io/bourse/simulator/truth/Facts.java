@@ -2,12 +2,14 @@ package io.bourse.simulator.truth;
 
 import io.bourse.schema.OrderStatus;
 import io.bourse.schema.Side;
+import io.bourse.wire.OrderFlag;
 
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -55,6 +57,11 @@ public final class Facts {
     /** The client order id; empty if there is none. */
     public String clientOrderId() {
         return (String) values.getOrDefault(Fact.CLIENT_ORDER_ID, "");
+    }
+
+    /** Whether the order is said to have a flag. */
+    public boolean hasFlag(final OrderFlag flag) {
+        return values.get(Fact.FLAGS) instanceof Set<?> flags && flags.contains(flag);
     }
 
     /** Whether the order buys. */

@@ -15,6 +15,8 @@ public final class TrueAccount {
     /** The orders by every client order id that they have had. */
     final Map<String, TrueOrder> named = new HashMap<>();
     final Map<Integer, Balance> balances = new TreeMap<>();
+    Position position = new Position(0, 0, 0, 0);
+    long transferred;
 
     /** A report, with the state of its order after it, and the virtual time at which it came into being. */
     public record Report(Facts facts, long sinceNs) {
@@ -22,6 +24,24 @@ public final class TrueAccount {
 
     /** The holding of an asset. */
     public record Balance(long available, long locked) {
+    }
+
+    /** The position in the perpetual, and the money of the futures wallet and of an isolated position. */
+    public record Position(long lots, long cost, long wallet, long isolated) {
+        /** Both kinds of money. */
+        public long money() {
+            return wallet + isolated;
+        }
+    }
+
+    /** The present position. */
+    public Position position() {
+        return position;
+    }
+
+    /** What its client has transferred to the futures wallet, less what it has taken back. */
+    public long transferred() {
+        return transferred;
     }
 
     /** The number of the newest report. */

@@ -13,6 +13,8 @@ import io.bourse.schema.OrderListAcceptedDecoder;
 import io.bourse.schema.OrderListType;
 import io.bourse.schema.OrderStatus;
 import io.bourse.schema.OrderTriggeredDecoder;
+import io.bourse.schema.PositionCause;
+import io.bourse.schema.PositionChangedDecoder;
 import io.bourse.schema.PreventedMatchDecoder;
 import io.bourse.schema.QuoteRejectedDecoder;
 import io.bourse.schema.Side;
@@ -21,6 +23,7 @@ import io.bourse.simulator.host.Scheduler;
 import io.bourse.wire.EventFrame;
 import io.bourse.wire.EventPacketReader;
 import io.bourse.wire.LabelTail;
+import io.bourse.wire.OrderFlag;
 import io.bourse.wire.OrderLabel;
 import io.bourse.wire.PackedAscii;
 import org.agrona.DirectBuffer;
@@ -148,6 +151,8 @@ public final class Truth {
                 final BalanceChangedDecoder it = new BalanceChangedDecoder().wrapAndApplyHeader(event, 0, header);
                 account(it.accountId()).balances.put(it.assetId(), new TrueAccount.Balance(it.available(), it.locked()));
             }
+            case PositionChangedDecoder.TEMPLATE_ID -> onPosition(new PositionChangedDecoder().wrapAndApplyHeader(event, 0,
+                header));
             case BookDeltaDecoder.TEMPLATE_ID -> {
                 final BookDeltaDecoder it = new BookDeltaDecoder().wrapAndApplyHeader(event, 0, header);
                 book(it.instrumentId()).put(it.side() == Side.BUY, it.priceTicks(), it.quantityLots());
@@ -156,6 +161,21 @@ public final class Truth {
             default -> {
                 // The other events change nothing that the model clients are told.
             }
+        }
+    }
+
+    private void onPosition(final PositionChangedDecoder event) {
+        final TrueAccount account = account(event.accountId());
+        final TrueAccount.Position before = account.position;
+        account.position = event.instrumentId() == 0 ? new TrueAccount.Position(before.lots(), before.cost(),
+            event.walletBalance(), before.isolated()) : new TrueAccount.Position(event.lots(), event.cost(),
+            event.walletBalance(), event.isolatedBalance());
+        scheduler.trace().count("position " + event.cause());
+        if (account.position.money() - before.money() != event.amount() - event.fee()) {
+            scheduler.trace().violation("", "The futures ledger has an entry that does not follow from " + before + ": " + event);
+        }
+        if (event.cause() == PositionCause.TRANSFER && attempts.watches(event.accountId())) {
+            account.transferred += event.amount();
         }
     }
 
@@ -173,6 +193,7 @@ public final class Truth {
             .with(Fact.EXPIRE_TIME_MS, TimeUnit.NANOSECONDS.toMillis(event.expireTimeNs()))
             .with(Fact.SELF_TRADE_PREVENTION, event.selfTradePrevention()).with(Fact.LIST_ID, event.orderListId())
             .with(Fact.STRATEGY_ID, LabelTail.get(event, OrderLabel.STRATEGY_ID))
+            .with(Fact.FLAGS, OrderFlag.of(LabelTail.flags(event)))
             .with(Fact.STATUS, OrderStatus.NEW).with(Fact.EXECUTED, 0).with(Fact.EXECUTED_QUOTE, 0);
         final TrueOrder order = new TrueOrder(event.accountId(), event.stopPriceTicks(), event.trailingDeltaBasisPoints());
         orders.put(event.orderId(), order);
@@ -181,7 +202,7 @@ public final class Truth {
         }
         addVersion(order, facts, null, ReportKind.ACCEPTED);
         report(event.accountId(), event.reportNumber(), facts.plus(new Facts().with(Fact.REPORT, ReportKind.ACCEPTED)));
-        if (event.quoteSetId() == 0) {
+        if (event.quoteSetId() == 0 && !facts.hasFlag(OrderFlag.LIQUIDATION)) {
             attempts.onExecuted(Attempts.Effect.ENTRY, order, timeNs);
         }
     }
@@ -210,7 +231,11 @@ public final class Truth {
             new Facts().with(Fact.PRICE, event.priceTicks()).with(Fact.QUANTITY, event.quantityLots())
                 .with(Fact.NET_QUANTITY, event.executedLots() + event.remainingLots()).with(Fact.REMAINING, event.remainingLots())
                 .with(Fact.CLIENT_ORDER_ID, PackedAscii.unpack(event.clientOrderId())), new Facts(), null);
-        onRequested(Attempts.Effect.AMENDMENT, orders.get(event.orderId()));
+        final TrueOrder order = orders.get(event.orderId());
+        // The engine fits these orders to the position.
+        if (!order.now().hasFlag(OrderFlag.REDUCE_ONLY) && !order.now().hasFlag(OrderFlag.CLOSE_POSITION)) {
+            onRequested(Attempts.Effect.AMENDMENT, order);
+        }
     }
 
     private void onPrevented(final long orderId, final long number, final long prevented, final long remaining) {

@@ -1,0 +1,93 @@
+package io.bourse.simulator;
+
+import io.bourse.client.cluster.ClusterRequests;
+import io.bourse.client.cluster.MarginChange;
+import io.bourse.client.cluster.OperatorRequests;
+import io.bourse.client.perpetual.PerpetualTerm;
+import io.bourse.client.perpetual.PerpetualTerms;
+import io.bourse.gateway.request.RequestErrors;
+import io.bourse.schema.MarginAction;
+import io.bourse.simulator.client.Market;
+import io.bourse.simulator.client.Workload;
+import io.bourse.simulator.host.Host;
+import io.bourse.simulator.host.JdkCalls;
+import io.bourse.simulator.host.Scheduler;
+
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/** Lists the perpetual, gives customers their first margin, and feeds its index. */
+final class PerpetualOperator {
+    private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
+    /** The first is lost in a few trades, and the last lasts. */
+    private static final List<Long> MARGINS = List.of(60_000L, 300_000L, 100_000_000L);
+    private static final long FUND = 3_000;
+
+    private final Scheduler scheduler;
+    private final Host host;
+    private final ClusterRequests requests;
+    private long jumpTicks;
+    private int outageCount;
+
+    PerpetualOperator(final Scheduler scheduler, final Host host, final ClusterRequests requests) {
+        this.scheduler = scheduler;
+        this.host = host;
+        this.requests = requests;
+    }
+
+    void list(final OperatorRequests.InstrumentDefinition definition) {
+        final Map<PerpetualTerm, Long> values = new EnumMap<>(PerpetualTerm.class);
+        for (final PerpetualTerm term : PerpetualTerm.values()) {
+            values.put(term, switch (term) {
+                case MAX_POSITION_NOTIONAL, MAX_OPEN_INTEREST -> 100_000_000L;
+                case MIN_SOURCES, FUNDING_HOURS -> 1L;
+                case RESUME_MS, LIQUIDATION_FEE_PPM -> 2_000L;
+                case IMPACT_NOTIONAL, FUND_SALE_PPM -> 200_000L;
+                case MARK_CLAMP_BPS, FUND_SALE_BPS, FUND_MAX_QUANTITY, FUND_SALE_MAX_QUANTITY, FUND_SALE_ALL_QUANTITY -> 30L;
+            });
+        }
+        RequestErrors.awaitOk(requests.perpetuals().list(definition, new PerpetualTerms(values, List.of(1),
+            List.of(new PerpetualTerms.Bracket(0, 50, 10_000), new PerpetualTerms.Bracket(500_000, 40, 12_000)))));
+        host.threads().start(this::feed);
+    }
+
+    /** Leaves the spot balance as it is. */
+    void fund(final long accountId) {
+        final long margin = scheduler.pick(MARGINS);
+        RequestErrors.awaitOk(requests.deposit(accountId, Market.QUOTE_ASSET_ID, margin + FUND, JdkCalls.randomUUID()));
+        RequestErrors.awaitOk(requests.perpetuals().payFund(Market.PERPETUAL.id(), accountId, FUND, JdkCalls.randomUUID()));
+        change(accountId, MarginAction.TRANSFER, Market.QUOTE_ASSET_ID, margin);
+        change(accountId, MarginAction.SET_LEVERAGE, Market.PERPETUAL.id(), 40);
+        change(accountId, scheduler.chance(0.5) ? MarginAction.USE_ISOLATED : MarginAction.USE_CROSS, Market.PERPETUAL.id(), 0);
+    }
+
+    /** Moves the index by up to 6 %, until the result is run. */
+    Runnable jump() {
+        final long ticks = scheduler.random().nextLong(-60, 61);
+        jumpTicks += ticks;
+        return () -> jumpTicks -= ticks;
+    }
+
+    /** Stops the feeder until the result is run. */
+    Runnable stopFeeder() {
+        outageCount++;
+        return () -> outageCount--;
+    }
+
+    private void change(final long accountId, final MarginAction action, final int subjectId, final long value) {
+        RequestErrors.awaitOk(requests.perpetuals().change(accountId, new MarginChange(action, subjectId, value,
+            JdkCalls.randomUUID())));
+    }
+
+    private void feed() {
+        while (true) {
+            if (outageCount == 0) {
+                requests.perpetuals().observe(Market.PERPETUAL.id(), 0, Workload.MIDDLE + jumpTicks,
+                    TimeUnit.MILLISECONDS.toNanos(host.timeMs()));
+            }
+            host.sleep(INTERVAL_NS);
+        }
+    }
+}
