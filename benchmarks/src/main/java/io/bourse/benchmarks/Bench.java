@@ -14,7 +14,7 @@ import picocli.CommandLine.Spec;
     description = "Benchmarks the exchange and its order book against other implementations.",
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {ClusterCommand.class, WorkloadCommand.class, GenerateCommand.class, GrowthCommand.class, CapacityCommand.class,
-        HistoryCommand.class, WebSocketCommand.class, WalletCommand.class, HelpCommand.class})
+        HistoryCommand.class, WebSocketCommand.class, WalletCommand.class, PerpetualsCommand.class, HelpCommand.class})
 public final class Bench implements Runnable {
     @Spec
     private CommandLine.Model.CommandSpec spec;
@@ -36,7 +36,7 @@ public final class Bench implements Runnable {
     @Override
     public void run() {
         throw new ParameterException(spec.commandLine(), "a command is missing: cluster, workload, generate, growth, "
-            + "capacity, history, websocket or wallet");
+            + "capacity, history, websocket, wallet or perpetuals");
     }
 
     private static int report(final Exception failure, final CommandLine command) throws Exception {
