@@ -42,3 +42,33 @@ groups:
         annotations:
           summary: 'Members of the first site have run after the promotion of the second'
           description: 'The standby has stopped them. Disable all roles there, and restart the standby. Runbook: Second site.'
+  - name: bourse-perpetuals
+    rules:
+      - alert: BourseIndexStale
+        expr: max by (market) (bourse_perpetual_stale == 1 and bourse_perpetual_positions > 0)
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: 'The index of a perpetual is stale, so its liquidations are paused'
+          description: 'The log of the index feeder names the sources that fail.'
+      - alert: BourseIndexSourceDown
+        expr: max by (market, source) (bourse_index_source_up) == 0
+        for: 10m
+        labels: {severity: ticket}
+        annotations:
+          summary: 'A source of an index has failed for ten minutes'
+          description: 'The log of the index feeder has the reason.'
+      - alert: BourseFundInDeficit
+        expr: max by (market) (bourse_perpetual_deficit) == 1
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: 'An insurance fund has a deficit, and transfers out of futures wallets are blocked'
+          description: 'Pay into the fund, and open the market again.'
+      - alert: BourseLiquidationsWait
+        expr: max(bourse_perpetual_unsafe) > 0
+        for: 5m
+        labels: {severity: page}
+        annotations:
+          summary: 'Accounts have waited five minutes for their liquidation'
+          description: 'Look for a halted market or a stale index.'

@@ -10,17 +10,17 @@ function moved(address) {
     address.replace(/^(https|wss):\/\/[^/]+/, (whole, scheme) => (scheme === 'wss' ? socketUrl : url));
 }
 
-export function client(options) {
-  const exchange = new ccxt.pro.binance(options);
+export function client(options, name = 'binance') {
+  const exchange = new ccxt.pro[name](options);
   exchange.urls.api = moved(exchange.urls.api);
   return exchange;
 }
 
 /** Waits until the book that watchOrderBook builds from updates equals the exchange's book. */
-export async function awaitSameBook(exchange) {
+export async function awaitSameBook(exchange, symbol = SYMBOL) {
   await until('same book', async () => {
-    const now = await exchange.fetchOrderBook(SYMBOL, LEVELS);
-    const built = exchange.orderbooks[SYMBOL];
+    const now = await exchange.fetchOrderBook(symbol, LEVELS);
+    const built = exchange.orderbooks[symbol];
     return built.nonce === now.nonce && JSON.stringify(built.bids.slice(0, LEVELS)) === JSON.stringify(now.bids);
   });
 }

@@ -1,6 +1,7 @@
 package io.bourse.system;
 
 import io.bourse.client.rest.RestClient;
+import io.bourse.deploy.demo.DemoSetup;
 import io.bourse.system.Attempt.Outcome;
 import org.agrona.CloseHelper;
 
@@ -36,7 +37,8 @@ final class ChaosCampaign {
 
     /** Number and rate of the traders, and the number of orders to be acknowledged between faults. */
     record Load(
-        int traders, int requestsPerSecond, int binaryTraders, int binaryRequestsPerSecond, int acknowledgedPerFault) {
+        int traders, int requestsPerSecond, int binaryTraders, int binaryRequestsPerSecond, int acknowledgedPerFault,
+        boolean hasPerpetual) {
     }
 
     /** The leader since a point in time; empty if there was none. */
@@ -66,6 +68,7 @@ final class ChaosCampaign {
     private ChaosFaults injector;
     private ChaosInvariants invariants;
     private ChaosChain chain;
+    private Optional<ChaosFutures> futures = Optional.empty();
     private ChaosCustomers customers;
     private Thread customerThread;
     private volatile boolean isWatchingLeader = true;
@@ -92,7 +95,7 @@ final class ChaosCampaign {
                 stopTraders();
             }
             end();
-        } catch (final RuntimeException | AssertionError ex) {
+        } catch (final IOException | InterruptedException | RuntimeException | AssertionError ex) {
             violate("the run was aborted: " + ex + cause(ex));
         } finally {
             isWatchingLeader = false;
@@ -105,14 +108,16 @@ final class ChaosCampaign {
         return report;
     }
 
-    private void begin() {
+    private void begin() throws IOException, InterruptedException {
         exchange.start();
         final Duration start = Duration.ofNanos(System.nanoTime() - startNs);
         wellWithin = start.multipliedBy(2).compareTo(WELL_WITHIN) > 0 ? start.multipliedBy(2) : WELL_WITHIN;
         notes.add("first start took " + start.toMillis() + " ms, " + wellWithin.toSeconds() + " s allowed after a fault");
         say("exchange serves, setting up " + plan.load().traders() + " traders and " + plan.load().binaryTraders() +
             " of the binary protocol");
-        final RestClient operator = exchange.setUp();
+        final DemoSetup setup = exchange.setUp();
+        final RestClient operator = setup.client(DemoSetup.OPERATOR);
+        futures = plan.load().hasPerpetual() ? Optional.of(new ChaosFutures(setup, plan.seed())) : Optional.empty();
         if (plan.anvil() != null) {
             chain = new ChaosChain(plan.anvil(), plan.folder().resolve("log/anvil.log"), operator);
             chain.open(exchange);
@@ -304,6 +309,7 @@ final class ChaosCampaign {
         Await.until("the last answer to a customer", PATIENCE, () -> !customerThread.isAlive());
         check(() -> customers.atRest(injector.clockLead()));
         notes.add(customers.summary());
+        futures.ifPresent(it -> check(() -> it.atRest(exchange.database(), notes)));
         final Observed observed = invariants.observe();
         check(() -> invariants.atRest(observed));
         check(() -> invariants.publicData(observed));
@@ -316,13 +322,14 @@ final class ChaosCampaign {
         watches.forEach(MarketWatch::stop);
         exchange.stop().forEach(late -> violate("I16 " + late + " did not stop within 20 s"));
         say("replaying the log through the engine and the oracle; after 300,000 orders this takes tens of minutes");
-        invariants.ofMembersAtRest().forEach(this::violate);
+        invariants.ofMembersAtRest(futures.isEmpty()).forEach(this::violate);
         invariants.leaks().forEach(this::violate);
         unexpectedLogLines().forEach(this::violate);
     }
 
     private void stopTraders() {
         customers.stop();
+        futures.ifPresent(ChaosFutures::stop);
         traders.forEach(isDecided() ? ChaosTrader::abandon : ChaosTrader::stop);
         for (final Thread thread : traderThreads) {
             try {

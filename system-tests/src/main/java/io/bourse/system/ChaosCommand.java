@@ -68,6 +68,10 @@ final class ChaosCommand implements Callable<Integer> {
         description = "Foundry's local Ethereum node. With it, the wallet serves a chain, and has its faults too.")
     private String anvil;
 
+    @Option(names = "--perpetual",
+        description = "Also trades and liquidates a perpetual. The log is then not replayed through the oracle of spot.")
+    private boolean hasPerpetual;
+
     @Option(names = "--traders", paramLabel = "N", defaultValue = "10", description = "Default: ${DEFAULT-VALUE}")
     private int traders;
 
@@ -143,7 +147,7 @@ final class ChaosCommand implements Callable<Integer> {
         }
         final ChaosCampaign campaign = new ChaosCampaign(new ChaosCampaign.Plan(drawn, faults, minutes, possible,
             durability.toString(), leaderTimeoutMs,
-            new ChaosCampaign.Load(traders, rate, binaryTraders, binaryRate, acknowledgedPerFault), folder, patches,
+            new ChaosCampaign.Load(traders, rate, binaryTraders, binaryRate, acknowledgedPerFault, hasPerpetual), folder, patches,
             System.getProperty("bourse.commit", "unknown"), endsAtViolation, anvil), progress::println);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> progress.println("chaos: seed " + drawn + " ends")));
         final ChaosReport report = campaign.run();
@@ -214,7 +218,7 @@ final class ChaosCommand implements Callable<Integer> {
         if (!report.violations().isEmpty()) {
             progress.println("chaos: FAILED; repeat with ./bourse chaos --seed " + report.seed() + " --faults " + faults +
                 " --durability " + durability + " --leader-timeout " + leaderTimeoutMs +
-                (anvil == null ? "" : " --anvil " + anvil) +
+                (anvil == null ? "" : " --anvil " + anvil) + (hasPerpetual ? " --perpetual" : "") +
                 (kinds.isEmpty() ? "" : " --kinds " + String.join(",", kinds)));
         }
     }

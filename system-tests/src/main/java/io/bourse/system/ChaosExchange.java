@@ -10,7 +10,6 @@ import io.bourse.config.ClusterKey;
 import io.bourse.deploy.config.DataFolder;
 import io.bourse.deploy.config.Secrets;
 import io.bourse.deploy.demo.DemoCredentials;
-import io.bourse.deploy.demo.DemoCredentials.Credential;
 import io.bourse.deploy.demo.DemoSetup;
 import io.bourse.deploy.local.OperatorAccount;
 import io.bourse.deploy.metrics.MemberCounters;
@@ -161,8 +160,8 @@ final class ChaosExchange implements AutoCloseable {
         GATEWAYS.forEach(gateway -> Await.until("gateway " + gateway + " to serve", PATIENCE, () -> isServing(gateway)));
     }
 
-    /** Creates the markets and the operator. Returns the operator's client of the first gateway. */
-    RestClient setUp() {
+    /** Creates the markets and the operator. The clients of the result use the first gateway. */
+    DemoSetup setUp() {
         try {
             final DemoCredentials credentials = DemoCredentials.open(folder.resolve("demo-credentials.json"));
             try (ClusterOperator members = ClusterOperator.connect(
@@ -172,10 +171,12 @@ final class ChaosExchange implements AutoCloseable {
                 credentials.put(DemoSetup.OPERATOR,
                     OperatorAccount.credential(OperatorAccount.newKey(users, Users.KeyTerms.ALL)));
                 custodian = OperatorAccount.newKey(users, OperatorAccount.CUSTODIAN);
+                credentials.put(DemoSetup.FEEDER,
+                    OperatorAccount.credential(OperatorAccount.newKey(users, OperatorAccount.FEEDER)));
             }
-            new DemoSetup(RestClient.anonymous(gatewayUrl("g1")), credentials).run();
-            final Credential operator = credentials.of(DemoSetup.OPERATOR).orElseThrow();
-            return RestClient.signed(gatewayUrl("g1"), operator.userId(), operator.apiKey(), operator.apiSecret());
+            final DemoSetup setup = new DemoSetup(RestClient.anonymous(gatewayUrl("g1")), credentials);
+            setup.run();
+            return setup;
         } catch (final IOException ex) {
             throw new UncheckedIOException(ex);
         } catch (final InterruptedException ex) {

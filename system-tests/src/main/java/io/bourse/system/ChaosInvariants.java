@@ -122,7 +122,9 @@ final class ChaosInvariants {
                 Long::sum));
         final Map<Long, String> stored = new HashMap<>();
         for (final StoredTrade trade : observed.trades()) {
-            stored.put(trade.tradeId(), Scaled.text(trade.priceTicks(), 2) + " x " + Scaled.text(trade.quantityLots(), 3));
+            if (trade.instrumentId() == market(observed)) {
+                stored.put(trade.tradeId(), Scaled.text(trade.priceTicks(), 2) + " x " + Scaled.text(trade.quantityLots(), 3));
+            }
         }
         for (int i = 0; i < watches.size(); i++) {
             final MarketWatch watch = watches.get(i);
@@ -210,11 +212,13 @@ final class ChaosInvariants {
      * After a graceful stop, checks that all members have recorded identical data and that replaying their log reproduces
      * it, with the engine (I2) and with the oracle (I7).
      */
-    List<String> ofMembersAtRest() {
+    List<String> ofMembersAtRest(final boolean isSpotOnly) {
         final List<Path> folders = ChaosExchange.MEMBERS.stream().map(exchange::memberFolder).toList();
         final List<String> violations = new ArrayList<>();
         ClusterAudit.run(folders, AUDIT_INTERVAL, false, notes::add).forEach(each -> violations.add("I2 " + each));
-        OracleAudit.run(folders, AUDIT_INTERVAL, notes::add).forEach(each -> violations.add("I7 " + each));
+        if (isSpotOnly) {
+            OracleAudit.run(folders, AUDIT_INTERVAL, notes::add).forEach(each -> violations.add("I7 " + each));
+        }
         return violations;
     }
 

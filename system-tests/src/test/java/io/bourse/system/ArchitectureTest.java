@@ -41,6 +41,7 @@ final class ArchitectureTest {
     private static final String TRADING = "io.bourse.trading..";
     private static final String CLIENT = "io.bourse.client..";
     private static final String ENGINE = "io.bourse.engine..";
+    private static final String DERIVATIVES = "io.bourse.derivatives..";
     private static final String ACCOUNTS = "io.bourse.accounts..";
     private static final String ACCOUNTS_RULES = "io.bourse.accounts";
     private static final String SERVICE = "io.bourse.service..";
@@ -98,6 +99,14 @@ final class ArchitectureTest {
     }
 
     @Test
+    void shouldKeepTheRulesOfPerpetualsInTheMembers() {
+        check(classes().that().resideInAPackage(DERIVATIVES).should().onlyDependOnClassesThat()
+            .resideInAnyPackage(DERIVATIVES, ENGINE, "java..", "org.agrona.collections"));
+        check(noClasses().that().resideInAnyPackage(CLIENT, GATEWAY, MARKET_DATA, PERSISTENCE).should().dependOnClassesThat()
+            .resideInAPackage(DERIVATIVES));
+    }
+
+    @Test
     void shouldKeepTheRulesOfAccountsInTheMembers() {
         check(classes().that().resideInAPackage(ACCOUNTS).should().onlyDependOnClassesThat()
             .resideInAnyPackage(ACCOUNTS, ENGINE, "java..", "org.agrona.collections"));
@@ -110,7 +119,8 @@ final class ArchitectureTest {
     @Test
     void shouldLetNeitherEngineNorServiceAskTheClockOrChance() {
         // EventArchive waits for the archive before the log is replayed, so its timeouts cannot affect the state.
-        check(noClasses().that().resideInAnyPackage(ENGINE, ACCOUNTS, SERVICE).and().doNotHaveSimpleName("EventArchive")
+        check(noClasses().that().resideInAnyPackage(ENGINE, DERIVATIVES, ACCOUNTS, SERVICE)
+            .and().doNotHaveSimpleName("EventArchive")
             .should().callMethod(System.class, "currentTimeMillis")
             .orShould().callMethod(System.class, "nanoTime")
             .orShould().callMethod(java.util.UUID.class, "randomUUID")

@@ -66,11 +66,15 @@ public final class DemoSetup {
         credentials.complete();
     }
 
-    /** Lists the perpetual with these changes to its definition, and fills its insurance fund. */
-    public void listPerpetual(final Map<String, String> changes, final String fund) throws IOException, InterruptedException {
+    /** Lists the perpetual with these changes to its definition. */
+    public void listPerpetual(final Map<String, String> changes) throws IOException, InterruptedException {
         final Map<String, String> fields = new HashMap<>(DemoMarket.PERPETUAL.definition());
         fields.putAll(changes);
         require(client(OPERATOR), "/api/v1/admin/perpetuals", fields);
+    }
+
+    /** Pays into the insurance fund once. Under strict controls, this only proposes the payment. */
+    public void fillFund(final String fund) throws IOException, InterruptedException {
         deposit(BOT_MAKER, DemoMarket.PERPETUAL.quote(), fund, "demo-fund");
         require(client(OPERATOR), "/api/v1/admin/perpetuals/" + DemoMarket.PERPETUAL.symbol() + "/fund", Map.of("amount", fund,
             "other_user_id", credentials.of(BOT_MAKER).orElseThrow().userId(), "idempotency_key", "demo-fund"));
@@ -81,7 +85,8 @@ public final class DemoSetup {
         if (!client(BOT_TAKER).get("/api/v1/futures/account").json().path("wallets").isEmpty()) {
             return;
         }
-        listPerpetual(Map.of(), "100000");
+        listPerpetual(Map.of());
+        fillFund("100000");
         for (final String name : USERS) {
             addMargin(name, "100000", "demo-margin-" + name);
         }
@@ -99,10 +104,10 @@ public final class DemoSetup {
         return client(name);
     }
 
-    /** Reports the index price of the perpetual. */
-    public Answer reportIndex(final long priceTicks) {
-        return client(FEEDER).post("/api/v1/admin/index", Map.of("market", DemoMarket.PERPETUAL.symbol(), "source", 1, "price",
-            Decimals.format(priceTicks, DemoMarket.PERPETUAL.priceDecimals()), "timestamp", System.currentTimeMillis()));
+    /** Reports the index price of a perpetual. */
+    public Answer reportIndex(final DemoMarket market, final long priceTicks) {
+        return client(FEEDER).post("/api/v1/admin/index", Map.of("market", market.symbol(), "source", 1, "price",
+            Decimals.format(priceTicks, market.priceDecimals()), "timestamp", System.currentTimeMillis()));
     }
 
     /** Credits the futures wallet of a user, once per reference. */
@@ -137,7 +142,7 @@ public final class DemoSetup {
     }
 
     /** Credits a user, once per reference. Works with every authentication method of the gateway. */
-    void deposit(final String name, final String asset, final String quantity, final String reference)
+    public void deposit(final String name, final String asset, final String quantity, final String reference)
         throws IOException, InterruptedException {
         require(client(OPERATOR), "/api/v1/admin/users/" + credentials.of(name).orElseThrow().userId() + "/deposit",
             Map.of("asset", asset, "quantity", quantity, "reference", reference));

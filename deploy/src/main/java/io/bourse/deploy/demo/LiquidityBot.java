@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
  * Provides liquidity in the demonstration markets: one user quotes several levels on both sides of a random walk, another
@@ -51,26 +52,26 @@ public final class LiquidityBot implements AutoCloseable {
     private final RestClient taker;
     private final RandomGenerator random;
     private final List<Market> markets = new ArrayList<>();
-    private final Market perpetual;
+    private final List<Market> perpetuals;
     private final Thread thread = new Thread(this::run, "liquidity-bot");
     private volatile boolean isRunning = true;
     private int stepCount;
 
-    /** Creates a bot that uses the users of the setup. */
-    public LiquidityBot(final DemoSetup setup) {
+    /** Creates a bot that uses the users of the setup. It also feeds the index of the perpetuals. */
+    public LiquidityBot(final DemoSetup setup, final DemoMarket... perpetuals) {
         this.setup = setup;
         this.maker = setup.client(DemoSetup.BOT_MAKER);
         this.taker = setup.client(DemoSetup.BOT_TAKER);
         this.random = new Random();
         DemoMarket.all().forEach(each -> markets.add(new Market(each, random)));
-        perpetual = new Market(DemoMarket.PERPETUAL, random);
-        markets.add(perpetual);
+        this.perpetuals = Stream.of(perpetuals).map(each -> new Market(each, random)).toList();
+        markets.addAll(this.perpetuals);
     }
 
     /** Fills the order books, so that the first user can trade at once, and starts the thread. */
     public LiquidityBot start() {
         try {
-            setup.reportIndex(perpetual.walk.priceTicks());
+            perpetuals.forEach(each -> setup.reportIndex(each.definition, each.walk.priceTicks()));
             for (final Market market : markets) {
                 refill(market);
             }
@@ -124,7 +125,7 @@ public final class LiquidityBot implements AutoCloseable {
             topUp(maker, DemoSetup.BOT_MAKER);
             topUp(taker, DemoSetup.BOT_TAKER);
         }
-        setup.reportIndex(perpetual.walk.priceTicks());
+        perpetuals.forEach(each -> setup.reportIndex(each.definition, each.walk.priceTicks()));
         final Market market = markets.get(stepCount++ % markets.size());
         if (market.isUncertain) {
             refill(market);
@@ -221,7 +222,7 @@ public final class LiquidityBot implements AutoCloseable {
         if (!answer.isOk()) {
             return;
         }
-        if (isLow(user.get("/api/v1/futures/account").json().path("wallets"), perpetual.definition.quote(), FULL_MARGIN)) {
+        if (isLow(user.get("/api/v1/futures/account").json().path("wallets"), DemoMarket.PERPETUAL.quote(), FULL_MARGIN)) {
             setup.addMargin(name, FULL_MARGIN, UUID.randomUUID().toString());
         }
         for (final Map.Entry<String, String> full : FULL_BALANCES.entrySet()) {

@@ -50,11 +50,12 @@ final class CrashMarket {
     }
 
     void open() throws IOException, InterruptedException {
-        setup.listPerpetual(Map.of("maker_fee_ppm", "0", "taker_fee_ppm", "0", "mark_clamp_bps", "0"), Long.toString(FUND));
+        setup.listPerpetual(Map.of("maker_fee_ppm", "0", "taker_fee_ppm", "0", "mark_clamp_bps", "0"));
+        setup.fillFund(Long.toString(FUND));
         maker = trader("maker", LARGE_MARGIN, 1);
         final RestClient seller = trader("short", LARGE_MARGIN, 1);
         final boolean isFresh = Processes.await(() -> {
-            setup.reportIndex(MARKET.startTicks());
+            setup.reportIndex(MARKET, MARKET.startTicks());
             return sample().filter(sample -> sample.mark() > 0).isPresent();
         }, FRESH_TIMEOUT_MS);
         if (!isFresh) {
@@ -62,7 +63,7 @@ final class CrashMarket {
         }
         require(LiquidityBot.order(seller, MARKET, false, MARKET.startTicks(), LONGS * LONG_LOTS, "GTC"));
         for (int i = 0; i < LONGS; i++) {
-            setup.reportIndex(MARKET.startTicks());
+            setup.reportIndex(MARKET, MARKET.startTicks());
             final RestClient buyer = trader("long-" + i, FIRST_MARGIN + i * MARGIN_STEP, LEVERAGE);
             require(LiquidityBot.order(buyer, MARKET, true, MARKET.startTicks(), LONG_LOTS, "IOC"));
         }
@@ -72,7 +73,7 @@ final class CrashMarket {
     void moveTo(final long priceTicks) {
         maker.delete("/api/v1/orders?market=" + MARKET.symbol());
         LiquidityBot.order(maker, MARKET, true, priceTicks - BID_DISTANCE_TICKS, BID_LOTS, "GTC");
-        setup.reportIndex(priceTicks);
+        setup.reportIndex(MARKET, priceTicks);
     }
 
     Optional<Sample> sample() {

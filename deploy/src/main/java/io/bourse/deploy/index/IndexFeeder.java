@@ -11,6 +11,7 @@ import org.slf4j.LoggerFactory;
 
 import java.io.IOException;
 import java.math.MathContext;
+import java.net.ConnectException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -46,14 +47,9 @@ public final class IndexFeeder implements AutoCloseable {
     /** Runs until the process is told to stop. */
     public static void main(final String[] arguments) {
         try (ShutdownSignalBarrier barrier = new ShutdownSignalBarrier();
-            IndexFeeder _ = launch(arguments)) {
+            IndexFeeder _ = ClusterOptions.read(new IndexOptions(), arguments).launch()) {
             barrier.await();
         }
-    }
-
-    /** Starts polling with the arguments of {@link IndexOptions}. */
-    public static IndexFeeder launch(final String... arguments) {
-        return ClusterOptions.read(new IndexOptions(), arguments).launch();
     }
 
     @Override
@@ -93,6 +89,8 @@ public final class IndexFeeder implements AutoCloseable {
                 acceptedTimes.getOrDefault(source, Instant.EPOCH).plus(PriceSource.AGE_MAX).isAfter(Instant.now());
             return answer.isOk() || isRepeated ? Optional.empty() :
                 Optional.of("the exchange rejects its price with the status " + answer.status() + ". " + answer.text("reason"));
+        } catch (final ConnectException down) {
+            return Optional.of("its host cannot be reached");
         } catch (final IOException | RuntimeException failure) {
             return Optional.of(Objects.requireNonNullElse(failure.getMessage(), failure.toString()));
         }

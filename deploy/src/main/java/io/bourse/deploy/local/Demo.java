@@ -4,6 +4,7 @@ import io.bourse.client.rest.RestClient;
 import io.bourse.deploy.config.Secrets;
 import io.bourse.deploy.config.Settings;
 import io.bourse.deploy.demo.DemoCredentials;
+import io.bourse.deploy.demo.DemoMarket;
 import io.bourse.deploy.demo.DemoSetup;
 import io.bourse.deploy.demo.LiquidityBot;
 import io.bourse.deploy.demo.PlayWallet;
@@ -61,7 +62,7 @@ final class Demo implements AutoCloseable {
             setup.openPerpetual();
             final PlayWallet wallet = new PlayWallet(settings.playWalletUrl(),
                 Secrets.read(new Secrets(settings.folder().secrets()).webhookSecretFile()), setup.client(DemoSetup.CUSTODIAN));
-            return new Demo(wallet, new LiquidityBot(setup).start());
+            return new Demo(wallet, new LiquidityBot(setup, DemoMarket.PERPETUAL).start());
         } catch (final IOException | UncheckedIOException e) {
             throw new StartupException("the demonstration could not be set up: " + e.getMessage(), e);
         } catch (final InterruptedException e) {

@@ -3,6 +3,7 @@ package io.bourse.deploy.reference;
 import io.bourse.deploy.Bourse;
 import io.bourse.deploy.config.OperatorOptions;
 import io.bourse.deploy.config.StandbyOptions;
+import io.bourse.deploy.index.IndexOptions;
 import io.bourse.gateway.GatewayOptions;
 import io.bourse.marketdata.MarketDataOptions;
 import io.bourse.node.BackupOptions;
@@ -44,6 +45,7 @@ final class CommandPages {
         addRole(page, "persistence", PersistenceOptions.class);
         addRole(page, "market-data", MarketDataOptions.class);
         addRole(page, "wallet", WalletOptions.class);
+        addRole(page, "index", IndexOptions.class);
         addRole(page, "standby", StandbyOptions.class);
         addRole(page, "operator", OperatorOptions.class);
         addRole(page, "io.bourse.node.BackupNode", BackupOptions.class);

@@ -87,8 +87,10 @@ final class ErrorPage {
             final String file = scenarios.keySet().stream()
                 .max(Comparator.comparingInt(name -> scenarios.get(name).split(result, -1).length)).orElseThrow();
             final int status = HttpErrors.status(RequestErrors.of(ResultCode.valueOf(reason.name())).code());
+            final String link = "[" + file.replace(".txt", "") + "](../../" + SCENARIOS + "/" + file + ")";
             rows.add(List.of("" + reason.code(), Page.code(reason), "" + status,
-                meanings.get(reason.name()), "[" + file.replace(".txt", "") + "](../../" + SCENARIOS + "/" + file + ")"));
+                meanings.get(reason.name()),                 scenarios.get(file).contains("\nresult " + reason) ? link :
+                    "[perpetuals](../clients/perpetuals.md)"));
         }
         return rows;
     }

@@ -73,7 +73,8 @@ final class MonitoringPages {
             The package has these Prometheus rules in its folder `monitoring`. An alert fires when its expression has held for the
             stated time. The severity `page` needs action now, and `ticket` needs action within a day.""");
         addAlerts(page, root, "bourse-alerts.yml", "Load these rules for every installation.");
-        addAlerts(page, root, "optional-alerts.yml", "Load these rules if you use the wallet, email or a second site.");
+        addAlerts(page, root, "optional-alerts.yml",
+            "Load these rules if you use the wallet, email, perpetuals or a second site.");
         return page.toString();
     }
 

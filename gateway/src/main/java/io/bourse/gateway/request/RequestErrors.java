@@ -185,6 +185,16 @@ public final class RequestErrors {
             case DEADLINE_EXCEEDED -> "The request reached the exchange after its deadline and was not executed. " +
                 "Check your clock, and send it again with a later deadline.";
             case INVALID_TIMEOUT -> "The timeout is invalid.";
+            case MARK_CLAMP_TOO_WIDE, INVALID_ORDER_FLAGS, NOT_ALLOWED_ON_PERPETUAL, INSUFFICIENT_MARGIN, REDUCE_ONLY_REJECTED,
+                POSITION_ABOVE_BRACKET, INVALID_LEVERAGE, STALE_INDEX, IN_LIQUIDATION, POSITION_NOT_EMPTY, NO_ISOLATED_POSITION,
+                INVALID_PRICE_TIME, FUND_IN_DEFICIT, TOO_MANY_POSITIONS, INVALID_BRACKETS -> reasonOfPerpetual(code);
+            case MALFORMED, INVALID_SIDE, INVALID_ORDER_TYPE, INVALID_TIME_IN_FORCE, UNKNOWN_SESSION, OK, NULL_VAL, SBE_UNKNOWN ->
+                "The engine rejected the request: " + code.name() + ".";
+        };
+    }
+
+    private static String reasonOfPerpetual(final ResultCode code) {
+        return switch (code) {
             case MARK_CLAMP_TOO_WIDE -> "Twice the clamp of the mark price, plus the distance of the fund's sales, must stay " +
                 "below the first maintenance rate.";
             case INVALID_ORDER_FLAGS ->
@@ -210,8 +220,7 @@ public final class RequestErrors {
             case TOO_MANY_POSITIONS -> "An account can have positions or orders in 32 perpetuals, and settings in 64.";
             case INVALID_BRACKETS -> "Brackets must start at 0 with rising floors and rates, falling leverage, whole " +
                 "deductions, and rates below 1 / leverage.";
-            case MALFORMED, INVALID_SIDE, INVALID_ORDER_TYPE, INVALID_TIME_IN_FORCE, UNKNOWN_SESSION, OK, NULL_VAL, SBE_UNKNOWN ->
-                "The engine rejected the request: " + code.name() + ".";
+            default -> throw new IllegalArgumentException("code=" + code);
         };
     }
 }

@@ -1,0 +1,186 @@
+package io.bourse.system;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.assertions.PlaywrightAssertions;
+import com.sun.net.httpserver.HttpServer;
+import io.bourse.Figures;
+import io.bourse.client.rest.RestClient;
+import io.bourse.deploy.config.DataFolder;
+import io.bourse.deploy.demo.DemoSetup;
+import io.bourse.testing.FreePorts;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** Perpetuals on the demo of {@code ./bourse up}, as traders, their programs and operators meet them. */
+@Timeout(value = 300, unit = TimeUnit.SECONDS)
+@Tag("slow")
+final class PerpetualsSystemTest {
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+    private static ExchangeProcess exchange;
+    private static Chromium chromium;
+
+    @TempDir
+    private Path folder;
+
+    @BeforeAll
+    static void start() {
+        chromium = Chromium.launch();
+        PlaywrightAssertions.setDefaultAssertionTimeout(30_000);
+        exchange = ExchangeProcess.allInOne("perpetuals", "--members", "1");
+        exchange.up();
+        Await.until("a trade of the bot", PATIENCE, () -> market("BTC").path("open_interest").asDouble() > 0);
+    }
+
+    @AfterAll
+    static void stop() {
+        CloseHelper.closeAll(exchange, chromium);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ccxt-futures, alice", "usds-futures, bob"})
+    void shouldServeAnUnmodifiedClientOfBinance(final String program, final String name) {
+        Shell.run("cp", "-r", "src/test/resources/clients/.", folder.toString());
+        Shell.run("ln", "-s", Build.npm("clients").folder().resolve("node_modules").toString(), folder.toString());
+        final JsonNode user = exchange.credentials().path(name);
+        final String output = exchange.run(List.of("node", folder.resolve(program + ".js").toString(), exchange.url(),
+            user.path("api_key").asText(), user.path("api_secret").asText())).ok().output();
+        Figures.note(program + ": " + output.lines().toList().getLast());
+    }
+
+    @Test
+    void shouldOpenProtectAndCloseAPositionOnThePage() throws IOException {
+        final Page page = TraderPage.open(chromium, exchange.url(), TraderPage.desktop());
+        page.locator(".markets").getByText("PERP").first().click();
+        assertThat(page.locator(".figures")).containsText(Pattern.compile("Mark price9\\d,\\d{3}.*% / \\d\\d:\\d\\d:\\d\\d"));
+        answer(page, "Transfer margin", "amount", "1,000");
+        answer(page, "Cross", "margin_mode", "ISOLATED");
+        answer(page, "20×", "leverage", "10");
+        page.getByLabel("Type").selectOption("MARKET");
+        page.locator(".shares button").last().click();
+        page.locator("#send").click();
+        assertThat(TraderPage.orders(page)).containsText("Isolated 10×");
+        assertThat(page.locator("[data-title='Liquidation price']")).hasText(Pattern.compile("[89]\\d,\\d{3}\\.\\d"));
+        answer(page, "– / –", "TAKE_PROFIT", "120000", "STOP_LOSS", "89000");
+        answer(page, "120,000 / 89,000", "TAKE_PROFIT", "");
+        assertThat(TraderPage.orders(page)).containsText("– / 89,000");
+        TraderPage.assertAccessible(page);
+        page.screenshot(new Page.ScreenshotOptions().setPath(exchange.data().resolveSibling("position.png")));
+        page.getByText("Close position").click();
+        assertThat(page.locator(".account")).containsText("You have no open position.");
+        page.navigate(exchange.url() + "/#/statements");
+        assertThat(page.locator("[data-title='Realised profit']")).hasCount(1);
+        assertEquals(List.of(), chromium.closePages());
+    }
+
+    @Test
+    void shouldListAPerpetualAndFeedItFromSourcesThatAreLateWrongOrDown() throws Exception {
+        final Page page = OperatorPage.asAdmin(chromium, exchange);
+        OperatorPage.open(page, "Perpetuals");
+        OperatorPage.review(OperatorPage.panel(page, "Perpetuals"), "New perpetual", "base", "ETH", "quote", "USDC", "price",
+            "3000");
+        OperatorPage.fill(page, "source_weights", "1,1,1,1,1", "min_sources", "2");
+        OperatorPage.confirm(page);
+        assertThat(OperatorPage.panel(page, "Brackets")).containsText("ETH_USDC-PERP");
+        final HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0, "/", call -> {
+            final byte[] price = call.getRequestURI().getQuery().getBytes(StandardCharsets.UTF_8);
+            call.sendResponseHeaders(200, price.length);
+            call.getResponseBody().write(price);
+            call.close();
+        });
+        server.createContext("/late", call -> call.sendResponseHeaders(200, 9));
+        server.start();
+        final String url = "http://127.0.0.1:" + server.getAddress().getPort();
+        final CompletableFuture<ExchangeProcess.CommandResult> feeder = feed(url + "/?3000", url + "/?3002", url + "/?30000",
+            url + "/late", "http://127.0.0.1:" + FreePorts.tcp());
+        try {
+            Await.until("a fresh index", PATIENCE, () -> {
+                assertFalse(feeder.isDone(), () -> feeder.join().output());
+                return !market("ETH").path("is_index_stale").asBoolean();
+            });
+            assertThat(OperatorPage.panel(page, "Perpetuals")).containsText("3,001");
+            TraderPage.assertAccessible(page);
+            page.screenshot(new Page.ScreenshotOptions().setPath(exchange.data().resolveSibling("operator.png")));
+        } finally {
+            server.stop(0);
+        }
+        assertThat(OperatorPage.panel(page, "Perpetuals")).containsText("stale");
+        assertEquals("3001", market("ETH").path("index_price").asText());
+        assertEquals(List.of(), chromium.closePages());
+    }
+
+    @Test
+    void shouldKeepTheBooks() {
+        assertTrue(exchange.command("reconcile").ok().output().contains("positions"));
+        assertTrue(exchange.command("export", "futures").ok().output().contains(",USDC,BTC_USDC-PERP,TRADE,"));
+        exchange.command("reserves").ok();
+        final JsonNode key = exchange.credentials().path(DemoSetup.BOT_TAKER);
+        final RestClient bot = RestClient.anonymous(exchange.url()).signedBy(key.path("api_key").asText(), key.path("api_secret")
+            .asText());
+        // The bot has about 21 million in spot and 10 million in futures.
+        assertEquals(31e12, bot.get("/api/v1/user/reserves").ok().json().path("leaves").valueStream().filter(leaf ->
+            "USDC".equals(leaf.path("asset").asText())).mapToLong(leaf -> leaf.path("units").asLong()).sum(), 1e11);
+    }
+
+    @Test
+    void shouldConserveMoneyInTheDemonstration() throws IOException {
+        final Path picture = exchange.data().resolveSibling("liquidation.svg");
+        final String said = exchange.bourse("demo", "liquidation", "--out", picture.toString()).ok().output();
+        assertTrue(said.contains(", the leader"), said);
+        assertTrue(Files.readString(picture).contains("Money is conserved."));
+    }
+
+    /** The feeder ends with the exchange. */
+    private CompletableFuture<ExchangeProcess.CommandResult> feed(final String... urls) throws IOException {
+        final JsonNode key = exchange.credentials().path(DemoSetup.FEEDER);
+        RestClient.JSON.writeValue(folder.resolve("sources.json").toFile(), IntStream.range(0, urls.length)
+            .mapToObj(i -> Map.of("market", "ETH_USDC-PERP", "source", i + 1, "url", urls[i], "price", "")).toList());
+        DataFolder.writeAtomically(folder.resolve("secret"), key.path("api_secret").asText(), "rw-------");
+        final Path config = Files.writeString(folder.resolve("bourse.conf"), """
+            [index]
+            sources-file = sources.json
+            api-secret-file = secret
+            api-key = %s
+            exchange-url = %s
+            """.formatted(key.path("api_key").asText(), exchange.url()));
+        return CompletableFuture.supplyAsync(() -> exchange.bourse("run", "index", "--config", config.toString()),
+            Thread::startVirtualThread);
+    }
+
+    private static void answer(final Page page, final String button, final String... namesAndValues) {
+        page.locator("button:text-is('" + button + "')").click();
+        assertThat(page.locator("dialog .main")).isVisible();
+        OperatorPage.fill(page, namesAndValues);
+        assertThat(page.locator("dialog")).isHidden();
+    }
+
+    private static JsonNode market(final String base) {
+        return RestClient.anonymous(exchange.url()).get("/api/v1/perpetuals?symbol=" + base + "_USDC-PERP").ok().json().get(0);
+    }
+}
