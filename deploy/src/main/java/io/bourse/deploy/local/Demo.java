@@ -59,15 +59,25 @@ final class Demo implements AutoCloseable {
             if (!settings.hasBotAndWallet()) {
                 return new Demo(null, null);
             }
-            setup.openPerpetual();
             final PlayWallet wallet = new PlayWallet(settings.playWalletUrl(),
                 Secrets.read(new Secrets(settings.folder().secrets()).webhookSecretFile()), setup.client(DemoSetup.CUSTODIAN));
-            return new Demo(wallet, new LiquidityBot(setup, DemoMarket.PERPETUAL).start());
+            return new Demo(wallet, newBot(setup, progress).start());
         } catch (final IOException | UncheckedIOException e) {
             throw new StartupException("the demonstration could not be set up: " + e.getMessage(), e);
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new StartupException("interrupted while the demonstration was set up", e);
+        }
+    }
+
+    /** An operator may have blocked the users of an older demo, which must start all the same. */
+    private static LiquidityBot newBot(final DemoSetup setup, final Progress progress) throws InterruptedException {
+        try {
+            setup.openPerpetual();
+            return new LiquidityBot(setup, DemoMarket.PERPETUAL);
+        } catch (final IOException rejected) {
+            progress.step("the bot does not quote the perpetual, because " + rejected.getMessage());
+            return new LiquidityBot(setup);
         }
     }
 
