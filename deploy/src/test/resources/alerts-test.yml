@@ -110,3 +110,22 @@ tests:
       - expr: ALERTS{alertstate="firing"}
         eval_time: 12m
         exp_samples: []
+  - name: one perpetual is in trouble, and another is only waiting for its feeder
+    interval: 10s
+    input_series:
+      - {series: 'bourse_perpetual_stale{market="A"}', values: '1x90'}
+      - {series: 'bourse_perpetual_stale{market="B"}', values: '1x90'}
+      - {series: 'bourse_perpetual_positions{market="A"}', values: '2x90'}
+      - {series: 'bourse_perpetual_positions{market="B"}', values: '0x90'}
+      - {series: 'bourse_perpetual_deficit{market="A"}', values: '1x90'}
+      - {series: 'bourse_perpetual_deficit{market="B"}', values: '0x90'}
+      - {series: 'bourse_perpetual_unsafe', values: '1x90'}
+      - {series: 'bourse_index_source_up{market="A",source="1"}', values: '0x90'}
+    promql_expr_test:
+      - expr: count by (alertname, market) (ALERTS{alertstate="firing",alertname=~"Bourse(Index|Fund|Liquidations).*"})
+        eval_time: 12m
+        exp_samples:
+          - {labels: '{alertname="BourseIndexStale",market="A"}', value: 1}
+          - {labels: '{alertname="BourseIndexSourceDown",market="A"}', value: 1}
+          - {labels: '{alertname="BourseFundInDeficit",market="A"}', value: 1}
+          - {labels: '{alertname="BourseLiquidationsWait"}', value: 1}

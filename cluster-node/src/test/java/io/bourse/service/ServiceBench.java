@@ -24,7 +24,7 @@ import java.util.function.Consumer;
 final class ServiceBench implements ClientSession {
     static final int HEADER_LENGTH = MessageHeaderEncoder.ENCODED_LENGTH;
 
-    final UnsafeBuffer message = new UnsafeBuffer(new byte[512]);
+    final UnsafeBuffer message = new UnsafeBuffer(new byte[1_024]);
     final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
     /** Beginning of the newest answer. */
     final UnsafeBuffer lastAnswer = new UnsafeBuffer(new byte[1024]);

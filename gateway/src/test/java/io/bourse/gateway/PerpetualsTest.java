@@ -95,12 +95,14 @@ final class PerpetualsTest {
             moveIndex(940);
             assertEquals("SELL 10 940", values(everybody.awaitStream(forced), "S", "q", "ap"));
         }
+        final long nowMs = System.currentTimeMillis();
+        final String period = "?from_time=" + (nowMs - 600_000) + "&before_time=" + (nowMs + 1);
         assertEquals("306", values(get(user, "futures/account"), "wallet_balance"));
         assertEquals("-10 940 -600 94", values(get(user, "futures/ledger?cause=LIQUIDATION"), "quantity_change", "price",
             "amount", "fee"));
-        assertEquals("0 1000 -600 -94 306", values(get(user, "futures/statement"), "opening", "transferred", "realised_profit",
-            "insurance", "closing"));
-        assertEquals("-1000 0 0", values(get(user, "user/statement"), "transferred", "traded", "fees_paid"));
+        assertEquals("0 1000 -600 -94 306", values(get(user, "futures/statement" + period),
+            "opening", "transferred", "realised_profit", "insurance", "closing"));
+        assertEquals("-1000 0 0", values(get(user, "user/statement" + period), "transferred", "traded", "fees_paid"));
         assertEquals(List.of(), exchange.tablesThatARebuildChanges());
     }
 

@@ -39,7 +39,8 @@ class AuthorisationTest {
             exchange.defineAssets("AAA", "QQQ");
             exchange.defineMarket("AAA", "QQQ");
             ok(exchange.operator().post("/api/v1/admin/perpetuals?base=AAA&quote=QQQ&tick_size=1&step_size=1&price=9", Map.of()));
-            final int port = exchange.gateway(2, "--request-weight-per-minute", "100000").port();
+            // All routes together weigh more than one gateway allows in a minute.
+            final String second = "http://127.0.0.1:" + exchange.gateway(2).port();
             final RestClient anybody = TestExchange.client(exchange.port());
             TestExchange.await(() -> anybody.get("/api/v3/depth?symbol=AAAQQQ").status() == 200);
             final RestClient owner = exchange.trader("AAA");
@@ -53,12 +54,12 @@ class AuthorisationTest {
             final Wiring wiring = Wiring.withoutBackends(null, null, null);
             final Map<String, Endpoint> endpoints = wiring.compatibleApi(wiring.accountEvents()).endpoints();
             for (final String caller : callers.keySet()) {
-                final RestClient client = callers.get(caller).at("http://127.0.0.1:" + port);
-                try (WebSocketClient socket = new WebSocketClient(port, "/ws-api/v3")) {
+                final RestClient client = callers.get(caller);
+                try (WebSocketClient socket = new WebSocketClient(exchange.port(), "/ws-api/v3")) {
                     for (final String values : ids) {
                         for (final String name : endpoints.keySet()) {
                             if (isAsked(caller, endpoints.get(name))) {
-                                final Answer answer = send(client, name, values);
+                                final Answer answer = send(name.contains("/fapi/") ? client.at(second) : client, name, values);
                                 check(caller, name, endpoints.get(name), answer.status(), answer.json());
                             }
                         }

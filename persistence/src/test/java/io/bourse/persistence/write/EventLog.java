@@ -15,6 +15,7 @@ import io.bourse.schema.DeadManTimerSetEncoder;
 import io.bourse.schema.DepositAppliedEncoder;
 import io.bourse.schema.EventHeaderEncoder;
 import io.bourse.schema.FeeRatesChangedEncoder;
+import io.bourse.schema.FundingRoundEncoder;
 import io.bourse.schema.GatewayLoggedOnEncoder;
 import io.bourse.schema.InstrumentDefinedEncoder;
 import io.bourse.schema.InstrumentState;
@@ -33,6 +34,8 @@ import io.bourse.schema.OrderTriggeredEncoder;
 import io.bourse.schema.OrderType;
 import io.bourse.schema.Packed2Encoder;
 import io.bourse.schema.Packed4Encoder;
+import io.bourse.schema.PositionCause;
+import io.bourse.schema.PositionChangedEncoder;
 import io.bourse.schema.PreventedMatchEncoder;
 import io.bourse.schema.QuoteRejectedEncoder;
 import io.bourse.schema.ResultCode;
@@ -124,6 +127,18 @@ public final class EventLog {
             .maxQuantityLots(1_000_000_000L).maxPriceTicks(100_000_000L).minNotional(1).maxNotional(Long.MAX_VALUE / 2)
             .instrumentId(instrumentId).baseAssetId(baseAssetId).quoteAssetId(quoteAssetId).makerFeePpm(100)
             .takerFeePpm(200).priceRangeBasisPoints(0).state(InstrumentState.TRADING);
+        return end(false);
+    }
+
+    /** A funding round of instrument 1 at 150, and what it pays to the long of account 1. */
+    EventLog funding(final int round, final long rate, final long amount, final long balance) {
+        final FundingRoundEncoder fixed = new FundingRoundEncoder();
+        fill(fixed.wrapAndApplyHeader(cleared(), 0, header).header());
+        fixed.instrumentId(1).round(round).rate(rate).markTicks(15_000);
+        end(false);
+        final PositionChangedEncoder paid = new PositionChangedEncoder();
+        fill(paid.wrapAndApplyHeader(cleared(), 0, header).header());
+        paid.accountId(1).assetId(2).instrumentId(1).cause(PositionCause.FUNDING).lots(1).amount(amount).walletBalance(balance);
         return end(false);
     }
 

@@ -2,6 +2,7 @@ package io.bourse.persistence.write;
 
 import io.bourse.persistence.database.Postgres;
 import io.bourse.persistence.database.TestPostgres;
+import io.bourse.persistence.query.FuturesHistory;
 import io.bourse.persistence.query.History;
 import io.bourse.schema.BalanceCause;
 import io.bourse.schema.CloseReason;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 import static io.bourse.persistence.database.TestPostgres.text;
@@ -59,6 +61,20 @@ class RuleBookEventsTest {
         }
         assertRow("150.210000,0.001000000",
             "select concat_ws(',', stop_price, display_quantity) from orders_view where triggered is not null");
+    }
+
+    @Test
+    void shouldStoreFundingInAMonthThatHasNoOtherEvent() throws Exception {
+        final long laterNs = TIME_NS + TimeUnit.DAYS.toNanos(40);
+        log.funding(1, -20_000, 30, 30).result();
+        log.at(laterNs).funding(2, 10_000, -15, 15).result();
+        AgentSteps.apply(database, log);
+        try (History history = new History(database, InstantSource.system())) {
+            assertEquals(List.of(new FuturesHistory.Round(1, laterNs, 10_000, 15_000)), history.futures()
+                .rounds(1, new FuturesHistory.Window(0, laterNs, false, 1)));
+            final FuturesHistory.Statement line = history.futures().statement(1, laterNs, laterNs + 1).getFirst();
+            assertEquals("[30, -15, 15]", List.of(line.opening(), line.funding(), line.closing()).toString());
+        }
     }
 
     @Test
