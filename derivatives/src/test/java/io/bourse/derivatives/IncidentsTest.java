@@ -261,4 +261,14 @@ class IncidentsTest {
         desk.index(955);
         assertEquals(RejectReason.IN_LIQUIDATION, desk.order(1, 1, -1, 955));
     }
+
+    /** The hash covers every field of the records. If it changes, the snapshots of this release need a migration. */
+    @Test
+    void shouldKeepTheFormatOfItsSnapshots() {
+        ok(desk.isolate(1, 1, true));
+        desk.trade(1, RICH, 1, 100, 1_000);
+        desk.index(972);
+        desk.restart();
+        assertEquals(6142489426732732303L, desk.engine.stateHash());
+    }
 }
