@@ -33,17 +33,6 @@ final class RequestChecks {
         if (!isPreventionValid(request, rules)) {
             return RejectReason.INVALID_SELF_TRADE_PREVENTION;
         }
-        final boolean isPlain = !type.isStop() && timeInForce != TimeInForce.GTD &&
-            (request.trailingDeltaBasisPoints | request.stopPriceTicks | request.displayLots | request.expireTimeNs |
-                request.minimumLots | request.pricing | request.pegOffsetLevels) == 0;
-        final RejectReason reason = isPlain ? null : checkOptionalTerms(request, instrument, type, timeInForce, nowNs);
-        return reason == null ? checkNumbers(request, type, instrument, side) : reason;
-    }
-
-    /** They are apart from {@link #check}, so that it stays short enough for the compiler to inline it. */
-    private static RejectReason checkOptionalTerms(
-        final OrderRequest request, final Instrument instrument, final OrderType type, final TimeInForce timeInForce,
-        final long nowNs) {
         final int delta = request.trailingDeltaBasisPoints;
         if (delta != 0 && (!type.isStop() || delta < 0 || delta > TRAILING_DELTA_MAX)) {
             return RejectReason.INVALID_TRAILING_DELTA;
@@ -62,8 +51,9 @@ final class RequestChecks {
         if (timeInForce == TimeInForce.GTD ? request.expireTimeNs <= nowNs : request.expireTimeNs != 0) {
             return RejectReason.INVALID_EXPIRY;
         }
-        return (request.minimumLots | request.pricing | request.pegOffsetLevels) == 0
+        final RejectReason reason = (request.minimumLots | request.pricing | request.pegOffsetLevels) == 0
             ? null : checkInstructions(request, type, timeInForce);
+        return reason == null ? checkNumbers(request, type, instrument, side) : reason;
     }
 
     private static boolean isPreventionValid(final OrderRequest request, final Rules rules) {
