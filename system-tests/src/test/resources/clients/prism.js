@@ -162,6 +162,13 @@ const tests = {
     }
     assert.deepEqual(await api['GET /api/v1/admin/wallet-statements']({}, operator), []);
   },
+  async perpetuals() {
+    assert.deepEqual(await api['GET /api/v1/perpetuals'](), []);
+    assert.deepEqual((await api['GET /api/v1/futures/account']()).positions, []);
+    assert.equal((await api['GET /api/v1/admin/perpetuals']({}, operator)).at_risk_count, 0);
+    const draft = { base: 'BTC', quote: 'USDC', tick_size: '0.1', step_size: '0.001', price: '95000' };
+    assert.equal((await api['GET /api/v1/admin/perpetuals/draft'](draft, operator)).symbol, 'BTC_USDC-PERP');
+  },
   async operators() {
     await api['POST /api/v1/admin/assets/{symbol}/withdrawal-limit']({ symbol: 'SOL', per_day: '1000000' }, operator);
     const { symbol, state, maker_fee_ppm, taker_fee_ppm } =
@@ -191,6 +198,7 @@ await run(tests, Object.keys(plain), [
   [/(POST|DELETE) .*passkeys/, 'needs an authenticator'],
   [/withdraw$|withdrawals.{id}|approvals.{id}/, 'an address may be used after a day'],
   [/admin.(assets|markets)(.{symbol})?$/, 'the tests of other clients know all markets'],
+  [/perpetuals|futures|funding-rates|admin.index/, 'needs a perpetual, and the tests of other clients know all markets'],
   [/admin.networks/, 'needs a chain'],
   [/mail/, 'needs a mail server'],
   [/reserves/, 'needs a round of bourse reserves'],

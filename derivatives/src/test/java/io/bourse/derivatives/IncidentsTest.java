@@ -3,7 +3,7 @@ package io.bourse.derivatives;
 import io.bourse.derivatives.Terms.Bracket;
 import io.bourse.engine.CloseReason;
 import io.bourse.engine.Engine;
-import io.bourse.engine.InstrumentState;
+import io.bourse.engine.Limit;
 import io.bourse.engine.OrderFlags;
 import io.bourse.engine.OrderRequest;
 import io.bourse.engine.RecordKind;
@@ -257,9 +257,11 @@ class IncidentsTest {
         iceberg.displayLots = 5;
         assertEquals(RejectReason.NOT_ALLOWED_ON_PERPETUAL, desk.order(1, iceberg));
         desk.trade(1, RICH, 1, 100, 1_000);
-        ok(desk.state(1, InstrumentState.AUCTION));
-        desk.index(955);
-        assertEquals(RejectReason.IN_LIQUIDATION, desk.order(1, 1, -1, 955));
+        ok(desk.run(0, it -> desk.engine.markets().setLimit(it, Limit.EXPIRIES_PER_COMMAND.code(), 1)));
+        desk.drains = false;
+        // The fund cannot afford this loss, and the ranking for deleveraging takes several commands.
+        desk.index(700);
+        assertEquals(RejectReason.IN_LIQUIDATION, desk.order(1, 1, -1, 700));
     }
 
     /** The hash covers every field of the records. If it changes, the snapshots of this release need a migration. */

@@ -158,7 +158,7 @@ final class PageDemoSystemTest {
     /** Visits two markets, and places and cancels an order. */
     private static void use(final Page page) {
         for (final String asset : List.of("BTC", "SOL")) {
-            page.locator(".market").getByText(asset).click();
+            page.locator(".market").getByText(asset).first().click();
             assertThat(page.locator("#send")).hasText("Buy " + asset);
             assertThat(page.locator("#legend")).containsText("MA25");
         }
