@@ -2,6 +2,7 @@ package io.bourse.engine.oracle;
 
 import io.bourse.engine.RecordKind;
 import io.bourse.engine.RejectReason;
+import io.bourse.engine.SpotReasons;
 import io.bourse.engine.StateVisitor;
 import io.bourse.testing.Seeds;
 import org.agrona.collections.LongArrayList;
@@ -86,7 +87,7 @@ class BadInputTest {
     }
 
     private Set<RejectReason> missing() {
-        final Set<RejectReason> missing = EnumSet.allOf(RejectReason.class);
+        final Set<RejectReason> missing = EnumSet.copyOf(SpotReasons.REJECTS);
         missing.removeAll(met);
         // Needs a market without a trade, which is in SchemaBadInputTest.
         missing.remove(RejectReason.NO_REFERENCE_PRICE);
