@@ -27,7 +27,7 @@ await run({
     const total = async () => (await exchange.fetchBalance()).USDC.total;
     const before = await total();
     await exchange.transfer('USDC', 700, 'spot', 'swap');
-    await exchange.transferOut('USDC', 200);
+    await exchange.futuresTransfer('USDC', 200, 2);
     assert.equal(await total() - before, 500);
   },
   async positions() {
