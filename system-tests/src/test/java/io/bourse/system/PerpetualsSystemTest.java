@@ -12,8 +12,11 @@ import io.bourse.testing.FreePorts;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +27,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +44,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** Perpetuals on the demo of {@code ./bourse up}, as traders, their programs and operators meet them. */
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
 @Tag("slow")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class PerpetualsSystemTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
@@ -135,8 +140,10 @@ final class PerpetualsSystemTest {
         assertEquals(List.of(), chromium.closePages());
     }
 
+    /** It runs last, because it drops the history. */
     @Test
-    void shouldKeepTheBooks() {
+    @Order(Integer.MAX_VALUE)
+    void shouldKeepTheBooks() throws SQLException {
         assertTrue(exchange.command("reconcile").ok().output().contains("positions"));
         assertTrue(exchange.command("export", "futures").ok().output().contains(",USDC,BTC_USDC-PERP,TRADE,"));
         exchange.command("reserves").ok();
@@ -146,6 +153,9 @@ final class PerpetualsSystemTest {
         // The bot has about 21 million in spot and 10 million in futures.
         assertEquals(31e12, bot.get("/api/v1/user/reserves").ok().json().path("leaves").valueStream().filter(leaf ->
             "USDC".equals(leaf.path("asset").asText())).mapToLong(leaf -> leaf.path("units").asLong()).sum(), 1e11);
+        LostDatabase.rebuild(exchange);
+        exchange.awaitReady();
+        exchange.command("reconcile").ok();
     }
 
     @Test
