@@ -157,7 +157,7 @@ const tests = {
     await api['POST /api/v1/admin/users/{id}/level']({ id, level: 1, case_id: 'c-1' }, operator);
     assert.deepEqual(await api['GET /api/v1/user/level']({}, person), (await api['GET /api/v1/levels']())[1]);
     assert.equal((await api['GET /api/v1/user/mail']({}, person)).has_mail, false);
-    for (const path of ['networks', 'user/deposits', 'user/withdrawals']) {
+    for (const path of ['banks', 'networks', 'user/deposits', 'user/withdrawals']) {
       assert.deepEqual(await api[`GET /api/v1/${path}`](), []);
     }
     assert.deepEqual(await api['GET /api/v1/admin/wallet-statements']({}, operator), []);
@@ -179,6 +179,7 @@ const tests = {
     await api['POST /api/v1/admin/markets/{symbol}/reference-price']({ symbol: 'ETH_USDT', price: '3300' }, operator);
     assert.equal((await api['GET /api/v1/admin/totals']({ asset: 'USDC' }, operator)).is_balanced, true);
     await api['GET /api/v1/admin/state']({}, operator);
+    await api['GET /api/v1/admin/banks']({}, operator);
     await api['GET /api/v1/admin/wallets']({}, operator);
     await api['GET /api/v1/assets/{symbol}']({ symbol: 'SOL' });
     const [{ name, value }] = await api['GET /api/v1/admin/limits']({}, operator);
@@ -199,6 +200,7 @@ await run(tests, Object.keys(plain), [
   [/withdraw$|withdrawals.{id}|approvals.{id}/, 'an address may be used after a day'],
   [/admin.(assets|markets)(.{symbol})?$/, 'the tests of other clients know all markets'],
   [/perpetuals|futures|funding-rates|admin.index/, 'needs a perpetual, and the tests of other clients know all markets'],
+  [/bank/, 'needs a bank account'],
   [/admin.networks/, 'needs a chain'],
   [/mail/, 'needs a mail server'],
   [/reserves/, 'needs a round of bourse reserves'],
