@@ -59,6 +59,7 @@ public final class LiquidationCommand implements Callable<Integer> {
                 chart.markKill();
                 System.out.println("killed member " + leader + ", the leader");
             }
+            // The members set one mark price per second.
             Thread.sleep(STEP_MS);
             market.sample().ifPresent(sample -> {
                 chart.add(sample);

@@ -104,6 +104,11 @@ public final class Catalogue implements ClusterEventListener {
         return all().stream().filter(Instrument::isPerpetual).toList();
     }
 
+    /** The assets in which perpetuals are settled. */
+    public List<Asset> marginAssets() {
+        return perpetuals().stream().map(Instrument::quote).distinct().toList();
+    }
+
     /** Whether it knows any perpetual yet. */
     public boolean hasPerpetuals() {
         return contents.hasPerpetuals;

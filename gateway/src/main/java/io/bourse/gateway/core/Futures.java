@@ -101,8 +101,8 @@ public final class Futures implements ClusterEventListener {
     /** The same without waiting. An exchange without perpetuals may have a leader that does not know the query. */
     public static CompletableFuture<FuturesAccount> account(
         final ClusterRequests cluster, final Catalogue catalogue, final long accountId, final boolean withQuantiles) {
-        return catalogue.perpetuals().isEmpty() ? CompletableFuture.completedFuture(FuturesAccount.EMPTY) : cluster.perpetuals()
-            .account(accountId, withQuantiles);
+        return catalogue.hasPerpetuals() ? cluster.perpetuals().account(accountId, withQuantiles) :
+            CompletableFuture.completedFuture(FuturesAccount.EMPTY);
     }
 
     /** Sets the leverage or the margin mode, or adjusts isolated margin. It waits, and throws a rejection. */

@@ -60,7 +60,7 @@ final class FuturesQueries {
 
     Supplier<List<Message>> wallets(final Message request) {
         RequestFields.allowOnly(request, CollInquiryID.FIELD);
-        final List<Asset> assets = catalogue.perpetuals().stream().map(Instrument::quote).distinct().toList();
+        final List<Asset> assets = catalogue.marginAssets();
         if (assets.isEmpty()) {
             throw TradingCode.UNKNOWN_ASSET.error("This exchange lists no perpetual.");
         }

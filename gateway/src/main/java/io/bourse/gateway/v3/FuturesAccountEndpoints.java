@@ -132,7 +132,7 @@ public final class FuturesAccountEndpoints {
     }
 
     private List<Map<String, Object>> assets(final FuturesAccount account) {
-        return catalogue.perpetuals().stream().map(Instrument::quote).distinct().map(asset -> asset(asset, account)).toList();
+        return catalogue.marginAssets().stream().map(asset -> asset(asset, account)).toList();
     }
 
     private Map<String, Object> asset(final Asset asset, final FuturesAccount account) {

@@ -95,8 +95,8 @@ public final class FuturesMarketEndpoints {
         return HttpAnswer.ok(Json.object("timezone", "UTC", "serverTime", System.currentTimeMillis(), "futuresType", "U_MARGINED",
             "rateLimits", List.of(LimitTexts.limit("REQUEST_WEIGHT", "MINUTE", 1, RequestWeights.WEIGHT_MAX),
                 LimitTexts.limit("ORDERS", "SECOND", 10, OrderCounts.MAX_10S)),
-            "exchangeFilters", List.of(), "symbols", symbols, "assets", catalogue.perpetuals().stream().map(Instrument::quote)
-                .distinct().map(it -> Json.object("asset", it.symbol(), "marginAvailable", true, "autoAssetExchange", "0"))
+            "exchangeFilters", List.of(), "symbols", symbols, "assets", catalogue.marginAssets().stream()
+                .map(it -> Json.object("asset", it.symbol(), "marginAvailable", true, "autoAssetExchange", "0"))
                 .toList()));
     }
 
