@@ -64,7 +64,6 @@ final class CapacityCommand implements Callable<Integer> {
             // A starting member has an empty heap; the engine filled above is garbage by now.
             final double restore = median(restores(trip, out));
             out.printf("median: snapshot %.2f s, restore %.2f s%n", take, restore);
-            out.flush();
         } finally {
             IoUtil.delete(folder.toFile(), true);
         }
@@ -84,7 +83,6 @@ final class CapacityCommand implements Callable<Integer> {
         for (int i = 0; i < runs; i++) {
             seconds[i] = trip.take(engine, withUsers) / NANOS_PER_SECOND;
             out.printf("snapshot %.2f s, %,d MiB%n", seconds[i], trip.length() / MEBIBYTE);
-            out.flush();
         }
         return seconds;
     }
@@ -96,7 +94,6 @@ final class CapacityCommand implements Callable<Integer> {
             final Engine engine = new Engine(EngineLimits.defaults(), LargeExchange.DEAF);
             seconds[i] = trip.restore(engine, ManyUsers.none(engine)) / NANOS_PER_SECOND;
             out.printf("restore %.2f s%n", seconds[i]);
-            out.flush();
         }
         return seconds;
     }

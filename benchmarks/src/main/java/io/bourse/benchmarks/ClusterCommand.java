@@ -15,6 +15,7 @@ import io.bourse.tools.load.ClusterLoadClient;
 import io.bourse.tools.load.LoadAccounts;
 import io.bourse.tools.load.LoadClient;
 import io.bourse.tools.load.LoadGenerator;
+import io.bourse.tools.load.LoadMarket;
 import io.bourse.tools.load.OrderMix;
 import io.bourse.tools.load.RestLoadClient;
 import picocli.CommandLine;
@@ -24,7 +25,6 @@ import picocli.CommandLine.Spec;
 
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -91,12 +91,11 @@ final class ClusterCommand implements Callable<Integer> {
     private List<String> jvmOptions = List.of();
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() throws IOException, InterruptedException {
         final PrintWriter out = spec.commandLine().getOut();
         final PrintWriter progress = isJson ? spec.commandLine().getErr() : out;
         if (!isUncached) {
             progress.println("making the startup cache");
-            progress.flush();
             final Path cache = Files.createTempFile("bourse-bench-", ".aot");
             cache.toFile().deleteOnExit();
             Files.delete(cache);
@@ -110,7 +109,6 @@ final class ClusterCommand implements Callable<Integer> {
                 all.computeIfAbsent(subject, key -> new ArrayList<>()).add(measured);
                 progress.printf("run %d of %d: %-13s %,8.0f messages/s, %.1f us of CPU each%n", run, runs, subject.text(),
                     measured.figures().get(Figure.RATE), measured.figures().get(Figure.CPU));
-                progress.flush();
             }
         }
         if (isJson) {
@@ -118,38 +116,33 @@ final class ClusterCommand implements Callable<Integer> {
         } else {
             new ClusterReport(all).print(out);
         }
-        out.flush();
         if (plot != null) {
             Files.writeString(plot, new ClusterReport(all).plot());
         }
         return 0;
     }
 
-    private ClusterMeasurement measure(final ClusterSubject subject) {
+    private ClusterMeasurement measure(final ClusterSubject subject) throws IOException, InterruptedException {
         try (ClusterProcesses processes = ClusterProcesses.start(subject, durability, jvmOptions);
             AeronConnection aeron = AeronConnection.connect(null, processes.endpoints())) {
             final ClusterKey key = ClusterKey.readOrCreate(processes.keyFile());
             final Market market = subject.isEcho() ? new Market(new int[0], new long[subject.accountCount()]) :
                 openMarkets(subject, processes, aeron, key);
+            final LoadMarket traded = subject.isBinary() ? LoadMarket.of(processes.data(), SYMBOL) : null;
             final ClusterMeasurement measurement;
             try (LoadClient client =
-                subject.isBinary() ? BinaryLoadClient.open(processes.data(), SYMBOL, subject.accountCount()) :
+                subject.isBinary() ? new BinaryLoadClient(traded, traded.newUsers(subject.accountCount())) :
                 new ClusterLoadClient(aeron, processes.endpoints(), LOAD_GATEWAY_ID,
                     key.principal("gw-" + LOAD_GATEWAY_ID), market.instrumentIds(), market.accountIds())) {
                 measurement = measure(subject, processes, new LoadGenerator(client, mix(subject.accountCount())));
             }
             if (subject == ClusterSubject.BINARY) {
-                try (LoadClient rest = RestLoadClient.openSigned(processes.data(), SYMBOL, REST_ACCOUNTS)) {
+                try (LoadClient rest = new RestLoadClient(traded, traded.newUsers(REST_ACCOUNTS), REST_ACCOUNTS, true)) {
                     measurement.signedRest(new LoadGenerator(rest, mix(REST_ACCOUNTS)),
                         TimeUnit.SECONDS.toNanos(Math.min(warmUpSeconds, REST_WARM_UP_SECONDS)));
                 }
             }
             return measurement;
-        } catch (final IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (final InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new BenchException("interrupted", e);
         }
     }
 

@@ -1,17 +1,13 @@
 package io.bourse.benchmarks;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.bourse.benchmarks.ProcessorTime.PerMessage;
+import io.bourse.client.rest.RestClient;
 import io.bourse.tools.load.LoadGenerator;
 import io.bourse.tools.load.LoadResult;
 import org.HdrHistogram.Histogram;
 
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.EnumMap;
@@ -37,8 +33,6 @@ final class ClusterMeasurement {
     private static final long STEP_NS = SECOND_NS / 5;
     private static final long CATCH_UP_TIMEOUT_NS = TimeUnit.MINUTES.toNanos(10);
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(20);
-    private static final HttpClient HTTP = HttpClient.newHttpClient();
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Map<Figure, Double> figures = new EnumMap<>(Figure.class);
     private final Map<String, PerMessage> cpuByRole = new LinkedHashMap<>();
@@ -67,7 +61,7 @@ final class ClusterMeasurement {
     }
 
     /** Sends at the highest rate until that has stopped rising. */
-    void warmUp(final long lengthNsMax) throws IOException {
+    void warmUp(final long lengthNsMax) {
         final long startNs = System.nanoTime();
         double bestRate = 0;
         int steadyCount = 0;
@@ -155,7 +149,7 @@ final class ClusterMeasurement {
     }
 
     /** The members are faster than PostgreSQL. Short steps keep the backlog small. */
-    private double rateInSteps(final long lengthNs) throws IOException {
+    private double rateInSteps(final long lengthNs) {
         final long startNs = System.nanoTime();
         long answered = 0;
         while (System.nanoTime() - startNs < lengthNs) {
@@ -178,7 +172,7 @@ final class ClusterMeasurement {
         }
     }
 
-    private void awaitStored() throws IOException {
+    private void awaitStored() {
         if (!subject.hasPersistence()) {
             return;
         }
@@ -202,15 +196,8 @@ final class ClusterMeasurement {
             health.path("market_data").path("event_sequence").asLong());
     }
 
-    private static JsonNode health() throws IOException {
-        try {
-            return JSON.readTree(HTTP.send(HttpRequest.newBuilder(
-                URI.create("http://127.0.0.1:" + ClusterProcesses.HTTP_PORT + "/api/v1/health")).build(),
-                HttpResponse.BodyHandlers.ofString()).body());
-        } catch (final InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new BenchException("interrupted", e);
-        }
+    private static JsonNode health() {
+        return RestClient.anonymous("http://127.0.0.1:" + ClusterProcesses.HTTP_PORT).get("/api/v1/health").json();
     }
 
     /** The processor time is that at the highest rate, and the latency that at 1,000 messages per second. */

@@ -1,8 +1,8 @@
 package io.bourse.benchmarks;
 
 import io.bourse.config.ClusterEndpoints;
+import io.bourse.deploy.config.DataFolder;
 
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,18 +50,15 @@ final class ClusterProcesses implements AutoCloseable {
      *
      * @throws BenchException if a process does not start
      */
-    static ClusterProcesses start(final ClusterSubject subject, final String durability, final List<String> jvmOptions) {
-        final ClusterProcesses started;
-        try {
-            started = new ClusterProcesses(subject, durability, Files.createTempDirectory("bourse-bench-"), jvmOptions);
-        } catch (final IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    static ClusterProcesses start(final ClusterSubject subject, final String durability, final List<String> jvmOptions)
+        throws IOException {
+        final ClusterProcesses started = new ClusterProcesses(subject, durability, Files.createTempDirectory("bourse-bench-"),
+            jvmOptions);
         Runtime.getRuntime().addShutdownHook(started.stopAtExit);
         try {
             started.start();
             return started;
-        } catch (final RuntimeException e) {
+        } catch (final IOException | RuntimeException e) {
             started.close();
             throw e;
         }
@@ -100,7 +96,7 @@ final class ClusterProcesses implements AutoCloseable {
 
     private void stop() {
         if (subject.hasGateway()) {
-            run("io.bourse.deploy.Bourse", "cluster", "down", "--data", data().toString());
+            cluster("down");
         }
         processes.values().forEach(ProcessHandle::destroy);
         processes.values().forEach(process -> {
@@ -110,11 +106,7 @@ final class ClusterProcesses implements AutoCloseable {
                 process.destroyForcibly();
             }
         });
-        try (Stream<Path> files = Files.walk(folder)) {
-            files.sorted(Comparator.reverseOrder()).map(Path::toFile).forEach(File::delete);
-        } catch (final IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        DataFolder.deleteTree(folder);
     }
 
     /** Data folder of the exchange, which accepts only a new folder or its own. */
@@ -122,9 +114,9 @@ final class ClusterProcesses implements AutoCloseable {
         return folder.resolve("data");
     }
 
-    private void start() {
+    private void start() throws IOException {
         if (subject.hasGateway()) {
-            run("io.bourse.deploy.Bourse", "cluster", "up", "--no-demo", "--data", data().toString(), "--http-port",
+            cluster("up", "--no-demo", "--http-port",
                 Integer.toString(HTTP_PORT), "--cluster-port-base", Integer.toString(PORT_BASE), "--durability", durability,
                 "--members", Integer.toString(subject.memberCount()));
             if (subject.isSpinning()) {
@@ -132,11 +124,11 @@ final class ClusterProcesses implements AutoCloseable {
                 if (Runtime.getRuntime().availableProcessors() >= CORES_FOR_SPINNING_GATEWAY) {
                     restartSpinning("gateway", 1);
                 }
-                run("io.bourse.deploy.Bourse", "cluster", "up", "--data", data().toString());
+                cluster("up");
             }
             readPidFiles();
             if (!subject.hasPersistence()) {
-                run("io.bourse.deploy.Bourse", "cluster", "kill", "persistence", "--data", data().toString());
+                cluster("kill", "persistence");
             }
             return;
         }
@@ -150,21 +142,17 @@ final class ClusterProcesses implements AutoCloseable {
                 arguments.add("--cores=0");
             }
             processes.put(name, launch(name, subject.isEcho() ? "io.bourse.node.EchoMember" : "io.bourse.node.ClusterNode",
-                arguments.toArray(String[]::new)).toHandle());
+                arguments).toHandle());
         }
     }
 
-    private void restartSpinning(final String role, final int core) {
-        run("io.bourse.deploy.Bourse", "cluster", "kill", role, "--data", data().toString());
-        try {
-            Files.writeString(data().resolve("conf/" + role + ".conf"), "--cores=" + core + "\n", StandardOpenOption.APPEND);
-        } catch (final IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        run("io.bourse.deploy.Bourse", "cluster", "start", role, "--data", data().toString());
+    private void restartSpinning(final String role, final int core) throws IOException {
+        cluster("kill", role);
+        Files.writeString(data().resolve("conf/" + role + ".conf"), "--cores=" + core + "\n", StandardOpenOption.APPEND);
+        cluster("start", role);
     }
 
-    private void readPidFiles() {
+    private void readPidFiles() throws IOException {
         try (Stream<Path> files = Files.list(data().resolve("run"))) {
             for (final Path file : files.filter(path -> path.toString().endsWith(".pid")).sorted().toList()) {
                 final long pid = Long.parseLong(Files.readString(file).strip().split("\\s+")[0]);
@@ -174,13 +162,12 @@ final class ClusterProcesses implements AutoCloseable {
                     processes.put(name, ProcessHandle.of(pid).orElseThrow());
                 }
             }
-        } catch (final IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 
-    private void run(final String mainClass, final String... arguments) {
-        final Process process = launch("command", mainClass, arguments);
+    private void cluster(final String... words) {
+        final Process process = launch("command", "io.bourse.deploy.Bourse",
+            Stream.of(List.of("cluster"), List.of(words), List.of("--data=" + data())).flatMap(List::stream).toList());
         try {
             if (!process.waitFor(READY_TIMEOUT_SECONDS, TimeUnit.SECONDS) || process.exitValue() != 0) {
                 process.destroyForcibly();
@@ -195,7 +182,7 @@ final class ClusterProcesses implements AutoCloseable {
         }
     }
 
-    private Process launch(final String name, final String mainClass, final String... arguments) {
+    private Process launch(final String name, final String mainClass, final List<String> arguments) {
         final List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         // The options of jvm.options, copied from this process.
@@ -204,7 +191,7 @@ final class ClusterProcesses implements AutoCloseable {
         command.addAll(jvmOptions);
         command.addAll(List.of("-XX:+UseSerialGC", "-Xmx3g", "-Dlogback.configurationFile=bourse-role-logback.xml", "-cp",
             System.getProperty("java.class.path"), mainClass));
-        command.addAll(List.of(arguments));
+        command.addAll(arguments);
         try {
             return new ProcessBuilder(command).redirectErrorStream(true)
                 .redirectOutput(folder.resolve(name + ".log").toFile()).start();

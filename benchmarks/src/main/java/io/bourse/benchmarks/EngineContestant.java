@@ -9,8 +9,6 @@ import io.bourse.engine.Engine;
 import io.bourse.engine.EngineLimits;
 import io.bourse.engine.EngineListener;
 import io.bourse.engine.Instrument;
-import io.bourse.engine.InstrumentDefinition;
-import io.bourse.engine.InstrumentState;
 import io.bourse.engine.Order;
 import io.bourse.engine.OrderRequest;
 import io.bourse.engine.OrderType;
@@ -28,13 +26,11 @@ import java.util.Map;
  * does not interpret.
  */
 final class EngineContestant implements Contestant, EngineListener {
-    private static final long MONEY = Long.MAX_VALUE / 4;
+    private static final long MONEY = Long.MAX_VALUE / 8;
     private static final long LARGEST = 1L << 31;
-    private static final int GATEWAY_ID = 1;
     private static final int OPEN_ORDERS = 4_000_000;
 
     private final ReportRing ring;
-    private final CommandHeader header = new CommandHeader();
     private final OrderRequest request = new OrderRequest();
     /**
      * By order id of the flow: the engine's order id shifted left by one bit, plus the side. Null except while a flow is
@@ -48,6 +44,7 @@ final class EngineContestant implements Contestant, EngineListener {
     private final Map<OrderFlow, long[]> totalsOfFlows = new IdentityHashMap<>();
     private long[] flowTotals;
     private Engine engine;
+    private BareEngine bare;
     private int type;
     private int sequence;
     private long flowId;
@@ -76,16 +73,9 @@ final class EngineContestant implements Contestant, EngineListener {
     public void reset() {
         engine = new Engine(limits(), this);
         sequence = -1;
-        header.inSequence = 0;
-        header.gatewayId = GATEWAY_ID;
-        engine.gatewayLogon(header, 1);
-        engine.markets().defineAsset(next(0), 'A', 0, 0);
-        engine.markets().defineAsset(next(0), 'B', 0, 0);
-        engine.markets().defineInstrument(next(0), definition());
-        for (int account = 1; account <= 2; account++) {
-            engine.accounts().createAccount(next(0), 0, account, 0);
-            engine.accounts().deposit(next(account), 3 - account, MONEY, 0, 1);
-        }
+        bare = new BareEngine(engine);
+        engine.markets().defineInstrument(bare.next(0), BareEngine.market("X", LARGEST, LARGEST));
+        bare.openAccounts(2, MONEY);
         request.orderType = OrderType.LIMIT.code();
         request.instrumentId = 1;
     }
@@ -102,21 +92,6 @@ final class EngineContestant implements Contestant, EngineListener {
             20, 100, 1_000, 1, 100, 10);
     }
 
-    private static InstrumentDefinition definition() {
-        final InstrumentDefinition definition = new InstrumentDefinition();
-        definition.symbol0 = 'X';
-        definition.baseAssetId = 1;
-        definition.quoteAssetId = 2;
-        definition.tickQuoteUnits = 1;
-        definition.lotBaseUnits = 1;
-        definition.minQuantityLots = 1;
-        definition.maxQuantityLots = LARGEST;
-        definition.maxPriceTicks = LARGEST;
-        definition.maxNotional = Long.MAX_VALUE;
-        definition.initialState = InstrumentState.TRADING.code();
-        return definition;
-    }
-
     private void onMessage(final OrderFlow flow, final int index) {
         sequence = index;
         type = flow.type(index);
@@ -128,7 +103,7 @@ final class EngineContestant implements Contestant, EngineListener {
         if (type == OrderFlow.NEW) {
             request.side = flow.isBuy(index) ? 0 : 1;
             request.timeInForce = flow.isImmediateOrCancel(index) ? TimeInForce.IOC.code() : TimeInForce.GTC.code();
-            engine.newOrder(next(1 + request.side), request);
+            engine.newOrder(bare.next(1 + request.side), request);
             return;
         }
         // The side of a cancel or modify is informative only. For an order that never existed an id is used that never
@@ -141,16 +116,16 @@ final class EngineContestant implements Contestant, EngineListener {
         request.side = (int) entry & 1;
         request.timeInForce = TimeInForce.GTC.code();
         if (type == OrderFlow.CANCEL) {
-            engine.cancelOrder(next(1 + request.side), engineId, ClientOrderId.NONE);
+            engine.cancelOrder(bare.next(1 + request.side), engineId, ClientOrderId.NONE);
             return;
         }
         if (entries != null) {
             flowTotals[index] = total(engine.openOrder(1 + request.side, engineId, ClientOrderId.NONE));
         }
         if (flowTotals[index] != 0) {
-            engine.amendOrder(next(1 + request.side), engineId, ClientOrderId.NONE, request.priceTicks, flowTotals[index]);
+            engine.amendOrder(bare.next(1 + request.side), engineId, ClientOrderId.NONE, request.priceTicks, flowTotals[index]);
         } else {
-            engine.replaceOrder(next(1 + request.side), engineId, ClientOrderId.NONE, request, Engine.REPLACE_ATOMIC);
+            engine.replaceOrder(bare.next(1 + request.side), engineId, ClientOrderId.NONE, request, Engine.REPLACE_ATOMIC);
         }
     }
 
@@ -158,13 +133,6 @@ final class EngineContestant implements Contestant, EngineListener {
     private long total(final Order order) {
         return order == null || order.priceTicks() == request.priceTicks && order.remainingLots() >= request.quantityLots
             ? 0 : order.executedLots() + request.quantityLots;
-    }
-
-    private CommandHeader next(final long accountId) {
-        header.inSequence++;
-        header.timestampNs++;
-        header.accountId = accountId;
-        return header;
     }
 
     private void remember(final long entry) {

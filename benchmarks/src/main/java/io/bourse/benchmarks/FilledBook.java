@@ -2,6 +2,8 @@ package io.bourse.benchmarks;
 
 import io.bourse.tools.load.BookReports;
 
+import java.util.SplittableRandom;
+
 /** A book with many orders on both sides, and operations that keep their number constant. Deterministic. */
 final class FilledBook implements BookReports {
     private static final long MIDDLE = 1_000_000;
@@ -18,7 +20,7 @@ final class FilledBook implements BookReports {
     private final int mask;
     private long lastId;
     private long sequence;
-    private long random = 42;
+    private final SplittableRandom random = new SplittableRandom(42);
     private long sum;
     private final long[] filledIds = new long[64];
     private int filledCount;
@@ -42,14 +44,14 @@ final class FilledBook implements BookReports {
     }
 
     long replaceAny() {
-        final int place = below(ids.length);
+        final int place = random.nextInt(ids.length);
         book.cancel(++sequence, ids[place]);
         add(place);
         return sum;
     }
 
     long amendAny() {
-        final long id = ids[below(ids.length)];
+        final long id = ids[random.nextInt(ids.length)];
         // Even ids are buy orders, odd ids sell orders.
         final int side = (int) id & 1;
         book.modify(++sequence, id, price(side), LOTS);
@@ -58,7 +60,7 @@ final class FilledBook implements BookReports {
 
     /** Matches this number of resting orders with one order and adds as many. */
     long matchAndRefill(final int orders) {
-        final int side = below(2);
+        final int side = random.nextInt(2);
         final long limit = side == BUY ? Long.MAX_VALUE / 2 : 1;
         filledCount = 0;
         book.enter(++sequence, side, nextId(), limit, orders * LOTS, true);
@@ -79,7 +81,7 @@ final class FilledBook implements BookReports {
     }
 
     private void add(final int place) {
-        add(place, below(2));
+        add(place, random.nextInt(2));
     }
 
     private void add(final int place, final int side) {
@@ -94,48 +96,20 @@ final class FilledBook implements BookReports {
     }
 
     private long price(final int side) {
-        final int distance = 1 + below(prices);
+        final int distance = 1 + random.nextInt(prices);
         return side == BUY ? MIDDLE - distance : MIDDLE + distance;
     }
 
-    private int below(final int bound) {
-        random ^= random << 13;
-        random ^= random >>> 7;
-        random ^= random << 17;
-        return (int) ((random >>> 33) % bound);
-    }
-
     @Override
-    public void onOrderAck(
-        final long at, final int side, final long orderId, final long priceTicks, final long quantityLots) {
-        sum += orderId;
-    }
-
-    @Override
-    public void onTrade(
-        final long at, final long priceTicks, final long quantityLots, final long makerId, final long takerId) {
-        filledIds[filledCount++] = makerId;
+    public void onReport(
+        final Kind kind, final long at, final int side, final long orderId, final long takerId, final long priceTicks,
+        final long quantityLots) {
+        if (kind == Kind.CANCEL_REJECT || kind == Kind.MODIFY_REJECT) {
+            throw new IllegalStateException("order " + orderId + " does not rest");
+        }
+        if (kind == Kind.TRADE) {
+            filledIds[filledCount++] = orderId;
+        }
         sum += priceTicks;
-    }
-
-    @Override
-    public void onCancelAck(final long at, final int side, final long orderId, final long priceTicks) {
-        sum += priceTicks;
-    }
-
-    @Override
-    public void onModifyAck(
-        final long at, final int side, final long orderId, final long priceTicks, final long quantityLots) {
-        sum += priceTicks;
-    }
-
-    @Override
-    public void onCancelReject(final long at, final long orderId) {
-        throw new IllegalStateException("order " + orderId + " does not rest");
-    }
-
-    @Override
-    public void onModifyReject(final long at, final long orderId) {
-        throw new IllegalStateException("order " + orderId + " does not rest");
     }
 }

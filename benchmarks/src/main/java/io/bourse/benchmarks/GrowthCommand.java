@@ -83,7 +83,6 @@ final class GrowthCommand implements Callable<Integer> {
         for (int i = 0; i < RESTING.length; i++) {
             nanos[i] = median(new FilledBook(RESTING[i], prices), operation) / commandsPerOperation;
             out.printf(Locale.ROOT, "%-32s %,10d orders %8.1f ns a command%n", name, RESTING[i], nanos[i]);
-            out.flush();
         }
         return new Line(name, nanos);
     }

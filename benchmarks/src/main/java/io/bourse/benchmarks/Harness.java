@@ -1,6 +1,7 @@
 package io.bourse.benchmarks;
 
 import io.bourse.client.orderflow.OrderFlow;
+import io.bourse.tools.load.CanonicalText;
 
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
@@ -39,6 +40,9 @@ final class Harness implements AutoCloseable {
         this.progress = progress;
     }
 
+    private record Verified(long reports, String sha256, long checksum) {
+    }
+
     /** Result of one run. */
     private record Run(double messagesPerSecond, double messagesPerCpuSecond, double bytesPerMessage) {
     }
@@ -46,7 +50,7 @@ final class Harness implements AutoCloseable {
     /** Measures all engines on a stream and returns the results in the order of the engines. */
     List<Result> measure(final OrderFlow flow) {
         final int count = engines.size();
-        final CanonicalText[] texts = new CanonicalText[count];
+        final Verified[] texts = new Verified[count];
         for (int i = 0; i < count; i++) {
             texts[i] = verify(contestants.get(i), flow);
             progress.accept(flow.name() + " " + engines.get(i).label() + " sha256=" + texts[i].sha256());
@@ -81,18 +85,19 @@ final class Harness implements AutoCloseable {
         drain.close();
     }
 
-    private CanonicalText verify(final Contestant contestant, final OrderFlow flow) {
+    private Verified verify(final Contestant contestant, final OrderFlow flow) {
         final CanonicalText text = new CanonicalText();
+        final ChecksumSink checksum = new ChecksumSink();
         contestant.reset();
-        drain.sink(text);
-        play(contestant, flow);
-        drain.await(ring.tail());
-        text.onEnd();
-        return text;
+        drain.receive((kind, at, side, orderId, takerId, priceTicks, quantityLots) -> {
+            text.onReport(kind, at, side, orderId, takerId, priceTicks, quantityLots);
+            checksum.onReport(kind, at, side, orderId, takerId, priceTicks, quantityLots);
+        }, () -> play(contestant, flow));
+        return new Verified(text.reports(), text.finish(), checksum.sum());
     }
 
     /** Measures one run. Short streams are played several times, each time with an empty book. */
-    private Run time(final Contestant contestant, final OrderFlow flow, final CanonicalText expected) {
+    private Run time(final Contestant contestant, final OrderFlow flow, final Verified expected) {
         final int passes = Math.ceilDiv(messagesPerRun, flow.count());
         // Collects the garbage of the previous run outside of the measurement.
         System.gc();
@@ -102,12 +107,10 @@ final class Harness implements AutoCloseable {
         for (int pass = 0; pass < passes; pass++) {
             final ChecksumSink sink = new ChecksumSink();
             contestant.reset();
-            drain.sink(sink);
             bytes -= threads.getCurrentThreadAllocatedBytes();
             cpuNanos -= threads.getCurrentThreadCpuTime();
             nanos -= System.nanoTime();
-            play(contestant, flow);
-            drain.await(ring.tail());
+            drain.receive(sink, () -> play(contestant, flow));
             nanos += System.nanoTime();
             cpuNanos += threads.getCurrentThreadCpuTime();
             bytes += threads.getCurrentThreadAllocatedBytes();

@@ -138,7 +138,6 @@ final class HistoryCommand implements Callable<Integer> {
                 out.printf(Locale.ROOT, "%-20s %,14d %,12.0f %,12.0f %,22.0f%n", rows.getString(1), rows.getLong(2), table,
                     indexes, (table + indexes) * 1e6 / trades);
             }
-            out.flush();
         }
     }
 
@@ -175,7 +174,6 @@ final class HistoryCommand implements Callable<Integer> {
         final long begin = System.nanoTime();
         StoredState.read(Postgres.of(url, USER, null));
         out.printf(Locale.ROOT, "%nall tables read and compared, as reconcile does: %.1f s%n", (System.nanoTime() - begin) / 1e9);
-        out.flush();
     }
 
     private void backUpAndRestore(final Postgres source, final Postgres target) throws IOException, SQLException {
@@ -209,7 +207,6 @@ final class HistoryCommand implements Callable<Integer> {
 
     private void step(final String text) {
         out.printf(Locale.ROOT, "%7.1f s  %s%n", (System.nanoTime() - beginNs) / 1e9, text);
-        out.flush();
     }
 
     private static long number(final Statement statement, final String sql) throws SQLException {

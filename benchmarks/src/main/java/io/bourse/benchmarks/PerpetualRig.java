@@ -10,13 +10,11 @@ import io.bourse.engine.Engine;
 import io.bourse.engine.EngineLimits;
 import io.bourse.engine.EngineListener;
 import io.bourse.engine.InstrumentDefinition;
-import io.bourse.engine.InstrumentState;
 import io.bourse.engine.OrderRequest;
 import io.bourse.engine.OrderType;
 import io.bourse.engine.RejectReason;
 import io.bourse.engine.TimeInForce;
 import io.bourse.engine.book.Side;
-import io.bourse.wire.PackedAscii;
 
 import java.util.List;
 import java.util.UUID;
@@ -30,30 +28,19 @@ final class PerpetualRig implements EngineListener, PerpetualListener {
     /** Enough for any order of the benchmark. */
     static final long RICH = 1L << 40;
 
-    private static final int BASE = 1;
-    private static final int QUOTE = 2;
     private static final long LOTS_MAX = 1L << 30;
 
-    private final CommandHeader header = new CommandHeader();
     private final OrderRequest request = new OrderRequest();
     private final Engine engine = new Engine(EngineLimits.defaults(), this);
     private final Perpetuals perpetuals = new Perpetuals(engine, this);
+    private final BareEngine bare = new BareEngine(engine);
     private long subjectId;
 
     /** The accounts have the ids from 1. */
     PerpetualRig(final int accountCount, final long fundLots) {
-        header.gatewayId = 1;
-        header.timestampNs = TimeUnit.DAYS.toNanos(20_000);
-        engine.gatewayLogon(header, 1);
-        engine.markets().defineAsset(next(0), 'B', 0, 0);
-        engine.markets().defineAsset(next(0), 'Q', 0, 0);
-        for (int account = 1; account <= accountCount; account++) {
-            engine.accounts().createAccount(next(0), 1, account, 0);
-            engine.accounts().deposit(next(account), BASE, RICH, 1, BASE);
-            engine.accounts().deposit(next(account), QUOTE, 2 * RICH, 1, QUOTE);
-        }
-        engine.markets().defineInstrument(next(0), definition("B_Q"));
-        perpetuals.list(next(0), definition("B_Q-PERP"), new Terms(term -> switch (term) {
+        bare.openAccounts(accountCount, 2 * RICH);
+        engine.markets().defineInstrument(bare.next(0), definition("B_Q"));
+        perpetuals.list(bare.next(0), definition("B_Q-PERP"), new Terms(term -> switch (term) {
             case NOTIONAL_MAX -> LOTS_MAX * PRICE;
             case OPEN_INTEREST_MAX_LOTS -> LOTS_MAX;
             case FUND_MAX_LOTS -> fundLots;
@@ -66,7 +53,7 @@ final class PerpetualRig implements EngineListener, PerpetualListener {
     }
 
     void transfer(final long account, final long amount) {
-        perpetuals.transfer(next(account), QUOTE, amount, new UUID(2, header.inSequence));
+        perpetuals.transfer(bare.next(account), BareEngine.QUOTE, amount, new UUID(2, bare.header.inSequence));
     }
 
     /** Enters a limit order, which sells if the lots are negative, and returns its id. */
@@ -77,27 +64,27 @@ final class PerpetualRig implements EngineListener, PerpetualListener {
         request.timeInForce = timeInForce.code();
         request.priceTicks = priceTicks;
         request.quantityLots = Math.abs(lots);
-        engine.newOrder(next(account), request);
+        engine.newOrder(bare.next(account), request);
         return subjectId;
     }
 
     void cancel(final long account, final long orderId) {
-        engine.cancelOrder(next(account), orderId, ClientOrderId.NONE);
+        engine.cancelOrder(bare.next(account), orderId, ClientOrderId.NONE);
     }
 
     /** Reports an index price, and lets a second pass. */
     void mark(final long priceTicks) {
-        perpetuals.observe(next(0), PERPETUAL, 0, priceTicks, header.timestampNs);
-        header.timestampNs += TimeUnit.SECONDS.toNanos(1);
+        perpetuals.observe(bare.next(0), PERPETUAL, 0, priceTicks, bare.header.timestampNs);
+        bare.header.timestampNs += TimeUnit.SECONDS.toNanos(1);
         timer();
     }
 
     void timer() {
-        engine.onTimer(header);
+        engine.onTimer(bare.header);
     }
 
     boolean hasDueWork() {
-        return engine.nextDeadlineNs() <= header.timestampNs;
+        return engine.nextDeadlineNs() <= bare.header.timestampNs;
     }
 
     boolean isFlat(final long account) {
@@ -118,27 +105,11 @@ final class PerpetualRig implements EngineListener, PerpetualListener {
         subjectId = result.subjectId;
     }
 
-    private CommandHeader next(final long account) {
-        header.inSequence++;
-        header.accountId = account;
-        return header;
-    }
-
     private static InstrumentDefinition definition(final String symbol) {
-        final InstrumentDefinition it = new InstrumentDefinition();
-        it.symbol0 = PackedAscii.pack(symbol, 0);
-        it.baseAssetId = BASE;
-        it.quoteAssetId = QUOTE;
-        it.tickQuoteUnits = 1;
-        it.lotBaseUnits = 1;
-        it.minQuantityLots = 1;
-        it.maxQuantityLots = LOTS_MAX;
-        it.maxPriceTicks = 10 * PRICE;
-        it.maxNotional = Long.MAX_VALUE;
+        final InstrumentDefinition it = BareEngine.market(symbol, LOTS_MAX, 10 * PRICE);
         it.makerFeePpm = 200;
         it.takerFeePpm = 500;
         it.priceRangeBasisPoints = 1_000;
-        it.initialState = InstrumentState.TRADING.code();
         return it;
     }
 }

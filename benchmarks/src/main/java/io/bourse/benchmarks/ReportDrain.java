@@ -1,5 +1,7 @@
 package io.bourse.benchmarks;
 
+import io.bourse.tools.load.BookReports;
+
 import java.util.concurrent.locks.LockSupport;
 
 /** The thread that drains the ring and passes every report to the sink of the current run. */
@@ -12,63 +14,35 @@ final class ReportDrain implements AutoCloseable {
 
     private final ReportRing ring;
     private final Thread thread;
-    private volatile ReportSink sink;
-    private volatile boolean isRunning = true;
-    private volatile Throwable failure;
+    private volatile BookReports sink;
 
     ReportDrain(final ReportRing ring) {
         this.ring = ring;
-        thread = new Thread(this::run, "report-drain");
-        thread.setDaemon(true);
-        thread.start();
+        thread = Thread.ofPlatform().name("report-drain").daemon().start(this::run);
     }
 
-    /** Sets the sink. The ring must be empty. */
-    void sink(final ReportSink newSink) {
+    /** Returns when the sink has received all reports of a run. */
+    void receive(final BookReports newSink, final Runnable run) {
         sink = newSink;
-    }
-
-    /** Waits until all reports up to {@code position} are drained. */
-    void await(final long position) {
-        for (int spins = 0; ring.released() < position; spins++) {
-            if (failure != null) {
-                throw new IllegalStateException("the drain has failed", failure);
+        run.run();
+        while (ring.backlog() > 0) {
+            if (!thread.isAlive()) {
+                throw new IllegalStateException("the drain has failed");
             }
-            Waiting.once(spins);
+            Thread.yield();
         }
     }
 
     @Override
     public void close() {
-        isRunning = false;
-        try {
-            thread.join();
-        } catch (final InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        thread.interrupt();
     }
 
     private void run() {
-        try {
-            long head = 0;
-            while (isRunning) {
-                final long published = ring.published();
-                if (published == head) {
-                    LockSupport.parkNanos(EMPTY_SLEEP_NS);
-                } else {
-                    drain(head, published, sink);
-                    head = published;
-                    ring.release(head);
-                }
+        while (!Thread.interrupted()) {
+            if (!ring.drain(() -> sink)) {
+                LockSupport.parkNanos(EMPTY_SLEEP_NS);
             }
-        } catch (final RuntimeException | Error e) {
-            failure = e;
-        }
-    }
-
-    private void drain(final long from, final long to, final ReportSink target) {
-        for (long position = from; position < to; position++) {
-            target.onReport(ring.records(), ring.offset(position));
         }
     }
 }

@@ -6,6 +6,7 @@ import org.agrona.BufferUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.nio.ByteBuffer;
+import java.util.function.Supplier;
 
 /**
  * A ring buffer for reports from the thread of the book to the draining thread. Each report is a record of 64 bytes in
@@ -13,15 +14,16 @@ import java.nio.ByteBuffer;
  * visible together with {@link #publish}.
  */
 final class ReportRing implements BookReports {
-    static final int RECORD_LENGTH = 64;
-    static final int SEQUENCE_OFFSET = 0;
+    private static final int RECORD_LENGTH = 64;
+    private static final int SEQUENCE_OFFSET = 0;
     /** Kind in the low 32 bits, side in the high. */
-    static final int KIND_OFFSET = 8;
-    static final int ORDER_ID_OFFSET = 16;
-    static final int TAKER_ID_OFFSET = 24;
-    static final int PRICE_OFFSET = 32;
-    static final int QUANTITY_OFFSET = 40;
+    private static final int KIND_OFFSET = 8;
+    private static final int ORDER_ID_OFFSET = 16;
+    private static final int TAKER_ID_OFFSET = 24;
+    private static final int PRICE_OFFSET = 32;
+    private static final int QUANTITY_OFFSET = 40;
 
+    private static final Kind[] KINDS = Kind.values();
     private static final int RECORD_LENGTH_LOG2 = 6;
     /** Two cache lines, because the processor prefetches adjacent lines in pairs. */
     private static final int PADDING = 2 * RECORD_LENGTH;
@@ -43,36 +45,21 @@ final class ReportRing implements BookReports {
     }
 
     @Override
-    public void onOrderAck(
-        final long sequence, final int side, final long orderId, final long priceTicks, final long quantityLots) {
-        put(sequence, kind(ReportKind.ORDER_ACK, side), orderId, 0, priceTicks, quantityLots);
-    }
-
-    @Override
-    public void onTrade(
-        final long sequence, final long priceTicks, final long quantityLots, final long makerId, final long takerId) {
-        put(sequence, ReportKind.TRADE, makerId, takerId, priceTicks, quantityLots);
-    }
-
-    @Override
-    public void onCancelAck(final long sequence, final int side, final long orderId, final long priceTicks) {
-        put(sequence, kind(ReportKind.CANCEL_ACK, side), orderId, 0, priceTicks, 0);
-    }
-
-    @Override
-    public void onModifyAck(
-        final long sequence, final int side, final long orderId, final long priceTicks, final long quantityLots) {
-        put(sequence, kind(ReportKind.MODIFY_ACK, side), orderId, 0, priceTicks, quantityLots);
-    }
-
-    @Override
-    public void onCancelReject(final long sequence, final long orderId) {
-        put(sequence, ReportKind.CANCEL_REJECT, orderId, 0, 0, 0);
-    }
-
-    @Override
-    public void onModifyReject(final long sequence, final long orderId) {
-        put(sequence, ReportKind.MODIFY_REJECT, orderId, 0, 0, 0);
+    public void onReport(
+        final Kind kind, final long at, final int side, final long orderId, final long takerId, final long priceTicks,
+        final long quantityLots) {
+        if (tail - headSeen > mask) {
+            awaitSpace();
+        }
+        final int offset = offset(tail);
+        tail++;
+        final UnsafeBuffer buffer = records;
+        buffer.putLong(offset + SEQUENCE_OFFSET, at);
+        buffer.putLong(offset + KIND_OFFSET, (long) side << Integer.SIZE | kind.ordinal());
+        buffer.putLong(offset + ORDER_ID_OFFSET, orderId);
+        buffer.putLong(offset + TAKER_ID_OFFSET, takerId);
+        buffer.putLong(offset + PRICE_OFFSET, priceTicks);
+        buffer.putLong(offset + QUANTITY_OFFSET, quantityLots);
     }
 
     /** Producer: makes the reports since the last call visible to the consumer. */
@@ -80,63 +67,37 @@ final class ReportRing implements BookReports {
         positions.putLongRelease(PADDING, tail);
     }
 
-    /** Producer: total number of reports written. */
-    long tail() {
-        return tail;
+    /** Consumer: passes on the published reports, and returns whether there were any. */
+    boolean drain(final Supplier<BookReports> currentSink) {
+        final long head = positions.getLong(2 * PADDING);
+        final long published = positions.getLongAcquire(PADDING);
+        final BookReports sink = currentSink.get();
+        for (long position = head; position < published; position++) {
+            final int at = offset(position);
+            final long kindAndSide = records.getLong(at + KIND_OFFSET);
+            sink.onReport(KINDS[(int) kindAndSide], records.getLong(at + SEQUENCE_OFFSET), (int) (kindAndSide >>> Integer.SIZE),
+                records.getLong(at + ORDER_ID_OFFSET), records.getLong(at + TAKER_ID_OFFSET), records.getLong(at + PRICE_OFFSET),
+                records.getLong(at + QUANTITY_OFFSET));
+        }
+        positions.putLongRelease(2 * PADDING, published);
+        return published > head;
     }
 
-    /** Consumer: position up to which reports may be drained. */
-    long published() {
-        return positions.getLongAcquire(PADDING);
+    /** Producer: the number of reports that the consumer has not drained. */
+    long backlog() {
+        headSeen = positions.getLongAcquire(2 * PADDING);
+        return tail - headSeen;
     }
 
-    /** Consumer: releases the records before this position for reuse. */
-    void release(final long position) {
-        positions.putLongRelease(2 * PADDING, position);
-    }
-
-    /** Any thread: position up to which reports are drained. */
-    long released() {
-        return positions.getLongAcquire(2 * PADDING);
-    }
-
-    UnsafeBuffer records() {
-        return records;
-    }
-
-    int offset(final long position) {
+    private int offset(final long position) {
         return ((int) position & mask) << RECORD_LENGTH_LOG2;
     }
 
-    private void put(
-        final long sequence, final long kind, final long orderId, final long takerId, final long price, final long quantity) {
-        final long position = tail;
-        if (position - headSeen > mask) {
-            awaitSpace(position);
-        }
-        tail = position + 1;
-        final int offset = offset(position);
-        final UnsafeBuffer buffer = records;
-        buffer.putLong(offset + SEQUENCE_OFFSET, sequence);
-        buffer.putLong(offset + KIND_OFFSET, kind);
-        buffer.putLong(offset + ORDER_ID_OFFSET, orderId);
-        buffer.putLong(offset + TAKER_ID_OFFSET, takerId);
-        buffer.putLong(offset + PRICE_OFFSET, price);
-        buffer.putLong(offset + QUANTITY_OFFSET, quantity);
-    }
-
     /** Waits for free records. Publishes first, because a message may produce more reports than the ring holds. */
-    private void awaitSpace(final long position) {
+    private void awaitSpace() {
         publish();
-        long head = released();
-        for (int spins = 0; position - head > mask; spins++) {
-            Waiting.once(spins);
-            head = released();
+        while (backlog() > mask) {
+            Thread.yield();
         }
-        headSeen = head;
-    }
-
-    private static long kind(final int kind, final int side) {
-        return (long) side << 32 | kind;
     }
 }

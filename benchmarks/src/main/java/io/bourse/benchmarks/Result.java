@@ -17,7 +17,6 @@ import java.util.Locale;
 record Result(
     String engine, String file, int messages, long reports, String sha256, double messagesPerSecond,
     double messagesPerCpuSecond, double bytesPerMessage) {
-
     String json() {
         return String.format(Locale.ROOT,
             "{\"engine\":\"%s\",\"file\":\"%s\",\"messages\":%d,\"reports\":%d,\"sha256\":\"%s\"," +
@@ -37,9 +36,5 @@ record Result(
         final String[] words = line.split("\t");
         return new Result(words[0], words[1], Integer.parseInt(words[2]), Long.parseLong(words[3]), words[4],
             Double.parseDouble(words[5]), Double.parseDouble(words[6]), Double.parseDouble(words[7]));
-    }
-
-    boolean isOfSameRunAs(final Result other) {
-        return engine.equals(other.engine) && file.equals(other.file);
     }
 }

@@ -7,6 +7,7 @@ import io.bourse.tools.load.OracleBook;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
+import java.util.SplittableRandom;
 
 /**
  * Generates order flows. The output depends only on seed, shape and length. The generator maintains a {@link OracleBook}
@@ -35,7 +36,7 @@ final class StreamGenerator implements BookReports {
     private int[] places = new int[1 << 12];
     private int[] sides = new int[1 << 12];
     private int liveCount;
-    private long random;
+    private final SplittableRandom random;
     private long lastId;
     private long middle = START_MIDDLE;
     private boolean full;
@@ -46,7 +47,7 @@ final class StreamGenerator implements BookReports {
     StreamGenerator(final Shape shape, final long seed, final int count) {
         this.shape = shape;
         this.count = count;
-        random = seed;
+        random = new SplittableRandom(seed);
         bytes = ByteBuffer.allocate(HEADER_LENGTH + count * RECORD_LENGTH).order(ByteOrder.LITTLE_ENDIAN);
     }
 
@@ -63,42 +64,19 @@ final class StreamGenerator implements BookReports {
     }
 
     @Override
-    public void onOrderAck(
-        final long at, final int side, final long orderId, final long priceTicks, final long quantityLots) {
-        // settle() checks afterwards whether the order rests.
-    }
-
-    @Override
-    public void onTrade(
-        final long at, final long priceTicks, final long quantityLots, final long makerId, final long takerId) {
-        if (!isLive(makerId)) {
-            throw new IllegalStateException("order " + makerId + " trades and does not rest");
+    public void onReport(
+        final Kind kind, final long at, final int side, final long orderId, final long takerId, final long priceTicks,
+        final long quantityLots) {
+        if (kind != Kind.TRADE) {
+            return;
         }
-        if (previousMaker != 0 && previousMaker != makerId) {
+        if (!isLive(orderId)) {
+            throw new IllegalStateException("order " + orderId + " trades and does not rest");
+        }
+        if (previousMaker != 0 && previousMaker != orderId) {
             forget(previousMaker);
         }
-        previousMaker = makerId;
-    }
-
-    @Override
-    public void onCancelAck(final long at, final int side, final long orderId, final long priceTicks) {
-        // Handled by the caller.
-    }
-
-    @Override
-    public void onModifyAck(
-        final long at, final int side, final long orderId, final long priceTicks, final long quantityLots) {
-        // Handled by the caller.
-    }
-
-    @Override
-    public void onCancelReject(final long at, final long orderId) {
-        // Rejects are intended.
-    }
-
-    @Override
-    public void onModifyReject(final long at, final long orderId) {
-        // Rejects are intended.
+        previousMaker = orderId;
     }
 
     private void next() {
@@ -249,12 +227,7 @@ final class StreamGenerator implements BookReports {
             .putLong(sequence).putLong(orderId).putLong(price).putLong(0);
     }
 
-    /** SplitMix64 (Steele, Lea, Flood 2014). */
     private int below(final int bound) {
-        random += 0x9E3779B97F4A7C15L;
-        long z = random;
-        z = (z ^ (z >>> 30)) * 0xBF58476D1CE4E5B9L;
-        z = (z ^ (z >>> 27)) * 0x94D049BB133111EBL;
-        return (int) (((z ^ (z >>> 31)) >>> 33) % bound);
+        return (int) ((random.nextLong() >>> 33) % bound);
     }
 }

@@ -7,6 +7,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -57,18 +58,14 @@ final class WorkloadCommand implements Callable<Integer> {
     private CommandLine.Model.CommandSpec spec;
 
     @Override
-    public Integer call() {
+    public Integer call() throws IOException, InterruptedException {
         if (warmUps < 0 || runs < 1 || starts < 1 || messagesPerRun < 1) {
             throw new BenchException("--warm-ups must be 0 or more, --runs, --starts and --run-messages 1 or more");
         }
         final List<BookEngine> selected = engines.stream().map(BookEngine::of).distinct().toList();
-        final PrintWriter err = spec.commandLine().getErr();
-        final Consumer<String> progress = quiet ? line -> { } : line -> {
-            err.println(line);
-            err.flush();
-        };
+        final Consumer<String> progress = quiet ? line -> { } : System.err::println;
         final List<Result> results = starts > 1
-            ? new JvmStarts(spec.commandLine().getParseResult().originalArgs(), starts, progress).lowest()
+            ? JvmStarts.lowest(spec.commandLine().getParseResult().originalArgs(), starts, progress)
             : measure(selected, progress);
         print(results, spec.commandLine().getOut());
         return new Verdict(results).allAgree() ? 0 : 1;
@@ -92,6 +89,5 @@ final class WorkloadCommand implements Callable<Integer> {
         } else {
             new Verdict(results).print(out);
         }
-        out.flush();
     }
 }

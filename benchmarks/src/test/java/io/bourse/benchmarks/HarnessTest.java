@@ -2,6 +2,7 @@ package io.bourse.benchmarks;
 
 import io.bourse.client.orderflow.OrderFlow;
 import io.bourse.testing.Seeds;
+import io.bourse.tools.load.CanonicalText;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,12 +56,11 @@ final class HarnessTest {
         ring.onModifyAck(0, 1, 5, 100, 7);
         ring.onTrade(0, 101, 3, 4, 5);
         ring.onCancelReject(1, -1);
-        for (long position = 0; position < ring.tail(); position++) {
-            text.onReport(ring.records(), ring.offset(position));
-        }
-        text.onEnd();
+        ring.publish();
+        ring.drain(() -> text);
+
         assertEquals(OrderFlow.sha256("1,0,101,3,4,5\n3,0,1,5,100,7\n4,1,18446744073709551615"
-            .getBytes(StandardCharsets.US_ASCII)), text.sha256());
+            .getBytes(StandardCharsets.US_ASCII)), text.finish());
         assertEquals(3, text.reports());
     }
 

@@ -1,5 +1,6 @@
 package io.bourse.tools.load;
 
+import io.bourse.client.rest.RestClient;
 import io.bourse.client.trading.TradingClient;
 import io.bourse.client.trading.TradingClientConfiguration;
 import io.bourse.client.trading.TradingListener;
@@ -7,40 +8,37 @@ import io.bourse.trading.OrderStatus;
 import io.bourse.trading.RequestDoneDecoder;
 import io.bourse.trading.Side;
 import io.bourse.trading.TimeInForce;
-import org.agrona.CloseHelper;
 import org.agrona.collections.Long2LongHashMap;
 
 import java.io.IOException;
-import java.nio.channels.SelectionKey;
-import java.nio.channels.Selector;
-import java.nio.file.Path;
+import java.sql.Connection;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Sends load through the binary protocol, with one connection per account. */
-public final class BinaryLoadClient implements LoadClient {
-    private static final long LOGON_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
+public final class BinaryLoadClient extends SocketLoadClient {
     /** Polling interval of idle clients, for heartbeats and reconnects. */
     private static final long QUIET_POLL_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
-    private final Selector selector = Selector.open();
-    private final SocketWait wait = new SocketWait(selector);
-    private final Consumer<SelectionKey> onReadable = key -> ((Account) key.attachment()).needsPoll = true;
     private final Account[] accounts;
     private final int instrumentId;
-    private Listener listener;
     private long nextQuietPollNs = System.nanoTime();
 
-    private final class Account implements TradingListener {
+    private final class Account implements Connection, TradingListener {
         private final Long2LongHashMap requestIds = new Long2LongHashMap(2 * TradingClient.UNANSWERED_MAX, 0.5f, -1);
         private final TradingClient client;
         private boolean needsPoll;
 
-        private Account(final String address, final LoadUser user) {
+        private Account(final String address, final RestClient user) {
             client = new TradingClient(new TradingClientConfiguration(
                 List.of(address), user.apiKey(), user.apiSecret(), 1, 0));
             client.register(selector, this);
+        }
+
+        @Override
+        public void read() {
+            needsPoll = true;
         }
 
         @Override
@@ -68,39 +66,10 @@ public final class BinaryLoadClient implements LoadClient {
      *
      * @throws LoadException if the gateway does not accept all logons within a minute
      */
-    BinaryLoadClient(final String address, final int instrumentId, final LoadUser[] users) throws IOException {
-        this.instrumentId = instrumentId;
-        accounts = new Account[users.length];
-        for (int i = 0; i < accounts.length; i++) {
-            accounts[i] = new Account(address, users[i]);
-        }
-        final long deadlineNs = System.nanoTime() + LOGON_TIMEOUT_NS;
-        for (final Account account : accounts) {
-            while (!account.client.isLoggedOn()) {
-                if (System.nanoTime() - deadlineNs > 0) {
-                    throw new LoadException(address + " does not accept the logon; is the exchange up?");
-                }
-                pollAll();
-                wait.await(QUIET_POLL_NS / 10);
-            }
-        }
-    }
-
-    /**
-     * Creates funded users at the exchange that runs on a data folder, and logs them on at its first gateway.
-     *
-     * @throws LoadException if the exchange does not run, lacks the market or refuses the users
-     */
-    public static BinaryLoadClient open(final Path dataFolder, final String symbol, final int accountCount) throws IOException {
-        final ExchangeAddress exchange = ExchangeAddress.of(dataFolder);
-        final LoadMarket market = LoadMarket.of(exchange, symbol);
-        try {
-            return new BinaryLoadClient(
-                exchange.binaryAddress(), market.instrument().instrumentId(), market.newUsers(accountCount));
-        } catch (final InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new LoadException("interrupted", e);
-        }
+    public BinaryLoadClient(final LoadMarket market, final RestClient[] users) throws IOException {
+        instrumentId = market.instrument().instrumentId();
+        accounts = Stream.of(users).map(user -> new Account(market.exchange().binaryAddress(), user)).toArray(Account[]::new);
+        awaitLogon(() -> Stream.of(accounts).allMatch(account -> account.client.isLoggedOn()));
     }
 
     @Override
@@ -124,16 +93,14 @@ public final class BinaryLoadClient implements LoadClient {
 
     @Override
     public int poll(final Listener answers) {
-        listener = answers;
-        final long nowNs = System.nanoTime();
-        if (nowNs - nextQuietPollNs >= 0) {
-            nextQuietPollNs = nowNs + QUIET_POLL_NS;
-            return pollAll();
+        super.poll(answers);
+        final boolean isQuietPollDue = System.nanoTime() - nextQuietPollNs >= 0;
+        if (isQuietPollDue) {
+            nextQuietPollNs = System.nanoTime() + QUIET_POLL_NS;
         }
-        select();
         int work = 0;
         for (final Account account : accounts) {
-            if (account.needsPoll) {
+            if (account.needsPoll || isQuietPollDue) {
                 account.needsPoll = false;
                 work += account.client.poll(account);
             }
@@ -142,31 +109,10 @@ public final class BinaryLoadClient implements LoadClient {
     }
 
     @Override
-    public void await(final long timeoutNs) {
-        wait.await(timeoutNs);
-    }
-
-    @Override
     public void close() {
         for (final Account account : accounts) {
             account.client.close();
         }
-        CloseHelper.quietCloseAll(wait, selector);
-    }
-
-    private void select() {
-        try {
-            selector.selectNow(onReadable);
-        } catch (final IOException e) {
-            throw new LoadException("cannot wait for the gateway: " + e.getMessage(), e);
-        }
-    }
-
-    private int pollAll() {
-        int work = 0;
-        for (final Account account : accounts) {
-            work += account.client.poll(account);
-        }
-        return work;
+        super.close();
     }
 }

@@ -85,19 +85,9 @@ public final class ClusterLoadClient implements LoadClient, EgressListener {
      * @param aeron        the caller must close it
      * @param gatewayId    gateway id that no other process uses
      * @param key          key of this gateway
-     * @param instrumentId instrument to trade
+     * @param instrumentIds each account trades one of them; with none, this is the client of an echo service
      * @param accountIds   account ids by account index
      * @throws LoadException if no leader answers within a minute
-     */
-    public ClusterLoadClient(
-        final AeronConnection aeron, final ClusterEndpoints endpoints, final int gatewayId, final PrincipalKey key,
-        final int instrumentId, final long[] accountIds) {
-        this(aeron, endpoints, gatewayId, key, new int[] {instrumentId}, accountIds);
-    }
-
-    /**
-     * The same for several instruments, of which each account trades one. With none the client is that of an echo service, and
-     * sends no batches.
      */
     public ClusterLoadClient(
         final AeronConnection aeron, final ClusterEndpoints endpoints, final int gatewayId, final PrincipalKey key,

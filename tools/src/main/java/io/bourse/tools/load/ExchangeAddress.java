@@ -1,8 +1,15 @@
 package io.bourse.tools.load;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.bourse.client.AeronConnection;
+import io.bourse.client.cluster.ClusterAgent;
+import io.bourse.client.cluster.ClusterAgentConfiguration;
+import io.bourse.client.cluster.ClusterRequests;
+import io.bourse.client.rest.RestClient;
 import io.bourse.config.ClusterEndpoints;
+import io.bourse.config.ClusterKey;
+import io.bourse.config.Principal;
+import io.bourse.config.PrincipalKey;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,20 +17,15 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /** Addresses of the exchange that runs on a data folder, read from its {@code run.json}. */
-final class ExchangeAddress {
-    private static final ObjectMapper JSON = new ObjectMapper();
+record ExchangeAddress(Path dataFolder, JsonNode json) {
     private static final String RUN_FILE = "run.json";
+    private static final long REQUEST_DEADLINE_NS = TimeUnit.SECONDS.toNanos(60);
 
-    private final Path file;
-    private final JsonNode json;
-
-    private ExchangeAddress(final Path file, final JsonNode json) {
-        this.file = file;
-        this.json = json;
+    interface Work<T> {
+        T with(ClusterRequests requests) throws IOException, InterruptedException;
     }
 
     /**
@@ -31,23 +33,32 @@ final class ExchangeAddress {
      *
      * @throws LoadException if no exchange is running on the folder
      */
-    static ExchangeAddress of(final Path dataFolder) {
+    static ExchangeAddress of(final Path dataFolder) throws IOException {
         final Path file = dataFolder.resolve(RUN_FILE);
         if (!Files.isReadable(file)) {
             throw new LoadException("no exchange runs on " + dataFolder + " (there is no " + file +
                 "); start one with ./bourse up --data " + dataFolder);
         }
-        try {
-            return new ExchangeAddress(file, JSON.readTree(file.toFile()));
-        } catch (final IOException e) {
-            throw new LoadException("cannot read " + file + ": " + e.getMessage(), e);
-        }
+        return new ExchangeAddress(dataFolder, RestClient.JSON.readTree(file.toFile()));
     }
 
     ClusterEndpoints cluster() {
-        final List<String> hosts = new ArrayList<>();
-        json.path("clusterHosts").forEach(host -> hosts.add(host.asText()));
-        return new ClusterEndpoints(hosts, json.path("clusterPortBase").asInt());
+        return new ClusterEndpoints(json.path("clusterHosts").valueStream().map(JsonNode::asText).toList(),
+            json.path("clusterPortBase").asInt());
+    }
+
+    PrincipalKey key(final int gatewayId) {
+        return ClusterKey.read(dataFolder.resolve("secrets/cluster-key")).principal(Principal.GATEWAY.named(gatewayId));
+    }
+
+    /** Connects to the members for the time of some work. No other process may use the id. */
+    <T> T asGateway(final int gatewayId, final Work<T> work) throws IOException, InterruptedException {
+        try (AeronConnection aeron = AeronConnection.connect(null, cluster());
+            ClusterAgent agent = new ClusterAgent(
+                new ClusterAgentConfiguration(gatewayId, key(gatewayId), cluster(), aeron, REQUEST_DEADLINE_NS))) {
+            agent.start();
+            return work.with(agent.requests());
+        }
     }
 
     /** HTTP URL of the first gateway. */
@@ -70,21 +81,17 @@ final class ExchangeAddress {
     }
 
     /** Opens a new connection to the PostgreSQL of the exchange. */
-    Connection connectToPostgres() throws SQLException {
+    Connection connectToPostgres() throws IOException, SQLException {
         final JsonNode passwordFile = json.path("postgresPasswordFile");
-        final String password;
-        try {
-            password = passwordFile.isTextual() ? Files.readString(Path.of(passwordFile.asText())).strip() : null;
-        } catch (final IOException e) {
-            throw new LoadException("cannot read " + passwordFile.asText() + ": " + e, e);
-        }
+        final String password = passwordFile.isTextual() ? Files.readString(Path.of(passwordFile.asText())).strip() : null;
         return DriverManager.getConnection(text("postgresUrl"), text("postgresUser"), password);
     }
 
     private String text(final String field) {
         final JsonNode value = json.path(field);
         if (!value.isTextual()) {
-            throw new LoadException(file + " does not contain " + field + "; it was written by another version");
+            throw new LoadException(dataFolder.resolve(RUN_FILE) + " does not contain " + field +
+                "; it was written by another version");
         }
         return value.asText();
     }

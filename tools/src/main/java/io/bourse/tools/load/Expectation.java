@@ -1,11 +1,9 @@
 package io.bourse.tools.load;
 
 import io.bourse.client.orderflow.OrderFlow;
+import org.agrona.collections.MutableLong;
 
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 
 /**
@@ -36,97 +34,20 @@ record Expectation(List<Trade> trades, long reports, long rejects, String sha256
 
     /** Computes the expected result with the {@link OracleBook}. */
     static Expectation of(final OrderFlow flow) {
-        final Collector collector = new Collector();
-        final OracleBook book = new OracleBook(collector);
+        final CanonicalText text = new CanonicalText();
+        final List<Trade> trades = new ArrayList<>();
+        final MutableLong rejects = new MutableLong();
+        final OracleBook book = new OracleBook((kind, sequence, side, orderId, takerId, priceTicks, quantity) -> {
+            text.onReport(kind, sequence, side, orderId, takerId, priceTicks, quantity);
+            if (kind == BookReports.Kind.TRADE) {
+                trades.add(new Trade(sequence, priceTicks, quantity, orderId, takerId));
+            } else if (kind == BookReports.Kind.CANCEL_REJECT || kind == BookReports.Kind.MODIFY_REJECT) {
+                rejects.increment();
+            }
+        });
         for (int i = 0; i < flow.count(); i++) {
             book.onMessage(flow, i);
         }
-        return collector.finish();
-    }
-
-    /** Produces the canonical text: one line per report, ordered by message and then by kind of report. */
-    private static final class Collector implements BookReports {
-        private static final int KINDS = 6;
-
-        private final MessageDigest digest = OrderFlow.newSha256();
-        private final StringBuilder[] linesByKind = new StringBuilder[KINDS];
-        private final List<Trade> trades = new ArrayList<>();
-        private long sequence = -1;
-        private long reports;
-        private long rejects;
-        private boolean isFirstLine = true;
-
-        Collector() {
-            for (int i = 0; i < KINDS; i++) {
-                linesByKind[i] = new StringBuilder();
-            }
-        }
-
-        @Override
-        public void onOrderAck(
-            final long at, final int side, final long orderId, final long priceTicks, final long quantity) {
-            line(0, at).append(side).append(',').append(Long.toUnsignedString(orderId)).append(',')
-                .append(priceTicks).append(',').append(quantity).append('\n');
-        }
-
-        @Override
-        public void onTrade(
-            final long at, final long priceTicks, final long quantity, final long makerId, final long takerId) {
-            line(1, at).append(priceTicks).append(',').append(quantity).append(',')
-                .append(Long.toUnsignedString(makerId)).append(',').append(Long.toUnsignedString(takerId)).append('\n');
-            trades.add(new Trade(at, priceTicks, quantity, makerId, takerId));
-        }
-
-        @Override
-        public void onCancelAck(final long at, final int side, final long orderId, final long priceTicks) {
-            line(2, at).append(side).append(',').append(Long.toUnsignedString(orderId)).append(',')
-                .append(priceTicks).append('\n');
-        }
-
-        @Override
-        public void onModifyAck(
-            final long at, final int side, final long orderId, final long priceTicks, final long quantity) {
-            line(3, at).append(side).append(',').append(Long.toUnsignedString(orderId)).append(',')
-                .append(priceTicks).append(',').append(quantity).append('\n');
-        }
-
-        @Override
-        public void onCancelReject(final long at, final long orderId) {
-            rejects++;
-            line(4, at).append(Long.toUnsignedString(orderId)).append('\n');
-        }
-
-        @Override
-        public void onModifyReject(final long at, final long orderId) {
-            rejects++;
-            line(5, at).append(Long.toUnsignedString(orderId)).append('\n');
-        }
-
-        Expectation finish() {
-            flush();
-            return new Expectation(List.copyOf(trades), reports, rejects, HexFormat.of().formatHex(digest.digest()));
-        }
-
-        private StringBuilder line(final int kind, final long at) {
-            if (at != sequence) {
-                flush();
-                sequence = at;
-            }
-            reports++;
-            return linesByKind[kind].append(kind).append(',').append(at).append(',');
-        }
-
-        /** Adds the reports of a completed message to the hash. The last line of the text has no line feed. */
-        private void flush() {
-            for (final StringBuilder lines : linesByKind) {
-                if (!lines.isEmpty()) {
-                    lines.setLength(lines.length() - 1);
-                    final String text = isFirstLine ? lines.toString() : "\n" + lines;
-                    isFirstLine = false;
-                    digest.update(text.getBytes(StandardCharsets.US_ASCII));
-                    lines.setLength(0);
-                }
-            }
-        }
+        return new Expectation(trades, text.reports(), rejects.get(), text.finish());
     }
 }

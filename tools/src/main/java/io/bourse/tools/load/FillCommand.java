@@ -1,39 +1,29 @@
 package io.bourse.tools.load;
 
-import io.bourse.client.AeronConnection;
 import io.bourse.client.Instrument;
-import io.bourse.client.cluster.ClusterAgent;
-import io.bourse.client.cluster.ClusterAgentConfiguration;
 import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.client.cluster.NewOrder;
 import io.bourse.client.cluster.Outcome;
-import io.bourse.config.ClusterKey;
-import io.bourse.config.PrincipalKey;
 import io.bourse.schema.Side;
 import io.bourse.schema.TimeInForce;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 /** {@code ./bourse load fill}. */
 @Command(
     name = "fill",
     description = "Create accounts with a deposit and an open bid each, to measure starts, backups and reconcile at size.")
-final class FillCommand implements Callable<Integer> {
-    private static final int GATEWAY_ID = 910;
+final class FillCommand extends ExchangeCommand {
     private static final int BATCH_ACCOUNTS = 2_000;
     private static final int PROGRESS_ACCOUNTS = 50_000;
     private static final int PRICE_LEVELS = 100;
-    private static final long REQUEST_DEADLINE_NS = TimeUnit.SECONDS.toNanos(60);
 
     @Option(names = "--accounts", paramLabel = "N", required = true, description = "An exchange holds a million in all.")
     private int accounts;
@@ -42,33 +32,16 @@ final class FillCommand implements Callable<Integer> {
         description = "Market that gets the orders. Default: ${DEFAULT-VALUE}")
     private String market;
 
-    @Option(names = "--data", paramLabel = "DIR", defaultValue = "bourse-data",
-        description = "Data folder of the running exchange. Default: ./${DEFAULT-VALUE}")
-    private Path dataFolder;
-
     @Override
-    public Integer call() {
-        try {
-            if (accounts < 1) {
-                throw new LoadException("--accounts must be 1 or more, not " + accounts);
-            }
-            final ExchangeAddress exchange = ExchangeAddress.of(dataFolder);
-            final LoadMarket traded = LoadMarket.of(exchange, market);
-            final PrincipalKey key = ClusterKey.read(dataFolder.resolve("secrets/cluster-key")).principal("gw-" + GATEWAY_ID);
-            try (AeronConnection aeron = AeronConnection.connect(null, exchange.cluster());
-                ClusterAgent agent = new ClusterAgent(
-                    new ClusterAgentConfiguration(GATEWAY_ID, key, exchange.cluster(), aeron, REQUEST_DEADLINE_NS))) {
-                agent.start();
-                fill(agent.requests(), traded);
-            }
-            return 0;
-        } catch (final LoadException | IOException failure) {
-            System.err.println("bourse: " + failure.getMessage());
-            return 1;
+    void run() throws IOException, InterruptedException {
+        if (accounts < 1) {
+            throw new LoadException("--accounts must be 1 or more, not " + accounts);
         }
+        final LoadMarket traded = LoadMarket.of(dataFolder, market);
+        traded.exchange().asGateway(GATEWAY_ID, requests -> fill(requests, traded));
     }
 
-    private void fill(final ClusterRequests requests, final LoadMarket traded) {
+    private int fill(final ClusterRequests requests, final LoadMarket traded) {
         final Instrument instrument = traded.instrument();
         final long amount = traded.unitLots() * traded.middleTicks() * instrument.quoteUnitsPerTickLot() * 2;
         int done = 0;
@@ -86,5 +59,6 @@ final class FillCommand implements Callable<Integer> {
                 System.out.printf(Locale.ROOT, "%,d of %,d accounts%n", done, accounts);
             }
         }
+        return done;
     }
 }

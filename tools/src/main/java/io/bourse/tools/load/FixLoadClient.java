@@ -1,29 +1,26 @@
 package io.bourse.tools.load;
 
 import io.bourse.client.Instrument;
+import io.bourse.client.rest.RestClient;
 import io.bourse.schema.Side;
 
 import java.io.IOException;
-import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.ByteBuffer;
-import java.nio.channels.SelectionKey;
-import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
-import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Sends load through FIX 4.4, with one connection per account. It implements only the necessary part of FIX, so that the
  * measurement reflects the gateway rather than the client.
  */
-final class FixLoadClient implements LoadClient {
+final class FixLoadClient extends SocketLoadClient {
     /** Maximum number of unanswered logons. A gateway refuses logons of new users while it looks up 64 others. */
     private static final int LOGONS_PENDING_MAX = 32;
-    private static final long LOGON_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
     private static final int BUFFER_LENGTH = 64 * 1024;
     private static final char SEPARATOR = 1;
     private static final String CHECKSUM = SEPARATOR + "10=";
@@ -31,30 +28,23 @@ final class FixLoadClient implements LoadClient {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyyMMdd-HH:mm:ss.SSS");
 
     private final Account[] accounts;
-    private final Selector selector;
-    private final SocketWait wait;
     private final Instrument instrument;
-    private Listener listener;
-    private int answerCount;
     private int logonCount;
     private long timeMs;
     private String time;
 
-    private final class Account {
+    private final class Account implements Connection {
         private final ByteBuffer in = ByteBuffer.allocate(BUFFER_LENGTH);
         private final SocketChannel channel;
         private int msgSeqNum;
 
-        private Account(final InetSocketAddress address, final LoadUser user) throws IOException {
-            channel = SocketChannel.open(address);
-            channel.socket().setTcpNoDelay(true);
-            channel.configureBlocking(false);
-            channel.register(selector, SelectionKey.OP_READ, this);
+        private Account(final URI address, final RestClient user) {
+            channel = connect(address, this);
             send('A', "98=0|108=300|141=Y|553=" + user.apiKey() + "|554=" + user.apiSecret() + "|");
         }
 
         /** Sends a message. In {@code fields} each field ends with a vertical bar. */
-        private void send(final char type, final String fields) throws IOException {
+        private void send(final char type, final String fields) {
             msgSeqNum++;
             final String body = "35=" + type + "|34=" + msgSeqNum + "|49=1|52=" + now() + "|56=BOURSE|" + fields;
             final String text = ("8=FIX.4.4|9=" + body.length() + "|" + body).replace('|', SEPARATOR);
@@ -63,17 +53,12 @@ final class FixLoadClient implements LoadClient {
                 sum += text.charAt(i);
             }
             final String checksum = "10=" + Integer.toString(1_000 + sum % 256).substring(1) + SEPARATOR;
-            final ByteBuffer out = ByteBuffer.wrap((text + checksum).getBytes(StandardCharsets.US_ASCII));
-            while (out.hasRemaining()) {
-                channel.write(out);
-            }
+            write(channel, text + checksum);
         }
 
-        private void read() throws IOException {
-            if (channel.read(in) < 0) {
-                throw new LoadException("the gateway has closed a FIX connection");
-            }
-            final String text = new String(in.array(), 0, in.position(), StandardCharsets.US_ASCII);
+        @Override
+        public void read() throws IOException {
+            final String text = receive(channel, in);
             int begin = 0;
             for (int end = text.indexOf(CHECKSUM); end >= 0 && end + CHECKSUM_LENGTH < text.length();
                 end = text.indexOf(CHECKSUM, begin)) {
@@ -84,7 +69,7 @@ final class FixLoadClient implements LoadClient {
             in.compact();
         }
 
-        private void onMessage(final String message) throws IOException {
+        private void onMessage(final String message) {
             switch (field(message, "35")) {
                 case "A" -> logonCount++;
                 case "1" -> send('0', "112=" + field(message, "112") + "|");
@@ -116,95 +101,35 @@ final class FixLoadClient implements LoadClient {
      *
      * @throws LoadException if the gateway does not accept all logons within a minute
      */
-    FixLoadClient(final String address, final Instrument instrument, final LoadUser[] users) {
-        this.instrument = instrument;
-        final int colon = address.lastIndexOf(':');
-        final InetSocketAddress socket =
-            new InetSocketAddress(address.substring(0, colon), Integer.parseInt(address.substring(colon + 1)));
+    FixLoadClient(final LoadMarket market, final RestClient[] users) throws IOException {
+        instrument = market.instrument();
         accounts = new Account[users.length];
-        try {
-            selector = Selector.open();
-            wait = new SocketWait(selector);
-            for (int i = 0; i < accounts.length; i++) {
-                accounts[i] = new Account(socket, users[i]);
-                awaitLogons(i + 1 - LOGONS_PENDING_MAX, address);
-            }
-        } catch (final IOException e) {
-            throw new LoadException("cannot connect to " + address + ": " + e.getMessage(), e);
+        for (int i = 0; i < accounts.length; i++) {
+            accounts[i] = new Account(URI.create("fix://" + market.exchange().fixAddress()), users[i]);
+            final int neededCount = i + 1 - LOGONS_PENDING_MAX;
+            awaitLogon(() -> logonCount >= neededCount);
         }
-        awaitLogons(accounts.length, address);
-    }
-
-    private void awaitLogons(final int count, final String address) {
-        final long deadlineNs = System.nanoTime() + LOGON_TIMEOUT_NS;
-        while (logonCount < count) {
-            if (System.nanoTime() - deadlineNs > 0) {
-                throw new LoadException(address + " does not accept the logon; is the exchange up?");
-            }
-            await(TimeUnit.MILLISECONDS.toNanos(1));
-            poll(null);
-        }
+        awaitLogon(() -> logonCount == accounts.length);
     }
 
     @Override
     public boolean send(final LoadRequest request, final long requestId) {
         final Account account = accounts[request.account];
         final String head = "11=" + requestId + "|55=" + instrument.symbol() + "|60=" + now() + "|";
-        try {
-            if (request.orderId == 0) {
-                account.send('D', head + "54=" + (request.side == Side.BUY ? 1 : 2) + "|38=" +
-                    instrument.quantityText(request.quantityLots) + "|40=2|44=" + instrument.priceText(request.priceTicks) +
-                    "|59=" + (request.isImmediate ? 3 : 1) + "|");
-            } else {
-                account.send('F', head + "54=1|38=1|41=-|37=" + request.orderId + "|");
-            }
-        } catch (final IOException e) {
-            throw new LoadException("a FIX connection is lost: " + e.getMessage(), e);
+        if (request.orderId == 0) {
+            account.send('D', head + "54=" + (request.side == Side.BUY ? 1 : 2) + "|38=" +
+                instrument.quantityText(request.quantityLots) + "|40=2|44=" + instrument.priceText(request.priceTicks) +
+                "|59=" + (request.isImmediate ? 3 : 1) + "|");
+        } else {
+            account.send('F', head + "54=1|38=1|41=-|37=" + request.orderId + "|");
         }
         return true;
-    }
-
-    @Override
-    public int poll(final Listener answers) {
-        listener = answers;
-        answerCount = 0;
-        try {
-            selector.selectNow(key -> {
-                try {
-                    ((Account) key.attachment()).read();
-                } catch (final IOException e) {
-                    throw new LoadException("a FIX connection is lost: " + e.getMessage(), e);
-                }
-            });
-        } catch (final IOException e) {
-            throw new LoadException("cannot read: " + e.getMessage(), e);
-        }
-        return answerCount;
-    }
-
-    @Override
-    public void await(final long timeoutNs) {
-        wait.await(timeoutNs);
-    }
-
-    @Override
-    public void close() {
-        try {
-            for (final Account account : accounts) {
-                account.channel.close();
-            }
-            wait.close();
-            selector.close();
-        } catch (final IOException e) {
-            throw new LoadException("cannot close: " + e.getMessage(), e);
-        }
     }
 
     private void answer(final String message, final boolean isAccepted, final long orderId) {
         final String id = field(message, "11");
         // Reports about orders that were cancelled at the end of an earlier session have no client order id of ours.
         if (!id.isEmpty()) {
-            answerCount++;
             listener.onAnswer(Long.parseLong(id), isAccepted, orderId);
         }
     }

@@ -70,7 +70,7 @@ public final class LoadAccounts {
             throw new LoadException("the cluster does not respond (" + e.getCause().getMessage() + "); is the exchange up?", e);
         }
         if (!outcome.isOk()) {
-            throw new LoadException("the exchange refuses to open accounts: " + outcome.code());
+            throw new LoadException("the exchange has rejected a request of the load tool: " + outcome.code());
         }
         return outcome;
     }

@@ -1,14 +1,13 @@
 package io.bourse.tools.load;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.bourse.client.Instrument;
 import io.bourse.client.rest.RestClient;
 import io.bourse.marketdata.MarketDataException;
 import io.bourse.marketdata.MarketDataReader;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.Map;
 
 /**
@@ -18,25 +17,28 @@ import java.util.Map;
  * @param instrument  definition of the market
  * @param middleTicks middle between the best bid and ask; a default price if one of them is missing
  */
-record LoadMarket(ExchangeAddress exchange, Instrument instrument, long middleTicks) {
+public record LoadMarket(ExchangeAddress exchange, Instrument instrument, long middleTicks, boolean hasOrders) {
     private static final long DEFAULT_MIDDLE_TICKS = 10_000;
     private static final String AMOUNT = "1000000";
     private static final int RETRIES_MAX = 10;
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /**
      * Reads the market from the market data in Redis.
      *
      * @throws LoadException if Redis does not answer or the market does not exist
      */
-    static LoadMarket of(final ExchangeAddress exchange, final String symbol) throws IOException {
+    public static LoadMarket of(final Path dataFolder, final String symbol) throws IOException {
+        final ExchangeAddress exchange = ExchangeAddress.of(dataFolder);
         try (MarketDataReader reader = MarketDataReader.connect(exchange.redisUrl())) {
-            final Instrument instrument = ReplayCommand.instrument(reader, symbol);
-            final JsonNode depth = JSON.readTree(reader.depth(symbol, 1));
+            final Instrument instrument = reader.instruments().stream().filter(it -> it.symbol().equals(symbol)).findFirst()
+                .orElseThrow(() -> new LoadException("there is no market " + symbol + "; there are " +
+                    reader.instruments().stream().map(Instrument::symbol).toList()));
+            final JsonNode depth = RestClient.JSON.readTree(reader.depth(symbol, 1));
             final JsonNode bid = depth.path("bids").path(0).path(0);
             final JsonNode ask = depth.path("asks").path(0).path(0);
             return new LoadMarket(exchange, instrument, bid.isMissingNode() || ask.isMissingNode() ? DEFAULT_MIDDLE_TICKS :
-                (instrument.parsePrice(bid.asText()) + instrument.parsePrice(ask.asText())) / 2);
+                (instrument.parsePrice(bid.asText()) + instrument.parsePrice(ask.asText())) / 2,
+                !bid.isMissingNode() || !ask.isMissingNode());
         } catch (final MarketDataException e) {
             throw new LoadException("market data does not respond at Redis (" + e.getMessage() + "); is the exchange up?", e);
         }
@@ -53,12 +55,12 @@ record LoadMarket(ExchangeAddress exchange, Instrument instrument, long middleTi
      *
      * @throws LoadException if the exchange rejects a request
      */
-    LoadUser[] newUsers(final int count) throws IOException, InterruptedException {
+    public RestClient[] newUsers(final int count) throws InterruptedException {
         final RestClient rest = RestClient.anonymous(exchange.httpUrl());
-        final LoadUser[] users = new LoadUser[count];
+        final RestClient[] users = new RestClient[count];
         for (int i = 0; i < count; i++) {
             final JsonNode user = post(rest, "/api/v1/users", Map.of());
-            users[i] = new LoadUser(
+            users[i] = RestClient.signed(exchange.httpUrl(),
                 user.path("user_id").asText(), user.path("api_key").asText(), user.path("api_secret").asText());
             for (final String asset : new String[]{instrument.base().symbol(), instrument.quote().symbol()}) {
                 post(rest, "/api/v1/user/deposit", Map.of("user_id", users[i].userId(), "asset", asset, "quantity",
@@ -73,13 +75,8 @@ record LoadMarket(ExchangeAddress exchange, Instrument instrument, long middleTi
      * idempotency key.
      */
     private static JsonNode post(final RestClient rest, final String path, final Map<String, String> fields)
-        throws IOException, InterruptedException {
-        final RestClient.Answer answer;
-        try {
-            answer = rest.postPatiently(path, fields, RETRIES_MAX);
-        } catch (final UncheckedIOException noAnswer) {
-            throw noAnswer.getCause();
-        }
+        throws InterruptedException {
+        final RestClient.Answer answer = rest.postPatiently(path, fields, RETRIES_MAX);
         if (!answer.isOk()) {
             throw new LoadException("the exchange refuses to open accounts: " + answer);
         }

@@ -2,6 +2,8 @@ package io.bourse.tools.load;
 
 import io.bourse.schema.Side;
 
+import java.util.SplittableRandom;
+
 /**
  * Generates the requests of a load test: resting orders near the best prices, immediate orders that trade with them, and
  * cancels. The same seed and answers produce the same requests.
@@ -21,7 +23,7 @@ public final class OrderMix {
     private final long middleTicks;
     private final long quantityUnitLots;
     private int restingCount;
-    private long random;
+    private final SplittableRandom random;
 
     /**
      * Creates a mix.
@@ -48,14 +50,14 @@ public final class OrderMix {
         this.accounts = accounts;
         this.middleTicks = middleTicks;
         this.quantityUnitLots = unitLots;
-        this.random = seed;
+        this.random = new SplittableRandom(seed);
     }
 
     /** Generates the next request. */
     void next(final LoadRequest request) {
-        final int dice = below(100);
+        final int dice = random.nextInt(100);
         if (restingCount > 0 && (dice >= restPercent + takePercent || restingCount >= RESTING_MAX)) {
-            final int place = below(restingCount);
+            final int place = random.nextInt(restingCount);
             request.orderId = restingIds[place];
             request.account = restingAccounts[place];
             restingCount--;
@@ -64,11 +66,11 @@ public final class OrderMix {
             return;
         }
         request.orderId = 0;
-        request.account = below(accounts);
-        request.side = below(2) == 0 ? Side.BUY : Side.SELL;
+        request.account = random.nextInt(accounts);
+        request.side = random.nextInt(2) == 0 ? Side.BUY : Side.SELL;
         request.isImmediate = dice >= restPercent && dice < restPercent + takePercent;
-        request.quantityLots = quantityUnitLots * (1 + below(QUANTITY_MAX));
-        final long distance = 1L + (request.isImmediate ? REACH_TICKS : below(REACH_TICKS));
+        request.quantityLots = quantityUnitLots * (1 + random.nextInt(QUANTITY_MAX));
+        final long distance = 1L + (request.isImmediate ? REACH_TICKS : random.nextInt(REACH_TICKS));
         final boolean isBelow = request.side == Side.BUY != request.isImmediate;
         request.priceTicks = isBelow ? middleTicks - distance : middleTicks + distance;
     }
@@ -77,14 +79,5 @@ public final class OrderMix {
     void onResting(final int account, final long orderId) {
         restingIds[restingCount] = orderId;
         restingAccounts[restingCount++] = account;
-    }
-
-    /** Random number from 0 to {@code bound - 1}. SplitMix64 (Steele, Lea, Flood 2014). */
-    private int below(final int bound) {
-        random += 0x9E3779B97F4A7C15L;
-        long z = random;
-        z = (z ^ (z >>> 30)) * 0xBF58476D1CE4E5B9L;
-        z = (z ^ (z >>> 27)) * 0x94D049BB133111EBL;
-        return (int) (((z ^ (z >>> 31)) >>> 33) % bound);
     }
 }

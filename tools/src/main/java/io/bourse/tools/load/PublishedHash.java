@@ -22,38 +22,19 @@ final class PublishedHash {
      * @param file file of the order flow
      * @param name name of the order flow, see {@link OrderFlow#name()}
      */
-    static Optional<String> find(final Path file, final String name) {
+    static Optional<String> find(final Path file, final String name) throws IOException {
         final Path folder = file.toAbsolutePath().getParent();
         for (final Path hashes : List.of(folder.resolve(HASHES), folder.resolveSibling(HASHES))) {
             if (Files.isReadable(hashes)) {
-                final Optional<String> hash = line(hashes, name);
+                final Optional<String> hash = Files.readAllLines(hashes).stream().filter(line -> !line.startsWith("#"))
+                    .map(line -> line.split("\\s+")).filter(words -> words.length > 1 && words[1].equals(name))
+                    .map(words -> words[0]).findFirst();
                 if (hash.isPresent()) {
                     return hash;
                 }
             }
         }
         final Path reports = folder.resolve(name.replaceFirst("\\.bin$", "") + ".reports.txt");
-        return Files.isReadable(reports) ? Optional.of(OrderFlow.sha256(bytes(reports))) : Optional.empty();
-    }
-
-    private static Optional<String> line(final Path hashes, final String name) {
-        try {
-            return Files.readAllLines(hashes).stream()
-                .filter(line -> !line.startsWith("#"))
-                .map(line -> line.split("\\s+"))
-                .filter(line -> line.length > 1 && line[1].equals(name))
-                .map(line -> line[0])
-                .findFirst();
-        } catch (final IOException e) {
-            throw new LoadException("cannot read " + hashes + ": " + e, e);
-        }
-    }
-
-    private static byte[] bytes(final Path file) {
-        try {
-            return Files.readAllBytes(file);
-        } catch (final IOException e) {
-            throw new LoadException("cannot read " + file + ": " + e, e);
-        }
+        return Files.isReadable(reports) ? Optional.of(OrderFlow.sha256(Files.readAllBytes(reports))) : Optional.empty();
     }
 }

@@ -14,10 +14,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntConsumer;
 
@@ -28,7 +26,6 @@ import java.util.function.IntConsumer;
 final class Replay {
     private static final long LATENCY_NS_MAX = TimeUnit.MINUTES.toNanos(10);
     private static final int LATENCY_DIGITS = 3;
-    private static final long SETUP_TIMEOUT_SECONDS = 60;
     private static final long WINDOW_TIMEOUT_SECONDS = 120;
     private static final String[] KINDS = {"NEW", "CANCEL", "MODIFY"};
     /** Entry of an order that was never entered. Its cancels and modifies use an id that no order has. */
@@ -116,8 +113,8 @@ final class Replay {
 
     /** Cancels all remaining orders of the run. Returns their number. */
     int cancelRemaining() {
-        return await(requests.cancelAll(buyAccountId, instrument.instrumentId(), null, 0)).cancelledCount() +
-            await(requests.cancelAll(sellAccountId, instrument.instrumentId(), null, 0)).cancelledCount();
+        return LoadAccounts.require(requests.cancelAll(buyAccountId, instrument.instrumentId(), null, 0)).cancelledCount() +
+            LoadAccounts.require(requests.cancelAll(sellAccountId, instrument.instrumentId(), null, 0)).cancelledCount();
     }
 
     Histogram latencyNs() {
@@ -200,10 +197,10 @@ final class Replay {
     }
 
     private long openAccount(final int assetId, final long amount) {
-        final long accountId = require("account", await(requests.createAccount(UUID.randomUUID()))).subjectId();
+        final long accountId = LoadAccounts.require(requests.createAccount(UUID.randomUUID())).subjectId();
         if (amount > 0) {
-            firstEventSequence = require("deposit",
-                await(requests.depositPlayMoney(accountId, assetId, amount, UUID.randomUUID()))).eventSequence();
+            firstEventSequence = LoadAccounts.require(requests.depositPlayMoney(accountId, assetId, amount, UUID.randomUUID()))
+                .eventSequence();
         }
         return accountId;
     }
@@ -224,24 +221,6 @@ final class Replay {
         if (value < least || value > most) {
             throw new LoadException(flow.name() + " does not fit " + instrument.symbol() + ": message " + index + " has " +
                 what + " " + value + ", the market takes " + least + " to " + most);
-        }
-    }
-
-    private static Outcome require(final String what, final Outcome outcome) {
-        if (!outcome.isOk()) {
-            throw new LoadException("the exchange rejected the " + what + ": " + outcome.code());
-        }
-        return outcome;
-    }
-
-    private static Outcome await(final CompletableFuture<Outcome> answer) {
-        try {
-            return answer.get(SETUP_TIMEOUT_SECONDS, TimeUnit.SECONDS);
-        } catch (final ExecutionException | TimeoutException e) {
-            throw new LoadException("the cluster does not respond (" + e.getMessage() + "); is the exchange up?", e);
-        } catch (final InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new LoadException("interrupted", e);
         }
     }
 }

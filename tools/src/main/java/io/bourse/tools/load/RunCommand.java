@@ -1,27 +1,19 @@
 package io.bourse.tools.load;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.bourse.client.AeronConnection;
 import io.bourse.client.Instrument;
-import io.bourse.client.cluster.ClusterAgent;
-import io.bourse.client.cluster.ClusterAgentConfiguration;
-import io.bourse.config.ClusterKey;
-import io.bourse.config.PrincipalKey;
+import io.bourse.client.rest.RestClient;
 import org.HdrHistogram.Histogram;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 import java.io.IOException;
 import java.io.PrintStream;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 
 import static io.bourse.config.ClusterOptions.requireRange;
@@ -30,17 +22,14 @@ import static io.bourse.config.ClusterOptions.requireRange;
 @Command(
     name = "run",
     description = "Send generated orders at a steady rate, and measure latency from each request's scheduled send time.")
-final class RunCommand implements Callable<Integer> {
+final class RunCommand extends ExchangeCommand {
     /** Interfaces of the exchange. */
     private enum ClientKind { REST, BINARY, FIX, CLUSTER }
 
-    private static final int GATEWAY_ID = 910;
     private static final int RATE_MAX = 1_000_000;
     private static final int ACCOUNTS_MAX = 10_000;
     private static final int CONNECTIONS = 256;
-    private static final long REQUEST_DEADLINE_NS = TimeUnit.SECONDS.toNanos(30);
     private static final double US_PER_MS = 1_000.0;
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     @Option(names = {"--protocol", "--door"}, paramLabel = "rest|binary|fix|cluster", defaultValue = "cluster",
         description = "rest: HTTP requests to the first gateway; binary, fix: its binary protocol or FIX, a connection for each "
@@ -79,30 +68,21 @@ final class RunCommand implements Callable<Integer> {
         description = "Percentages of resting and marketable orders; the remainder are cancels. Default: ${DEFAULT-VALUE}")
     private Map<String, Integer> mix;
 
-    @Option(names = "--data", paramLabel = "DIR", defaultValue = "bourse-data",
-        description = "Data folder of the running exchange. Default: ./${DEFAULT-VALUE}")
-    private Path dataFolder;
-
     @Option(names = "--json", description = "Print one JSON object on standard output.")
     private boolean isJson;
 
-    @Spec
-    private CommandLine.Model.CommandSpec spec;
-
     @Override
-    public Integer call() {
-        try {
-            requireSane();
-            final LoadResult result = measure();
-            print(result);
-            return 0;
-        } catch (final LoadException | IOException | IllegalArgumentException failure) {
-            spec.commandLine().getErr().println("bourse: " + failure.getMessage());
-            return 1;
-        } catch (final InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return 1;
-        }
+    void run() throws IOException, InterruptedException {
+        requireSane();
+        final LoadMarket traded = LoadMarket.of(dataFolder, market);
+        final OrderMix orders = new OrderMix(mix.getOrDefault("rest", 0), mix.getOrDefault("take", 0), accounts,
+            traded.middleTicks(), traded.unitLots(), System.nanoTime());
+        print(switch (protocol) {
+            case REST -> measure(new RestLoadClient(traded, traded.newUsers(accounts), CONNECTIONS, isSigned), orders);
+            case BINARY -> measure(new BinaryLoadClient(traded, traded.newUsers(accounts)), orders);
+            case FIX -> measure(new FixLoadClient(traded, traded.newUsers(accounts)), orders);
+            case CLUSTER -> measureMembers(traded.exchange(), traded.instrument(), orders);
+        });
     }
 
     private void requireSane() {
@@ -118,56 +98,28 @@ final class RunCommand implements Callable<Integer> {
         }
     }
 
-    private LoadResult measure() throws IOException, InterruptedException {
-        final ExchangeAddress exchange = ExchangeAddress.of(dataFolder);
-        final LoadMarket traded = LoadMarket.of(exchange, market);
-        final Instrument instrument = traded.instrument();
-        final OrderMix orders = new OrderMix(mix.getOrDefault("rest", 0), mix.getOrDefault("take", 0), accounts,
-            traded.middleTicks(), traded.unitLots(), System.nanoTime());
-        if (protocol == ClientKind.REST) {
-            try (RestLoadClient rest = new RestLoadClient(
-                exchange.httpUrl(), instrument, traded.newUsers(accounts), CONNECTIONS, isSigned)) {
-                return run(new LoadGenerator(rest, orders));
-            }
-        }
-        if (protocol == ClientKind.BINARY) {
-            try (BinaryLoadClient binary = new BinaryLoadClient(
-                exchange.binaryAddress(), instrument.instrumentId(), traded.newUsers(accounts))) {
-                return run(new LoadGenerator(binary, orders));
-            }
-        }
-        if (protocol == ClientKind.FIX) {
-            try (FixLoadClient fix = new FixLoadClient(exchange.fixAddress(), instrument, traded.newUsers(accounts))) {
-                return run(new LoadGenerator(fix, orders));
-            }
-        }
-        final PrincipalKey key = ClusterKey.read(dataFolder.resolve("secrets/cluster-key")).principal("gw-" + GATEWAY_ID);
-        try (AeronConnection aeron = AeronConnection.connect(null, exchange.cluster());
-            ClusterLoadClient cluster = new ClusterLoadClient(aeron, exchange.cluster(), GATEWAY_ID, key,
-                instrument.instrumentId(), accountIds(exchange, aeron, key, instrument))) {
-            return run(new LoadGenerator(cluster, orders));
+    private LoadResult measureMembers(final ExchangeAddress exchange, final Instrument instrument, final OrderMix orders)
+        throws IOException, InterruptedException {
+        final long[] accountIds = exchange.asGateway(GATEWAY_ID,
+            requests -> LoadAccounts.open(requests, accounts, instrument.base().assetId(), instrument.quote().assetId()));
+        try (AeronConnection aeron = AeronConnection.connect(null, exchange.cluster())) {
+            return measure(new ClusterLoadClient(aeron, exchange.cluster(), GATEWAY_ID, exchange.key(GATEWAY_ID),
+                new int[] {instrument.instrumentId()}, accountIds), orders);
         }
     }
 
-    private LoadResult run(final LoadGenerator load) {
-        if (warmUpSeconds > 0) {
-            run(load, TimeUnit.SECONDS.toNanos(warmUpSeconds));
+    private LoadResult measure(final LoadClient client, final OrderMix orders) {
+        try (client) {
+            final LoadGenerator load = new LoadGenerator(client, orders);
+            if (warmUpSeconds > 0) {
+                run(load, TimeUnit.SECONDS.toNanos(warmUpSeconds));
+            }
+            return run(load, TimeUnit.SECONDS.toNanos(durationSeconds));
         }
-        return run(load, TimeUnit.SECONDS.toNanos(durationSeconds));
     }
 
     private LoadResult run(final LoadGenerator load, final long durationNs) {
         return pending == 0 ? load.atRate(rate, durationNs) : load.withWindow(pending, durationNs);
-    }
-
-    private long[] accountIds(
-        final ExchangeAddress exchange, final AeronConnection aeron, final PrincipalKey key, final Instrument instrument) {
-        try (ClusterAgent agent = new ClusterAgent(new ClusterAgentConfiguration(
-            GATEWAY_ID, key, exchange.cluster(), aeron, REQUEST_DEADLINE_NS))) {
-            agent.start();
-            return LoadAccounts.open(
-                agent.requests(), accounts, instrument.base().assetId(), instrument.quote().assetId());
-        }
     }
 
     private void print(final LoadResult result) throws IOException {
@@ -181,26 +133,25 @@ final class RunCommand implements Callable<Integer> {
         final Path plot = folder.resolve(name + ".svg");
         Files.writeString(plot, PercentilePlot.svg(String.format(Locale.ROOT, "Responses to %,d requests/s",
             Math.round(result.rate())), Map.of(protocol.name().toLowerCase(Locale.ROOT), latency)));
-        final PrintWriter out = spec.commandLine().getOut();
         if (isJson) {
-            final ObjectNode json = JSON.createObjectNode().put("sent", result.sent()).put("answered", result.answered())
+            final ObjectNode json = RestClient.JSON.createObjectNode().put("sent", result.sent()).put("answered",
+                result.answered())
                 .put("accepted", result.accepted()).put("rate", Math.round(result.rate()))
                 .put("p50Us", Math.round(result.percentileUs(50))).put("p99Us", Math.round(result.percentileUs(99)))
                 .put("maxUs", Math.round(result.percentileUs(100)));
-            out.println(json);
+            System.out.println(json);
         } else {
-            out.printf(Locale.ROOT, "%,d requests, %,d answered, %,d accepted: %,.0f per second%n", result.sent(),
+            System.out.printf(Locale.ROOT, "%,d requests, %,d answered, %,d accepted: %,.0f per second%n", result.sent(),
                 result.answered(), result.accepted(), result.rate());
-            out.printf(Locale.ROOT, "answer after  p50 %,.0f us  p90 %,.0f us  p99 %,.0f us  p99.9 %,.0f us  max %,.0f us%n",
+            System.out.printf(Locale.ROOT,
+                "answer after  p50 %,.0f us  p90 %,.0f us  p99 %,.0f us  p99.9 %,.0f us  max %,.0f us%n",
                 result.percentileUs(50), result.percentileUs(90), result.percentileUs(99), result.percentileUs(99.9),
                 result.percentileUs(100));
-            out.println("percentiles: " + distribution + ", " + plot);
+            System.out.println("percentiles: " + distribution + ", " + plot);
         }
-        out.flush();
         if (!result.isRateReached()) {
-            spec.commandLine().getErr().printf(Locale.ROOT, "bourse: the rate was not reached, %,.0f of %,d per second: the " +
+            System.err.printf(Locale.ROOT, "bourse: the rate was not reached, %,.0f of %,d per second: the " +
                 "latencies include a growing queueing delay%n", result.rate(), rate);
-            spec.commandLine().getErr().flush();
         }
     }
 }

@@ -1,15 +1,12 @@
 package io.bourse.tools.load;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -35,36 +32,18 @@ import java.util.stream.Stream;
  * @param lastEventSequence  sequence of the last event of the run
  */
 record RunRecord(
-    @JsonProperty("run") String run,
-    @JsonProperty("file") String file,
-    @JsonProperty("fileSha256") String fileSha256,
-    @JsonProperty("market") String market,
-    @JsonProperty("instrumentId") int instrumentId,
-    @JsonProperty("startedAt") String startedAt,
-    @JsonProperty("messages") int messages,
-    @JsonProperty("window") int window,
-    @JsonProperty("seconds") double seconds,
-    @JsonProperty("messagesPerSecond") double messagesPerSecond,
-    @JsonProperty("latencyUs") Map<String, Double> latencyUs,
-    @JsonProperty("results") Map<String, Long> results,
-    @JsonProperty("buyAccountId") long buyAccountId,
-    @JsonProperty("sellAccountId") long sellAccountId,
-    @JsonProperty("firstEventSequence") long firstEventSequence,
-    @JsonProperty("lastEventSequence") long lastEventSequence) {
-
+    String run, String file, String fileSha256, String market, int instrumentId, String startedAt, int messages, int window,
+    double seconds, double messagesPerSecond, Map<String, Double> latencyUs, Map<String, Long> results, long buyAccountId,
+    long sellAccountId, long firstEventSequence, long lastEventSequence) {
     private static final ObjectMapper JSON = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
     private static final String FOLDER = "load";
     private static final String SUFFIX = ".json";
 
     /** Writes the record to the data folder and returns its path. */
-    Path write(final Path dataFolder) {
+    Path write(final Path dataFolder) throws IOException {
         final Path file = dataFolder.resolve(FOLDER).resolve(run + SUFFIX);
-        try {
-            Files.createDirectories(file.getParent());
-            JSON.writeValue(file.toFile(), this);
-        } catch (final IOException e) {
-            throw new LoadException("cannot write " + file + ": " + e, e);
-        }
+        Files.createDirectories(file.getParent());
+        JSON.writeValue(file.toFile(), this);
         return file;
     }
 
@@ -75,19 +54,12 @@ record RunRecord(
     }
 
     /** Finds the newest run of an order flow file. */
-    static Optional<RunRecord> newest(final Path dataFolder, final String fileSha256) {
-        final List<RunRecord> records = new ArrayList<>();
+    static Optional<RunRecord> newest(final Path dataFolder, final String fileSha256) throws IOException {
         final Path folder = dataFolder.resolve(FOLDER);
-        if (Files.isDirectory(folder)) {
-            try (Stream<Path> files = Files.list(folder)) {
-                files.filter(file -> file.toString().endsWith(SUFFIX)).forEach(file -> records.add(read(file)));
-            } catch (final IOException e) {
-                throw new LoadException("cannot read " + folder + ": " + e, e);
-            }
+        try (Stream<Path> files = Files.isDirectory(folder) ? Files.list(folder) : Stream.empty()) {
+            return files.filter(file -> file.toString().endsWith(SUFFIX)).map(RunRecord::read)
+                .filter(candidate -> candidate.fileSha256.equals(fileSha256)).max(Comparator.comparing(RunRecord::startedAt));
         }
-        return records.stream()
-            .filter(candidate -> candidate.fileSha256.equals(fileSha256))
-            .max(Comparator.comparing(RunRecord::startedAt));
     }
 
     private static RunRecord read(final Path file) {

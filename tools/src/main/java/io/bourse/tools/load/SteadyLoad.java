@@ -1,5 +1,6 @@
 package io.bourse.tools.load;
 
+import io.bourse.client.rest.RestClient;
 import org.agrona.collections.LongHashSet;
 
 import java.io.IOException;
@@ -35,15 +36,15 @@ public final class SteadyLoad {
 
     private final Acknowledgements acknowledgements = new Acknowledgements();
     private final ExchangeAddress exchange;
-    private final LoadUser[] users;
+    private final RestClient[] users;
     private final Thread thread;
     private volatile RuntimeException failure;
 
-    private SteadyLoad(final ExchangeAddress exchange, final LoadMarket market, final int rate, final long durationNs)
+    private SteadyLoad(final LoadMarket market, final int rate, final long durationNs)
         throws IOException, InterruptedException {
-        this.exchange = exchange;
+        this.exchange = market.exchange();
         this.users = market.newUsers(USERS);
-        final BinaryLoadClient client = new BinaryLoadClient(exchange.binaryAddress(), market.instrument().instrumentId(), users);
+        final BinaryLoadClient client = new BinaryLoadClient(market, users);
         final OrderMix mix = new OrderMix(NEW_ORDERS, 0, USERS, market.middleTicks(), market.unitLots(), System.nanoTime());
         final LoadGenerator generator = new LoadGenerator(client, mix, acknowledgements::onAnswer);
         thread = Thread.ofPlatform().daemon().name("load").unstarted(() -> {
@@ -66,8 +67,7 @@ public final class SteadyLoad {
      */
     public static SteadyLoad start(final Path dataFolder, final String market, final int rate, final long durationNs)
         throws IOException, InterruptedException {
-        final ExchangeAddress exchange = ExchangeAddress.of(dataFolder);
-        final SteadyLoad load = new SteadyLoad(exchange, LoadMarket.of(exchange, market), rate, durationNs);
+        final SteadyLoad load = new SteadyLoad(LoadMarket.of(dataFolder, market), rate, durationNs);
         load.thread.start();
         return load;
     }
@@ -91,7 +91,7 @@ public final class SteadyLoad {
     }
 
     /** Compares the acknowledged orders with PostgreSQL, which must have stored all events. */
-    public Comparison compareWithPostgres() throws SQLException {
+    public Comparison compareWithPostgres() throws IOException, SQLException {
         final LongHashSet missing = acknowledgements.orderIds();
         final int acknowledged = missing.size();
         int doubled = 0;

@@ -10,10 +10,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /** Reads the trades of a run from the PostgreSQL of the exchange. */
-final class TradesOfRun implements AutoCloseable {
+final class TradesOfRun {
     private static final int FETCH_SIZE = 5_000;
+    private static final int APPLY_TIMEOUT_SECONDS = 120;
     private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(50);
-    private static final String APPLIED = "select event_sequence from consumer_checkpoint where consumer = 'persistence'";
+    private static final String APPLIED =
+        "select from consumer_checkpoint where consumer = 'persistence' and event_sequence >= ?";
     private static final String TRADES = """
         select t.trade_id, t.price_ticks, t.quantity_lots, m.client_order_id, k.client_order_id
         from trades t
@@ -29,20 +31,9 @@ final class TradesOfRun implements AutoCloseable {
         connection.setAutoCommit(false);
     }
 
-    /** Waits until persistence has stored an event. Returns false after the timeout. */
-    boolean awaitApplied(final long eventSequence, final long timeoutNs) throws SQLException {
-        final long deadlineNs = System.nanoTime() + timeoutNs;
-        while (applied() < eventSequence) {
-            if (System.nanoTime() - deadlineNs >= 0) {
-                return false;
-            }
-            LockSupport.parkNanos(POLL_INTERVAL_NS);
-        }
-        return true;
-    }
-
-    /** The trades of the run, in order of their ids. */
+    /** The trades of the run, in order of their ids. It waits until persistence has stored them. */
     List<Expectation.Trade> read(final RunRecord run) throws SQLException {
+        awaitApplied(run.lastEventSequence());
         final ClientOrderIds ids = new ClientOrderIds(run.run());
         final List<Expectation.Trade> trades = new ArrayList<>();
         try (PreparedStatement query = connection.prepareStatement(TRADES)) {
@@ -64,23 +55,20 @@ final class TradesOfRun implements AutoCloseable {
                 }
             }
         }
-        connection.rollback();
         return trades;
     }
 
-    @Override
-    public void close() throws SQLException {
-        connection.close();
-    }
-
-    private long applied() throws SQLException {
-        try (PreparedStatement query = connection.prepareStatement(APPLIED); ResultSet row = query.executeQuery()) {
-            if (!row.next()) {
-                throw new LoadException("persistence has no checkpoint in PostgreSQL");
+    private void awaitApplied(final long eventSequence) throws SQLException {
+        final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(APPLY_TIMEOUT_SECONDS);
+        try (PreparedStatement query = connection.prepareStatement(APPLIED)) {
+            query.setLong(1, eventSequence);
+            while (!query.executeQuery().next()) {
+                if (System.nanoTime() - deadlineNs >= 0) {
+                    throw new LoadException("persistence has not reached event " + eventSequence + " within " +
+                        APPLY_TIMEOUT_SECONDS + " s; see ./bourse status");
+                }
+                LockSupport.parkNanos(POLL_INTERVAL_NS);
             }
-            return row.getLong(1);
-        } finally {
-            connection.rollback();
         }
     }
 }

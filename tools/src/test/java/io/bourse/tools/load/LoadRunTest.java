@@ -56,7 +56,7 @@ final class LoadRunTest {
                 InstrumentState.TRADING, PriceBand.NONE))).subjectId();
             final long[] accountIds = LoadAccounts.open(requests, ACCOUNTS, base, quote);
             try (ClusterLoadClient client = new ClusterLoadClient(
-                aeron, endpoints, 902, key.principal("gw-902"), instrumentId, accountIds)) {
+                aeron, endpoints, 902, key.principal("gw-902"), new int[] {instrumentId}, accountIds)) {
                 final LoadGenerator load = new LoadGenerator(client, new OrderMix(50, 10, ACCOUNTS, 10_000, 1, 1));
                 final LoadResult steady = load.atRate(RATE, TimeUnit.SECONDS.toNanos(2));
                 assertEquals(2 * RATE, steady.sent());
