@@ -85,7 +85,7 @@ public final class SnapshotRoundTrip implements AutoCloseable {
             }
             recordingId = RecordingPos.getRecordingId(counters, counterId);
             final EventStream stream = new EventStream(null);
-            final EventPublisher events = new EventPublisher(stream, new Egress(null));
+            final EventFrames events = new EventFrames(stream, new Egress(null));
             final long begun = System.nanoTime();
             new SnapshotPublisher(new PublicationSink(publication, idleStrategy)).publish(engine, accounts, events, stream);
             length = publication.position();

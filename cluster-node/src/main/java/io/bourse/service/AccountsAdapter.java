@@ -21,10 +21,10 @@ final class AccountsAdapter {
     private final MessageHeaderEncoder messageHeader = new MessageHeaderEncoder();
     private final AccountsReplyEncoder reply = new AccountsReplyEncoder();
     private final Accounts accounts;
-    private final EventPublisher events;
+    private final EventFrames events;
     private final Egress egress;
 
-    AccountsAdapter(final Accounts accounts, final EventPublisher events, final Egress egress) {
+    AccountsAdapter(final Accounts accounts, final EventFrames events, final Egress egress) {
         this.accounts = accounts;
         this.events = events;
         this.egress = egress;

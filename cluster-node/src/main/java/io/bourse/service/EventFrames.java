@@ -40,6 +40,7 @@ final class EventFrames {
     private int chainHash;
     private long logPosition;
     private int indexInCommand;
+    private int resultCount;
 
     EventFrames(final EventStream stream, final Egress egress) {
         this.stream = stream;
@@ -70,11 +71,28 @@ final class EventFrames {
         }
         logPosition = commandLogPosition;
         indexInCommand = 0;
+        resultCount = 0;
     }
 
     /** Makes the sequences of later events higher than this. The command must then publish one. */
     void skipThrough(final long lastSequence) {
         eventSequence = Math.max(eventSequence, lastSequence);
+    }
+
+    void countResult() {
+        resultCount++;
+    }
+
+    /** The number of command results since {@link #begin}. */
+    int resultCount() {
+        return resultCount;
+    }
+
+    /** Ends a command of a batch. A compact packet stays open for the next one. */
+    void endCommand() {
+        if (!isCompact()) {
+            end();
+        }
     }
 
     /** Writes the pending packet to the stream. */

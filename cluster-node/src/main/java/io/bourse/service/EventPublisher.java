@@ -1,22 +1,13 @@
 package io.bourse.service;
 
-import io.bourse.accounts.AccountsListener;
-import io.bourse.derivatives.PerpetualListener;
 import io.bourse.engine.Account;
 import io.bourse.engine.Asset;
 import io.bourse.engine.BalanceCause;
-import io.bourse.engine.ClientOrderId;
-import io.bourse.engine.CloseReason;
 import io.bourse.engine.CommandHeader;
 import io.bourse.engine.CommandResult;
-import io.bourse.engine.Engine;
-import io.bourse.engine.EngineListener;
 import io.bourse.engine.Instrument;
 import io.bourse.engine.InstrumentChange;
 import io.bourse.engine.InstrumentRule;
-import io.bourse.engine.Order;
-import io.bourse.engine.OrderListType;
-import io.bourse.engine.RejectReason;
 import io.bourse.engine.book.Side;
 import io.bourse.schema.AccountChangedEncoder;
 import io.bourse.schema.AccountCreatedEncoder;
@@ -28,7 +19,6 @@ import io.bourse.schema.BookDeltaEncoder;
 import io.bourse.schema.CommandResultEncoder;
 import io.bourse.schema.DeadManTimerSetEncoder;
 import io.bourse.schema.DepositAppliedEncoder;
-import io.bourse.schema.EventFormat;
 import io.bourse.schema.FeeRatesChangedEncoder;
 import io.bourse.schema.GatewayLoggedOnEncoder;
 import io.bourse.schema.InstrumentChangedEncoder;
@@ -39,7 +29,6 @@ import io.bourse.schema.InstrumentStateChangedEncoder;
 import io.bourse.schema.MaxPriceChangedEncoder;
 import io.bourse.schema.OrderStatus;
 import io.bourse.schema.ResultCode;
-import io.bourse.schema.RowChangedEncoder;
 import io.bourse.schema.SelfTradePrevention;
 import io.bourse.schema.SelfTradePreventionSetEncoder;
 import io.bourse.schema.SessionBlockedEncoder;
@@ -49,7 +38,7 @@ import io.bourse.schema.WithdrawalOutcome;
 import io.bourse.schema.WithdrawalRequestedEncoder;
 
 /** Encodes the engine's events as frames of the event stream; the state of {@link EventFrames} is part of the snapshot. */
-final class EventPublisher implements EngineListener, AccountsListener {
+final class EventPublisher extends OrderEventPublisher {
     private final GatewayLoggedOnEncoder gatewayLoggedOn = new GatewayLoggedOnEncoder();
     private final AssetDefinedEncoder assetDefined = new AssetDefinedEncoder();
     private final InstrumentDefinedEncoder instrumentDefined = new InstrumentDefinedEncoder();
@@ -72,90 +61,9 @@ final class EventPublisher implements EngineListener, AccountsListener {
     private final AuctionIndicatedEncoder auctionIndicated = new AuctionIndicatedEncoder();
     private final AssetRemovedEncoder assetRemoved = new AssetRemovedEncoder();
     private final InstrumentRemovedEncoder instrumentRemoved = new InstrumentRemovedEncoder();
-    private final RowChangedEncoder rowChanged = new RowChangedEncoder();
-    private final EventFrames frames;
-    private final OrderEventPublisher orders;
-    private final RecordPublisher records;
-    private final MarketSnapshotPublisher marketSnapshots;
-    private int resultCount;
 
-    EventPublisher(final EventStream stream, final Egress egress) {
-        frames = new EventFrames(stream, egress);
-        orders = new OrderEventPublisher(frames);
-        records = new RecordPublisher(frames);
-        marketSnapshots = new MarketSnapshotPublisher(frames);
-    }
-
-    /** Sets the engine whose events are published; its time stamps them. */
-    void engine(final Engine listenedTo) {
-        frames.engine(listenedTo);
-    }
-
-    PerpetualListener perpetuals() {
-        return new PerpetualEventPublisher(frames);
-    }
-
-    /** Restores the state from a snapshot. */
-    void restore(final long loadedEpoch, final long loadedEventSequence, final int loadedChainHash) {
-        frames.restore(loadedEpoch, loadedEventSequence, loadedChainHash);
-    }
-
-    /** Handles a log entry: the timestamp of the first one becomes the epoch of the stream. */
-    void onLogEntry(final long timestampNs) {
-        frames.onLogEntry(timestampNs);
-    }
-
-    /** Begins a command. */
-    void begin(final long commandLogPosition) {
-        resultCount = 0;
-        frames.begin(commandLogPosition);
-    }
-
-    /** See {@link EventFrames#skipThrough}. */
-    void skipThrough(final long lastSequence) {
-        frames.skipThrough(lastSequence);
-    }
-
-    EventFormat format() {
-        return frames.format();
-    }
-
-    void format(final EventFormat format) {
-        frames.format(format);
-    }
-
-    /** Ends a command of a batch. A compact packet stays open for the next one. */
-    void endCommand() {
-        if (!frames.isCompact()) {
-            frames.end();
-        }
-    }
-
-    /** Writes all events so far to the stream. */
-    void end() {
-        frames.end();
-    }
-
-    /** Publishes the current public state of the market. */
-    void marketSnapshot(final Engine source) {
-        marketSnapshots.publish(source);
-    }
-
-    /** Number of command results since {@link #begin}. */
-    int resultCount() {
-        return resultCount;
-    }
-
-    long epoch() {
-        return frames.epoch();
-    }
-
-    long eventSequence() {
-        return frames.eventSequence();
-    }
-
-    int chainHash() {
-        return frames.chainHash();
+    EventPublisher(final EventFrames frames) {
+        super(frames);
     }
 
     @Override
@@ -302,69 +210,6 @@ final class EventPublisher implements EngineListener, AccountsListener {
     }
 
     @Override
-    public void onOrderListAccepted(
-        final long listId, final long accountId, final int instrumentId, final OrderListType type,
-        final ClientOrderId clientListId) {
-        orders.listAccepted(listId, accountId, instrumentId, type, clientListId);
-    }
-
-    @Override
-    public void onOrderAccepted(final Order order) {
-        if (records.fitsAccepted(order)) {
-            records.order(order, order.quantityLots(), io.bourse.schema.CloseReason.NULL_VAL);
-        } else {
-            orders.accepted(order);
-        }
-    }
-
-    @Override
-    public void onTrade(
-        final Instrument instrument, final long tradeId, final Order maker, final Order taker,
-        final long priceTicks, final long quantityLots, final long quoteAmount, final long makerFee, final long takerFee) {
-        records.onTrade(tradeId, maker, taker);
-        orders.trade(instrument, tradeId, maker, taker, priceTicks, quantityLots, quoteAmount, makerFee, takerFee);
-    }
-
-    @Override
-    public void onPreventedMatch(
-        final Instrument instrument, final long preventedMatchId, final Order maker, final Order taker,
-        final long priceTicks, final long makerPreventedLots, final long takerPreventedLots) {
-        orders.preventedMatch(
-            instrument, preventedMatchId, maker, taker, priceTicks, makerPreventedLots, takerPreventedLots);
-    }
-
-    @Override
-    public void onOrderAmended(final Order order, final boolean keepsPriority) {
-        orders.amended(order, keepsPriority);
-    }
-
-    @Override
-    public void onOrderTriggered(final Order order, final long lastTradePriceTicks) {
-        orders.triggered(order, lastTradePriceTicks);
-    }
-
-    @Override
-    public void onOrderCancelled(final Order order, final CloseReason reason) {
-        if (records.fitsCancelled(order)) {
-            records.order(order, order.remainingLots(), io.bourse.schema.CloseReason.get((short) reason.code()));
-        } else {
-            orders.cancelled(order, reason);
-        }
-    }
-
-    @Override
-    public void onOrderExpired(final Order order, final CloseReason reason) {
-        orders.expired(order, reason);
-    }
-
-    @Override
-    public void onQuoteRejected(
-        final long accountId, final int quoteSetId, final int instrumentId, final Side side, final RejectReason reason,
-        final long reportNumber) {
-        orders.quoteRejected(accountId, quoteSetId, instrumentId, side, reason, reportNumber);
-    }
-
-    @Override
     public void onBalanceChanged(
         final long accountId, final int assetId, final long available, final long locked, final long availableDelta,
         final long lockedDelta, final BalanceCause cause, final long referenceId, final int instrumentId) {
@@ -452,23 +297,8 @@ final class EventPublisher implements EngineListener, AccountsListener {
     }
 
     @Override
-    public void onRow(final byte[] row, final boolean isRemoved) {
-        final int pieceLength = RowChangedEncoder.pieceLength();
-        for (int start = 0; start < row.length; start += pieceLength) {
-            frames.head(rowChanged.wrapAndApplyHeader(frames.clear(), 0, frames.messageHeader()).header());
-            rowChanged
-                .isFirst((short) (start == 0 ? 1 : 0))
-                .isLast((short) (start + pieceLength >= row.length ? 1 : 0))
-                .isRemoved((short) (isRemoved ? 1 : 0))
-                .length((short) Math.min(pieceLength, row.length - start))
-                .putPiece(row, start, Math.min(pieceLength, row.length - start));
-            frames.publish();
-        }
-    }
-
-    @Override
     public void onCommandResult(final CommandHeader header, final CommandResult result) {
-        resultCount++;
+        frames.countResult();
         if (records.fitsResult(header, result)) {
             records.result(header, result);
             return;

@@ -47,7 +47,7 @@ public final class ExchangeService implements ClusteredService, StateAuditListen
     private ServiceCounters counters;
     private Engine engine;
     private EventStream stream;
-    private EventPublisher events;
+    private EventFrames events;
     private IngressAdapter ingress;
     private StateAudit audit;
     private long nextRecordingCheckNs = Long.MIN_VALUE;
@@ -108,8 +108,8 @@ public final class ExchangeService implements ClusteredService, StateAuditListen
         counters = newCounters;
         stream = new EventStream(counters);
         final Egress egress = new Egress(counters.droppedReplies);
-        events = new EventPublisher(stream, egress);
-        engine = new Engine(limits, events, RuleLevel.oldest());
+        events = new EventFrames(stream, egress);
+        engine = new Engine(limits, new EventPublisher(events), RuleLevel.oldest());
         events.engine(engine);
         ingress = new IngressAdapter(engine, events, new ReplyPublisher(engine, events, stream, egress), egress, counters, view);
         audit = new StateAudit(memberId, memberCount, auditInterval, engine, events, this);

@@ -74,7 +74,7 @@ final class IngressAdapter {
     private final PerpetualAdapter perpetualCommands;
     private final PerpetualReplies perpetualReplies;
     private final Engine engine;
-    private final EventPublisher events;
+    private final EventFrames events;
     private final ReplyPublisher replies;
     private final Egress egress;
     private final ServiceCounters counters;
@@ -85,15 +85,15 @@ final class IngressAdapter {
     private boolean hasNonce;
 
     IngressAdapter(
-        final Engine engine, final EventPublisher events, final ReplyPublisher replies, final Egress egress,
+        final Engine engine, final EventFrames events, final ReplyPublisher replies, final Egress egress,
         final ServiceCounters counters, final HousekeepingView view) {
         this.engine = engine;
         orderCommands = new OrderCommandAdapter(engine);
         accountCommands = new AccountCommandAdapter(engine);
         principalMessages = new PrincipalMessages(engine, events, replies, view);
-        accounts = new Accounts(engine, events);
+        accounts = new Accounts(engine, new RowPublisher(events));
         accountsMessages = new AccountsAdapter(accounts, events, egress);
-        perpetuals = new Perpetuals(engine, events.perpetuals());
+        perpetuals = new Perpetuals(engine, new PerpetualEventPublisher(events));
         perpetualCommands = new PerpetualAdapter(engine, perpetuals);
         perpetualReplies = new PerpetualReplies(engine, perpetuals.views(), events, egress);
         this.events = events;

@@ -66,7 +66,7 @@ public final class LogReplay implements StateAuditListener {
     private final Listener listener;
     private final Stream stream = new Stream();
     private final Engine engine;
-    private final EventPublisher events;
+    private final EventFrames events;
     private final IngressAdapter ingress;
     private final StateAudit audit;
     private long entryCount;
@@ -79,8 +79,8 @@ public final class LogReplay implements StateAuditListener {
         this.listener = listener;
         final ServiceCounters counters = ServiceCounters.unpublished();
         final Egress egress = new Egress(counters.droppedReplies);
-        events = new EventPublisher(stream, egress);
-        engine = new Engine(EngineLimits.defaults(), events, RuleLevel.oldest());
+        events = new EventFrames(stream, egress);
+        engine = new Engine(EngineLimits.defaults(), new EventPublisher(events), RuleLevel.oldest());
         events.engine(engine);
         ingress = new IngressAdapter(engine, events, new ReplyPublisher(engine, events, stream, egress), egress, counters,
             new HousekeepingView());
@@ -140,9 +140,9 @@ public final class LogReplay implements StateAuditListener {
 
     /** Passes a market snapshot of the current state to a listener. It is not part of the replayed stream. */
     public void marketSnapshot(final Listener receiver) {
-        final EventPublisher separate = new LogReplay(1, Long.MAX_VALUE, receiver).events;
+        final EventFrames separate = new LogReplay(1, Long.MAX_VALUE, receiver).events;
         separate.engine(engine);
-        separate.marketSnapshot(engine);
+        new MarketSnapshotPublisher(separate).publish(engine);
         separate.end();
     }
 

@@ -2,6 +2,7 @@ package io.bourse.service;
 
 import io.bourse.engine.ClientOrderId;
 import io.bourse.engine.CloseReason;
+import io.bourse.engine.EngineListener;
 import io.bourse.engine.Instrument;
 import io.bourse.engine.InstrumentState;
 import io.bourse.engine.Labels;
@@ -26,7 +27,7 @@ import io.bourse.wire.LabelTail;
 import io.bourse.wire.OrderFlag;
 
 /** Encodes order events: acceptance, trades, changes and end. */
-final class OrderEventPublisher {
+abstract class OrderEventPublisher implements EngineListener {
     private final OrderAcceptedEncoder orderAccepted = new OrderAcceptedEncoder();
     private final OrderListAcceptedEncoder orderListAccepted = new OrderListAcceptedEncoder();
     private final OrderAmendedEncoder orderAmended = new OrderAmendedEncoder();
@@ -36,13 +37,20 @@ final class OrderEventPublisher {
     private final QuoteRejectedEncoder quoteRejected = new QuoteRejectedEncoder();
     private final TradeEncoder trade = new TradeEncoder();
     private final PreventedMatchEncoder preventedMatch = new PreventedMatchEncoder();
-    private final EventFrames frames;
+    final EventFrames frames;
+    final RecordPublisher records;
 
     OrderEventPublisher(final EventFrames frames) {
         this.frames = frames;
+        records = new RecordPublisher(frames);
     }
 
-    void accepted(final Order order) {
+    @Override
+    public void onOrderAccepted(final Order order) {
+        if (records.fitsAccepted(order)) {
+            records.order(order, order.quantityLots(), io.bourse.schema.CloseReason.NULL_VAL);
+            return;
+        }
         frames.head(orderAccepted.wrapAndApplyHeader(frames.clear(), 0, frames.messageHeader()).header());
         orderAccepted.orderId(order.orderId()).accountId(order.accountId());
         ClientOrderIds.encode(order.clientOrderId(), orderAccepted.clientOrderId());
@@ -74,7 +82,8 @@ final class OrderEventPublisher {
         frames.publish();
     }
 
-    void quoteRejected(
+    @Override
+    public void onQuoteRejected(
         final long accountId, final int quoteSetId, final int instrumentId, final Side side, final RejectReason reason,
         final long reportNumber) {
         frames.head(quoteRejected.wrapAndApplyHeader(frames.clear(), 0, frames.messageHeader()).header());
@@ -88,7 +97,8 @@ final class OrderEventPublisher {
         frames.publish();
     }
 
-    void listAccepted(
+    @Override
+    public void onOrderListAccepted(
         final long listId, final long accountId, final int instrumentId, final OrderListType type,
         final ClientOrderId clientListId) {
         frames.head(orderListAccepted.wrapAndApplyHeader(frames.clear(), 0, frames.messageHeader()).header());
@@ -100,9 +110,11 @@ final class OrderEventPublisher {
         frames.publish();
     }
 
-    void trade(
+    @Override
+    public void onTrade(
         final Instrument instrument, final long tradeId, final Order maker, final Order taker,
         final long priceTicks, final long quantityLots, final long quoteAmount, final long makerFee, final long takerFee) {
+        records.onTrade(tradeId, maker, taker);
         frames.head(trade.wrapAndApplyHeader(frames.clear(), 0, frames.messageHeader()).header());
         trade
             .tradeId(tradeId)
@@ -127,7 +139,8 @@ final class OrderEventPublisher {
         frames.publish();
     }
 
-    void preventedMatch(
+    @Override
+    public void onPreventedMatch(
         final Instrument instrument, final long preventedMatchId, final Order maker, final Order taker,
         final long priceTicks, final long makerPreventedLots, final long takerPreventedLots) {
         frames.head(preventedMatch.wrapAndApplyHeader(frames.clear(), 0, frames.messageHeader()).header());
@@ -150,7 +163,8 @@ final class OrderEventPublisher {
         frames.publish();
     }
 
-    void amended(final Order order, final boolean keepsPriority) {
+    @Override
+    public void onOrderAmended(final Order order, final boolean keepsPriority) {
         frames.head(orderAmended.wrapAndApplyHeader(frames.clear(), 0, frames.messageHeader()).header());
         orderAmended.orderId(order.orderId()).accountId(order.accountId());
         ClientOrderIds.encode(order.clientOrderId(), orderAmended.clientOrderId());
@@ -166,7 +180,8 @@ final class OrderEventPublisher {
         frames.publish();
     }
 
-    void triggered(final Order order, final long lastTradePriceTicks) {
+    @Override
+    public void onOrderTriggered(final Order order, final long lastTradePriceTicks) {
         frames.head(orderTriggered.wrapAndApplyHeader(frames.clear(), 0, frames.messageHeader()).header());
         orderTriggered.orderId(order.orderId()).accountId(order.accountId());
         ClientOrderIds.encode(order.clientOrderId(), orderTriggered.clientOrderId());
@@ -179,7 +194,12 @@ final class OrderEventPublisher {
         frames.publish();
     }
 
-    void cancelled(final Order order, final CloseReason reason) {
+    @Override
+    public void onOrderCancelled(final Order order, final CloseReason reason) {
+        if (records.fitsCancelled(order)) {
+            records.order(order, order.remainingLots(), io.bourse.schema.CloseReason.get((short) reason.code()));
+            return;
+        }
         frames.head(orderCancelled.wrapAndApplyHeader(frames.clear(), 0, frames.messageHeader()).header());
         orderCancelled.orderId(order.orderId()).accountId(order.accountId());
         ClientOrderIds.encode(order.clientOrderId(), orderCancelled.clientOrderId());
@@ -195,7 +215,8 @@ final class OrderEventPublisher {
         frames.publish();
     }
 
-    void expired(final Order order, final CloseReason reason) {
+    @Override
+    public void onOrderExpired(final Order order, final CloseReason reason) {
         frames.head(orderExpired.wrapAndApplyHeader(frames.clear(), 0, frames.messageHeader()).header());
         orderExpired.orderId(order.orderId()).accountId(order.accountId());
         ClientOrderIds.encode(order.clientOrderId(), orderExpired.clientOrderId());

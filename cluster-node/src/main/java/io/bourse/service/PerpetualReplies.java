@@ -31,10 +31,10 @@ final class PerpetualReplies {
     private final MessageHeaderEncoder replyHeader = new MessageHeaderEncoder();
     private final Engine engine;
     private final PerpetualViews views;
-    private final EventPublisher events;
+    private final EventFrames events;
     private final Egress egress;
 
-    PerpetualReplies(final Engine engine, final PerpetualViews views, final EventPublisher events, final Egress egress) {
+    PerpetualReplies(final Engine engine, final PerpetualViews views, final EventFrames events, final Egress egress) {
         this.engine = engine;
         this.views = views;
         this.events = events;

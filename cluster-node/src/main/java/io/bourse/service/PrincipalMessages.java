@@ -23,11 +23,11 @@ final class PrincipalMessages {
     private final ConsumerProgressDecoder consumerProgress = new ConsumerProgressDecoder();
     private final StorageReportDecoder storageReport = new StorageReportDecoder();
     private final Engine engine;
-    private final EventPublisher events;
+    private final EventFrames events;
     private final ReplyPublisher replies;
     private final HousekeepingView view;
 
-    PrincipalMessages(final Engine engine, final EventPublisher events, final ReplyPublisher replies,
+    PrincipalMessages(final Engine engine, final EventFrames events, final ReplyPublisher replies,
         final HousekeepingView view) {
         this.replies = replies;
         this.engine = engine;
@@ -98,7 +98,7 @@ final class PrincipalMessages {
             return false;
         }
         events.begin(logPosition);
-        events.marketSnapshot(engine);
+        new MarketSnapshotPublisher(events).publish(engine);
         events.end();
         return true;
     }

@@ -55,11 +55,11 @@ final class ReplyPublisher {
     private final EngineTimeEncoder engineTime = new EngineTimeEncoder();
     private final AssetTotals totals = new AssetTotals();
     private final Engine engine;
-    private final EventPublisher events;
+    private final EventFrames events;
     private final EventStream stream;
     private final Egress egress;
 
-    ReplyPublisher(final Engine engine, final EventPublisher events, final EventStream stream, final Egress egress) {
+    ReplyPublisher(final Engine engine, final EventFrames events, final EventStream stream, final Egress egress) {
         this.engine = engine;
         this.events = events;
         this.stream = stream;

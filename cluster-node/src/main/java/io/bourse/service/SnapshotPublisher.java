@@ -61,7 +61,7 @@ final class SnapshotPublisher implements StateVisitor {
     }
 
     /** Writes the whole state and returns its hash. */
-    long publish(final Engine engine, final Accounts accounts, final EventPublisher events, final EventStream stream) {
+    long publish(final Engine engine, final Accounts accounts, final EventFrames events, final EventStream stream) {
         begin.wrapAndApplyHeader(buffer, 0, messageHeader)
             .formatVersion(FORMAT_VERSION)
             .eventStreamId(EventFrame.STREAM_ID)

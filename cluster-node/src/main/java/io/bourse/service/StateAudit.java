@@ -49,7 +49,7 @@ final class StateAudit {
     private final int memberCount;
     private final long interval;
     private final Engine engine;
-    private final EventPublisher events;
+    private final EventFrames events;
     private final StateAuditListener listener;
     private long pointCount;
     private long comparedCount;
@@ -60,7 +60,7 @@ final class StateAudit {
      * @param interval number of events between two hashes, the same on every member
      */
     StateAudit(
-        final int memberId, final int memberCount, final long interval, final Engine engine, final EventPublisher events,
+        final int memberId, final int memberCount, final long interval, final Engine engine, final EventFrames events,
         final StateAuditListener listener) {
         this.memberId = memberId;
         this.memberCount = memberCount;

@@ -103,7 +103,7 @@ class CompactEventsTest {
     /** Each log entry has ten commands. */
     private static List<UnsafeBuffer> packets(final long seed, final EventFormat format) {
         final List<UnsafeBuffer> packets = new ArrayList<>();
-        final EventPublisher events = new EventPublisher(new EventStream(null) {
+        final EventFrames events = new EventFrames(new EventStream(null) {
             @Override
             void append(
                 final DirectBuffer packet, final int length, final int count, final long sequence, final long epoch,
@@ -111,7 +111,7 @@ class CompactEventsTest {
                 packets.add(new UnsafeBuffer(Arrays.copyOf(packet.byteArray(), length)));
             }
         }, new Egress(null));
-        final RandomCommands commands = new RandomCommands(seed, events);
+        final RandomCommands commands = new RandomCommands(seed, new EventPublisher(events));
         events.engine(commands.engine());
         events.format(format);
         for (int entry = 0; entry < COMMANDS / 10; entry++) {

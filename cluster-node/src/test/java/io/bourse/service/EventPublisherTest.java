@@ -59,6 +59,7 @@ class EventPublisherTest {
     private final EventPacketReader packet = new EventPacketReader();
     private final CommandHeader header = new CommandHeader();
     private final OrderRequest request = new OrderRequest();
+    private final EventFrames eventFrames;
     private final EventPublisher publisher;
     private final Engine engine;
     private long frames;
@@ -80,15 +81,16 @@ class EventPublisherTest {
                 }
             }
         };
-        publisher = new EventPublisher(
+        eventFrames = new EventFrames(
             sink, new Egress(new AtomicCounter(new UnsafeBuffer(new byte[CountersReader.COUNTER_LENGTH]), 0)));
+        publisher = new EventPublisher(eventFrames);
         engine = new Engine(EngineLimits.defaults(), (EngineListener) Proxy.newProxyInstance(
             getClass().getClassLoader(), new Class<?>[] {EngineListener.class}, (proxy, method, arguments) -> {
                 tell(method, arguments);
                 return null;
             }));
-        publisher.engine(engine);
-        publisher.onLogEntry(EPOCH);
+        eventFrames.engine(engine);
+        eventFrames.onLogEntry(EPOCH);
     }
 
     @Test
@@ -290,7 +292,7 @@ class EventPublisherTest {
         header.commandTemplateId = 40 + (int) accountId;
         header.accountId = accountId;
         framesOfCommand = 0;
-        publisher.begin(header.logPosition);
+        eventFrames.begin(header.logPosition);
     }
 
     private void order(
@@ -321,7 +323,7 @@ class EventPublisherTest {
         } catch (final InvocationTargetException thrown) {
             throw new IllegalStateException(method.getName(), thrown.getCause());
         }
-        publisher.end();
+        eventFrames.end();
         told.add(method.getName());
         assertEquals(before + 1, frames, "frames of " + method.getName());
         final CommandSchema.Message event = events.get(new MessageHeaderDecoder().wrap(frame, 0).templateId());

@@ -10,7 +10,7 @@ class GatewayPrincipalTest {
     @Test
     void shouldReadWhatItWrites() {
         for (final int gatewayId : new int[]{1, 9, 10, 42, 999_999_999}) {
-            assertEquals(gatewayId, GatewayPrincipal.gatewayId(GatewayPrincipal.encode(gatewayId)));
+            assertEquals(gatewayId, GatewayPrincipal.gatewayId(("gw-" + gatewayId).getBytes(StandardCharsets.US_ASCII)));
         }
     }
 

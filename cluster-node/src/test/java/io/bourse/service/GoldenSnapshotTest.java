@@ -309,7 +309,7 @@ class GoldenSnapshotTest {
 
     private List<byte[]> write(final Engine engine) {
         final EventStream stream = new EventStream(null);
-        final EventPublisher events = new EventPublisher(stream, new Egress(null));
+        final EventFrames events = new EventFrames(stream, new Egress(null));
         events.restore(EPOCH, EVENT_SEQUENCE, CHAIN_HASH);
         new SnapshotPublisher(new PublicationSink(publication, new YieldingIdleStrategy()))
             .publish(engine, noUsers(engine), events, stream);

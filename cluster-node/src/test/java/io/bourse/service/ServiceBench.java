@@ -61,8 +61,8 @@ final class ServiceBench implements ClientSession {
         };
         final Egress egress =
             new Egress(new AtomicCounter(new UnsafeBuffer(new byte[CountersReader.COUNTER_LENGTH]), 0));
-        final EventPublisher events = new EventPublisher(sink, egress);
-        engine = new Engine(limits, events, level);
+        final EventFrames events = new EventFrames(sink, egress);
+        engine = new Engine(limits, new EventPublisher(events), level);
         events.engine(engine);
         events.onLogEntry(1);
         ingress = new IngressAdapter(engine, events, new ReplyPublisher(engine, events, sink, egress), egress,

@@ -24,9 +24,9 @@ class StateAuditTest implements StateAuditListener {
 
     private final UnsafeBuffer message = new UnsafeBuffer(new byte[64]);
     private final List<String> differences = new ArrayList<>();
-    private final EventPublisher events = new EventPublisher(
+    private final EventFrames events = new EventFrames(
         new EventStream(ServiceCounters.unpublished()), new Egress(ServiceCounters.unpublished().droppedReplies));
-    private final Engine engine = new Engine(EngineLimits.defaults(), events);
+    private final Engine engine = new Engine(EngineLimits.defaults(), new EventPublisher(events));
     private long ownHash;
 
     @BeforeEach
@@ -100,7 +100,8 @@ class StateAuditTest implements StateAuditListener {
     @Test
     void shouldRaiseTheVersionOfHashesWithTheFormatOfTheState() {
         final long[] engineFormat = new long[1];
-        new Engine(EngineLimits.defaults(), events, RuleLevel.V0_8).accept(new io.bourse.engine.StateVisitor() {
+        new Engine(EngineLimits.defaults(), new EventPublisher(events), RuleLevel.V0_8)
+            .accept(new io.bourse.engine.StateVisitor() {
             @Override
             public void record(final io.bourse.engine.RecordKind kind) {
                 // Only the first field is looked at.
