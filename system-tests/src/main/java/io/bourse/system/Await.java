@@ -2,6 +2,7 @@ package io.bourse.system;
 
 import java.time.Duration;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 
 /** Waits for conditions instead of fixed times. */
@@ -33,6 +34,16 @@ final class Await {
             pause(Math.clamp((System.nanoTime() - startNs) / PAUSE_DIVISOR, PAUSE_MIN_NS, PAUSE_MAX_NS));
         } while (System.nanoTime() - startNs < deadline.toNanos());
         throw new AssertionError("waited " + deadline + " in vain for: " + what, last);
+    }
+
+    /** Like {@link #until}, for the first result that is not null. */
+    static <T> T value(final String what, final Duration deadline, final Callable<T> source) {
+        final AtomicReference<T> value = new AtomicReference<>();
+        until(what, deadline, () -> {
+            value.set(source.call());
+            return value.get() != null;
+        });
+        return value.get();
     }
 
     /** Sleeps for about this time. For pacing a load only, never to wait for a result. */

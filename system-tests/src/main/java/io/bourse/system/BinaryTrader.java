@@ -22,9 +22,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.Set;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -32,14 +30,11 @@ import java.util.concurrent.TimeUnit;
  * and replacements. The protocol leaves no outcome unknown: each request was executed or not, and the reported fills must
  * equal the stored ones.
  */
-final class BinaryTrader implements ChaosTrader, TradingListener {
+final class BinaryTrader extends ChaosTrader implements TradingListener {
     /** A pending request: a new order, the cancel of an old one, or a replacement. */
     private record Sent(long clientOrderId, boolean isBuy, long price, long quantity, boolean rests, Attempt old, long sentNs) {
     }
 
-    private static final long MIDDLE_TICKS = 10_000;
-    private static final int PRICE_REACH_TICKS = 12;
-    private static final int MAX_LOTS = 2_000;
     private static final int IN_FLIGHT_MAX = 256;
     /** Maximum number of open orders. The limit of an account is 200. */
     private static final int OPEN_MAX = 100;
@@ -48,27 +43,16 @@ final class BinaryTrader implements ChaosTrader, TradingListener {
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final Duration LAST_ANSWERS = Duration.ofSeconds(30);
 
-    private final RestClient user;
-    private final long accountId;
     private final int instrumentId;
-    private final Random random;
-    private final long pauseNs;
-    private final Progress progress;
     private final TradingClient client;
     private final Map<Long, Sent> sent = new HashMap<>();
-    private final List<Attempt> orders = new ArrayList<>();
-    private final List<Attempt> cancels = new ArrayList<>();
-    private final List<Attempt> open = new ArrayList<>();
     private final Set<String> fills = new HashSet<>();
     /** Open quantity by order id, according to the reports and according to the last query. */
     private final Map<Long, Long> reportedOrders = new HashMap<>();
     private final Map<Long, Long> queriedOrders = new HashMap<>();
-    private final List<String> complaints = new CopyOnWriteArrayList<>();
     private long nextClientOrderId;
     /** Number of the newest report when the last query was answered; -1 while the query is pending. */
     private long queriedReport;
-    private volatile boolean isRunning = true;
-    private volatile boolean isAbandoned;
 
     /**
      * Creates a trader. It logs on when it runs.
@@ -79,12 +63,8 @@ final class BinaryTrader implements ChaosTrader, TradingListener {
     BinaryTrader(
         final RestClient user, final List<String> gateways, final long accountId, final int instrumentId, final long seed,
         final int requestsPerSecond, final Progress progress) {
-        this.user = user;
-        this.accountId = accountId;
+        super(user, accountId, seed, requestsPerSecond, progress);
         this.instrumentId = instrumentId;
-        this.random = new Random(seed);
-        this.pauseNs = TimeUnit.SECONDS.toNanos(1) / requestsPerSecond;
-        this.progress = progress;
         // Ids are unique among all traders, so that a violation report identifies the right order.
         this.nextClientOrderId = accountId * 1_000_000_000 + 1;
         this.client = new TradingClient(new TradingClientConfiguration(gateways, user.apiKey(), user.apiSecret(), 1, 1));
@@ -114,37 +94,6 @@ final class BinaryTrader implements ChaosTrader, TradingListener {
             complaints.add("account " + accountId + " received no outcome for requests " + sent.keySet());
             List.copyOf(sent.keySet()).forEach(request -> onAnswer(request, Outcome.UNKNOWN, 0, 0, "no answer"));
         }
-    }
-
-    @Override
-    public void stop() {
-        isRunning = false;
-    }
-
-    @Override
-    public void abandon() {
-        isAbandoned = true;
-        stop();
-    }
-
-    @Override
-    public List<Attempt> orders() {
-        return orders;
-    }
-
-    @Override
-    public List<Attempt> cancels() {
-        return cancels;
-    }
-
-    @Override
-    public List<String> complaints() {
-        return complaints;
-    }
-
-    @Override
-    public RestClient client() {
-        return user;
     }
 
     /** Reads the remaining reports first, because orders of this trader may have been filled after it stopped. */
@@ -195,9 +144,8 @@ final class BinaryTrader implements ChaosTrader, TradingListener {
         final Attempt old = endsOne ? open.get(random.nextInt(open.size())) : null;
         final boolean isBuy = old == null ? random.nextBoolean() : old.isBuy();
         final boolean isImmediate = old == null && random.nextInt(5) == 0;
-        final long reach = random.nextInt(-PRICE_REACH_TICKS, PRICE_REACH_TICKS / 3);
-        final long price = MIDDLE_TICKS + (isBuy ? reach : -reach);
-        final long quantity = 100 + random.nextInt(MAX_LOTS);
+        final long price = nextPriceTicks(isBuy);
+        final long quantity = nextLots();
         final boolean isCancel = old != null && dice < 25;
         if (old == null) {
             client.newOrder().clientOrderId(nextClientOrderId).instrumentId(instrumentId).side(isBuy ? Side.BUY : Side.SELL)
@@ -236,23 +184,13 @@ final class BinaryTrader implements ChaosTrader, TradingListener {
             complaints.add("account " + accountId + " received a report of request " + request + " twice: " + answer);
             return;
         }
-        final long nowNs = System.nanoTime();
-        final Attempt old = what.old;
-        if (old != null) {
-            cancels.add(new Attempt(accountId, old.clientOrderId(), old.isBuy(), old.priceTicks(), old.quantityLots(), outcome,
-                old.orderId(), 0, what.sentNs, nowNs, answer));
+        if (what.old != null) {
+            onCancel(what.old, outcome, what.sentNs, answer);
         }
         if (what.clientOrderId != 0) {
             final boolean isTaken = outcome == Outcome.ACKNOWLEDGED;
-            final Attempt order = new Attempt(accountId, Long.toString(what.clientOrderId), what.isBuy, what.price, what.quantity,
-                outcome, isTaken ? orderId : 0, isTaken ? executed : 0, what.sentNs, nowNs, answer);
-            orders.add(order);
-            if (isTaken) {
-                progress.onAcknowledged(accountId, what.sentNs, nowNs);
-            }
-            if (isTaken && what.rests && executed < what.quantity) {
-                open.add(order);
-            }
+            onOrder(new Attempt(accountId, Long.toString(what.clientOrderId), what.isBuy, what.price, what.quantity, outcome,
+                isTaken ? orderId : 0, isTaken ? executed : 0, what.sentNs, System.nanoTime(), answer), what.rests);
         }
     }
 

@@ -6,7 +6,6 @@ import io.bourse.system.Attempt.Outcome;
 import org.agrona.CloseHelper;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -86,7 +85,7 @@ final class ChaosCampaign {
     }
 
     /** Executes the run. It always produces a report and leaves no processes behind. */
-    ChaosReport run() {
+    ChaosReport run() throws IOException {
         try {
             begin();
             try {
@@ -371,7 +370,7 @@ final class ChaosCampaign {
         if (!isDecided() && acknowledged < (long) plan.load().acknowledgedPerFault() * plan.faults()) {
             violate("only " + acknowledged + " orders were acknowledged: too few for a valid run");
         }
-        final long cancels = traders.stream().flatMap(trader -> trader.cancels().stream())
+        final long cancels = traders.stream().flatMap(trader -> trader.cancels.stream())
             .filter(cancel -> cancel.outcome() == Outcome.ACKNOWLEDGED).count();
         final long trades = watches.stream().mapToLong(watch -> watch.trades().size()).max().orElse(0);
         for (final ChaosProcess process : exchange.all()) {
@@ -383,18 +382,14 @@ final class ChaosCampaign {
             progress.latencyMs(0.5), progress.latencyMs(0.99), List.copyOf(violations), List.copyOf(notes));
     }
 
-    private void write(final ChaosReport report) {
-        try {
-            Files.writeString(plan.folder().resolve("report.json"), report.toJson().toPrettyString() + "\n");
-            Files.writeString(plan.folder().resolve("timeline.html"),
-                TimelinePage.of(report, progress, leaderships, flowNs));
-            Files.write(plan.folder().resolve("history.jsonl"),
-                attempts().stream().map(attempt -> ChaosHistory.json(attempt, startNs)).toList());
-            if (!violations.isEmpty()) {
-                keepMembers();
-            }
-        } catch (final IOException ex) {
-            throw new UncheckedIOException(ex);
+    private void write(final ChaosReport report) throws IOException {
+        Files.writeString(plan.folder().resolve("report.json"), report.toJson().toPrettyString() + "\n");
+        Files.writeString(plan.folder().resolve("timeline.html"),
+            TimelinePage.of(report, progress, leaderships, flowNs));
+        Files.write(plan.folder().resolve("history.jsonl"),
+            attempts().stream().map(attempt -> ChaosHistory.json(attempt, startNs)).toList());
+        if (!violations.isEmpty()) {
+            keepMembers();
         }
     }
 

@@ -5,7 +5,6 @@ import io.bourse.client.rest.RestClient;
 import io.bourse.deploy.coins.LocalChain;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -66,15 +65,11 @@ final class ChaosChain implements AutoCloseable {
     }
 
     /** Lists the assets, starts the wallet, and fills it. */
-    void open(final ChaosExchange exchange) {
+    void open(final ChaosExchange exchange) throws IOException {
         owner = chain.account(0);
         ASSETS.forEach(asset -> operator.post("/api/v1/admin/assets", Map.of("symbol", asset, "decimals", 8)).ok());
-        try {
-            token = chain.createToken(owner);
-            exchange.startWallet(CHAINS.formatted(chain.url(), TERMS, token, TERMS));
-        } catch (final IOException ex) {
-            throw new UncheckedIOException(ex);
-        }
+        token = chain.createToken(owner);
+        exchange.startWallet(CHAINS.formatted(chain.url(), TERMS, token, TERMS));
         Await.until("the first statements of the wallet", PATIENCE, () -> ailment(0).isEmpty());
         final String hot = operator.get("/api/v1/admin/networks/CHAIN/addresses").ok().json().at("/0/address").asText();
         ASSETS.forEach(asset -> chain.send(owner, contract(asset), hot, HOT_COINS));

@@ -3,6 +3,7 @@ package io.bourse.system;
 import io.bourse.client.rest.RestClient;
 import io.bourse.config.Durability;
 import io.bourse.config.ProfileOption;
+import io.bourse.deploy.config.DataFolder;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -14,7 +15,6 @@ import picocli.CommandLine.Spec;
 
 import java.io.IOException;
 import java.io.PrintStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -126,7 +126,8 @@ final class ChaosCommand implements Callable<Integer> {
         final long drawn = seed == null ? System.currentTimeMillis() : seed;
         final Path folder = (data == null ? Path.of(System.getProperty("bourse.root", "."), "system-tests", "target", "chaos",
             "seed-" + drawn) : data).toAbsolutePath().normalize();
-        renew(folder);
+        DataFolder.deleteTree(folder);
+        Files.createDirectories(folder);
         if (procedures != null) {
             return recover(drawn, folder, progress);
         }
@@ -220,21 +221,6 @@ final class ChaosCommand implements Callable<Integer> {
                 " --durability " + durability + " --leader-timeout " + leaderTimeoutMs +
                 (anvil == null ? "" : " --anvil " + anvil) + (hasPerpetual ? " --perpetual" : "") +
                 (kinds.isEmpty() ? "" : " --kinds " + String.join(",", kinds)));
-        }
-    }
-
-    private static void renew(final Path folder) {
-        try {
-            if (Files.exists(folder)) {
-                try (Stream<Path> all = Files.walk(folder)) {
-                    for (final Path path : all.sorted(java.util.Comparator.reverseOrder()).toList()) {
-                        Files.delete(path);
-                    }
-                }
-            }
-            Files.createDirectories(folder);
-        } catch (final IOException ex) {
-            throw new UncheckedIOException(ex);
         }
     }
 }

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import io.bourse.client.rest.RestClient;
 import io.bourse.client.rest.RestClient.Answer;
 
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -220,7 +219,7 @@ final class ChaosCustomers implements Runnable, AutoCloseable {
     private void replaceKey(final Customer it) {
         final RestClient old = it.key;
         it.key = newKey(it);
-        urls.forEach(each -> attempt(at -> old.at(at).get(BALANCES), each));
+        urls.forEach(each -> Trader.answerOf(() -> old.at(each).get(BALANCES)));
         ofSession(it, session -> session.delete("/api/v1/keys/" + old.apiKey()), 200, 404);
         revoked.add(old);
     }
@@ -260,30 +259,19 @@ final class ChaosCustomers implements Runnable, AutoCloseable {
 
     /** Repeats a request at any gateway until its outcome is known. Without statuses it must succeed. */
     private Answer answer(final Function<String, Answer> request, final Integer... statuses) {
-        final Answer[] last = new Answer[1];
-        Await.until("an answer to a customer", PATIENCE, () -> {
+        final Answer last = Await.value("an answer to a customer", PATIENCE, () -> {
             url = urls.get(random.nextInt(urls.size()));
-            last[0] = attempt(request, url);
+            final Answer answer = Trader.answerOf(() -> request.apply(url));
             // A request can grow too old at a gateway that is paused.
-            if (last[0] == null || last[0].status() == 503 || last[0].status() == 429 ||
-                last[0].text("code").equals("BAD_TIMESTAMP")) {
+            if (answer.status() == 0 || answer.isBusy() || answer.text("code").equals("BAD_TIMESTAMP")) {
                 Await.pause(PAUSE_NS);
-                return false;
+                return null;
             }
-            return true;
+            return answer;
         });
-        if (!(statuses.length == 0 ? last[0].isOk() : Set.of(statuses).contains(last[0].status()))) {
-            throw new IllegalStateException("unexpected answer of " + url + ": " + last[0]);
+        if (!(statuses.length == 0 ? last.isOk() : Set.of(statuses).contains(last.status()))) {
+            throw new IllegalStateException("unexpected answer of " + url + ": " + last);
         }
-        return last[0];
-    }
-
-    /** Null if the gateway does not answer. */
-    private static Answer attempt(final Function<String, Answer> request, final String url) {
-        try {
-            return request.apply(url);
-        } catch (final UncheckedIOException noAnswer) {
-            return null;
-        }
+        return last;
     }
 }

@@ -20,7 +20,6 @@ import io.bourse.persistence.Persistence;
 import io.bourse.wallet.WalletFolder;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -141,7 +140,7 @@ final class ChaosExchange implements AutoCloseable {
     }
 
     /** Starts all processes and waits until all gateways serve requests. */
-    void start() {
+    void start() throws IOException {
         ADDRESSES.forEach(line -> network.add(line.substring(0, 2), line.substring(3)));
         makeFolders();
         define();
@@ -161,28 +160,21 @@ final class ChaosExchange implements AutoCloseable {
     }
 
     /** Creates the markets and the operator. The clients of the result use the first gateway. */
-    DemoSetup setUp() {
-        try {
-            final DemoCredentials credentials = DemoCredentials.open(folder.resolve("demo-credentials.json"));
-            try (ClusterOperator members = ClusterOperator.connect(
-                new ClusterEndpoints(MEMBERS.stream().map(network::address).toList(), CLUSTER_PORT_BASE),
-                ClusterKey.readOrCreate(secrets.clusterKeyFile()).principal("admin-1"))) {
-                final Users users = new Users(Registry.of(members), secrets.masterKeyFile(), Duration.ZERO);
-                credentials.put(DemoSetup.OPERATOR,
-                    OperatorAccount.credential(OperatorAccount.newKey(users, Users.KeyTerms.ALL)));
-                custodian = OperatorAccount.newKey(users, OperatorAccount.CUSTODIAN);
-                credentials.put(DemoSetup.FEEDER,
-                    OperatorAccount.credential(OperatorAccount.newKey(users, OperatorAccount.FEEDER)));
-            }
-            final DemoSetup setup = new DemoSetup(RestClient.anonymous(gatewayUrl("g1")), credentials);
-            setup.run();
-            return setup;
-        } catch (final IOException ex) {
-            throw new UncheckedIOException(ex);
-        } catch (final InterruptedException ex) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException(ex);
+    DemoSetup setUp() throws IOException, InterruptedException {
+        final DemoCredentials credentials = DemoCredentials.open(folder.resolve("demo-credentials.json"));
+        try (ClusterOperator members = ClusterOperator.connect(
+            new ClusterEndpoints(MEMBERS.stream().map(network::address).toList(), CLUSTER_PORT_BASE),
+            ClusterKey.readOrCreate(secrets.clusterKeyFile()).principal("admin-1"))) {
+            final Users users = new Users(Registry.of(members), secrets.masterKeyFile(), Duration.ZERO);
+            credentials.put(DemoSetup.OPERATOR,
+                OperatorAccount.credential(OperatorAccount.newKey(users, Users.KeyTerms.ALL)));
+            custodian = OperatorAccount.newKey(users, OperatorAccount.CUSTODIAN);
+            credentials.put(DemoSetup.FEEDER,
+                OperatorAccount.credential(OperatorAccount.newKey(users, OperatorAccount.FEEDER)));
         }
+        final DemoSetup setup = new DemoSetup(RestClient.anonymous(gatewayUrl("g1")), credentials);
+        setup.run();
+        return setup;
     }
 
     /** A client with the key of the custodian, after {@link #setUp}. */
@@ -296,10 +288,7 @@ final class ChaosExchange implements AutoCloseable {
         if (supervisor != null) {
             supervisor.interrupt();
         }
-        processes.values().forEach(process -> {
-            process.hold(true);
-            process.kill();
-        });
+        processes.values().forEach(ChaosProcess::holdDown);
     }
 
     /** The disk of a member, PostgreSQL or the wallet; null for other hosts. */
@@ -319,19 +308,15 @@ final class ChaosExchange implements AutoCloseable {
         }
     }
 
-    private void makeFolders() {
-        try {
-            for (final String name : List.of("log", "conf", "secrets", "redis")) {
-                Files.createDirectories(folder.resolve(name));
-            }
-            if (canLosePower) {
-                ChaosDisk.inMemory(folder.resolve("images"), IMAGES);
-            }
-            for (final String member : MEMBERS) {
-                addDisk(member, memberFolder(member), member.equals("m1") ? "xfs" : "ext4", MEMBER_DISK);
-            }
-        } catch (final IOException ex) {
-            throw new UncheckedIOException(ex);
+    private void makeFolders() throws IOException {
+        for (final String name : List.of("log", "conf", "secrets", "redis")) {
+            Files.createDirectories(folder.resolve(name));
+        }
+        if (canLosePower) {
+            ChaosDisk.inMemory(folder.resolve("images"), IMAGES);
+        }
+        for (final String member : MEMBERS) {
+            addDisk(member, memberFolder(member), member.equals("m1") ? "xfs" : "ext4", MEMBER_DISK);
         }
         initialisePostgres();
     }
@@ -342,20 +327,16 @@ final class ChaosExchange implements AutoCloseable {
             ChaosDisk.inMemory(mountPoint, size));
     }
 
-    private void initialisePostgres() {
+    private void initialisePostgres() throws IOException {
         final Path data = folder.resolve("postgres");
         addDisk(POSTGRES, data, "ext4", POSTGRES_DISK);
         Shell.run("unshare", "-U", binaries.postgres().resolve("bin/initdb").toString(), "-D", data.toString(),
             "--username=" + USER, "--pwfile=" + secrets.postgresPasswordFile(), "--auth=scram-sha-256", "--encoding=UTF8",
             "--locale=C");
-        try {
-            Files.writeString(data.resolve("pg_hba.conf"), "host all all 198.18.0.0/15 scram-sha-256\n");
-        } catch (final IOException ex) {
-            throw new UncheckedIOException(ex);
-        }
+        Files.writeString(data.resolve("pg_hba.conf"), "host all all 198.18.0.0/15 scram-sha-256\n");
     }
 
-    private void define() {
+    private void define() throws IOException {
         define(POSTGRES, List.of("unshare", "-U", binaries.postgres().resolve("bin/postgres").toString(), "-D",
             folder.resolve("postgres").toString(), "-p", Integer.toString(POSTGRES_PORT), "-c",
             "listen_addresses=" + network.address(POSTGRES), "-c", "unix_socket_directories=", "-c", "max_connections=60",
@@ -385,16 +366,12 @@ final class ChaosExchange implements AutoCloseable {
             principalKey("persist-1"));
     }
 
-    private void java(final String host, final String mainClass, final String... options) {
+    private void java(final String host, final String mainClass, final String... options) throws IOException {
         final List<String> lines = new ArrayList<>(List.of(options));
         lines.add("--cluster-hosts=" + String.join(",", MEMBERS.stream().map(network::address).toList()));
         lines.add("--cluster-port-base=" + CLUSTER_PORT_BASE);
         final Path file = folder.resolve("conf").resolve(host + ".conf");
-        try {
-            Files.write(file, lines);
-        } catch (final IOException ex) {
-            throw new UncheckedIOException(ex);
-        }
+        Files.write(file, lines);
         final String classPath = System.getProperty("java.class.path");
         final List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
         // Hosts use the AOT cache and the compilers of this process.

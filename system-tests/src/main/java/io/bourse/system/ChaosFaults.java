@@ -13,12 +13,10 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /** Injects faults into the exchange and heals them. Dead processes are restarted by the supervisor. */
 final class ChaosFaults {
@@ -33,6 +31,7 @@ final class ChaosFaults {
     private static final List<Long> LONG_PAUSES_MS = List.of(2_000L, 7_000L, 12_000L, 33_000L);
     private static final String FAKETIME = "/usr/lib/x86_64-linux-gnu/faketime/libfaketime.so.1";
     private static final String FAULTY_IO = "/usr/lib/fiu/fiu_run_preload.so /usr/lib/fiu/fiu_posix_preload.so";
+    private static final String KILLED = " (SIGKILL)";
     private static final String EVENTS = "bourse-events";
     private static final String RAFT_LOG = "alias=log";
 
@@ -185,14 +184,14 @@ final class ChaosFaults {
 
     private Injected kill(final String host) {
         exchange.process(host).kill();
-        return new Injected(host + killed(), 0, NOTHING);
+        return new Injected(host + KILLED, 0, NOTHING);
     }
 
     private Injected killAll(final List<String> hosts) {
         hosts.forEach(host -> exchange.process(host).hold(true));
         hosts.parallelStream().forEach(host -> exchange.process(host).kill());
         hosts.forEach(host -> exchange.process(host).hold(false));
-        return new Injected(String.join(" ", hosts) + killed(), 0, NOTHING);
+        return new Injected(String.join(" ", hosts) + KILLED, 0, NOTHING);
     }
 
     /** Cuts the power of all members, and in half of the cases of all other hosts at the same time. */
@@ -211,10 +210,6 @@ final class ChaosFaults {
 
     private List<String> everything() {
         return exchange.all().stream().map(ChaosProcess::name).toList();
-    }
-
-    private static String killed() {
-        return " (SIGKILL)";
     }
 
     private Injected pause(final String host, final List<Long> pausesMs) {
@@ -240,13 +235,7 @@ final class ChaosFaults {
             Shell.run("fiu-ctrl", "-f", exchange.folder().resolve("fiu").toString(), "-c",
                 "enable name=" + point + ",failinfo=5", pid);
         }
-        return new Injected("writes of " + member + " fail with EIO", 4_000, () -> {
-            process.hold(true);
-            process.kill();
-            process.environment("LD_PRELOAD", "");
-            process.environment("FIU_CTRL_FIFO", "");
-            process.hold(false);
-        });
+        return new Injected("writes of " + member + " fail with EIO", 4_000, () -> whileDown(member, process::clearEnvironment));
     }
 
     private Injected tearTail(final String member) {
@@ -261,25 +250,23 @@ final class ChaosFaults {
     /** The member must refuse to start. An operator then starts it with an empty disk. */
     private Injected flipByte(final String member) {
         final ChaosProcess process = exchange.process(member);
-        final String[] place = new String[1];
-        whileDown(member, () -> {
-            final RecordingFiles files = new RecordingFiles(exchange.memberFolder(member));
-            place[0] = files.flipBit(files.newest(random.nextBoolean() ? RAFT_LOG : EVENTS));
-            process.start();
-        }, false);
+        process.holdDown();
+        final RecordingFiles files = new RecordingFiles(exchange.memberFolder(member));
+        final String place = files.flipBit(files.newest(random.nextBoolean() ? RAFT_LOG : EVENTS));
+        process.start();
         boolean isRefused = false;
         for (int i = 0; i < 200 && !isRefused; i++) {
             sleep(100);
             isRefused = !process.isAlive();
         }
         if (!isRefused) {
-            violations.add("one bit of " + member + " was flipped while it was down (" + place[0] +
+            violations.add("one bit of " + member + " was flipped while it was down (" + place +
                 "), but it started");
             process.kill();
         }
         empty(member);
         process.hold(false);
-        return new Injected(member + " " + place[0] + ", " + (isRefused ? "refused" : "NOT NOTICED") + ", then started empty",
+        return new Injected(member + " " + place + ", " + (isRefused ? "refused" : "NOT NOTICED") + ", then started empty",
             0, NOTHING);
     }
 
@@ -302,18 +289,13 @@ final class ChaosFaults {
             Await.until(member + " to take part", PATIENCE, () -> exchange.ailment().isEmpty());
             final String leader = leader();
             exchange.process(leader).kill();
-            text += ", then the leader " + leader + killed();
+            text += ", then the leader " + leader + KILLED;
         }
         return new Injected(text, 6_000, () -> {
-            process.hold(true);
-            process.kill();
+            whileDown(member, process::clearEnvironment);
             if (seconds > 0) {
                 clockAheadUntilNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
             }
-            process.environment("LD_PRELOAD", "");
-            process.environment("FAKETIME", "");
-            process.environment("FAKETIME_DONT_FAKE_MONOTONIC", "");
-            process.hold(false);
         });
     }
 
@@ -325,7 +307,7 @@ final class ChaosFaults {
         final int delayMs = random.nextInt(120);
         sleep(delayMs);
         exchange.process(victim).kill();
-        return new Injected(victim + killed() + " " + delayMs + " ms after a snapshot was asked for", 0, NOTHING);
+        return new Injected(victim + KILLED + " " + delayMs + " ms after a snapshot was asked for", 0, NOTHING);
     }
 
     /** Kills a member after a snapshot, so that it recovers from the snapshot instead of the whole log. */
@@ -333,7 +315,7 @@ final class ChaosFaults {
         Await.until("a snapshot", PATIENCE, () -> ClusterNode.snapshot(exchange.memberFolder(leader())));
         final String victim = random.nextBoolean() ? leader() : follower();
         exchange.process(victim).kill();
-        return new Injected(victim + killed() + " after a snapshot of all members", 0, NOTHING);
+        return new Injected(victim + KILLED + " after a snapshot of all members", 0, NOTHING);
     }
 
     /** Kills persistence in the middle of a transaction, which a table lock keeps open. */
@@ -350,7 +332,7 @@ final class ChaosFaults {
         } catch (final SQLException ex) {
             throw new IllegalStateException(ex);
         }
-        return new Injected(ChaosExchange.PERSISTENCE + killed() + " while its transaction waited for a lock", 0, NOTHING);
+        return new Injected(ChaosExchange.PERSISTENCE + KILLED + " while its transaction waited for a lock", 0, NOTHING);
     }
 
     private Injected flushRedis() {
@@ -366,20 +348,14 @@ final class ChaosFaults {
     }
 
     private void whileDown(final String member, final Runnable damage) {
-        whileDown(member, damage, true);
-    }
-
-    private void whileDown(final String member, final Runnable damage, final boolean isReleased) {
         final ChaosProcess process = exchange.process(member);
-        process.hold(true);
-        process.kill();
+        process.holdDown();
         damage.run();
-        process.hold(!isReleased);
+        process.hold(false);
     }
 
     private static void restart(final ChaosProcess process, final String... variables) {
-        process.hold(true);
-        process.kill();
+        process.holdDown();
         for (int i = 0; i < variables.length; i += 2) {
             process.environment(variables[i], variables[i + 1]);
         }
@@ -388,24 +364,11 @@ final class ChaosFaults {
     }
 
     private void empty(final String member) {
-        try (Stream<Path> all = Files.walk(exchange.memberFolder(member))) {
-            for (final Path path : all.sorted(Comparator.reverseOrder()).toList()) {
-                if (!path.equals(exchange.memberFolder(member))) {
-                    Files.delete(path);
-                }
-            }
-        } catch (final IOException ex) {
-            throw new UncheckedIOException(ex);
-        }
+        Shell.run("find", exchange.memberFolder(member).toString(), "-mindepth", "1", "-delete");
     }
 
     private String leader() {
-        final String[] leader = new String[1];
-        Await.until("a leader", PATIENCE, () -> {
-            leader[0] = exchange.leader().orElse(null);
-            return leader[0] != null;
-        });
-        return leader[0];
+        return Await.value("a leader", PATIENCE, () -> exchange.leader().orElse(null));
     }
 
     private String follower() {

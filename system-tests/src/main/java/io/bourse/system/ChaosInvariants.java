@@ -56,7 +56,7 @@ final class ChaosInvariants {
      */
     List<String> quick() {
         final List<String> violations = new ArrayList<>();
-        traders.forEach(trader -> violations.addAll(trader.complaints()));
+        traders.forEach(trader -> violations.addAll(trader.complaints));
         watches.forEach(watch -> violations.addAll(watch.violations()));
         final JsonNode state = answered("/api/v1/admin/state");
         if (state.path("event_sequence").asLong() < newestEventSequence ||
@@ -79,14 +79,14 @@ final class ChaosInvariants {
 
     /** Reads the data of all traders. The exchange must have no pending requests and faults. */
     Observed observe() {
-        return new ExchangeObserver(operator, exchange.database()).observe(traders.stream().map(ChaosTrader::client).toList());
+        return new ExchangeObserver(operator, exchange.database()).observe(traders.stream().map(trader -> trader.user).toList());
     }
 
     /** Compares the answers that the traders got with the engine and with PostgreSQL. */
     List<String> atRest(final Observed observed) {
         final List<String> violations = new ArrayList<>();
         final List<Attempt> orders = traders.stream().flatMap(trader -> trader.orders().stream()).toList();
-        final List<Attempt> cancels = traders.stream().flatMap(trader -> trader.cancels().stream()).toList();
+        final List<Attempt> cancels = traders.stream().flatMap(trader -> trader.cancels.stream()).toList();
         violations.addAll(ExchangeChecker.violations(observed, orders, cancels));
         traders.forEach(trader -> violations.addAll(trader.differences(observed.trades())));
         violations.addAll(disorder(orders));
@@ -198,14 +198,11 @@ final class ChaosInvariants {
             final String leader = exchange.leader().orElseThrow();
             return ClusterNode.snapshot(exchange.memberFolder(leader));
         });
-        final long[] position = new long[1];
-        Await.until("the same newest snapshot at all members", PATIENCE, () -> {
+        return Await.value("the same newest snapshot at all members", PATIENCE, () -> {
             final List<Long> positions =
                 ChaosExchange.MEMBERS.stream().map(member -> newestSnapshot(member).logPosition).distinct().toList();
-            position[0] = positions.getFirst();
-            return positions.size() == 1;
+            return positions.size() == 1 ? positions.getFirst() : null;
         });
-        return position[0];
     }
 
     /**
@@ -254,12 +251,7 @@ final class ChaosInvariants {
     }
 
     private JsonNode answered(final String path) {
-        final JsonNode[] body = new JsonNode[1];
-        Await.until("an answer to " + path, PATIENCE, () -> {
-            body[0] = operator.get(path).ok().json();
-            return true;
-        });
-        return body[0];
+        return Await.value("an answer to " + path, PATIENCE, () -> operator.get(path).ok().json());
     }
 
     private static boolean sameTrade(final String told, final String stored) {

@@ -38,13 +38,19 @@ final class ChaosProcess {
         return name;
     }
 
-    /** Sets an environment variable for subsequent starts. An empty value removes it. */
+    /** Sets an environment variable for subsequent starts. */
     synchronized void environment(final String variable, final String value) {
-        if (value.isEmpty()) {
-            environment.remove(variable);
-        } else {
-            environment.put(variable, value);
-        }
+        environment.put(variable, value);
+    }
+
+    synchronized void clearEnvironment() {
+        environment.clear();
+    }
+
+    /** Kills the process, and keeps the supervisor from starting it. */
+    void holdDown() {
+        hold(true);
+        kill();
     }
 
     synchronized void start() {

@@ -1,75 +1,48 @@
 package io.bourse.system;
 
-import java.util.Arrays;
-import java.util.HashMap;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 
 /** Times at which the orders of all traders were sent and acknowledged. */
 final class Progress {
-    /** Several threads record answers, so these are only approximately in chronological order. */
-    private static final long LOOK_BACK_NS = 1_000_000_000L;
+    private final List<Order> orders = new ArrayList<>();
 
-    private long[] sentNs = new long[1024];
-    private long[] answeredNs = new long[1024];
-    private long[] accountIds = new long[1024];
-    private int count;
+    private record Order(long accountId, long sentNs, long answeredNs) {
+    }
 
-    synchronized void onAcknowledged(final long accountId, final long orderSentNs, final long orderAnsweredNs) {
-        if (count == sentNs.length) {
-            sentNs = Arrays.copyOf(sentNs, 2 * count);
-            answeredNs = Arrays.copyOf(answeredNs, 2 * count);
-            accountIds = Arrays.copyOf(accountIds, 2 * count);
-        }
-        accountIds[count] = accountId;
-        sentNs[count] = orderSentNs;
-        answeredNs[count] = orderAnsweredNs;
-        count++;
+    synchronized void onAcknowledged(final long accountId, final long sentNs, final long answeredNs) {
+        orders.add(new Order(accountId, sentNs, answeredNs));
     }
 
     synchronized long acknowledgements() {
-        return count;
+        return orders.size();
     }
 
     /** Time of the first acknowledgement of an order sent after a moment; the moment itself if there is none yet. */
     synchronized long firstAnswerToOneSentAfter(final long momentNs) {
-        long first = momentNs;
-        for (int i = count - 1; i >= 0; i--) {
-            if (sentNs[i] - momentNs > 0 && (first == momentNs || answeredNs[i] - first < 0)) {
-                first = answeredNs[i];
-            }
-        }
-        return first;
+        return answersNs(it -> it.sentNs > momentNs).min().orElse(momentNs);
     }
 
     /** Time from {@code fromNs} until every trader had an order acknowledged again; 0 if one had none until {@code toNs}. */
     synchronized long lastServedAgainNs(final long fromNs, final long toNs, final int traders) {
-        final Map<Long, Long> first = new HashMap<>();
-        for (int i = count - 1; i >= 0 && answeredNs[i] - fromNs > -LOOK_BACK_NS; i--) {
-            if (answeredNs[i] - fromNs > 0 && answeredNs[i] - toNs <= 0) {
-                first.merge(accountIds[i], answeredNs[i] - fromNs, Math::min);
-            }
-        }
-        return first.size() < traders ? 0 : first.values().stream().mapToLong(Long::longValue).max().orElse(0);
+        final Map<Long, Long> first = orders.stream().filter(it -> it.answeredNs > fromNs && it.answeredNs <= toNs)
+            .collect(Collectors.toMap(Order::accountId, it -> it.answeredNs - fromNs, Math::min));
+        return first.size() < traders ? 0 : Collections.max(first.values());
     }
 
     /** Longest time without an acknowledgement that overlaps the interval. */
     synchronized long longestGapNs(final long fromNs, final long toNs) {
-        long last = Long.MIN_VALUE;
-        final long[] inside = new long[count];
-        int insideCount = 0;
-        for (int i = 0; i < count; i++) {
-            if (answeredNs[i] - fromNs < 0) {
-                last = last == Long.MIN_VALUE ? answeredNs[i] : Math.max(last, answeredNs[i]);
-            } else if (answeredNs[i] - toNs <= 0) {
-                inside[insideCount++] = answeredNs[i];
-            }
-        }
-        Arrays.sort(inside, 0, insideCount);
-        long previous = last == Long.MIN_VALUE ? fromNs : last;
+        long previous = answersNs(it -> it.answeredNs < fromNs).max().orElse(fromNs);
         long longest = 0;
-        for (int i = 0; i < insideCount; i++) {
-            longest = Math.max(longest, inside[i] - previous);
-            previous = inside[i];
+        for (final long answeredNs : answersNs(it -> it.answeredNs >= fromNs && it.answeredNs <= toNs).sorted().toArray()) {
+            longest = Math.max(longest, answeredNs - previous);
+            previous = answeredNs;
         }
         return Math.max(longest, toNs - previous);
     }
@@ -77,22 +50,18 @@ final class Progress {
     /** Number of acknowledgements in each second after the start. */
     synchronized int[] perSecond(final long startNs, final int seconds) {
         final int[] counts = new int[seconds];
-        for (int i = 0; i < count; i++) {
-            final long second = (answeredNs[i] - startNs) / 1_000_000_000L;
-            if (second >= 0 && second < seconds) {
-                counts[(int) second]++;
-            }
-        }
+        answersNs(it -> it.answeredNs >= startNs).map(ns -> TimeUnit.NANOSECONDS.toSeconds(ns - startNs))
+            .filter(second -> second < seconds).forEach(second -> counts[(int) second]++);
         return counts;
     }
 
     /** Quantile of the time from sending to acknowledgement, in ms. */
     synchronized double latencyMs(final double quantile) {
-        final long[] all = new long[count];
-        for (int i = 0; i < count; i++) {
-            all[i] = answeredNs[i] - sentNs[i];
-        }
-        Arrays.sort(all);
-        return count == 0 ? 0 : all[(int) Math.min(count - 1L, (long) (quantile * count))] / 1e6;
+        final long[] all = orders.stream().mapToLong(it -> it.answeredNs - it.sentNs).sorted().toArray();
+        return all.length == 0 ? 0 : all[Math.min(all.length - 1, (int) (quantile * all.length))] / 1e6;
+    }
+
+    private LongStream answersNs(final Predicate<Order> condition) {
+        return orders.stream().filter(condition).mapToLong(Order::answeredNs);
     }
 }

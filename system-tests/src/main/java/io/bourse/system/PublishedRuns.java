@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.client.rest.RestClient;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -30,15 +29,11 @@ final class PublishedRuns {
     }
 
     /** Replaces the report of the same durability and leader timeout, and regenerates the tables. */
-    void publish(final ChaosReport report) {
-        try {
-            Files.createDirectories(folder());
-            final String name = report.durability() + "-" + report.leaderTimeoutMs() + "ms.json";
-            Files.writeString(folder().resolve(name), report.toJson().toPrettyString() + "\n");
-            Files.writeString(document(), renewed());
-        } catch (final IOException ex) {
-            throw new UncheckedIOException(ex);
-        }
+    void publish(final ChaosReport report) throws IOException {
+        Files.createDirectories(folder());
+        final String name = report.durability() + "-" + report.leaderTimeoutMs() + "ms.json";
+        Files.writeString(folder().resolve(name), report.toJson().toPrettyString() + "\n");
+        Files.writeString(document(), renewed());
     }
 
     Path document() {

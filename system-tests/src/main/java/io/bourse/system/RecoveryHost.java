@@ -104,10 +104,7 @@ final class RecoveryHost {
     }
 
     void killAll() {
-        roles.values().forEach(process -> {
-            process.hold(true);
-            process.kill();
-        });
+        roles.values().forEach(ChaosProcess::holdDown);
     }
 
     void supervise() {

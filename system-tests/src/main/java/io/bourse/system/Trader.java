@@ -7,15 +7,12 @@ import io.bourse.system.Attempt.Outcome;
 
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -23,43 +20,28 @@ import java.util.function.Supplier;
  * switches to the next one if a gateway does not answer. It retries only requests for which the exchange guarantees
  * idempotency: orders far from the market, which stay open, with the same client order id.
  */
-final class Trader implements ChaosTrader {
+final class Trader extends ChaosTrader {
     private static final String MARKET = "SOL_USDC";
-    private static final long MIDDLE_TICKS = 10_000;
-    private static final int PRICE_REACH_TICKS = 12;
     private static final int FAR_TICKS = 40;
-    private static final int MAX_LOTS = 2_000;
     private static final int TICK_DECIMALS = 2;
     private static final int LOT_DECIMALS = 3;
     private static final int FAR_ORDERS_MAX = 200;
 
     private final List<RestClient> gateways;
     private final String name;
-    private final long accountId;
-    private final Random random;
-    private final long pauseNs;
-    private final Progress progress;
-    private final List<Attempt> orders = new ArrayList<>();
-    private final List<Attempt> cancels = new ArrayList<>();
-    private final List<Attempt> open = new ArrayList<>();
-    private final List<String> complaints = new CopyOnWriteArrayList<>();
     private final AtomicBoolean isReading = new AtomicBoolean();
     private int gateway;
     private int farCount;
     private int orderCount;
-    private volatile boolean isRunning = true;
     private volatile RuntimeException failure;
 
     /** @param gateways clients of the same user, one per gateway */
     Trader(
         final List<RestClient> gateways, final String name, final long accountId, final long seed, final int requestsPerSecond,
         final Progress progress) {
+        super(gateways.getFirst(), accountId, seed, requestsPerSecond, progress);
         this.gateways = List.copyOf(gateways);
         this.name = name;
-        this.accountId = accountId;
-        this.random = new Random(seed);
-        this.pauseNs = TimeUnit.SECONDS.toNanos(1) / requestsPerSecond;
-        this.progress = progress;
         this.gateway = (int) Math.floorMod(seed, (long) gateways.size());
     }
 
@@ -77,31 +59,11 @@ final class Trader implements ChaosTrader {
     }
 
     @Override
-    public void stop() {
-        isRunning = false;
-    }
-
-    @Override
     public List<Attempt> orders() {
         if (failure != null) {
             throw new IllegalStateException("trader " + name + " failed", failure);
         }
         return orders;
-    }
-
-    @Override
-    public List<Attempt> cancels() {
-        return cancels;
-    }
-
-    @Override
-    public List<String> complaints() {
-        return complaints;
-    }
-
-    @Override
-    public RestClient client() {
-        return gateways.getFirst();
     }
 
     private void step() {
@@ -123,21 +85,13 @@ final class Trader implements ChaosTrader {
 
     private void enterOne() {
         final boolean isBuy = random.nextBoolean();
-        final long reach = random.nextInt(-PRICE_REACH_TICKS, PRICE_REACH_TICKS / 3);
-        final Map<String, Object> order = order(isBuy, MIDDLE_TICKS + (isBuy ? reach : -reach));
+        final Map<String, Object> order = order(isBuy, nextPriceTicks(isBuy));
         if (random.nextInt(5) == 0) {
             order.put("time_in_force", "IOC");
         }
         final long sentNs = System.nanoTime();
         final Answer answer = ask(client -> client.post("/api/v1/order", order));
-        final Attempt attempt = attempt(order, answer, sentNs);
-        orders.add(attempt);
-        if (attempt.outcome() == Outcome.ACKNOWLEDGED) {
-            progress.onAcknowledged(accountId, sentNs, attempt.answeredNs());
-            if (attempt.executedLots() < attempt.quantityLots() && !order.containsKey("time_in_force")) {
-                open.add(attempt);
-            }
-        }
+        onOrder(attempt(order, answer, sentNs), !order.containsKey("time_in_force"));
     }
 
     /** Sends the same order to two gateways at the same time, like an impatient user. One of them must be rejected. */
@@ -169,7 +123,7 @@ final class Trader implements ChaosTrader {
     private Map<String, Object> order(final boolean isBuy, final long priceTicks) {
         return new HashMap<>(Map.of(
             "market", MARKET, "side", isBuy ? "BUY" : "SELL", "price", Scaled.text(priceTicks, TICK_DECIMALS),
-            "quantity", Scaled.text(100 + random.nextInt(MAX_LOTS), LOT_DECIMALS),
+            "quantity", Scaled.text(nextLots(), LOT_DECIMALS),
             "client_order_id", name + "-" + orderCount++));
     }
 
@@ -189,8 +143,7 @@ final class Trader implements ChaosTrader {
         final Attempt order = open.remove(random.nextInt(open.size()));
         final long sentNs = System.nanoTime();
         final Answer answer = ask(client -> client.delete("/api/v1/order?order_id=" + order.orderId()));
-        cancels.add(new Attempt(accountId, order.clientOrderId(), order.isBuy(), order.priceTicks(), order.quantityLots(),
-            outcome(answer), order.orderId(), 0, sentNs, System.nanoTime(), answer.toString()));
+        onCancel(order, outcome(answer), sentNs, answer.toString());
     }
 
     /**
@@ -236,13 +189,9 @@ final class Trader implements ChaosTrader {
         }
     }
 
-    private interface Request {
-        Answer sentBy(RestClient client);
-    }
-
-    private Answer ask(final Request request) {
+    private Answer ask(final Function<RestClient, Answer> request) {
         final RestClient client = gateways.get(gateway);
-        final Answer answer = answerOf(() -> request.sentBy(client));
+        final Answer answer = answerOf(() -> request.apply(client));
         if (answer.status() == 0 || answer.status() == 503) {
             gateway = (gateway + 1) % gateways.size();
         }

@@ -61,13 +61,13 @@ abstract class MarketMakerCases {
         }
         final long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs);
         exchange.awaitReady();
-        final Observed observed = exchange.observer().observe(makers.stream().map(BinaryTrader::client).toList());
+        final Observed observed = exchange.observer().observe(makers.stream().map(trader -> trader.user).toList());
         final List<String> violations = new ArrayList<>(ExchangeChecker.violations(observed,
             makers.stream().flatMap(maker -> maker.orders().stream()).toList(),
-            makers.stream().flatMap(maker -> maker.cancels().stream()).toList()));
+            makers.stream().flatMap(maker -> maker.cancels.stream()).toList()));
         for (final BinaryTrader maker : makers) {
             violations.addAll(maker.differences(observed.trades()));
-            violations.addAll(maker.complaints());
+            violations.addAll(maker.complaints);
         }
         assertEquals(List.of(), violations, "repeat with -Dseed=" + seed);
         assertTrue(observed.trades().size() > tradesBefore);
@@ -102,7 +102,7 @@ abstract class MarketMakerCases {
             for (final String path : List.of("depth", "trades", "tickers", "klines")) {
                 RestClient.anonymous(exchange.url()).get("/api/v1/" + path + "?symbol=" + MARKET).ok();
             }
-            final RestClient.Answer answer = makers.getFirst().client().delete("/api/v1/order?client_order_id=never-entered");
+            final RestClient.Answer answer = makers.getFirst().user.delete("/api/v1/order?client_order_id=never-entered");
             assertTrue(
                 answer.status() == 404 || answer.status() == 503 && !answer.header("Retry-After").isEmpty(), answer::toString);
             awaitQuotes("the kill of the leader");

@@ -65,9 +65,9 @@ final class TradingFloor implements AutoCloseable {
     /** Compares all answers with the engine and with PostgreSQL. Trading must have stopped. */
     Observed check(final String when) {
         final Observed observed =
-            exchange.observer().observe(traders.stream().map(trader -> trader.client().at(exchange.url())).toList());
+            exchange.observer().observe(traders.stream().map(trader -> trader.user.at(exchange.url())).toList());
         final List<Attempt> orders = traders.stream().flatMap(trader -> trader.orders().stream()).toList();
-        final List<Attempt> cancels = traders.stream().flatMap(trader -> trader.cancels().stream()).toList();
+        final List<Attempt> cancels = traders.stream().flatMap(trader -> trader.cancels.stream()).toList();
         final List<String> violations = ExchangeChecker.violations(observed, orders, cancels);
         assertTrue(violations.isEmpty(), () -> violations.size() + " violations " + when + ":\n" +
             String.join("\n", violations.subList(0, Math.min(VIOLATIONS_SHOWN, violations.size()))));
