@@ -8,6 +8,9 @@ import picocli.CommandLine.HelpCommand;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
+import java.lang.management.ManagementFactory;
+import java.util.Objects;
+
 /** The {@code ./bourse bench} commands. Exit codes: 0 success, 1 failure with a message, 2 invalid command line. */
 @Command(
     name = "bench", mixinStandardHelpOptions = true,
@@ -46,5 +49,16 @@ public final class Bench implements Runnable {
             return 1;
         }
         throw failure;
+    }
+
+    static long usedHeapBytes() {
+        long bytes = Long.MAX_VALUE;
+        // The serial collector removes all garbage only in every fourth full collection.
+        for (int i = 0; i < 4; i++) {
+            System.gc();
+            bytes = Math.min(bytes, ManagementFactory.getMemoryPoolMXBeans().stream().map(pool -> pool.getCollectionUsage())
+                .filter(Objects::nonNull).mapToLong(usage -> usage.getUsed()).sum());
+        }
+        return bytes;
     }
 }

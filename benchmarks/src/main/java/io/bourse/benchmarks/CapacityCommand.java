@@ -71,14 +71,14 @@ final class CapacityCommand implements Callable<Integer> {
     }
 
     private double[] takes(final SnapshotRoundTrip trip, final PrintWriter out) {
-        final long before = usedBytes();
+        final long before = Bench.usedHeapBytes();
         final LargeExchange exchange = new LargeExchange(instruments, accounts, orders, endedBetween, !nameless);
         final Engine engine = exchange.engine();
         out.printf("%,d resting orders over %,d instruments, %,d accounts: %,d MiB of heap%n", engine.openOrderCount(),
-            engine.instrumentCount(), engine.accountCount(), (usedBytes() - before) / MEBIBYTE);
-        final long withoutUsers = usedBytes();
+            engine.instrumentCount(), engine.accountCount(), (Bench.usedHeapBytes() - before) / MEBIBYTE);
+        final long withoutUsers = Bench.usedHeapBytes();
         final Accounts withUsers = ManyUsers.of(exchange, users);
-        out.printf("%,d users with a key each: %,d MiB of heap%n", users, (usedBytes() - withoutUsers) / MEBIBYTE);
+        out.printf("%,d users with a key each: %,d MiB of heap%n", users, (Bench.usedHeapBytes() - withoutUsers) / MEBIBYTE);
         final double[] seconds = new double[runs];
         for (int i = 0; i < runs; i++) {
             seconds[i] = trip.take(engine, withUsers) / NANOS_PER_SECOND;
@@ -101,11 +101,5 @@ final class CapacityCommand implements Callable<Integer> {
     private static double median(final double[] values) {
         Arrays.sort(values);
         return values[values.length / 2];
-    }
-
-    private static long usedBytes() {
-        System.gc();
-        final Runtime runtime = Runtime.getRuntime();
-        return runtime.totalMemory() - runtime.freeMemory();
     }
 }

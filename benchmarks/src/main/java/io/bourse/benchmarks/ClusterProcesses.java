@@ -2,10 +2,10 @@ package io.bourse.benchmarks;
 
 import io.bourse.config.ClusterEndpoints;
 import io.bourse.deploy.config.DataFolder;
+import io.bourse.deploy.process.JvmCommand;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -183,14 +183,10 @@ final class ClusterProcesses implements AutoCloseable {
     }
 
     private Process launch(final String name, final String mainClass, final List<String> arguments) {
-        final List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        // The options of jvm.options, copied from this process.
-        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-            .filter(option -> option.matches("--.*|-Dio.netty.*|-XX:.*(Inline|Metaspace).*")).forEach(command::add);
+        final List<String> command = JvmCommand.common();
         command.addAll(jvmOptions);
-        command.addAll(List.of("-XX:+UseSerialGC", "-Xmx3g", "-Dlogback.configurationFile=bourse-role-logback.xml", "-cp",
-            System.getProperty("java.class.path"), mainClass));
+        command.addAll(JvmCommand.member("3g"));
+        command.add(mainClass);
         command.addAll(arguments);
         try {
             return new ProcessBuilder(command).redirectErrorStream(true)

@@ -1,10 +1,9 @@
 package io.bourse.benchmarks;
 
+import io.bourse.deploy.process.JvmCommand;
+
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,10 +36,8 @@ final class JvmStarts {
     }
 
     private static List<Result> run(final List<String> arguments) throws IOException, InterruptedException {
-        final List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), Bench.class.getName()));
+        final List<String> command = JvmCommand.ofThisProcess();
+        command.add(Bench.class.getName());
         command.addAll(arguments);
         // If an option is given twice, the last one counts.
         command.addAll(List.of("--starts", "1", "--raw", "--quiet"));

@@ -42,9 +42,10 @@ final class PerpetualsCommand implements Runnable {
         compare("longest command of 10,000 liquidations, to taking 1,000 makers", PerpetualsCommand::longestOfCrash,
             PerpetualsCommand::takeMakers);
         final PerpetualRig rig = new PerpetualRig(MANY_POSITIONS, 0);
-        final long before = heap();
+        final long before = Bench.usedHeapBytes();
         open(rig, MANY_POSITIONS);
-        System.out.printf(Locale.ROOT, "%,d MB of heap hold %,d positions with their wallets%n", (heap() - before) / 1_000_000,
+        System.out.printf(Locale.ROOT, "%,d MB of heap hold %,d positions with their wallets%n",
+            (Bench.usedHeapBytes() - before) / 1_000_000,
             rig.positionCount());
     }
 
@@ -123,10 +124,5 @@ final class PerpetualsCommand implements Runnable {
         final long begunNs = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
         work.run();
         return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - begunNs;
-    }
-
-    private static long heap() {
-        System.gc();
-        return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
     }
 }

@@ -90,9 +90,8 @@ final class WalletCommand implements Callable<Integer> {
                 followBlocks(few, many);
                 pay(many);
             }
-            System.gc();
             progress.say("heap of exchange and wallets: %d MiB in use, of at most %d".formatted(
-                Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory() >> 20,
+                Bench.usedHeapBytes() >> 20,
                 Runtime.getRuntime().maxMemory() >> 20));
             return 0;
         } catch (final StartupException failure) {

@@ -9,9 +9,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -61,11 +59,11 @@ final class WebSocketCommand implements Callable<Integer> {
     private double measure(final String name, final Function<EventLoops, Broadcast> starter) throws IOException {
         final EventLoops loops = EventLoops.create(EVENT_LOOPS, "bench-http");
         final Broadcast server = starter.apply(loops);
-        final long bytesBefore = usedHeapBytes();
+        final long bytesBefore = Bench.usedHeapBytes();
         try (BroadcastReaders readers = new BroadcastReaders(server, readerCount)) {
             // The subscription is a task that follows the handshake.
             loops.forEach(loop -> loop.submit(() -> loop.submit(() -> { })).syncUninterruptibly().getNow().syncUninterruptibly());
-            final long bytesPerReader = (usedHeapBytes() - bytesBefore) / readerCount;
+            final long bytesPerReader = (Bench.usedHeapBytes() - bytesBefore) / readerCount;
             final double highestRate = readers.highestRate(seconds);
             final Histogram latenciesNs = readers.latencies(rate, seconds);
             print("%-8s %,12.0f %8.1f %8.1f %,7d bytes", name, highestRate,
@@ -74,17 +72,6 @@ final class WebSocketCommand implements Callable<Integer> {
         } finally {
             loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
         }
-    }
-
-    private static long usedHeapBytes() {
-        long bytes = Long.MAX_VALUE;
-        // The serial collector removes all garbage only in every fourth full collection.
-        for (int i = 0; i < 4; i++) {
-            System.gc();
-            bytes = Math.min(bytes, ManagementFactory.getMemoryPoolMXBeans().stream().map(pool -> pool.getCollectionUsage())
-                .filter(Objects::nonNull).mapToLong(usage -> usage.getUsed()).sum());
-        }
-        return bytes;
     }
 
     private void print(final String format, final Object... values) {

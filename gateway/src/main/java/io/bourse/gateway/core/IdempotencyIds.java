@@ -1,11 +1,9 @@
 package io.bourse.gateway.core;
 
 import io.bourse.gateway.request.AccountCode;
+import org.apache.commons.codec.digest.DigestUtils;
 
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.text.Normalizer;
 import java.util.Locale;
 import java.util.UUID;
@@ -37,13 +35,7 @@ public final class IdempotencyIds {
     }
 
     public static UUID of(final String kind, final String owner, final String key) {
-        try {
-            final byte[] digest = MessageDigest.getInstance("SHA-256")
-                .digest((kind + '\n' + owner + '\n' + key).getBytes(StandardCharsets.UTF_8));
-            final ByteBuffer bytes = ByteBuffer.wrap(digest);
-            return new UUID(bytes.getLong(), bytes.getLong());
-        } catch (final NoSuchAlgorithmException ex) {
-            throw new IllegalStateException("this JDK has no SHA-256", ex);
-        }
+        final ByteBuffer bytes = ByteBuffer.wrap(DigestUtils.sha256(kind + '\n' + owner + '\n' + key));
+        return new UUID(bytes.getLong(), bytes.getLong());
     }
 }

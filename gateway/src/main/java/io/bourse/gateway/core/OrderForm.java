@@ -36,8 +36,8 @@ import static io.bourse.gateway.request.OrderField.STOP_PRICE;
 import static io.bourse.gateway.request.OrderField.TRAILING_DELTA;
 
 /**
- * A validated order of a client, in the units of its instrument. Orders from REST and FIX are validated here before they are
- * sent to the engine.
+ * A validated order of a client, in the units of its instrument. The engine checks its terms again. They are checked here too,
+ * because a test order never reaches the engine, and because a cancel and replace must fail before its cancel.
  */
 public record OrderForm(Instrument instrument, Side side, NewOrder order) {
     /** Largest trailing delta, in basis points. */

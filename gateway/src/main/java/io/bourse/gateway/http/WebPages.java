@@ -2,6 +2,7 @@ package io.bourse.gateway.http;
 
 import io.bourse.gateway.core.Brand;
 import io.bourse.gateway.identity.Identity;
+import org.apache.commons.codec.digest.DigestUtils;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -9,7 +10,6 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Collection;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -115,13 +115,9 @@ public final class WebPages {
     }
 
     private static String hash(final Collection<byte[]> contents) {
-        try {
-            final MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            contents.forEach(digest::update);
-            return HexFormat.of().formatHex(digest.digest(), 0, FOLDER_BYTES);
-        } catch (final NoSuchAlgorithmException ex) {
-            throw new IllegalStateException("this JDK has no SHA-256", ex);
-        }
+        final MessageDigest digest = DigestUtils.getSha256Digest();
+        contents.forEach(digest::update);
+        return HexFormat.of().formatHex(digest.digest(), 0, FOLDER_BYTES);
     }
 
     private static byte[] read(final String name) {

@@ -75,7 +75,7 @@ public final class ApiCommands extends SessionCommands {
             }
             final String method = sentMethod.startsWith(VERSION) ? sentMethod.substring(VERSION.length()) : sentMethod;
             execute(method,
-                new SocketRequest(method, fields, login, cancelOnDisconnect, client.address(), client.network()), id);
+                new SocketRequest(method, Form.of(fields), login, cancelOnDisconnect, client.address(), client.network()), id);
         } catch (final RequestError error) {
             reply(id, CompatibleApi.errorAnswer(error), true);
         }
