@@ -174,6 +174,11 @@ final class UpSystemTest {
             Figures.note("./bourse up --no-demo: warm start " + warmMs + " ms");
             ExchangeObserver.assertNothingWasLost(stateBefore, exchange.observer().state());
             assertEquals(balances, user.get("/api/v1/user/balances").ok().json().toString());
+
+            // Nothing trades here, so every cancel must find its order.
+            final String load = exchange.command("load", "run", "--protocol", "fix", "--mix", "rest=60", "--rate", "50",
+                "--market", "BTC_USDC", "--duration", "2", "--warm-up", "0", "--accounts", "2", "--json").ok().output();
+            assertTrue(load.contains("\"accepted\":100"), load);
         }
     }
 

@@ -3,6 +3,7 @@ package io.bourse.tools.load;
 import io.bourse.client.Instrument;
 import io.bourse.client.rest.RestClient;
 import io.bourse.schema.Side;
+import org.agrona.collections.LongHashSet;
 
 import java.io.IOException;
 import java.net.URI;
@@ -28,6 +29,8 @@ final class FixLoadClient extends SocketLoadClient {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyyMMdd-HH:mm:ss.SSS");
 
     private final Account[] accounts;
+    /** The resting orders that sell, because a cancel must name the side. */
+    private final LongHashSet sellIds = new LongHashSet();
     private final Instrument instrument;
     private int logonCount;
     private long timeMs;
@@ -86,7 +89,13 @@ final class FixLoadClient extends SocketLoadClient {
         /** Handles an execution report. The first report about a request is its answer. */
         private void onReport(final String message) {
             switch (field(message, "150")) {
-                case "0" -> answer(message, true, "3".equals(field(message, "59")) ? 0 : Long.parseLong(field(message, "37")));
+                case "0" -> {
+                    final long orderId = "3".equals(field(message, "59")) ? 0 : Long.parseLong(field(message, "37"));
+                    if ("2".equals(field(message, "54"))) {
+                        sellIds.add(orderId);
+                    }
+                    answer(message, true, orderId);
+                }
                 case "4" -> answer(message, true, 0);
                 case "8" -> answer(message, false, 0);
                 default -> {
@@ -121,7 +130,8 @@ final class FixLoadClient extends SocketLoadClient {
                 instrument.quantityText(request.quantityLots) + "|40=2|44=" + instrument.priceText(request.priceTicks) +
                 "|59=" + (request.isImmediate ? 3 : 1) + "|");
         } else {
-            account.send('F', head + "54=1|38=1|41=-|37=" + request.orderId + "|");
+            final boolean isSell = sellIds.remove(request.orderId);
+            account.send('F', head + "54=" + (isSell ? 2 : 1) + "|38=1|41=-|37=" + request.orderId + "|");
         }
         return true;
     }
