@@ -141,7 +141,10 @@ public sealed interface Row extends Message {
         }
     }
 
-    /** The listen keys that an API key has created on a day have been extended. PostgreSQL has no copy of this row. */
+    /**
+     * The listen keys that an API key has created on a day have been extended. A negated day includes all later ones. PostgreSQL
+     * has no copy of this row.
+     */
     record Listening(String apiKey, long createdDay, Instant expires) implements Row {
         /** Maximum number of these rows of an API key. */
         public static final int PER_KEY_MAX = 8;

@@ -1,5 +1,6 @@
 package io.bourse.gateway.identity;
 
+import io.bourse.accounts.data.Row;
 import io.bourse.gateway.request.AccessCode;
 import io.bourse.gateway.request.RequestError;
 import io.bourse.gateway.users.Users;
@@ -13,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
+import java.util.stream.LongStream;
 
 /**
  * Names of private streams for published client libraries, which put them into a URL instead of a signature. A listen key
@@ -26,7 +28,6 @@ public final class ListenKeys {
     private static final int DAY_LENGTH = 5;
     private static final int RANDOM_BYTES = 6;
     private static final int TAG_LENGTH = 43;
-    private static final long ANY_DAY = 0;
     private static final Pattern FORM = Pattern.compile("[A-Za-z0-9_-]{22}[0-9]{5}[A-Za-z0-9_-]{51}");
 
     private final SecureRandom random = new SecureRandom();
@@ -78,21 +79,26 @@ public final class ListenKeys {
         }
     }
 
-    /** Extends every listen key of an API key, for a keepalive that names none. */
+    /** Extends the listen keys of an API key that have not expired, for a keepalive that names none. */
     public void extendAll(final String apiKey) {
-        if (!isExtendedTo(today() + 1, apiKey, ANY_DAY)) {
-            users.apiKeys().extendListenKeys(apiKey, ANY_DAY);
+        if (extensions(today() + 1, apiKey).noneMatch(createdDay -> createdDay < 0)) {
+            final long sinceYesterday = -(today() - 1);
+            users.apiKeys().extendListenKeys(apiKey,
+                extensions(today(), apiKey).filter(createdDay -> createdDay < 0).findAny().orElse(sinceYesterday));
         }
     }
 
-    private boolean isExtendedTo(final long day, final String apiKey, final long createdDay) {
-        return TimeUnit.DAYS.toMillis(day) < users.apiKeys().listenKeysEnd(apiKey, createdDay).toEpochMilli();
+    /** The days of creation whose keys are extended to a day. A negative one stands for all days from its absolute value on. */
+    private LongStream extensions(final long day, final String apiKey) {
+        return users.apiKeys().listenExtensions(apiKey).stream()
+            .filter(it -> TimeUnit.DAYS.toMillis(day) < it.expires().toEpochMilli()).mapToLong(Row.Listening::createdDay);
     }
 
     private boolean isValidOn(final long day, final String listenKey) {
         final long createdDay = createdDay(listenKey);
         return day <= createdDay + 1 ||
-            isExtendedTo(day, apiKey(listenKey), createdDay) || isExtendedTo(day, apiKey(listenKey), ANY_DAY);
+
+            extensions(day, apiKey(listenKey)).anyMatch(it -> it < 0 ? createdDay >= -it : createdDay == it);
     }
 
     private static String apiKey(final String listenKey) {

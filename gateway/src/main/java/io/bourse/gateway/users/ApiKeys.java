@@ -13,7 +13,6 @@ import io.bourse.gateway.users.Users.Scope;
 
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
-import java.time.Instant;
 import java.util.Base64;
 import java.util.EnumSet;
 import java.util.List;
@@ -81,10 +80,9 @@ public final class ApiKeys {
         registry.execute(new Command.ExtendListenKeys(apiKey, createdDay));
     }
 
-    /** The time until which those keys have been extended; the epoch if they have not. */
-    public Instant listenKeysEnd(final String apiKey, final long createdDay) {
-        return registry.get(Row.Listening.class, Index.LISTENING.path(apiKey, createdDay))
-            .map(Row.Listening::expires).orElse(Instant.EPOCH);
+    /** What {@link #extendListenKeys} has stored for an API key. */
+    public List<Row.Listening> listenExtensions(final String apiKey) {
+        return registry.list(Row.Listening.class, Index.LISTENING.path(apiKey));
     }
 
     /** Ends the listen keys of an API key. */

@@ -97,6 +97,17 @@ class UsersTest {
         assertThrows(RequestError.class, () -> listenKeys.verify(forgotten, users.apiKeys()::key));
         bench.pass(day);
         assertThrows(RequestError.class, () -> listenKeys.verify(kept, users.apiKeys()::key));
+
+        final String ofFutures = listenKeys.create(key);
+        for (int i = 0; i < 5; i++) {
+            bench.pass(day);
+            listenKeys.extendAll(key.apiKey());
+            assertEquals(key.apiKey(), listenKeys.verify(ofFutures, users.apiKeys()::key).apiKey());
+            assertThrows(RequestError.class, () -> listenKeys.verify(kept, users.apiKeys()::key));
+        }
+        bench.pass(day.multipliedBy(2));
+        listenKeys.extendAll(key.apiKey());
+        assertThrows(RequestError.class, () -> listenKeys.verify(ofFutures, users.apiKeys()::key));
     }
 
     @Test
