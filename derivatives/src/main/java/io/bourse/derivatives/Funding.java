@@ -69,10 +69,13 @@ final class Funding {
         final long weight = sampleCount * (sampleCount + 1) / 2;
         final long sum = Math.clamp(INTEREST * weight, weightedSum - INTEREST_CLAMP * weight,
             weightedSum + INTEREST_CLAMP * weight);
-        final long cap = (long) CAP_PER_PPM * terms.bracket(0).maintenancePpm();
         final long size = Wide.floor(Math.abs(sum), terms.get(Term.FUNDING_HOURS),
             STANDARD_HOURS * weight * (PREMIUM_SCALE / RATE_SCALE));
-        return Long.signum(sum) * Math.min(size, cap);
+        return Long.signum(sum) * Math.min(size, rateMax(terms));
+    }
+
+    static long rateMax(final Terms terms) {
+        return (long) CAP_PER_PPM * terms.bracket(0).maintenancePpm();
     }
 
     void sampleIfDue(final Market market, final OrderBook book, final long nowNs) {

@@ -116,13 +116,14 @@ public final class Terms {
     }
 
     /**
-     * Traders can move the mark from one end of its clamp to the other. A position that was safe at the first must not cost the
-     * fund anything at the second.
+     * Traders can move the mark from one end of its clamp to the other, and the funding rate to its cap. A position that was safe
+     * before must not cost the fund anything afterwards.
      */
     private boolean protectsFund() {
         final long clamp = get(Term.MARK_CLAMP_BASIS_POINTS);
-        return (Wide.BASIS_POINTS - clamp) * (Wide.PPM + brackets[0].maintenancePpm) * Wide.BASIS_POINTS >=
-            (Wide.BASIS_POINTS + clamp) * (Wide.BASIS_POINTS + get(Term.FUND_SALE_BASIS_POINTS)) * Wide.PPM;
+        final long covered = (Wide.PPM + brackets[0].maintenancePpm) * (Funding.RATE_SCALE / Wide.PPM);
+        final long sale = (Wide.BASIS_POINTS + get(Term.FUND_SALE_BASIS_POINTS)) * (Funding.RATE_SCALE / Wide.BASIS_POINTS);
+        return (Wide.BASIS_POINTS - clamp) * covered >= (Wide.BASIS_POINTS + clamp) * (sale + Funding.rateMax(this));
     }
 
     private boolean isValidBracket(final int index) {

@@ -29,8 +29,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class IncidentsTest {
     private static final long RICH = 8;
     private static final Bracket[] BRACKETS = {new Bracket(0, 20, 20_000), new Bracket(100_000, 5, 100_000)};
-    private static final Terms TERMS = Desk.terms(Map.of(Term.MARK_CLAMP_BASIS_POINTS, 80L, Term.OPEN_INTEREST_MAX_LOTS, 500L,
-        Term.FUND_MAX_LOTS, 100L, Term.FUND_SALE_BASIS_POINTS, 30L, Term.RESUME_MS, 2_000L), BRACKETS);
+    private static final Terms TERMS = Desk.terms(Map.of(Term.MARK_CLAMP_BASIS_POINTS, 10L, Term.OPEN_INTEREST_MAX_LOTS, 500L,
+        Term.FUND_MAX_LOTS, 100L, Term.FUND_SALE_BASIS_POINTS, 29L, Term.RESUME_MS, 2_000L), BRACKETS);
 
     private final Desk desk = new Desk();
 
@@ -113,7 +113,7 @@ class IncidentsTest {
             desk.index(1_000);
         }
 
-        assertEquals(1_008, desk.market(1).markTicks());
+        assertEquals(1_001, desk.market(1).markTicks());
     }
 
     @Test
@@ -137,12 +137,12 @@ class IncidentsTest {
     void shouldCostTheFundNothingIfTheMarkIsSwungAgainstAPositionWithoutSurplus() {
         ok(desk.transfer(2, 100_000));
         pushMark(1_100);
-        desk.trade(1, RICH, 1, 96, 1_008);
-        ok(desk.order(1, 1, -6, 478));
-        ok(desk.order(RICH, 1, 6, 478));
-        assertEquals(5, desk.wallet(1).equity() - desk.position(1, 1).needs().maintenance());
+        desk.trade(1, RICH, 1, 96, 1_001);
+        ok(desk.order(1, 1, -6, 469));
+        ok(desk.order(RICH, 1, 6, 469));
+        assertEquals(6, desk.wallet(1).equity() - desk.position(1, 1).needs().maintenance());
         pushMark(100);
-        ok(desk.order(RICH, 1, 90, 990));
+        ok(desk.order(RICH, 1, 90, 997));
         for (int second = 0; second < 8; second++) {
             desk.index(1_000);
         }
@@ -150,7 +150,41 @@ class IncidentsTest {
         assertEquals(List.of(0L, 0L), List.of(desk.lots(1, 1), desk.market(1).fund().lots()));
         assertTrue(desk.market(1).fund().balance() >= 10_000);
         assertEquals(RejectReason.MARK_CLAMP_TOO_WIDE,
-            desk.list(desk.definition(), Desk.terms(Map.of(Term.MARK_CLAMP_BASIS_POINTS, 100L), BRACKETS)));
+            desk.list(desk.definition(), Desk.terms(Map.of(Term.MARK_CLAMP_BASIS_POINTS, 25L), BRACKETS)));
+    }
+
+    /** The pair holds the premium high until a funding round, and then swings the mark against the position that has paid. */
+    @Test
+    void shouldCostTheFundNothingIfFundingIsManipulatedToo() {
+        ok(desk.transfer(2, 1_000_000));
+        desk.pass(desk.market(1).rates().nextRoundNs() - desk.engine.timestampNs() - 30 * Desk.SECOND);
+        for (int second = 0; second < 3; second++) {
+            desk.index(1_000);
+        }
+        pushMark(2_000);
+        long markTicks = desk.market(1).markTicks();
+        desk.trade(1, RICH, 1, 96, markTicks);
+        final long lossPerLot = (5_000 - Math.ceilDiv(90 * markTicks, 50)) / 6;
+        ok(desk.order(1, 1, -6, markTicks - lossPerLot));
+        ok(desk.order(RICH, 1, 6, markTicks - lossPerLot));
+        pushMark(2_000);
+        for (int second = 0; second < 8; second++) {
+            desk.index(1_000);
+        }
+        assertEquals(1_500_000, desk.market(1).rates().lastRate());
+        assertEquals(90, desk.market(1).fund().lots());
+
+        for (int round = 0; round < 4; round++) {
+            pushMark(100);
+        }
+        markTicks = desk.market(1).markTicks();
+        ok(desk.order(RICH, 1, 90, markTicks - markTicks * TERMS.get(Term.FUND_SALE_BASIS_POINTS) / 10_000));
+        for (int second = 0; second < 8; second++) {
+            desk.index(1_000);
+        }
+
+        assertEquals(0, desk.market(1).fund().lots());
+        assertTrue(desk.market(1).fund().balance() >= 10_000, () -> "the fund has " + desk.market(1).fund());
     }
 
     private void pushMark(final long priceTicks) {
@@ -271,6 +305,6 @@ class IncidentsTest {
         desk.trade(1, RICH, 1, 100, 1_000);
         desk.index(972);
         desk.restart();
-        assertEquals(6142489426732732303L, desk.engine.stateHash());
+        assertEquals(8470968316873445332L, desk.engine.stateHash());
     }
 }

@@ -59,7 +59,8 @@ final class RandomFlow {
         final Map<Term, Long> values = new EnumMap<>(Term.class);
         values.put(Term.NOTIONAL_MAX, 10 * floor);
         values.put(Term.OPEN_INTEREST_MAX_LOTS, pick(60, 1_024, 1_024) * lotScale);
-        values.put(Term.MARK_CLAMP_BASIS_POINTS, maintenancePpm / 320);
+        final long saleBasisPoints = pick(0, maintenancePpm / 900);
+        values.put(Term.MARK_CLAMP_BASIS_POINTS, (maintenancePpm / 430 - saleBasisPoints) / 2);
         values.put(Term.SOURCES_MIN, pick(1, 2));
         values.put(Term.RESUME_MS, pick(0, 0, 2_000));
         values.put(Term.FUNDING_HOURS, unit);
@@ -68,7 +69,7 @@ final class RandomFlow {
         values.put(Term.FUND_MAX_LOTS, pick(0, 20, 500) * lotScale);
         values.put(Term.FUND_SALE_MAX_LOTS, 10 * lotScale);
         values.put(Term.FUND_SALE_ALL_LOTS, 3 * lotScale);
-        values.put(Term.FUND_SALE_BASIS_POINTS, pick(0, maintenancePpm / 320));
+        values.put(Term.FUND_SALE_BASIS_POINTS, saleBasisPoints);
         return Desk.terms(values, new Terms.Bracket(0, 25, (int) maintenancePpm), new Terms.Bracket(floor, 20, 45_000),
             new Terms.Bracket(3 * floor, 1, (int) pick(100_000, 500_000)));
     }

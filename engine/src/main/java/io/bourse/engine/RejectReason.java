@@ -151,7 +151,10 @@ public enum RejectReason {
      * Brackets must start at 0 with rising floors and rates, falling leverage, whole deductions, and rates below 1 / leverage.
      */
     INVALID_BRACKETS(89),
-    /** Twice the clamp of the mark price, plus the distance of the fund's sales, must stay below the first maintenance rate. */
+    /**
+     * Twice the clamp of the mark price, plus the distance of the fund's sales, must stay below a quarter of the first
+     * maintenance rate.
+     */
     MARK_CLAMP_TOO_WIDE(90);
 
     private static final RejectReason[] BY_CODE = new RejectReason[91];

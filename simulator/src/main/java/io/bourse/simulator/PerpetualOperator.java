@@ -45,7 +45,9 @@ final class PerpetualOperator {
                 case MIN_SOURCES, FUNDING_HOURS -> 1L;
                 case RESUME_MS, LIQUIDATION_FEE_PPM -> 2_000L;
                 case IMPACT_NOTIONAL, FUND_SALE_PPM -> 200_000L;
-                case MARK_CLAMP_BPS, FUND_SALE_BPS, FUND_MAX_QUANTITY, FUND_SALE_MAX_QUANTITY, FUND_SALE_ALL_QUANTITY -> 30L;
+                case MARK_CLAMP_BPS -> 11L;
+                case FUND_SALE_BPS -> 0L;
+                case FUND_MAX_QUANTITY, FUND_SALE_MAX_QUANTITY, FUND_SALE_ALL_QUANTITY -> 30L;
             });
         }
         RequestErrors.awaitOk(requests.perpetuals().list(definition, new PerpetualTerms(values, List.of(1),

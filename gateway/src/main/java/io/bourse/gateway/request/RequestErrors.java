@@ -196,7 +196,7 @@ public final class RequestErrors {
     private static String reasonOfPerpetual(final ResultCode code) {
         return switch (code) {
             case MARK_CLAMP_TOO_WIDE -> "Twice the clamp of the mark price, plus the distance of the fund's sales, must stay " +
-                "below the first maintenance rate.";
+                "below a quarter of the first maintenance rate.";
             case INVALID_ORDER_FLAGS ->
                 "Reduce-only, close-position and a trigger on the mark price need a perpetual and a suitable order type.";
             case NOT_ALLOWED_ON_PERPETUAL -> "A perpetual has no order lists, icebergs or orders by amount, and some rules of " +

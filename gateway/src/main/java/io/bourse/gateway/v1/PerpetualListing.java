@@ -89,7 +89,7 @@ record PerpetualListing(OperatorRequests.InstrumentDefinition definition, Instru
             values.put(term, switch (term) {
                 case MAX_POSITION_NOTIONAL -> notionalMax;
                 case MAX_OPEN_INTEREST -> interestLots;
-                case MARK_CLAMP_BPS -> rateBasisPoints * 3 / 10;
+                case MARK_CLAMP_BPS, FUND_SALE_BPS -> rateBasisPoints / 16;
                 case MIN_SOURCES -> weights.stream().filter(weight -> weight > 0).count() / 2 + 1;
                 case RESUME_MS -> 5_000L;
                 case FUNDING_HOURS -> 8L;
@@ -99,7 +99,6 @@ record PerpetualListing(OperatorRequests.InstrumentDefinition definition, Instru
                 case FUND_SALE_PPM -> PPM / 4L;
                 case FUND_SALE_MAX_QUANTITY -> Math.ceilDiv(interestLots, 500);
                 case FUND_SALE_ALL_QUANTITY -> Math.ceilDiv(interestLots, 5_000);
-                case FUND_SALE_BPS -> rateBasisPoints / 5;
             });
         }
         return new PerpetualTerms(values, weights, brackets);
