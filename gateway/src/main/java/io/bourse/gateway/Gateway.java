@@ -308,7 +308,7 @@ public final class Gateway implements AutoCloseable {
             final EventLoopGroup shared = clusterLoop == null || tls != null ? loops : clusterLoop.group();
             final EventLoopGroup binaryLoops = own.isEmpty() ? shared : openLoops(EventLoops.spinning(own, "gateway-binary"));
             binaryPort =
-                open(new BinaryServer(clients, binaryLoops, cluster, authenticator, catalogue,
+                open(new BinaryServer(clients, binaryLoops, cluster, authenticator, catalogue, wiring.futuresTransfers(),
                 options.binaryRequestsPerSecond(), new InetSocketAddress(address.getAddress(), options.binaryPort()),
                 options.connectionsPerAddress(), tls)).port();
         }

@@ -22,6 +22,7 @@ import io.bourse.gateway.limits.LoginDelays;
 import io.bourse.gateway.limits.OrderCounts;
 import io.bourse.gateway.limits.RequestWeights;
 import io.bourse.gateway.limits.SignUpLimit;
+import io.bourse.gateway.limits.TransferLimit;
 import io.bourse.gateway.limits.Workers;
 import io.bourse.gateway.session.ClientSessions;
 import io.bourse.gateway.users.AuditLog;
@@ -123,6 +124,7 @@ public final class Wiring {
     private final OrderEntry orderEntry;
     private final Custody custody;
     private final Futures futures;
+    private final TransferLimit futuresTransfers = new TransferLimit();
     private final PresentCredentials credentials;
     private final SecurityResource security;
     private final StatusResource status;
@@ -153,7 +155,7 @@ public final class Wiring {
         publicBars = new PublicBars(history, freshness);
         orderEntry = new OrderEntry(cluster, history, clientIdLocks, readYourWrites);
         custody = new Custody(cluster, registry, overview, readYourWrites);
-        futures = new Futures(cluster, catalogue);
+        futures = new Futures(cluster, catalogue, futuresTransfers);
         final IdempotentTransfers transfers = new IdempotentTransfers(cluster, history, overview);
         credentials = new PresentCredentials(registry, users, workers, loginDelays);
         security = new SecurityResource(users, workers, authenticator, audit, loginDelays, credentials, options.brand());
@@ -221,6 +223,7 @@ public final class Wiring {
 
     FixServer fixServer(final ClientSessions clients) {
         return new FixServer(cluster, catalogue, storedOrders, history, workers, authenticator, readYourWrites, clients,
+            futuresTransfers,
             options.binaryRequestsPerSecond());
     }
 
@@ -268,5 +271,9 @@ public final class Wiring {
             new AdminUserResource(cluster, registry, users, history, authenticator, security).routes(),
             new WalletCareResource(registry).routes(),
             new AuditResource(overview, readYourWrites).routes()).flatMap(List::stream).toList();
+    }
+
+    TransferLimit futuresTransfers() {
+        return futuresTransfers;
     }
 }

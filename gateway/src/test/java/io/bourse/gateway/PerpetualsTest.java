@@ -11,6 +11,7 @@ import io.bourse.gateway.users.Users;
 import io.bourse.trading.MarginAction;
 import io.bourse.trading.MarkPriceDecoder;
 import io.bourse.trading.PositionDecoder;
+import io.bourse.trading.SessionCode;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -32,6 +33,7 @@ import java.util.stream.Stream;
 
 import static io.bourse.gateway.testing.TestExchange.ok;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Perpetuals in every protocol. Each test has a market at 1,000, a user with 1,000 of margin, and an offer of 10. */
 @Timeout(120)
@@ -177,6 +179,32 @@ final class PerpetualsTest {
             polled.client.query(Query.POSITIONS);
             polled.await(() -> told.contains("2 with 20 %"));
         }
+    }
+
+    @Test
+    void shouldCountTheTransfersOfAllProtocolsTogether(@TempDir final Path folder) throws Exception {
+        final Set<Integer> refusals = new HashSet<>();
+        try (PolledClient polled = new PolledClient(user, gateway.binaryPort()) {
+            @Override
+            public void onRequestNotExecuted(final long request, final int code, final int retryAfterMs) {
+                refusals.add(code);
+            }
+        }) {
+            polled.awaitAnswers();
+            for (int i = 0; i < 201; i++) {
+                polled.client.changeMargin().instrumentId(MARKETS.get()).action(MarginAction.TRANSFER).value(1);
+                polled.client.send();
+            }
+            polled.await(() -> refusals.contains(SessionCode.THROTTLED.value()));
+        }
+        try (FixClient fix = FixClient.withDictionary(gateway.fixPort(), user, folder)) {
+            fix.send("UM", "11=a 55=" + market + " 20103=TRANSFER 20104=1");
+            assertTrue(fix.await("372=UM").getString(58).contains("200 transfers"));
+            fix.send("UM", "11=b 55=" + market + " 20103=SET_LEVERAGE 20104=2");
+            fix.await("11=b");
+        }
+        post(user.at("http://127.0.0.1:" + gateway.port()), "futures/transfer?asset=Q&amount=1&idempotency_key=late")
+            .refused(429);
     }
 
     private void moveIndex(final int price) throws Exception {

@@ -3,6 +3,7 @@ package io.bourse.gateway.binary;
 import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.gateway.core.Catalogue;
 import io.bourse.gateway.identity.Authenticator;
+import io.bourse.gateway.limits.TransferLimit;
 import io.bourse.gateway.session.ClientSessions;
 import io.bourse.gateway.tcp.ListeningPort;
 import io.netty.channel.EventLoopGroup;
@@ -35,7 +36,7 @@ public final class BinaryServer implements AutoCloseable {
      */
     public BinaryServer(
         final ClientSessions clients, final EventLoopGroup loops, final ClusterRequests requests,
-        final Authenticator authenticator, final Catalogue catalogue, final int requestsPerSecond,
+        final Authenticator authenticator, final Catalogue catalogue, final TransferLimit transfers, final int requestsPerSecond,
             final InetSocketAddress address,
         final int connectionsPerAddressMax, final SslContext tls) {
         this.clients = clients;
@@ -46,7 +47,7 @@ public final class BinaryServer implements AutoCloseable {
         adapters = new FastThreadLocal<>() {
             @Override
             protected RequestAdapter initialValue() {
-                return new RequestAdapter(requests, catalogue);
+                return new RequestAdapter(requests, catalogue, transfers);
             }
         };
         port = clients.listen(loops, address, "--binary-port", connectionsPerAddressMax, tls,

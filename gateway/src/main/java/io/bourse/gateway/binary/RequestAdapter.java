@@ -2,6 +2,7 @@ package io.bourse.gateway.binary;
 
 import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.gateway.core.Catalogue;
+import io.bourse.gateway.limits.TransferLimit;
 import io.bourse.trading.AmendOrderDecoder;
 import io.bourse.trading.BalancesRequestDecoder;
 import io.bourse.trading.CancelOrderDecoder;
@@ -11,6 +12,7 @@ import io.bourse.trading.HeartbeatDecoder;
 import io.bourse.trading.InstrumentsRequestDecoder;
 import io.bourse.trading.LogonDecoder;
 import io.bourse.trading.LogoutDecoder;
+import io.bourse.trading.MarginAction;
 import io.bourse.trading.MassCancelDecoder;
 import io.bourse.trading.MassQuoteDecoder;
 import io.bourse.trading.MessageHeaderDecoder;
@@ -26,6 +28,8 @@ import io.bourse.trading.SessionCode;
 import io.bourse.trading.SubscribeDecoder;
 import io.bourse.trading.UnsubscribeDecoder;
 import org.agrona.DirectBuffer;
+
+import java.util.concurrent.TimeUnit;
 
 /** Decodes the messages that {@link FrameDecoder} has checked. One instance per event loop, for all of its connections. */
 final class RequestAdapter {
@@ -49,8 +53,10 @@ final class RequestAdapter {
     private final SubscribeDecoder subscribe = new SubscribeDecoder();
     private final UnsubscribeDecoder unsubscribe = new UnsubscribeDecoder();
     private final CommandPublisher commands;
+    private final TransferLimit transfers;
 
-    RequestAdapter(final ClusterRequests requests, final Catalogue catalogue) {
+    RequestAdapter(final ClusterRequests requests, final Catalogue catalogue, final TransferLimit transfers) {
+        this.transfers = transfers;
         commands = new CommandPublisher(requests, catalogue);
     }
 
@@ -153,7 +159,13 @@ final class RequestAdapter {
     }
 
     private void changeMargin(final BinarySession session, final ChangeMarginDecoder request) {
-        if (session.gate().mayRequest(request.request(), request.sendTimeNs(), false)) {
+        if (!session.gate().mayRequest(request.request(), request.sendTimeNs(), false)) {
+            return;
+        }
+        final long waitSeconds = request.actionRaw() == MarginAction.TRANSFER.value() ? transfers.take(session.accountId()) : 0;
+        if (waitSeconds > 0) {
+            session.gate().refuse(request.request(), SessionCode.THROTTLED, (int) TimeUnit.SECONDS.toMillis(waitSeconds));
+        } else {
             session.gate().onRequested(request.request(), commands.changeMargin(session, request));
         }
     }

@@ -98,7 +98,7 @@ final class RequestGate {
         }
     }
 
-    private void refuse(final long request, final SessionCode code, final int retryAfterMs) {
+    void refuse(final long request, final SessionCode code, final int retryAfterMs) {
         // There are no times if the request was received on an earlier connection.
         final long sendTimeNs = times == null ? 0 : times.sendTimeNs(request);
         answers.refused(request, sendTimeNs, code, retryAfterMs);

@@ -40,11 +40,12 @@ public final class Futures implements ClusterEventListener {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final MarkSetDecoder markSet = new MarkSetDecoder();
     private final PositionChangedDecoder changed = new PositionChangedDecoder();
-    private final TransferLimit transferLimit = new TransferLimit();
+    private final TransferLimit transferLimit;
     private final ClusterRequests cluster;
     private final Catalogue catalogue;
 
-    public Futures(final ClusterRequests cluster, final Catalogue catalogue) {
+    public Futures(final ClusterRequests cluster, final Catalogue catalogue, final TransferLimit transferLimit) {
+        this.transferLimit = transferLimit;
         this.cluster = cluster;
         this.catalogue = catalogue;
     }

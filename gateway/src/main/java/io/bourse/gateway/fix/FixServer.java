@@ -4,6 +4,7 @@ import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.gateway.core.Catalogue;
 import io.bourse.gateway.core.ReadYourWrites;
 import io.bourse.gateway.identity.Authenticator;
+import io.bourse.gateway.limits.TransferLimit;
 import io.bourse.gateway.limits.Workers;
 import io.bourse.gateway.session.ClientSessions;
 import io.bourse.gateway.tcp.EventLoops;
@@ -19,6 +20,7 @@ import java.util.concurrent.Executor;
 /** Listens for FIX clients and holds the shared state of their connections. */
 public final class FixServer implements AutoCloseable {
     private final ClientSessions clients;
+    private final TransferLimit transfers;
     private final ClusterRequests cluster;
     private final Catalogue catalogue;
     private final StoredOrders storedOrders;
@@ -34,7 +36,7 @@ public final class FixServer implements AutoCloseable {
     public FixServer(
         final ClusterRequests cluster, final Catalogue catalogue, final StoredOrders storedOrders, final History history,
         final Workers workers, final Authenticator authenticator, final ReadYourWrites readYourWrites,
-        final ClientSessions clients, final int requestsPerSecond) {
+        final ClientSessions clients, final TransferLimit transfers, final int requestsPerSecond) {
         this.cluster = cluster;
         this.catalogue = catalogue;
         this.storedOrders = storedOrders;
@@ -43,6 +45,7 @@ public final class FixServer implements AutoCloseable {
         this.authenticator = authenticator;
         this.readYourWrites = readYourWrites;
         this.clients = clients;
+        this.transfers = transfers;
         this.requestsPerSecond = requestsPerSecond;
     }
 
@@ -93,6 +96,10 @@ public final class FixServer implements AutoCloseable {
 
     Authenticator authenticator() {
         return authenticator;
+    }
+
+    TransferLimit transfers() {
+        return transfers;
     }
 
     Orders newOrders(final long accountId, final Executor executor) {

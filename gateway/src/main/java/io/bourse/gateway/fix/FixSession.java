@@ -129,7 +129,7 @@ final class FixSession extends ApplicationAdapter implements Responder {
         isAnew = logon.restartsAfter(lastRequest);
         numbering = logon.numbering(lastRequest);
         budget = new RequestBudget(server.requestsPerSecond(), System.nanoTime());
-        publisher = new OrderPublisher(server.cluster(), accountId, logon.sessionId());
+        publisher = new OrderPublisher(server.cluster(), server.transfers(), accountId, logon.sessionId());
         skipWhileConnected = number -> server.clients().skipWhileConnected(connection, number);
         final Orders orders = server.newOrders(accountId, context.executor());
         queries = server.newQueries(this, accountId, new MarketData(this, server, connection));

@@ -7,6 +7,7 @@ import io.bourse.client.cluster.NewOrderList;
 import io.bourse.client.cluster.QuoteRequests.Quote;
 import io.bourse.client.cluster.Text;
 import io.bourse.gateway.fix.Requests.Request;
+import io.bourse.gateway.limits.TransferLimit;
 import io.bourse.schema.AmendAndRenameOrderEncoder;
 import io.bourse.schema.CancelAllEncoder;
 import io.bourse.schema.CancelOrderEncoder;
@@ -39,10 +40,12 @@ final class OrderPublisher {
     private final MassQuoteEncoder massQuote = new MassQuoteEncoder();
     private final ResetProtectionEncoder resetProtection = new ResetProtectionEncoder();
     private final ClusterRequests requests;
+    private final TransferLimit transfers;
     private final long accountId;
     private final int sessionId;
 
-    OrderPublisher(final ClusterRequests requests, final long accountId, final int sessionId) {
+    OrderPublisher(final ClusterRequests requests, final TransferLimit transfers, final long accountId, final int sessionId) {
+        this.transfers = transfers;
         this.requests = requests;
         this.accountId = accountId;
         this.sessionId = sessionId;
@@ -122,6 +125,11 @@ final class OrderPublisher {
 
     private boolean send(final Request request, final int blockLength) {
         return requests.sendOrSkip(buffer, BEGIN + MessageHeaderEncoder.ENCODED_LENGTH + blockLength, request.deadlineNs());
+    }
+
+    /** Throws if the account has made too many transfers today. */
+    void countTransfer() {
+        transfers.onTransfer(accountId);
     }
 
     boolean changeMargin(final Request request, final MarginChange change) {

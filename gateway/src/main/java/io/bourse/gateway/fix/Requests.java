@@ -11,6 +11,7 @@ import io.bourse.gateway.request.RequestCode;
 import io.bourse.gateway.request.RequestError;
 import io.bourse.gateway.request.RequestErrors;
 import io.bourse.gateway.request.TradingCode;
+import io.bourse.schema.MarginAction;
 import io.bourse.schema.ResultCode;
 import io.bourse.schema.Side;
 import quickfix.FieldMap;
@@ -490,6 +491,9 @@ final class Requests {
 
     private void changeMargin(final Message message) throws FieldNotFound {
         final MarginChange change = FuturesMessages.change(message, fields.instrument(message));
+        if (change.action() == MarginAction.TRANSFER) {
+            publisher.countTransfer();
+        }
         onSent(publisher.changeMargin(remember(message, 0, null), change));
     }
 }

@@ -16,12 +16,20 @@ public final class TransferLimit {
      *
      * @throws RequestError 429 if there are too many
      */
-    public synchronized void onTransfer(final long accountId) {
+    public void onTransfer(final long accountId) {
+        final long waitSeconds = take(accountId);
+        if (waitSeconds > 0) {
+            throw RateCode.TOO_MANY_TRANSFERS.error("An account can make " + PER_DAY_MAX + " transfers a day.", waitSeconds);
+        }
+    }
+
+    /** Counts a transfer and returns 0, or returns the seconds until the account may make another one. */
+    public synchronized long take(final long accountId) {
         final long nowMs = System.currentTimeMillis();
         if (day.count(accountId, nowMs) >= PER_DAY_MAX) {
-            throw RateCode.TOO_MANY_TRANSFERS.error(
-                "An account can make " + PER_DAY_MAX + " transfers a day.", day.leftSeconds(nowMs));
+            return day.leftSeconds(nowMs);
         }
         day.add(accountId, 1);
+        return 0;
     }
 }
