@@ -9,7 +9,9 @@ import org.jooq.conf.Settings;
 import org.jooq.exception.DataAccessException;
 import org.jooq.impl.DSL;
 import org.jooq.tools.jdbc.JDBCUtils;
+import org.postgresql.util.PSQLState;
 
+import javax.sql.DataSource;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -23,7 +25,6 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
-import javax.sql.DataSource;
 
 /**
  * Settings of all connections to PostgreSQL. Time-outs on both sides bound every wait, including half-open connections
@@ -122,13 +123,17 @@ public record Postgres(String url, String user, String password) {
 
     /** Begins a transaction that sees one state. The locks keep out rebuilds and archiving, which ignore snapshots. */
     public static void beginSnapshot(final Connection connection) throws SQLException {
-        connection.setAutoCommit(false);
-        connection.setReadOnly(true);
-        connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
+        connection.setAutoCommit(true);
         try (Statement statement = connection.createStatement()) {
-            // The tables of an earlier release have the ledger under the name of the view, and no market_days. Only a rebuild
-            // replaces that table, together with the others.
-            final List<String> tables = Layout.contents().stream().filter(table -> !"market_days".equals(table)).toList();
+            // An earlier release lacks some tables. Within the transaction, this query would take the snapshot before the locks.
+            final List<String> tables = texts(statement, "select name from unnest('{" + String.join(",", Layout.contents()) +
+                "}'::text[]) name where to_regclass(name) is not null");
+            if (tables.isEmpty()) {
+                throw new SQLException("the database has no tables of an exchange", PSQLState.UNDEFINED_TABLE.getState());
+            }
+            connection.setAutoCommit(false);
+            connection.setReadOnly(true);
+            connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
             statement.execute("lock " + String.join(", ", tables) + " in access share mode");
         }
     }
