@@ -1,10 +1,14 @@
 package io.bourse.persistence.admin;
 
+import io.bourse.persistence.database.MarkSeries;
 import io.bourse.persistence.database.Postgres;
 import io.bourse.persistence.database.TestPostgres;
+import io.bourse.persistence.query.FuturesHistory;
 import io.bourse.persistence.query.History;
+import io.bourse.persistence.query.History.OwnTradesQuery;
 import io.bourse.persistence.query.OrderHistory;
 import io.bourse.persistence.query.Overview;
+import io.bourse.schema.PositionCause;
 import io.bourse.testing.Seeds;
 import org.jooq.DSLContext;
 import org.jooq.ExecuteContext;
@@ -77,6 +81,11 @@ class QueryPlansTest {
         database = TestPostgres.shared().newDatabase();
         try (Connection connection = database.openForLongWork("test")) {
             PAST.fill(connection, step -> { });
+            TestPostgres.execute(database, """
+                insert into futures_entries select event_sequence, timestamp_ns, trade_id % 500, trade_id, taker_order_id,
+                    1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, instrument_id, 1, false, 'TRADE' from trades;
+                insert into funding_rounds select g % 20, g, g, 1, 1 from generate_series(1, 20000) g;
+                insert into mark_candles select 1, 'MARK', 1, g * 60000, 1, 1, 1, 1 from generate_series(1, 20000) g""");
             TestPostgres.execute(database, "set bourse.projection = on;" +
                 "insert into users (user_id, username, username_key, account_id, role, demo)" +
                 " select md5(g::text)::uuid, 'u' || g, 'u' || g, g, 'USER', false from generate_series(1, 20000) g" +
@@ -107,6 +116,22 @@ class QueryPlansTest {
             assertEquals(apiMethods(), queries.keySet().stream().map(name -> name.replaceAll(":.*", ""))
                 .collect(Collectors.toCollection(TreeSet::new)), "HistoryQueries lacks a query of History, or has one too many");
             assertPlans(dslOf(history), queries);
+        }
+    }
+
+    @Test
+    void shouldFindFuturesWithoutReadingThroughALargeTable() {
+        assertTrue(largeTables.containsAll(Set.of("futures_entries_2025_02", "funding_rounds", "mark_candles")));
+        try (History history = new History(database, InstantSource.system())) {
+            final FuturesHistory futures = history.futures();
+            final FuturesHistory.Window newest = new FuturesHistory.Window(0, PAST.timeNs(TRADE_COUNT), false, 100);
+            assertPlans(dslOf(history), Map.of(
+                "entries", () -> futures.entries(7, 0, FuturesHistory.Causes.of(Set.of(PositionCause.TRADE)), Long.MAX_VALUE,
+                newest),
+                "profits", () -> futures.profits(7, history.ownTrades(OwnTradesQuery.before(7, 1, Long.MAX_VALUE), 100)),
+                "rounds of a market", () -> futures.rounds(1, newest),
+                "candles", () -> futures.candles(1, MarkSeries.MARK, "1m", newest),
+                "statement", () -> futures.statement(7, PAST.timeNs(1), PAST.timeNs(TRADE_COUNT / 2))));
         }
     }
 
@@ -177,7 +202,7 @@ class QueryPlansTest {
     private static Set<String> apiMethods() {
         return Stream.of(History.class, OrderHistory.class).flatMap(type -> Arrays.stream(type.getDeclaredMethods()))
             .filter(method -> Modifier.isPublic(method.getModifiers()) && !Modifier.isStatic(method.getModifiers()))
-            .filter(method -> method.getReturnType() != OrderHistory.class)
+            .filter(method -> !Set.of(OrderHistory.class, FuturesHistory.class).contains(method.getReturnType()))
             .map(method -> (method.getDeclaringClass() == History.class ? "" : "orders.") + method.getName())
             .filter(name -> !NOT_OF_THE_API.contains(name)).collect(Collectors.toCollection(TreeSet::new));
     }
