@@ -38,6 +38,7 @@ abstract class PageFailoverCases {
             assertThat(page.locator(".notice.bad")).hasCount(0);
 
             final Page operator = OperatorPage.asAdmin(chromium, exchange);
+            OperatorPage.open(operator, "Cluster");
             assertThat(OperatorPage.row(operator, "down: ")).hasCount(1);
             assertThat(OperatorPage.row(operator, "follower")).hasCount(1);
             assertThat(OperatorPage.row(operator, "leader")).hasCount(1);
