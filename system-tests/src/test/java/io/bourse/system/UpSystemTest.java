@@ -177,7 +177,7 @@ final class UpSystemTest {
 
             // Nothing trades here, so every cancel must find its order.
             final String load = exchange.command("load", "run", "--protocol", "fix", "--mix", "rest=60", "--rate", "50",
-                "--market", "BTC_USDT", "--duration", "2", "--warm-up", "0", "--accounts", "2", "--json").ok().output();
+                "--duration", "2", "--warm-up", "0", "--accounts", "2", "--json").ok().output();
             assertTrue(load.contains("\"accepted\":100"), load);
         }
     }
