@@ -3,4 +3,6 @@
 /** @type {(options: object) => unknown} */
 const show = Reflect.get(globalThis, 'SwaggerUIBundle');
 
-show({ url: '/openapi.json', dom_id: '#viewer', deepLinking: true, filter: true, validatorUrl: null, defaultModelsExpandDepth: -1 });
+// Of a long list, Swagger UI draws only the visible part. Closed groups all fit on the page.
+show({ url: '/openapi.json', dom_id: '#viewer', deepLinking: true, filter: true, validatorUrl: null, defaultModelsExpandDepth: -1,
+  docExpansion: 'none' });
