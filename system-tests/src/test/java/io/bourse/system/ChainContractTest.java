@@ -151,7 +151,7 @@ final class ChainContractTest {
             pay(chain, records, orders.getFirst(), note, mine);
             outside.replace.accept(1);
             note.accept("is at the tip after a reorganisation", chain::isAtTip);
-            note.accept("block beyond the tip", () -> chain.balance(List.of(0L), asset, chain.height() + 1).signum());
+            note.accept("block beyond the tip", () -> chain.balance(List.of(0L, 1L), asset, chain.height() + 1).signum());
         }
         return seen;
     }
