@@ -49,8 +49,8 @@ final class DepthBook {
         if (!waiting.isEmpty() && snapshotId < waiting.getFirst().path("U").asLong() - 1) {
             return false;
         }
-        change(bids, snapshot.path("bids"));
-        change(asks, snapshot.path("asks"));
+        load(bids, snapshot.path("bids"));
+        load(asks, snapshot.path("asks"));
         updateId = snapshotId;
         isJoined = true;
         for (final JsonNode data : waiting) {
@@ -115,6 +115,13 @@ final class DepthBook {
         }
         if (!own.equals(other)) {
             differences.add(side + " rebuilt from increments " + own + ", from the snapshot " + other);
+        }
+    }
+
+    private static void load(final Map<BigDecimal, BigDecimal> side, final JsonNode levels) {
+        side.clear();
+        for (final JsonNode level : levels) {
+            side.put(decimal(level.get(0)), decimal(level.get(1)));
         }
     }
 
