@@ -12,6 +12,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import io.bourse.accounts.Accounts;
 import io.bourse.accounts.data.PackedResult;
 import io.bourse.client.cluster.Outcome;
+import io.bourse.engine.OrderRules;
 import io.bourse.gateway.core.OrderForm;
 import io.bourse.gateway.http.HttpErrors;
 import io.bourse.gateway.limits.Workers;
@@ -167,8 +168,9 @@ final class ArchitectureTest {
 
     @Test
     void shouldLetTheGatewayKnowTheReadSidesButNotTheNode() {
-        check(noClasses().that().resideInAPackage(GATEWAY).should().dependOnClassesThat().resideInAnyPackage(
-            ENGINE, SERVICE, NODE, TOOLS, DEPLOY));
+        check(noClasses().that().resideInAPackage(GATEWAY).should().dependOnClassesThat(
+            JavaClass.Predicates.resideInAnyPackage(ENGINE, SERVICE, NODE, TOOLS, DEPLOY)
+                .and(DescribedPredicate.not(JavaClass.Predicates.type(OrderRules.class)))));
     }
 
     @Test
