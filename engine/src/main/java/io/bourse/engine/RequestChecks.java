@@ -4,12 +4,6 @@ import io.bourse.engine.book.Side;
 
 /** Checks that depend only on the request, the limits of its instrument and the time. */
 final class RequestChecks {
-    static final int PEG_OFFSET_MAX = 100;
-
-    private static final int TRAILING_DELTA_MAX = 9_999;
-    /** Maximum number of slices of an iceberg: each slice is a trade, and one taker may trade with all of them. */
-    private static final int ICEBERG_SLICES_MAX = 1_000;
-
     private RequestChecks() {
     }
 
@@ -21,7 +15,7 @@ final class RequestChecks {
             return RejectReason.INVALID_ORDER_TYPE;
         }
         final TimeInForce timeInForce = TimeInForce.of(request.timeInForce);
-        if (timeInForce == null || !goTogether(type, timeInForce)) {
+        if (timeInForce == null || !OrderRules.allowsTimeInForce(request.orderType, request.timeInForce)) {
             return RejectReason.INVALID_TIME_IN_FORCE;
         }
         if (instrument.margining == null ? request.flags != 0 : !OrderFlags.suit(request, type)) {
@@ -34,7 +28,7 @@ final class RequestChecks {
             return RejectReason.INVALID_SELF_TRADE_PREVENTION;
         }
         final int delta = request.trailingDeltaBasisPoints;
-        if (delta != 0 && (!type.isStop() || delta < 0 || delta > TRAILING_DELTA_MAX)) {
+        if (delta != 0 && (!type.isStop() || delta < 0 || delta > OrderRules.TRAILING_DELTA_MAX)) {
             return RejectReason.INVALID_TRAILING_DELTA;
         }
         final boolean hasStopPrice = type.isStop() && (delta == 0 || request.stopPriceTicks != 0);
@@ -45,7 +39,7 @@ final class RequestChecks {
         final long display = request.displayLots;
         if (display != 0 &&
             (display < 0 || display > request.quantityLots || isSlicedTooThin(request.quantityLots, display) ||
-                !type.hasLimit() || !timeInForce.mayRest())) {
+                !OrderRules.allowsDisplayQuantity(request.orderType, request.timeInForce))) {
             return RejectReason.INVALID_DISPLAY_QUANTITY;
         }
         if (timeInForce == TimeInForce.GTD ? request.expireTimeNs <= nowNs : request.expireTimeNs != 0) {
@@ -60,7 +54,7 @@ final class RequestChecks {
         if (request.selfTradePrevention == OrderRequest.ALLOW_SELF_TRADES) {
             return rules.since(RuleLevel.V0_10);
         }
-        if (request.selfTradePrevention == SelfTradePrevention.DECREMENT.code()) {
+        if (!OrderRules.allowsAmount(request.selfTradePrevention)) {
             return request.quoteAmount == 0;
         }
         return SelfTradePrevention.of(request.selfTradePrevention) != null;
@@ -76,7 +70,7 @@ final class RequestChecks {
         final boolean isPegged = request.isPegged();
         final boolean suitsType = request.pricing == Pricing.FIXED.code() || type == OrderType.LIMIT && isPegged ||
             type == OrderType.LIMIT_MAKER && Pricing.of(request.pricing) != null;
-        if (!suitsType || request.pegOffsetLevels < 0 || request.pegOffsetLevels > (isPegged ? PEG_OFFSET_MAX : 0)) {
+        if (!suitsType || request.pegOffsetLevels < 0 || request.pegOffsetLevels > (isPegged ? OrderRules.PEG_OFFSET_MAX : 0)) {
             return RejectReason.INVALID_PRICING;
         }
         return isPegged && request.priceTicks == 0 ? RejectReason.NO_REFERENCE_PRICE : null;
@@ -87,7 +81,7 @@ final class RequestChecks {
      * iceberg.
      */
     static boolean isSlicedTooThin(final long quantityLots, final long displayLots) {
-        return displayLots != 0 && (quantityLots - 1) / ICEBERG_SLICES_MAX >= displayLots;
+        return displayLots != 0 && (quantityLots - 1) / OrderRules.ICEBERG_SLICES_MAX >= displayLots;
     }
 
     /** Checks a limit (0: none) and a quantity against the rules of the instrument. */
@@ -123,13 +117,6 @@ final class RequestChecks {
             return RejectReason.NOTIONAL_BELOW_MINIMUM;
         }
         return notional > instrument.maxNotional ? RejectReason.NOTIONAL_ABOVE_MAXIMUM : null;
-    }
-
-    private static boolean goTogether(final OrderType type, final TimeInForce timeInForce) {
-        if (type == OrderType.MARKET) {
-            return timeInForce == TimeInForce.IOC;
-        }
-        return timeInForce.mayRest() || type.hasLimit() && type != OrderType.LIMIT_MAKER;
     }
 
     private static RejectReason checkNumbers(

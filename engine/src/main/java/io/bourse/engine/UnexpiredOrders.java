@@ -33,7 +33,7 @@ final class UnexpiredOrders {
             return givenTicks;
         }
         int level = best(book, request.pricing == Pricing.PRIMARY_PEG.code() ? side : side.opposite());
-        for (int i = Math.min(request.pegOffsetLevels, RequestChecks.PEG_OFFSET_MAX); i > 0 && level != OrderBook.NONE; i--) {
+        for (int i = Math.min(request.pegOffsetLevels, OrderRules.PEG_OFFSET_MAX); i > 0 && level != OrderBook.NONE; i--) {
             level = firstLive(book, book.next(level));
         }
         if (level == OrderBook.NONE) {

@@ -4,6 +4,7 @@ import io.bourse.client.Instrument;
 import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.client.cluster.NewOrder;
 import io.bourse.client.cluster.OrderResult;
+import io.bourse.engine.OrderRules;
 import io.bourse.gateway.request.Field;
 import io.bourse.gateway.request.OrderField;
 import io.bourse.gateway.request.RequestCode;
@@ -36,13 +37,10 @@ import static io.bourse.gateway.request.OrderField.STOP_PRICE;
 import static io.bourse.gateway.request.OrderField.TRAILING_DELTA;
 
 /**
- * A validated order of a client, in the units of its instrument. The engine checks its terms again. They are checked here too,
- * because a test order never reaches the engine, and because a cancel and replace must fail before its cancel.
+ * A validated order of a client, in the units of its instrument. It is checked against the engine's {@link OrderRules} and the
+ * limits of its market, because a test order never reaches the engine, and a cancel and replace must fail before its cancel.
  */
 public record OrderForm(Instrument instrument, Side side, NewOrder order) {
-    /** Largest trailing delta, in basis points. */
-    public static final int TRAILING_DELTA_MAX = 9_999;
-    private static final int PEG_OFFSET_MAX = 100;
     private static final long EXPIRE_TIME_MS_MAX = Long.MAX_VALUE / TimeUnit.MILLISECONDS.toNanos(1);
     private static final String CLIENT_ORDER_ID = "[A-Za-z0-9_.:/-]{1," + PackedAscii.CLIENT_ORDER_ID_MAX_LENGTH + "}";
 
@@ -62,14 +60,15 @@ public record OrderForm(Instrument instrument, Side side, NewOrder order) {
         final boolean isByAmount = it.quoteQuantity != null;
         final NewOrder.Entry entry = entry(it, instrument);
         final boolean isPegged = entry.pricing() == Pricing.PRIMARY_PEG || entry.pricing() == Pricing.MARKET_PEG;
-        final boolean hasPrice = hasLimit(type) && (!isPegged || it.price != null);
+        final boolean hasPrice = OrderRules.hasLimit(type.value()) && (!isPegged || it.price != null);
         final long priceTicks = hasPrice ? price(it.price, instrument) : 0;
         final long quantityLots = isByAmount ? 0 : quantity(it, instrument);
         final int trailingDelta = trailingDelta(it.trailingDeltaBasisPoints);
-        final long stopPriceTicks = isStop(type) ? stopPrice(it, instrument) : 0;
+        final long stopPriceTicks = OrderRules.isStop(type.value()) ? stopPrice(it, instrument) : 0;
         final long quoteAmount = !isByAmount ? 0 :
             units(TradingCode.INVALID_QUANTITY, QUOTE_QUANTITY, it.quoteQuantity, instrument.quote()::parseAmount);
-        final long displayLots = displayLots(it, instrument, hasLimit(type) && !isImmediate(timeInForce), quantityLots);
+        final long displayLots =
+            displayLots(it, instrument, OrderRules.allowsDisplayQuantity(type.value(), timeInForce.value()), quantityLots);
         return new OrderForm(instrument, it.side, new NewOrder(type, timeInForce, priceTicks, quantityLots, quoteAmount,
             stopPriceTicks, trailingDelta, displayLots, expireTimeNs(it.expireTimeMs, timeInForce),
             selfTradePrevention(it.selfTradePrevention, isByAmount), 0, false, Objects.requireNonNullElse(it.clientOrderId, ""),
@@ -156,21 +155,9 @@ public record OrderForm(Instrument instrument, Side side, NewOrder order) {
             instrument::parseQuantity) : quantity(it.quantity, instrument);
     }
 
-    private static boolean isStop(final OrderType type) {
-        return type.value() >= OrderType.STOP_LOSS.value();
-    }
-
-    private static boolean hasLimit(final OrderType type) {
-        return type != OrderType.MARKET && type != OrderType.STOP_LOSS && type != OrderType.TAKE_PROFIT;
-    }
-
-    private static boolean isImmediate(final TimeInForce timeInForce) {
-        return timeInForce == TimeInForce.IOC || timeInForce == TimeInForce.FOK;
-    }
-
     private static void rejectOtherTerms(final RequestedOrder it, final OrderType type) {
         final String ofType = "an order of type %s";
-        if (!hasLimit(type)) {
+        if (!OrderRules.hasLimit(type.value())) {
             requireAbsent(PRICE, it.price, ofType, type);
         }
         if (type != OrderType.MARKET) {
@@ -179,7 +166,7 @@ public record OrderForm(Instrument instrument, Side side, NewOrder order) {
         if (it.quoteQuantity != null) {
             requireAbsent(QUANTITY, it.quantity, "a market order by %s", QUOTE_QUANTITY);
         }
-        if (!isStop(type)) {
+        if (!OrderRules.isStop(type.value())) {
             requireAbsent(STOP_PRICE, it.stopPrice, ofType, type);
             requireAbsent(TRAILING_DELTA, it.trailingDeltaBasisPoints, ofType, type);
         }
@@ -189,12 +176,9 @@ public record OrderForm(Instrument instrument, Side side, NewOrder order) {
         if (given == null) {
             return type == OrderType.MARKET ? TimeInForce.IOC : TimeInForce.GTC;
         }
-        if (type == OrderType.MARKET && given != TimeInForce.IOC) {
-            throw TradingCode.INVALID_TIME_IN_FORCE.error("A market order must be IOC.");
-        }
-        final boolean mustWait = type == OrderType.LIMIT_MAKER || type == OrderType.STOP_LOSS || type == OrderType.TAKE_PROFIT;
-        if (mustWait && isImmediate(given)) {
-            throw TradingCode.INVALID_TIME_IN_FORCE.error("An order of type " + type + " must be GTC, GTD or DAY.");
+        if (!OrderRules.allowsTimeInForce(type.value(), given.value())) {
+            throw TradingCode.INVALID_TIME_IN_FORCE.error(type == OrderType.MARKET ? "A market order must be IOC." :
+                "An order of type " + type + " must be GTC, GTD or DAY.");
         }
         return given;
     }
@@ -218,8 +202,9 @@ public record OrderForm(Instrument instrument, Side side, NewOrder order) {
     /** The engine decides which order types may have these terms. */
     private static NewOrder.Entry entry(final RequestedOrder it, final Instrument instrument) {
         final long offset = Objects.requireNonNullElse(it.pegOffsetLevels, 0L);
-        if (offset > PEG_OFFSET_MAX) {
-            throw TradingCode.INVALID_PRICING.error("The %s must be 0 to %s price levels.", PEG_OFFSET, PEG_OFFSET_MAX);
+        if (offset > OrderRules.PEG_OFFSET_MAX) {
+            throw TradingCode.INVALID_PRICING.error("The %s must be 0 to %s price levels.", PEG_OFFSET,
+                OrderRules.PEG_OFFSET_MAX);
         }
         final long minimumLots = it.minimumQuantity == null ? 0 :
             units(TradingCode.INVALID_MINIMUM_QUANTITY, MINIMUM_QUANTITY, it.minimumQuantity, instrument::parseQuantity);
@@ -230,9 +215,9 @@ public record OrderForm(Instrument instrument, Side side, NewOrder order) {
         if (basisPoints == null) {
             return 0;
         }
-        if (basisPoints < 1 || basisPoints > TRAILING_DELTA_MAX) {
+        if (basisPoints < 1 || basisPoints > OrderRules.TRAILING_DELTA_MAX) {
             throw TradingCode.INVALID_TRAILING_DELTA.error("The %s must be 1 to %s basis points.", TRAILING_DELTA,
-                TRAILING_DELTA_MAX);
+                OrderRules.TRAILING_DELTA_MAX);
         }
         return basisPoints.intValue();
     }
@@ -271,7 +256,7 @@ public record OrderForm(Instrument instrument, Side side, NewOrder order) {
             // The engine then takes the default of the account.
             return SelfTradePrevention.NONE;
         }
-        if (mode == SelfTradePrevention.DECREMENT && isByAmount) {
+        if (isByAmount && !OrderRules.allowsAmount(mode.value())) {
             throw TradingCode.INVALID_SELF_TRADE_PREVENTION.error("DECREMENT is not possible for an order by %s.",
                 QUOTE_QUANTITY, null);
         }

@@ -97,7 +97,6 @@ public final class ListenKeys {
     private boolean isValidOn(final long day, final String listenKey) {
         final long createdDay = createdDay(listenKey);
         return day <= createdDay + 1 ||
-
             extensions(day, apiKey(listenKey)).anyMatch(it -> it < 0 ? createdDay >= -it : createdDay == it);
     }
 

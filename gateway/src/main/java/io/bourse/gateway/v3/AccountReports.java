@@ -6,6 +6,7 @@ import io.bourse.client.OrderTypes;
 import io.bourse.client.cluster.ClusterRequests.OpenOrder;
 import io.bourse.client.cluster.NewOrder;
 import io.bourse.client.perpetual.FuturesEntry;
+import io.bourse.engine.OrderRules;
 import io.bourse.gateway.core.Catalogue;
 import io.bourse.gateway.core.ClosedOrder;
 import io.bourse.gateway.core.Party;
@@ -24,7 +25,6 @@ import io.bourse.schema.OrderListAcceptedDecoder;
 import io.bourse.schema.OrderListType;
 import io.bourse.schema.OrderStatus;
 import io.bourse.schema.OrderTriggeredDecoder;
-import io.bourse.schema.OrderType;
 import io.bourse.schema.PositionChangedDecoder;
 import io.bourse.schema.PreventedMatchDecoder;
 import io.bourse.schema.SelfTradePrevention;
@@ -196,7 +196,7 @@ final class AccountReports implements ReportListener {
             order.quantityLots = event.quantityLots();
             // A pending order of a list enters the market, with this quantity.
             final String execution = order.isPending ? "NEW" : "REPLACED";
-            order.isWaiting &= order.terms.type().value() >= OrderType.STOP_LOSS.value();
+            order.isWaiting &= OrderRules.isStop(order.terms.type().value());
             order.isPending = false;
             final String original = Spelling.clientOrderId(order.clientOrderId, order.orderId);
             order.clientOrderId = PackedAscii.unpack(event.clientOrderId());

@@ -5,6 +5,7 @@ import io.bourse.client.Instrument;
 import io.bourse.client.cluster.ClusterRequests;
 import io.bourse.client.cluster.NewOrder;
 import io.bourse.client.perpetual.Holding;
+import io.bourse.engine.OrderRules;
 import io.bourse.gateway.request.Json;
 import io.bourse.persistence.query.History;
 import io.bourse.schema.OrderStatus;
@@ -54,7 +55,7 @@ final class FuturesOrderTexts {
         final ClusterRequests.OpenOrder order, final OrderStatus status, final long priceTicks, final long quantityLots,
         final long executedLots, final long executedQuote) {
         final NewOrder terms = order.terms();
-        final long triggeredNs = order.isWorking() && terms.type().value() >= OrderType.STOP_LOSS.value() ? order.updatedNs() : 0;
+        final long triggeredNs = order.isWorking() && OrderRules.isStop(terms.type().value()) ? order.updatedNs() : 0;
         return new History.OrderRow(order.orderId(), terms.clientOrderId(), 0, order.instrumentId(), order.side().name(),
             terms.type().name(), terms.timeInForce().name(), priceTicks, quantityLots, 0, executedLots, executedQuote, status,
             null, order.timestampNs(), order.updatedNs(),

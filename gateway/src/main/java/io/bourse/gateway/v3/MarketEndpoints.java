@@ -4,9 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.bourse.client.Instrument;
 import io.bourse.client.InstrumentRule;
+import io.bourse.engine.OrderRules;
 import io.bourse.gateway.core.Catalogue;
 import io.bourse.gateway.core.KlineInterval;
-import io.bourse.gateway.core.OrderForm;
 import io.bourse.gateway.core.PublicBars;
 import io.bourse.gateway.core.ReadYourWrites;
 import io.bourse.gateway.http.HttpAnswer;
@@ -34,8 +34,6 @@ public final class MarketEndpoints {
     private static final int DEPTH_LEVELS_MAX = 5_000;
     private static final int ROWS = 500;
     private static final int ROWS_MAX = 1_000;
-    /** A rule of the engine. */
-    private static final int ICEBERG_PARTS_MAX = 1_000;
     /** Coins that fit into 63 bits with nine decimals, as some clients hold amounts. */
     private static final BigDecimal CLIENT_AMOUNT_MAX = BigDecimal.valueOf(Long.MAX_VALUE, 9);
 
@@ -161,10 +159,10 @@ public final class MarketEndpoints {
             Json.object("filterType", "MAX_NUM_ORDERS", "maxNumOrders", ordersMax),
             Json.object("filterType", "NOTIONAL", "minNotional", minNotional, "applyMinToMarket", false,
                 "maxNotional", maxNotional, "applyMaxToMarket", false, "avgPriceMins", 0),
-            Json.object("filterType", "ICEBERG_PARTS", "limit", ICEBERG_PARTS_MAX),
+            Json.object("filterType", "ICEBERG_PARTS", "limit", OrderRules.ICEBERG_SLICES_MAX),
             Json.object("filterType", "TRAILING_DELTA",
-                "minTrailingAboveDelta", 1, "maxTrailingAboveDelta", OrderForm.TRAILING_DELTA_MAX,
-                "minTrailingBelowDelta", 1, "maxTrailingBelowDelta", OrderForm.TRAILING_DELTA_MAX)));
+                "minTrailingAboveDelta", 1, "maxTrailingAboveDelta", OrderRules.TRAILING_DELTA_MAX,
+                "minTrailingBelowDelta", 1, "maxTrailingBelowDelta", OrderRules.TRAILING_DELTA_MAX)));
         final BigDecimal band = BigDecimal.valueOf(instrument.rules().get(InstrumentRule.PRICE_BAND_BASIS_POINTS), 4);
         // A band of the other mode refuses no order.
         if (band.signum() > 0 && instrument.rules().get(InstrumentRule.PRICE_BAND_MODE) == 0) {
