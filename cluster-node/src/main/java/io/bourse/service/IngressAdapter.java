@@ -48,6 +48,7 @@ import java.util.function.BooleanSupplier;
 final class IngressAdapter {
     private static final int HEADER_LENGTH = MessageHeaderDecoder.ENCODED_LENGTH;
     private static final int COMMAND_HEADER_LENGTH = CommandHeaderDecoder.ENCODED_LENGTH;
+    private static final int NO_GATEWAY = 0;
     private static final long NO_DEADLINE = Long.MAX_VALUE;
 
     private final UnsafeBuffer message = new UnsafeBuffer(0, 0);
@@ -167,7 +168,7 @@ final class IngressAdapter {
             } else {
                 counters.droppedMessages.increment();
             }
-        } else if (header.gatewayId == GatewayPrincipal.NONE) {
+        } else if (header.gatewayId == NO_GATEWAY) {
             accountsMessages.executeAndReply(session, header, message, blockLength);
         } else {
             onSequenced(session, templateId, isWhole);
@@ -185,7 +186,7 @@ final class IngressAdapter {
         header.inSequence = 0;
         header.correlationId = 0;
         header.accountId = 0;
-        header.gatewayId = GatewayPrincipal.NONE;
+        header.gatewayId = NO_GATEWAY;
         header.clientSessionId = 0;
         header.commandTemplateId = 0;
         events.begin(logPosition);
@@ -206,13 +207,13 @@ final class IngressAdapter {
 
     /** Handles the end of a session with the cluster; {@code others} are the sessions that are still open. */
     void onSessionClose(final ClientSession session, final Iterable<? extends ClientSession> others, final long timestampNs) {
-        final int gatewayId = session == null ? GatewayPrincipal.NONE : GatewayPrincipal.gatewayId(session.encodedPrincipal());
-        if (gatewayId == GatewayPrincipal.NONE) {
+        final int gatewayId = session == null ? NO_GATEWAY : Principal.GATEWAY.numberOf(session.encodedPrincipal());
+        if (gatewayId == NO_GATEWAY) {
             return;
         }
         egress.unsubscribe(session);
         for (final ClientSession other : others) {
-            if (other.id() != session.id() && GatewayPrincipal.gatewayId(other.encodedPrincipal()) == gatewayId) {
+            if (other.id() != session.id() && Principal.GATEWAY.numberOf(other.encodedPrincipal()) == gatewayId) {
                 return;
             }
         }
@@ -237,11 +238,11 @@ final class IngressAdapter {
         header.clientSessionId = commandHeader.clientSessionId();
         header.commandTemplateId = templateId;
         if (AccountsAdapter.isOfAccounts(templateId) && Principal.kindOf(session.encodedPrincipal()) == Principal.ADMIN) {
-            return header.gatewayId == GatewayPrincipal.NONE && header.clientSessionId == 0;
+            return header.gatewayId == NO_GATEWAY && header.clientSessionId == 0;
         }
         // A gateway may send messages in its own name only.
-        return header.gatewayId > GatewayPrincipal.NONE &&
-            header.gatewayId == GatewayPrincipal.gatewayId(session.encodedPrincipal());
+        return header.gatewayId > NO_GATEWAY &&
+            header.gatewayId == Principal.GATEWAY.numberOf(session.encodedPrincipal());
     }
 
     private void onGatewayLogon(final ClientSession session) {

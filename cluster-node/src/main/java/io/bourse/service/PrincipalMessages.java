@@ -89,7 +89,7 @@ final class PrincipalMessages {
         }
         storageReport.wrap(message, HEADER_LENGTH, messageHeader.blockLength(), messageHeader.version());
         return engine.storage(
-            Principal.numberOf(session.encodedPrincipal()), storageReport.memberCount(), storageReport.isLow() == 1);
+            Principal.MEMBER.numberOf(session.encodedPrincipal()), storageReport.memberCount(), storageReport.isLow() == 1);
     }
 
     private boolean onRequestMarketSnapshot(final ClientSession session, final long logPosition) {
@@ -104,7 +104,7 @@ final class PrincipalMessages {
     }
 
     private boolean onFollowEvents(final ClientSession session) {
-        if (GatewayPrincipal.gatewayId(session.encodedPrincipal()) == GatewayPrincipal.NONE) {
+        if (Principal.kindOf(session.encodedPrincipal()) != Principal.GATEWAY) {
             return false;
         }
         replies.liveFeed(session);

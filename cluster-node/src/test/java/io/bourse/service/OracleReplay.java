@@ -224,7 +224,8 @@ public final class OracleReplay {
     private void onClose(final byte[] principal, final long timestampNs) {
         if (principal != null && Principal.kindOf(principal) == Principal.GATEWAY &&
             principals.values().stream().noneMatch(other -> Arrays.equals(other, principal))) {
-            execute(0, new Command(CommandKind.GATEWAY_CLOSED, timestampNs, 0, new long[] {Principal.numberOf(principal)}));
+            execute(0, new Command(CommandKind.GATEWAY_CLOSED, timestampNs, 0,
+                new long[] {Principal.GATEWAY.numberOf(principal)}));
         }
     }
 
@@ -256,7 +257,7 @@ public final class OracleReplay {
             final StorageReportDecoder report = new StorageReportDecoder();
             report.wrap(message, BODY, messageHeader.blockLength(), messageHeader.version());
             execute(0, new Command(CommandKind.STORAGE, timestampNs, 0,
-                new long[] {Principal.numberOf(principal), report.memberCount(), report.isLow()}));
+                new long[] {Principal.MEMBER.numberOf(principal), report.memberCount(), report.isLow()}));
         } else if (templateId == AccountsCommandDecoder.TEMPLATE_ID && Principal.kindOf(principal) == Principal.ADMIN) {
             execute(0, new Command(CommandKind.TIMER, timestampNs, 0, new long[0]));
         } else if (templateId == QueryOrderDecoder.TEMPLATE_ID && Principal.kindOf(principal) == Principal.GATEWAY) {
@@ -264,7 +265,7 @@ public final class OracleReplay {
         } else if (Principal.kindOf(principal) == Principal.GATEWAY && !SchemaVersions.isQuery(templateId) &&
             SchemaVersions.exists(templateId, ruleLevel) &&
             SchemaVersions.blockLength(templateId, messageHeader.version()) != SchemaVersions.UNKNOWN) {
-            onCommand(Principal.numberOf(principal), templateId, timestampNs);
+            onCommand(Principal.GATEWAY.numberOf(principal), templateId, timestampNs);
         }
     }
 

@@ -46,9 +46,6 @@ public enum Principal {
      * @return the kind; null if the name is invalid. Numbers are 1 to 999,999,999, for members also 0, without leading zeros
      */
     public static Principal kindOf(final byte[] name) {
-        if (name == null) {
-            return null;
-        }
         for (final Principal kind : KINDS) {
             if (kind.isKindOf(name)) {
                 return kind;
@@ -57,20 +54,22 @@ public enum Principal {
         return null;
     }
 
-    /**
-     * Returns the number in a name.
-     *
-     * @param name a valid name, see {@link #kindOf}
-     */
-    public static int numberOf(final byte[] name) {
+    /** The number in a name of this kind, or 0 for any other name and for null. */
+    public int numberOf(final byte[] name) {
+        if (!isKindOf(name)) {
+            return 0;
+        }
         int number = 0;
-        for (int i = kindOf(name).encodedPrefix.length; i < name.length; i++) {
+        for (int i = encodedPrefix.length; i < name.length; i++) {
             number = 10 * number + name[i] - '0';
         }
         return number;
     }
 
     private boolean isKindOf(final byte[] name) {
+        if (name == null) {
+            return false;
+        }
         final int digits = name.length - encodedPrefix.length;
         if (digits < 1 || digits > DIGITS_MAX) {
             return false;
