@@ -71,6 +71,9 @@ final class ReportRing implements BookReports {
     boolean drain(final Supplier<BookReports> currentSink) {
         final long head = positions.getLong(2 * PADDING);
         final long published = positions.getLongAcquire(PADDING);
+        if (published == head) {
+            return false;
+        }
         final BookReports sink = currentSink.get();
         for (long position = head; position < published; position++) {
             final int at = offset(position);
@@ -80,7 +83,7 @@ final class ReportRing implements BookReports {
                 records.getLong(at + QUANTITY_OFFSET));
         }
         positions.putLongRelease(2 * PADDING, published);
-        return published > head;
+        return true;
     }
 
     /** Producer: the number of reports that the consumer has not drained. */

@@ -26,14 +26,15 @@ final class TradesOfRun {
 
     private final Connection connection;
 
-    TradesOfRun(final Connection connection) throws SQLException {
+    TradesOfRun(final Connection connection) {
         this.connection = connection;
-        connection.setAutoCommit(false);
     }
 
     /** The trades of the run, in order of their ids. It waits until persistence has stored them. */
     List<Expectation.Trade> read(final RunRecord run) throws SQLException {
         awaitApplied(run.lastEventSequence());
+        // The driver fetches rows in portions only within a transaction.
+        connection.setAutoCommit(false);
         final ClientOrderIds ids = new ClientOrderIds(run.run());
         final List<Expectation.Trade> trades = new ArrayList<>();
         try (PreparedStatement query = connection.prepareStatement(TRADES)) {
