@@ -149,6 +149,9 @@ final class RunCommand extends ExchangeCommand {
                 result.percentileUs(100));
             System.out.println("percentiles: " + distribution + ", " + plot);
         }
+        if (result.accepted() == 0) {
+            System.err.println("bourse: no request was accepted. If the market has a price band, place a bid and an ask first.");
+        }
         if (!result.isRateReached()) {
             System.err.printf(Locale.ROOT, "bourse: the rate was not reached, %,.0f of %,d per second: the " +
                 "latencies include a growing queueing delay%n", result.rate(), rate);
