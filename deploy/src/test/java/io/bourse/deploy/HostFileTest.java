@@ -87,6 +87,7 @@ class HostFileTest {
         final HostFile host = HostFile.read(HostFile.in(second.resolve("10.0.0.21")));
         assertTrue(host.isSecondSite());
         assertEquals("10.0.0.11", host.value(HostRole.STANDBY, "cluster-hosts").orElseThrow());
+        assertEquals("9406", host.value(HostRole.STANDBY, HostFile.METRICS_PORT).orElseThrow());
     }
 
     @Test

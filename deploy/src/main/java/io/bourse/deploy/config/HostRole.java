@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** The roles that a host of an installation can have. Each has its own section in the {@link HostFile}. */
+/** The roles of a host, each with a section in the {@link HostFile}. Their order determines their metrics ports. */
 public enum HostRole {
     /** A member of the cluster. */
     MEMBER(NodeOptions::new, ClusterNode::main),
@@ -34,10 +34,10 @@ public enum HostRole {
     MARKET_DATA(MarketDataOptions::new, MarketData::main),
     /** Moves coins between chains and the exchange. */
     WALLET(WalletOptions::new, Wallet::main),
-    /** Reports outside prices for the index of perpetuals. */
-    INDEX(IndexOptions::new, IndexFeeder::main),
     /** Follows the first site from the second. */
     STANDBY(StandbyOptions::new, null),
+    /** Reports outside prices for the index of perpetuals. */
+    INDEX(IndexOptions::new, IndexFeeder::main),
     /** Operator commands on this host. It has no process. */
     OPERATOR(OperatorOptions::new, null);
 
