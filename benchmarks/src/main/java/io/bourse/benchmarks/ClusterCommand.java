@@ -14,6 +14,7 @@ import io.bourse.tools.load.BinaryLoadClient;
 import io.bourse.tools.load.ClusterLoadClient;
 import io.bourse.tools.load.LoadAccounts;
 import io.bourse.tools.load.LoadClient;
+import io.bourse.tools.load.LoadException;
 import io.bourse.tools.load.LoadGenerator;
 import io.bourse.tools.load.LoadMarket;
 import io.bourse.tools.load.OrderMix;
@@ -47,6 +48,7 @@ final class ClusterCommand implements Callable<Integer> {
     private static final int REST_ACCOUNTS = 20;
     private static final int REST_WARM_UP_SECONDS = 15;
     private static final long CONNECT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
+    private static final long POLL_INTERVAL_MS = 200;
 
     @Option(names = "--runs", paramLabel = "N", defaultValue = "5",
         description = "Runs per subject; medians are reported. Default: ${DEFAULT-VALUE}")
@@ -128,7 +130,7 @@ final class ClusterCommand implements Callable<Integer> {
             final ClusterKey key = ClusterKey.readOrCreate(processes.keyFile());
             final Market market = subject.isEcho() ? new Market(new int[0], new long[subject.accountCount()]) :
                 openMarkets(subject, processes, aeron, key);
-            final LoadMarket traded = subject.isBinary() ? LoadMarket.of(processes.data(), SYMBOL) : null;
+            final LoadMarket traded = subject.isBinary() ? awaitMarket(processes) : null;
             final ClusterMeasurement measurement;
             try (LoadClient client =
                 subject.isBinary() ? new BinaryLoadClient(traded, traded.newUsers(subject.accountCount())) :
@@ -180,6 +182,21 @@ final class ClusterCommand implements Callable<Integer> {
                     Long.MAX_VALUE / 4, 200, 500, 0, InstrumentState.TRADING, PriceBand.NONE))).subjectId();
             }
             return new Market(instrumentIds, LoadAccounts.open(requests, subject.accountCount(), base, quote));
+        }
+    }
+
+    /** A new market reaches Redis some time after the members have acknowledged it. */
+    private static LoadMarket awaitMarket(final ClusterProcesses processes) throws IOException, InterruptedException {
+        final long deadlineNs = System.nanoTime() + CONNECT_TIMEOUT_NS;
+        while (true) {
+            try {
+                return LoadMarket.of(processes.data(), SYMBOL);
+            } catch (final LoadException missing) {
+                if (System.nanoTime() - deadlineNs >= 0) {
+                    throw missing;
+                }
+                Thread.sleep(POLL_INTERVAL_MS);
+            }
         }
     }
 
