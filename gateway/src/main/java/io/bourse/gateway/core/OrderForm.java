@@ -176,11 +176,13 @@ public record OrderForm(Instrument instrument, Side side, NewOrder order) {
         if (given == null) {
             return type == OrderType.MARKET ? TimeInForce.IOC : TimeInForce.GTC;
         }
-        if (!OrderRules.allowsTimeInForce(type.value(), given.value())) {
-            throw TradingCode.INVALID_TIME_IN_FORCE.error(type == OrderType.MARKET ? "A market order must be IOC." :
-                "An order of type " + type + " must be GTC, GTD or DAY.");
+        if (OrderRules.allowsTimeInForce(type.value(), given.value())) {
+            return given;
         }
-        return given;
+        if (type == OrderType.MARKET) {
+            throw TradingCode.INVALID_TIME_IN_FORCE.error("A market order must be IOC.");
+        }
+        throw TradingCode.INVALID_TIME_IN_FORCE.error("An order of type " + type + " must be GTC, GTD or DAY.");
     }
 
     /** The trigger price, or the optional activation price of a trailing stop. */
