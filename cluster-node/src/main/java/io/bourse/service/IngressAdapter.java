@@ -207,13 +207,13 @@ final class IngressAdapter {
 
     /** Handles the end of a session with the cluster; {@code others} are the sessions that are still open. */
     void onSessionClose(final ClientSession session, final Iterable<? extends ClientSession> others, final long timestampNs) {
-        final int gatewayId = session == null ? NO_GATEWAY : Principal.GATEWAY.numberOf(session.encodedPrincipal());
+        final int gatewayId = session == null ? NO_GATEWAY : Principal.GATEWAY.numberIn(session.encodedPrincipal());
         if (gatewayId == NO_GATEWAY) {
             return;
         }
         egress.unsubscribe(session);
         for (final ClientSession other : others) {
-            if (other.id() != session.id() && Principal.GATEWAY.numberOf(other.encodedPrincipal()) == gatewayId) {
+            if (other.id() != session.id() && Principal.GATEWAY.numberIn(other.encodedPrincipal()) == gatewayId) {
                 return;
             }
         }
@@ -242,7 +242,7 @@ final class IngressAdapter {
         }
         // A gateway may send messages in its own name only.
         return header.gatewayId > NO_GATEWAY &&
-            header.gatewayId == Principal.GATEWAY.numberOf(session.encodedPrincipal());
+            header.gatewayId == Principal.GATEWAY.numberIn(session.encodedPrincipal());
     }
 
     private void onGatewayLogon(final ClientSession session) {

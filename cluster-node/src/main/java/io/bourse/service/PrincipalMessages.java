@@ -89,7 +89,7 @@ final class PrincipalMessages {
         }
         storageReport.wrap(message, HEADER_LENGTH, messageHeader.blockLength(), messageHeader.version());
         return engine.storage(
-            Principal.MEMBER.numberOf(session.encodedPrincipal()), storageReport.memberCount(), storageReport.isLow() == 1);
+            Principal.MEMBER.numberIn(session.encodedPrincipal()), storageReport.memberCount(), storageReport.isLow() == 1);
     }
 
     private boolean onRequestMarketSnapshot(final ClientSession session, final long logPosition) {

@@ -111,7 +111,7 @@ final class StateAudit {
             messageHeader.blockLength() < StateReportDecoder.BLOCK_LENGTH || Principal.kindOf(principal) != Principal.MEMBER) {
             return false;
         }
-        final int sender = Principal.MEMBER.numberOf(principal);
+        final int sender = Principal.MEMBER.numberIn(principal);
         if (sender >= memberCount) {
             return false;
         }

@@ -225,7 +225,7 @@ public final class OracleReplay {
         if (principal != null && Principal.kindOf(principal) == Principal.GATEWAY &&
             principals.values().stream().noneMatch(other -> Arrays.equals(other, principal))) {
             execute(0, new Command(CommandKind.GATEWAY_CLOSED, timestampNs, 0,
-                new long[] {Principal.GATEWAY.numberOf(principal)}));
+                new long[] {Principal.GATEWAY.numberIn(principal)}));
         }
     }
 
@@ -257,7 +257,7 @@ public final class OracleReplay {
             final StorageReportDecoder report = new StorageReportDecoder();
             report.wrap(message, BODY, messageHeader.blockLength(), messageHeader.version());
             execute(0, new Command(CommandKind.STORAGE, timestampNs, 0,
-                new long[] {Principal.MEMBER.numberOf(principal), report.memberCount(), report.isLow()}));
+                new long[] {Principal.MEMBER.numberIn(principal), report.memberCount(), report.isLow()}));
         } else if (templateId == AccountsCommandDecoder.TEMPLATE_ID && Principal.kindOf(principal) == Principal.ADMIN) {
             execute(0, new Command(CommandKind.TIMER, timestampNs, 0, new long[0]));
         } else if (templateId == QueryOrderDecoder.TEMPLATE_ID && Principal.kindOf(principal) == Principal.GATEWAY) {
@@ -265,7 +265,7 @@ public final class OracleReplay {
         } else if (Principal.kindOf(principal) == Principal.GATEWAY && !SchemaVersions.isQuery(templateId) &&
             SchemaVersions.exists(templateId, ruleLevel) &&
             SchemaVersions.blockLength(templateId, messageHeader.version()) != SchemaVersions.UNKNOWN) {
-            onCommand(Principal.GATEWAY.numberOf(principal), templateId, timestampNs);
+            onCommand(Principal.GATEWAY.numberIn(principal), templateId, timestampNs);
         }
     }
 
