@@ -35,7 +35,7 @@ import java.util.concurrent.Callable;
 @Command(
     name = "history", mixinStandardHelpOptions = true,
     description = "Fill a separate PostgreSQL with a year of generated history (three ledger entries per trade), and measure " +
-        "each query of the APIs. 10 million trades need about 18 GB of disk.")
+        "each query of the APIs. 10 million trades need about 20 GB of disk.")
 final class HistoryCommand implements Callable<Integer> {
     private static final String USER = "postgres";
     private static final double NS_PER_MS = 1e6;
