@@ -14,12 +14,15 @@ public interface ClientSessionListener {
     void onStreamEvent(DirectBuffer buffer, int offset);
 
     /**
-     * Is never called.
-     *
-     * @deprecated {@link #onStreamEvent} receives the same events as early
+     * Receives the order events, the trades and the result of a command of this gateway, after {@link #onStreamEvent} has
+     * received them. A command with more than 8 KB of these events is left out.
      */
-    @Deprecated(since = "0.10.0")
     default void onEgressEvent(final DirectBuffer buffer, final int offset) {
+    }
+
+    /** Returns false to save the work of calling {@link #onEgressEvent}. The agent asks once, when the listener is set. */
+    default boolean wantsEgressEvents() {
+        return true;
     }
 
     /** Does the work that other threads have requested, and returns its amount. Called in each duty cycle. */

@@ -24,6 +24,7 @@ import java.util.function.BooleanSupplier;
 public final class ClusterAgent implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(ClusterAgent.class);
 
+    private final int gatewayId;
     private final EventFollower follower;
     private final SessionAgent agent;
     private final ClusterRequests requests;
@@ -44,6 +45,7 @@ public final class ClusterAgent implements AutoCloseable {
 
     /** Creates an agent on any transport. {@link ClusterAgentConfiguration} describes the parameters. */
     public ClusterAgent(final int gatewayId, final ClusterTransport transport, final long requestDeadlineNs, final Core core) {
+        this.gatewayId = gatewayId;
         this.transport = transport;
         final NanoClock clock = SystemNanoClock.INSTANCE;
         final long gatewayEpoch = System.currentTimeMillis();
@@ -93,7 +95,7 @@ public final class ClusterAgent implements AutoCloseable {
         if (started) {
             throw new IllegalStateException("listeners must be set before the start");
         }
-        follower.sessionListener(listener, recentLength);
+        follower.sessionListener(gatewayId, listener, recentLength);
         agent.clientSessionListener(listener);
     }
 

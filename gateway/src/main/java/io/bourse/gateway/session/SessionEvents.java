@@ -93,6 +93,11 @@ final class SessionEvents implements ClientSessionListener, ReportAdapter.Listen
     }
 
     @Override
+    public boolean wantsEgressEvents() {
+        return false;
+    }
+
+    @Override
     public boolean wantsMarketSnapshot() {
         return markets.wantsSnapshot();
     }
