@@ -38,6 +38,10 @@ final class TrialRestore {
     private static final long STALL_MS_MAX = 120_000;
     private static final long PROGRESS_MS = 10_000;
 
+    /** Only the position in bytes shows progress, because a restore raises the sequence by a large step. */
+    private record StreamPoint(long sequence, long position) {
+    }
+
     private final AtomicReference<Throwable> failure = new AtomicReference<>();
     private final DataFolder folder;
     private final Progress progress;
@@ -62,11 +66,11 @@ final class TrialRestore {
             final Postgres postgres = Postgres.of(servers.addresses().postgresUrl(), PostgresServer.USER,
                 new Secrets(folder.secrets()).postgresPasswordFile());
             final List<String> faults = new ArrayList<>();
-            final long eventSequence = awaitReplay(settings);
+            final StreamPoint end = awaitReplay(settings);
             masterKey.flatMap(file -> keyFault(settings, file)).ifPresent(faults::add);
             try (AutoCloseable _ =
                 Roles.persistence(RoleConfiguration.persistence(settings, 1, servers.addresses(), null), failure::set)) {
-                awaitStored(postgres, eventSequence);
+                awaitStored(postgres, end);
             }
             progress.step("persistence has caught up");
             faults.addAll(ReconcileCommand.differences(postgres, List.of(folder.member(0))));
@@ -76,12 +80,12 @@ final class TrialRestore {
         }
     }
 
-    /** Returns the sequence of the newest event. */
-    private long awaitReplay(final Settings settings) throws IOException {
+    /** Returns the end of the event stream. */
+    private StreamPoint awaitReplay(final Settings settings) throws IOException {
         for (final long endMs = progress.elapsedMs() + REPLAY_MS_MAX; progress.elapsedMs() < endMs;) {
             requireRunning();
             try (ClusterOperator member = RunFile.connect(folder, settings.endpoints())) {
-                return Registry.of(member).eventSequence();
+                return new StreamPoint(Registry.of(member).eventSequence(), member.members().getFirst().eventPosition());
             } catch (final IllegalStateException noLeader) {
                 progress.step("the restored member replays its log");
             }
@@ -102,27 +106,29 @@ final class TrialRestore {
         }
     }
 
-    private void awaitStored(final Postgres postgres, final long eventSequence) throws IOException {
+    private void awaitStored(final Postgres postgres, final StreamPoint end) throws IOException {
         long toldMs = progress.elapsedMs();
-        for (long stored = storedSequence(postgres); stored < eventSequence; stored = storedSequence(postgres)) {
+        for (StreamPoint stored = stored(postgres); stored.sequence() < end.sequence(); stored = stored(postgres)) {
             if (progress.elapsedMs() - toldMs > PROGRESS_MS) {
                 toldMs = progress.elapsedMs();
-                progress.step(String.format(Locale.ROOT, "persistence is at event %,d of %,d", stored, eventSequence));
+                final long remaining = Math.max(0, end.position() - stored.position());
+                progress.step(String.format(Locale.ROOT, "persistence has %,d bytes of events left to store", remaining));
             }
-            final long before = stored;
-            if (!Processes.await(() -> failure.get() != null || storedSequence(postgres) > before, STALL_MS_MAX)) {
-                throw new IOException("persistence does not get beyond event " + before + " of " + eventSequence);
+            final long before = stored.sequence();
+            if (!Processes.await(() -> failure.get() != null || stored(postgres).sequence() > before, STALL_MS_MAX)) {
+                throw new IOException("persistence does not get beyond event " + before);
             }
             requireRunning();
         }
     }
 
     /** While persistence migrates the tables, they may be unreadable. */
-    private static long storedSequence(final Postgres postgres) {
+    private static StreamPoint stored(final Postgres postgres) {
         try {
-            return ExportHeader.of(postgres).eventSequence();
+            final ExportHeader header = ExportHeader.of(postgres);
+            return new StreamPoint(header.eventSequence(), header.eventPosition());
         } catch (final SQLException migrating) {
-            return 0;
+            return new StreamPoint(0, 0);
         }
     }
 
