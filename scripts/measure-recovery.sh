@@ -49,18 +49,22 @@ is_stored() { # the number of events that PostgreSQL may lack
     | jq -e ".event_sequence - .persistence.event_sequence < $1" > /dev/null
 }
 
+newest_program() { # its name; the cache also keeps the servers of earlier releases
+  find "${XDG_CACHE_HOME:-$HOME/.cache}"/bourse/{postgresql,redis}-* -type f -name "$1" | sort --version-sort | tail -n 1
+}
+
 # The standby follows the data folder as if that were the first site.
 start_second_site() {
-  local run=data/run.json host=127.0.0.1 cache=${XDG_CACHE_HOME:-$HOME/.cache}/bourse
+  local run=data/run.json host=127.0.0.1
   "$BOURSE" cluster init --members $host --cluster-port-base "$(jq -r .clusterPortBase $run)" --out first \
     --data-dir "$PWD/first-data" \
     --postgres-url "$(jq -r .postgresUrl $run)" --postgres-password-file data/secrets/postgres-password --redis-url redis://$host
   cp data/secrets/{cluster-key,master-key} first/$host/secrets
-  unshare -U "$cache"/postgresql-*/bin/initdb -D postgres --username=bourse --auth=trust --encoding=UTF8 --locale=C
-  echo 'create database bourse' | unshare -U "$cache"/postgresql-*/bin/postgres --single -D postgres postgres
-  unshare -U "$cache"/postgresql-*/bin/postgres -D postgres -p $POSTGRES_PORT -c unix_socket_directories= &
+  unshare -U "$(newest_program initdb)" -D postgres --username=bourse --auth=trust --encoding=UTF8 --locale=C
+  echo 'create database bourse' | unshare -U "$(newest_program postgres)" --single -D postgres postgres
+  unshare -U "$(newest_program postgres)" -D postgres -p $POSTGRES_PORT -c unix_socket_directories= &
   roles+=($!)
-  env "$cache"/redis-*/redis-server --bind $host --port $REDIS_PORT --save '' &
+  "$(newest_program redis-server)" --bind $host --port $REDIS_PORT --save '' &
   roles+=($!)
   "$BOURSE" cluster init --members $SECOND_SITE --standby-of first --cluster-port-base 19000 --http-port $HTTP_PORT --out second \
     --postgres-url jdbc:postgresql://$host:$POSTGRES_PORT/bourse --postgres-password-file data/secrets/postgres-password \
