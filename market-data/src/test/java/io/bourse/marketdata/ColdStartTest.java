@@ -27,7 +27,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class ColdStartTest {
     private static final long START_MS = 1_760_000_040_000L;
     private static final int HOURS = 365 * 24;
-    /** With -Dtrades=10000000 -Dtest.jvm.flags=-Xmx8g the test measures the start after a busy year. */
+    /** With -Dtrades=10000000 the test measures the start after a busy year. */
     private static final int TRADES_PER_HOUR = Math.ceilDiv(Integer.getInteger("trades", 1), HOURS);
     private static final int TRADE_COUNT = HOURS * TRADES_PER_HOUR;
     private static final List<String> TICKER = List.of("187.36", "187.59", Integer.toString(24 * TRADES_PER_HOUR));
@@ -110,7 +110,7 @@ class ColdStartTest {
 
     private void tradeForAYear(final int hoursKept) {
         for (int hour = 0; hour < HOURS; hour++) {
-            if (hour == HOURS - hoursKept) {
+            if (hour <= HOURS - hoursKept) {
                 stream.remove();
             }
             stream.at(START_MS + hour * 3_600_000L);

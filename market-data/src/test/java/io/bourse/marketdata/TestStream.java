@@ -231,6 +231,7 @@ final class TestStream implements EventSource.Opener {
 
     /** Simulates a purge of all events so far. */
     synchronized void remove() {
+        frames.subList(removedCount, frames.size()).replaceAll(frame -> null);
         removedCount = frames.size();
     }
 
