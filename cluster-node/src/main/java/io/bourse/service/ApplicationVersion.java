@@ -18,6 +18,7 @@ public final class ApplicationVersion {
     private static final int FIRST_WITH_KEPT_RULES = SemanticVersion.compose(0, 8, 0);
     private static final int FIRST_OF_0_9 = SemanticVersion.compose(0, 9, 0);
     private static final int FIRST_OF_0_10 = SemanticVersion.compose(0, 10, 0);
+    private static final int FIRST_OF_0_11 = SemanticVersion.compose(0, 11, 0);
 
     private ApplicationVersion() {
     }
@@ -49,7 +50,10 @@ public final class ApplicationVersion {
         if (version < FIRST_OF_0_9) {
             return RuleLevel.V0_8;
         }
-        return version < FIRST_OF_0_10 ? RuleLevel.V0_9 : RuleLevel.V0_10;
+        if (version < FIRST_OF_0_10) {
+            return RuleLevel.V0_9;
+        }
+        return version < FIRST_OF_0_11 ? RuleLevel.V0_10 : RuleLevel.V0_11;
     }
 
     /** Whether a member of this program can follow a leader of a version. */

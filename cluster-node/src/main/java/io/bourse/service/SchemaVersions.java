@@ -111,7 +111,7 @@ final class SchemaVersions {
         return switch (level) {
             case V0_8 -> templateId <= QueryStateHashDecoder.TEMPLATE_ID;
             case V0_9 -> templateId <= AmendAndRenameOrderDecoder.TEMPLATE_ID;
-            case V0_10 -> true;
+            case V0_10, V0_11 -> true;
         };
     }
 

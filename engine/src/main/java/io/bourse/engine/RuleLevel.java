@@ -10,7 +10,9 @@ public enum RuleLevel {
     /** Release 0.9. */
     V0_9(9, 11),
     /** Release 0.10. */
-    V0_10(10, 12);
+    V0_10(10, 12),
+    /** Release 0.11. */
+    V0_11(11, 13);
 
     private static final RuleLevel[] ALL = values();
 
