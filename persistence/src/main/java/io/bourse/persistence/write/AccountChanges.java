@@ -5,20 +5,21 @@ import io.bourse.accounts.data.Row;
 import io.bourse.persistence.database.AccountTable;
 import io.bourse.wire.RowEvents;
 import org.agrona.DirectBuffer;
-import org.jooq.BatchBindStep;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
-import org.jooq.Field;
+import org.jooq.TableField;
 import org.jooq.impl.DSL;
 
 import java.nio.ByteBuffer;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Collectors;
 
 import static io.bourse.persistence.jooq.Tables.API_KEYS;
 import static io.bourse.persistence.jooq.Tables.AUDIT_LOG;
@@ -62,7 +63,7 @@ final class AccountChanges {
         }
         dsl.select(DSL.function(DSL.name("set_config"), String.class, DSL.val(AccountTable.WRITER), DSL.val("on"), DSL.val(true)))
             .execute();
-        final Map<ByteBuffer, Change> newest = new HashMap<>();
+        final Map<ByteBuffer, Change> newest = new LinkedHashMap<>();
         for (final Change change : changes) {
             newest.put(ByteBuffer.wrap(change.row.paths().getFirst()), change);
             if (change.row instanceof final Row.Erasure erasure) {
@@ -75,36 +76,31 @@ final class AccountChanges {
     }
 
     private static void write(final DSLContext dsl, final Collection<Change> all) {
+        final Map<Class<?>, List<Change>> byType = all.stream().collect(Collectors.groupingBy(change -> change.row.getClass()));
         for (final AccountTable<?> table : AccountTable.ALL) {
-            final List<Change> own = all.stream().filter(change -> table.type().isInstance(change.row)).toList();
-            if (!own.isEmpty()) {
-                replace(dsl, table, own);
+            final List<Change> own = byType.get(table.type());
+            if (own != null) {
+                dsl.connection(connection -> replace(connection, table, own));
             }
         }
     }
 
     /** Deletes first, so that a name can pass from one user to another in any order. */
-    private static void replace(final DSLContext dsl, final AccountTable<?> table, final List<Change> own) {
-        final List<? extends Field<?>> key = table.table().getPrimaryKey().getFields();
-        final BatchBindStep delete =
-            dsl.batch(dsl.deleteFrom(table.table()).where(key.stream().map(AccountChanges::isBound).toList()));
-        final BatchBindStep insert = dsl.batch(
-            dsl.insertInto(table.table(), table.columns()).values(Collections.nCopies(table.columns().size(), null)));
+    private static void replace(final Connection connection, final AccountTable<?> table, final List<Change> own)
+        throws SQLException {
+        final List<Integer> keyIndexes =
+            table.table().getPrimaryKey().getFields().stream().map(table.columns()::indexOf).toList();
+        final List<Object[]> keys = new ArrayList<>();
+        final CopyRows rows = new CopyRows(table.columns().toArray(TableField<?, ?>[]::new));
         for (final Change change : own) {
             final Object[] values = table.values(change.row);
-            delete.bind(key.stream().map(column -> values[table.columns().indexOf(column)]).toArray());
+            keys.add(keyIndexes.stream().map(index -> values[index]).toArray());
             if (!change.isRemoved) {
-                insert.bind(values);
+                rows.add(values);
             }
         }
-        delete.execute();
-        if (insert.size() > 0) {
-            insert.execute();
-        }
-    }
-
-    private static <T> Condition isBound(final Field<T> column) {
-        return column.eq(DSL.val(null, column));
+        ArrayStatement.delete(table.table()).execute(connection, keys);
+        rows.write(connection);
     }
 
     /** What operators did stays, and so do the addresses that were paid: they are part of the books. */

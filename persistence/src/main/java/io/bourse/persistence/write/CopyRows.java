@@ -1,6 +1,8 @@
 package io.bourse.persistence.write;
 
 import org.agrona.ExpandableArrayBuffer;
+import org.jooq.EnumType;
+import org.jooq.JSONB;
 import org.jooq.TableField;
 import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyIn;
@@ -9,7 +11,11 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
@@ -26,6 +32,8 @@ public final class CopyRows {
     private static final int HEADER_LENGTH = SIGNATURE.length + 8;
     private static final int NULL_LENGTH = -1;
     private static final int INITIAL_CAPACITY = 64 * 1024;
+    private static final Instant POSTGRES_EPOCH = Instant.parse("2000-01-01T00:00:00Z");
+    private static final char JSONB_VERSION = 1;
 
     private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer(INITIAL_CAPACITY);
     private final String statement;
@@ -61,6 +69,39 @@ public final class CopyRows {
         buffer.putShort(length, columnCount, ByteOrder.BIG_ENDIAN);
         length += Short.BYTES;
         rowCount++;
+        return this;
+    }
+
+    /** Adds a whole row. Each value is null or has the Java type of its generated column. */
+    void add(final Object[] values) {
+        row();
+        for (final Object value : values) {
+            switch (value) {
+                case null -> putNull();
+                case final Long number -> putLong(number);
+                case final Integer number -> putInt(number);
+                case final Boolean flag -> putBoolean(flag);
+                case final String text -> putText(text);
+                case final String[] texts -> putArray(TEXT, List.of(texts), this::putText);
+                case final byte[] bytes -> putBytes(bytes);
+                case final UUID id -> putUuid(id.getMostSignificantBits(), id.getLeastSignificantBits());
+                case final OffsetDateTime time -> putLong(TimeUnit.MICROSECONDS.convert(POSTGRES_EPOCH.until(time.toInstant())));
+                case final JSONB json -> putText(JSONB_VERSION + json.data());
+                case final EnumType constant -> putAscii(constant.getLiteral());
+                default -> throw new IllegalArgumentException(statement + " cannot encode a " + value.getClass());
+            }
+        }
+    }
+
+    CopyRows putNull() {
+        return putAscii(null);
+    }
+
+    CopyRows putUuid(final long high, final long low) {
+        buffer.putInt(length, 2 * Long.BYTES, ByteOrder.BIG_ENDIAN);
+        buffer.putLong(length + Integer.BYTES, high, ByteOrder.BIG_ENDIAN);
+        buffer.putLong(length + Integer.BYTES + Long.BYTES, low, ByteOrder.BIG_ENDIAN);
+        length += Integer.BYTES + 2 * Long.BYTES;
         return this;
     }
 
@@ -134,6 +175,16 @@ public final class CopyRows {
                 copy.cancelCopy();
             }
         }
+    }
+
+    private void putText(final String text) {
+        putBytes(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private void putBytes(final byte[] bytes) {
+        buffer.putInt(length, bytes.length, ByteOrder.BIG_ENDIAN);
+        buffer.putBytes(length + Integer.BYTES, bytes);
+        length += Integer.BYTES + bytes.length;
     }
 
     private static String quoted(final String name) {

@@ -94,6 +94,8 @@ final class EventBatch implements RecordHandler {
 
     private final Months months = new Months();
     private final ReferenceChanges references = new ReferenceChanges();
+    private final TradingAccountChanges tradingAccounts = new TradingAccountChanges();
+    private final TransferChanges transfers = new TransferChanges();
     private final OrderChanges orders = new OrderChanges();
     private final TradeRows trades = new TradeRows();
     private final PreventedMatchRows preventedMatches = new PreventedMatchRows();
@@ -121,6 +123,8 @@ final class EventBatch implements RecordHandler {
         to.set(from);
         months.clear();
         references.clear();
+        tradingAccounts.clear();
+        transfers.clear();
         orders.clear();
         trades.clear();
         preventedMatches.clear();
@@ -224,13 +228,15 @@ final class EventBatch implements RecordHandler {
     /** Writes the rows in the current transaction of the connection. */
     void write(final Connection connection, final DSLContext dsl) throws SQLException {
         months.write(connection, dsl);
+        tradingAccounts.write(connection);
         references.write(dsl);
+        transfers.write(connection);
         orders.write(connection, dsl);
         trades.write(connection, dsl);
         preventedMatches.write(connection);
         balances.write(connection, dsl);
         accounts.write(dsl);
-        futures.write(connection, dsl);
+        futures.write(connection);
     }
 
     private void check(
@@ -313,25 +319,25 @@ final class EventBatch implements RecordHandler {
             case InstrumentChangedDecoder.TEMPLATE_ID ->
                 references.onInstrumentChanged(instrumentChanged.wrap(buffer, block, blockLength, version));
             case AccountCreatedDecoder.TEMPLATE_ID ->
-                references.onAccount(accountCreated.wrap(buffer, block, blockLength, version), timestampNs);
+                tradingAccounts.onCreated(accountCreated.wrap(buffer, block, blockLength, version), timestampNs);
             case DepositAppliedDecoder.TEMPLATE_ID ->
-                references.onDeposit(depositApplied.wrap(buffer, block, blockLength, version), eventSequence, timestampNs);
-            case WithdrawalRequestedDecoder.TEMPLATE_ID -> references.onWithdrawal(
+                transfers.onDeposit(depositApplied.wrap(buffer, block, blockLength, version), eventSequence, timestampNs);
+            case WithdrawalRequestedDecoder.TEMPLATE_ID -> transfers.onWithdrawal(
                 withdrawalRequested.wrap(buffer, block, blockLength, version), eventSequence, timestampNs);
-            case WithdrawalFinishedDecoder.TEMPLATE_ID -> references.onWithdrawalFinished(
+            case WithdrawalFinishedDecoder.TEMPLATE_ID -> transfers.onWithdrawalFinished(
                 withdrawalFinished.wrap(buffer, block, blockLength, version), timestampNs);
-            case TransferAppliedDecoder.TEMPLATE_ID -> references.onTransfer(
+            case TransferAppliedDecoder.TEMPLATE_ID -> transfers.onTransfer(
                 transferApplied.wrap(buffer, block, blockLength, version), eventSequence, timestampNs);
             case OrderListAcceptedDecoder.TEMPLATE_ID ->
-                references.onOrderList(orderListAccepted.wrap(buffer, block, blockLength, version), timestampNs);
+                orders.onList(orderListAccepted.wrap(buffer, block, blockLength, version), timestampNs);
             case AccountChangedDecoder.TEMPLATE_ID ->
-                references.onAccountSettings(accountChanged.wrap(buffer, block, blockLength, version));
-            case SelfTradePreventionSetDecoder.TEMPLATE_ID ->
-                references.onSelfTradePrevention(new SelfTradePreventionSetDecoder().wrap(buffer, block, blockLength, version));
+                tradingAccounts.onSettings(accountChanged.wrap(buffer, block, blockLength, version));
+            case SelfTradePreventionSetDecoder.TEMPLATE_ID -> tradingAccounts.onSelfTradePrevention(
+                new SelfTradePreventionSetDecoder().wrap(buffer, block, blockLength, version));
             case SessionBlockedDecoder.TEMPLATE_ID ->
                 references.onSessionBlocked(sessionBlocked.wrap(buffer, block, blockLength, version), timestampNs);
             case DeadManTimerSetDecoder.TEMPLATE_ID ->
-                references.onDeadManTimer(deadManTimerSet.wrap(buffer, block, blockLength, version));
+                tradingAccounts.onDeadManTimer(deadManTimerSet.wrap(buffer, block, blockLength, version));
             case AssetRemovedDecoder.TEMPLATE_ID ->
                 references.onAssetRemoved(new AssetRemovedDecoder().wrap(buffer, block, blockLength, version).assetId());
             case InstrumentRemovedDecoder.TEMPLATE_ID -> references.onInstrumentRemoved(

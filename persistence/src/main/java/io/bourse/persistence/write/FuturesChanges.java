@@ -4,13 +4,10 @@ import io.bourse.persistence.database.MarkSeries;
 import io.bourse.schema.FundingRoundDecoder;
 import io.bourse.schema.MarkSetDecoder;
 import io.bourse.schema.PositionChangedDecoder;
-import org.jooq.DSLContext;
-import org.jooq.Table;
 import org.jooq.TableField;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -23,6 +20,12 @@ import static io.bourse.persistence.jooq.Tables.POSITIONS;
 
 /** The entries, wallets, positions, funding rounds and mark prices of perpetuals in one batch. */
 final class FuturesChanges {
+    private static final ArrayStatement SET_WALLETS = ArrayStatement.upsert(FUTURES_WALLETS, "balance = excluded.balance");
+    private static final ArrayStatement SET_POSITIONS = ArrayStatement.upsert(POSITIONS,
+        "lots = excluded.lots, cost = excluded.cost, isolated_balance = excluded.isolated_balance");
+    private static final ArrayStatement EXTEND_CANDLES = ArrayStatement.upsert(MARK_CANDLES,
+        "high = greatest(stored.high, excluded.high), low = least(stored.low, excluded.low), close = excluded.close");
+
     private final CopyRows entries = new CopyRows(FUTURES_ENTRIES.fieldStream().toArray(TableField<?, ?>[]::new));
     private final CopyRows rounds = new CopyRows(FUNDING_ROUNDS.fieldStream().toArray(TableField<?, ?>[]::new));
     private final Map<Key, Object[]> wallets = new LinkedHashMap<>();
@@ -80,14 +83,12 @@ final class FuturesChanges {
         }
     }
 
-    void write(final Connection connection, final DSLContext dsl) throws SQLException {
+    void write(final Connection connection) throws SQLException {
         entries.write(connection);
         rounds.write(connection);
-        upsert(dsl, FUTURES_WALLETS, wallets.values(), "balance = excluded.balance");
-        upsert(dsl, POSITIONS, positions.values(),
-            "lots = excluded.lots, cost = excluded.cost, isolated_balance = excluded.isolated_balance");
-        upsert(dsl, MARK_CANDLES, candles.entrySet().stream().map(it -> it.getValue().row(it.getKey())).toList(),
-            "high = greatest(stored.high, excluded.high), low = least(stored.low, excluded.low), close = excluded.close");
+        SET_WALLETS.changeAll(connection, wallets.values());
+        SET_POSITIONS.changeAll(connection, positions.values());
+        EXTEND_CANDLES.changeAll(connection, candles.entrySet().stream().map(it -> it.getValue().row(it.getKey())).toList());
     }
 
     private void add(final MarkSetDecoder event, final MarkSeries series, final long value) {
@@ -96,14 +97,6 @@ final class FuturesChanges {
             final CandleKey key = new CandleKey(event.state().instrumentId(), series, minutes,
                 TimeUnit.MINUTES.toMillis(minute - minute % minutes));
             candles.merge(key, new Candle(value, value, value, value), Candle::then);
-        }
-    }
-
-    private static void upsert(final DSLContext dsl, final Table<?> table, final Collection<Object[]> rows, final String update) {
-        if (!rows.isEmpty()) {
-            dsl.batch("insert into %1$s as stored values (?%2$s) on conflict on constraint %1$s_pkey do update set %3$s"
-                .formatted(table.getName(), ", ?".repeat(table.fields().length - 1), update), rows.toArray(Object[][]::new))
-                .execute();
         }
     }
 }

@@ -10,6 +10,7 @@ import io.bourse.schema.NewOrderDecoder;
 import io.bourse.schema.NewOrderListDecoder;
 import io.bourse.schema.OrderAcceptedDecoder;
 import io.bourse.schema.OrderAmendedDecoder;
+import io.bourse.schema.OrderListAcceptedDecoder;
 import io.bourse.schema.OrderRecordDecoder;
 import io.bourse.schema.OrderTriggeredDecoder;
 import io.bourse.schema.Packed4Decoder;
@@ -31,6 +32,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 import static io.bourse.persistence.jooq.Tables.ORDER_AMENDMENTS;
+import static io.bourse.persistence.jooq.Tables.ORDER_LISTS;
 
 /**
  * Order changes of a batch of events: a new row with the latest state for each order accepted in the batch, and one
@@ -42,6 +44,8 @@ final class OrderChanges {
     private final OrderRows newRows = new OrderRows();
     private final CopyRows amendments = new CopyRows(ORDER_AMENDMENTS.ORDER_ID, ORDER_AMENDMENTS.EVENT_SEQUENCE,
         ORDER_AMENDMENTS.PRICE_TICKS, ORDER_AMENDMENTS.QUANTITY_LOTS, ORDER_AMENDMENTS.TIMESTAMP_NS);
+    private final CopyRows lists = new CopyRows(ORDER_LISTS.ORDER_LIST_ID, ORDER_LISTS.ACCOUNT_ID, ORDER_LISTS.INSTRUMENT_ID,
+        ORDER_LISTS.CLIENT_LIST_ID, ORDER_LISTS.LIST_TYPE, ORDER_LISTS.TIMESTAMP_NS);
     private final Map<Long, String> newNames = new TreeMap<>();
     private int oldCount;
 
@@ -49,6 +53,7 @@ final class OrderChanges {
         changeByOrderId.clear();
         changes.clear();
         amendments.clear();
+        lists.clear();
         newNames.clear();
         oldCount = 0;
     }
@@ -88,6 +93,11 @@ final class OrderChanges {
         }
         change.labels = LabelTail.of(event);
         change.flags = LabelTail.flags(event);
+    }
+
+    void onList(final OrderListAcceptedDecoder event, final long timestampNs) {
+        lists.row().putLong(event.orderListId()).putLong(event.accountId()).putInt(event.instrumentId())
+            .putAscii(text(event.clientListId())).putAscii(event.listType().name()).putLong(timestampNs);
     }
 
     private OrderChange begin(final long orderId, final long priceTicks, final long quantityLots, final long timestampNs) {
@@ -182,6 +192,7 @@ final class OrderChanges {
         }
         newRows.write(connection);
         amendments.write(connection);
+        lists.write(connection);
         if (oldCount > 0) {
             writeOld(dsl);
         }

@@ -2,31 +2,15 @@ package io.bourse.persistence.write;
 
 import io.bourse.client.InstrumentRule;
 import io.bourse.persistence.jooq.enums.InstrumentState;
-import io.bourse.persistence.jooq.enums.OrderListType;
-import io.bourse.persistence.jooq.enums.SelfTradePrevention;
-import io.bourse.persistence.jooq.enums.TransferKind;
-import io.bourse.persistence.jooq.enums.TransferStatus;
-import io.bourse.schema.AccountChangedDecoder;
-import io.bourse.schema.AccountCreatedDecoder;
 import io.bourse.schema.AssetDefinedDecoder;
-import io.bourse.schema.DeadManTimerSetDecoder;
-import io.bourse.schema.DepositAppliedDecoder;
 import io.bourse.schema.EventHeaderDecoder;
 import io.bourse.schema.FeeRatesChangedDecoder;
-import io.bourse.schema.Id128Decoder;
 import io.bourse.schema.InstrumentChangedDecoder;
 import io.bourse.schema.InstrumentDefinedDecoder;
 import io.bourse.schema.InstrumentStateChangedDecoder;
 import io.bourse.schema.MaxPriceChangedDecoder;
-import io.bourse.schema.OrderListAcceptedDecoder;
 import io.bourse.schema.Packed2Decoder;
-import io.bourse.schema.Packed4Decoder;
-import io.bourse.schema.SelfTradePreventionSetDecoder;
 import io.bourse.schema.SessionBlockedDecoder;
-import io.bourse.schema.TransferAppliedDecoder;
-import io.bourse.schema.WithdrawalFinishedDecoder;
-import io.bourse.schema.WithdrawalOutcome;
-import io.bourse.schema.WithdrawalRequestedDecoder;
 import io.bourse.wire.PackedAscii;
 import org.jooq.CommonTableExpression;
 import org.jooq.Condition;
@@ -43,23 +27,19 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.UUID;
 import java.util.stream.Stream;
 
-import static io.bourse.persistence.jooq.Tables.ACCOUNTS;
 import static io.bourse.persistence.jooq.Tables.ASSETS;
 import static io.bourse.persistence.jooq.Tables.BLOCKED_SESSIONS;
 import static io.bourse.persistence.jooq.Tables.DEFINITION_HISTORY;
 import static io.bourse.persistence.jooq.Tables.FEE_RATES;
 import static io.bourse.persistence.jooq.Tables.IMPORTED_KLINES;
 import static io.bourse.persistence.jooq.Tables.INSTRUMENTS;
-import static io.bourse.persistence.jooq.Tables.ORDER_LISTS;
 import static io.bourse.persistence.jooq.Tables.STORED_KLINES;
-import static io.bourse.persistence.jooq.Tables.TRANSFERS;
 
 /**
- * Rare events of a batch, written in order with one statement each: assets, instruments, accounts and their settings,
- * deposits, withdrawals, transfers and order lists. Each statement must change exactly one row.
+ * Events that only operators and the schedules of markets cause, written in order with one statement each: assets,
+ * instruments, fee rates and blocked sessions. Each statement must change exactly one row.
  */
 final class ReferenceChanges {
     private static final DSLContext DSL_CONTEXT = DSL.using(SQLDialect.POSTGRES);
@@ -146,40 +126,6 @@ final class ReferenceChanges {
             .where(INSTRUMENTS.INSTRUMENT_ID.eq(event.instrumentId())));
     }
 
-    void onAccount(final AccountCreatedDecoder event, final long timestampNs) {
-        statements.add(DSL_CONTEXT.insertInto(ACCOUNTS)
-            .set(ACCOUNTS.ACCOUNT_ID, event.accountId())
-            .set(ACCOUNTS.EXTERNAL_ID, uuid(event.externalId()))
-            .set(ACCOUNTS.MASTER_ACCOUNT_ID, event.masterAccountId() > 0 ? event.masterAccountId() : null)
-            .set(ACCOUNTS.CREATED_NS, timestampNs));
-    }
-
-    void onSelfTradePrevention(final SelfTradePreventionSetDecoder event) {
-        statements.add(DSL_CONTEXT.update(ACCOUNTS)
-            .set(ACCOUNTS.SELF_TRADE_PREVENTION, SelfTradePrevention.valueOf(event.mode().name()))
-            .where(ACCOUNTS.ACCOUNT_ID.eq(event.accountId())));
-        addVersion(event.header(), ACCOUNTS.ACCOUNT_ID, event.accountId());
-    }
-
-    void onAccountSettings(final AccountChangedDecoder event) {
-        statements.add(DSL_CONTEXT.update(ACCOUNTS)
-            .set(ACCOUNTS.BLOCKED, event.blocked() == 1)
-            .set(ACCOUNTS.TRADING_BLOCKED, event.blocked() == 2)
-            .set(ACCOUNTS.PAYS_FEES_IN_QUOTE, event.paysFeesInQuote() == 1)
-            .set(ACCOUNTS.TRADE_GROUP, event.tradeGroup())
-            .set(ACCOUNTS.FEE_TIER, event.feeTier())
-            .set(ACCOUNTS.MAX_OPEN_ORDERS, event.maxOpenOrders())
-            .set(ACCOUNTS.MAX_OPEN_NOTIONAL, event.maxOpenNotional())
-            .where(ACCOUNTS.ACCOUNT_ID.eq(event.accountId())));
-        addVersion(event.header(), ACCOUNTS.ACCOUNT_ID, event.accountId());
-    }
-
-    void onDeadManTimer(final DeadManTimerSetDecoder event) {
-        statements.add(DSL_CONTEXT.update(ACCOUNTS)
-            .set(ACCOUNTS.DEAD_MAN_DEADLINE_NS, event.deadlineNs())
-            .where(ACCOUNTS.ACCOUNT_ID.eq(event.accountId())));
-    }
-
     void onSessionBlocked(final SessionBlockedDecoder event, final long timestampNs) {
         if (event.blocked() == 1) {
             statements.add(DSL_CONTEXT.insertInto(BLOCKED_SESSIONS)
@@ -208,71 +154,6 @@ final class ReferenceChanges {
         addVersion(event.header(), FEE_RATES.INSTRUMENT_ID, event.instrumentId(), FEE_RATES.FEE_TIER.eq(event.feeTier()));
     }
 
-    void onOrderList(final OrderListAcceptedDecoder event, final long timestampNs) {
-        final Packed4Decoder id = event.clientListId();
-        statements.add(DSL_CONTEXT.insertInto(ORDER_LISTS)
-            .set(ORDER_LISTS.ORDER_LIST_ID, event.orderListId())
-            .set(ORDER_LISTS.ACCOUNT_ID, event.accountId())
-            .set(ORDER_LISTS.INSTRUMENT_ID, event.instrumentId())
-            .set(ORDER_LISTS.CLIENT_LIST_ID,
-                id.word0() == 0 ? null : PackedAscii.unpack(id))
-            .set(ORDER_LISTS.LIST_TYPE, OrderListType.valueOf(event.listType().name()))
-            .set(ORDER_LISTS.TIMESTAMP_NS, timestampNs));
-    }
-
-    void onTransfer(final TransferAppliedDecoder event, final long eventSequence, final long timestampNs) {
-        statements.add(DSL_CONTEXT.insertInto(TRANSFERS)
-            .set(TRANSFERS.EVENT_SEQUENCE, eventSequence)
-            .set(TRANSFERS.KIND, TransferKind.TRANSFER)
-            .set(TRANSFERS.IDEMPOTENCY_ID, uuid(event.idempotencyId()))
-            .set(TRANSFERS.ACCOUNT_ID, event.accountId())
-            .set(TRANSFERS.TO_ACCOUNT_ID, event.toAccountId())
-            .set(TRANSFERS.ASSET_ID, event.assetId())
-            .set(TRANSFERS.AMOUNT, event.amount())
-            .set(TRANSFERS.STATUS, TransferStatus.SETTLED)
-            .set(TRANSFERS.REQUESTED_NS, timestampNs)
-            .set(TRANSFERS.FINISHED_NS, timestampNs));
-    }
-
-    void onDeposit(final DepositAppliedDecoder event, final long eventSequence, final long timestampNs) {
-        statements.add(DSL_CONTEXT.insertInto(TRANSFERS)
-            .set(TRANSFERS.EVENT_SEQUENCE, eventSequence)
-            .set(TRANSFERS.KIND, TransferKind.DEPOSIT)
-            .set(TRANSFERS.IDEMPOTENCY_ID, uuid(event.idempotencyId()))
-            .set(TRANSFERS.ACCOUNT_ID, event.accountId())
-            .set(TRANSFERS.ASSET_ID, event.assetId())
-            .set(TRANSFERS.AMOUNT, event.amount())
-            .set(TRANSFERS.STATUS, TransferStatus.SETTLED)
-            .set(TRANSFERS.REQUESTED_NS, timestampNs)
-            .set(TRANSFERS.FINISHED_NS, timestampNs));
-    }
-
-    void onWithdrawal(final WithdrawalRequestedDecoder event, final long eventSequence, final long timestampNs) {
-        statements.add(DSL_CONTEXT.insertInto(TRANSFERS)
-            .set(TRANSFERS.EVENT_SEQUENCE, eventSequence)
-            .set(TRANSFERS.KIND, TransferKind.WITHDRAWAL)
-            .set(TRANSFERS.WITHDRAWAL_ID, event.withdrawalId())
-            .set(TRANSFERS.IDEMPOTENCY_ID, uuid(event.idempotencyId()))
-            .set(TRANSFERS.ACCOUNT_ID, event.accountId())
-            .set(TRANSFERS.ASSET_ID, event.assetId())
-            .set(TRANSFERS.AMOUNT, event.amount())
-            .set(TRANSFERS.STATUS, TransferStatus.PENDING)
-            .set(TRANSFERS.REQUESTED_NS, timestampNs));
-    }
-
-    void onWithdrawalFinished(final WithdrawalFinishedDecoder event, final long timestampNs) {
-        final TransferStatus status = switch (event.outcome()) {
-            case WithdrawalOutcome.SETTLED -> TransferStatus.SETTLED;
-            case WithdrawalOutcome.REJECTED -> TransferStatus.REJECTED;
-            default -> throw new InconsistentEventsException("unknown outcome of a withdrawal: " + event.outcome());
-        };
-        statements.add(DSL_CONTEXT.update(TRANSFERS)
-            .set(TRANSFERS.STATUS, status)
-            .set(TRANSFERS.FINISHED_NS, timestampNs)
-            .where(TRANSFERS.WITHDRAWAL_ID.eq(event.withdrawalId()))
-            .and(TRANSFERS.STATUS.eq(TransferStatus.PENDING)));
-    }
-
     void write(final DSLContext dsl) {
         if (statements.isEmpty()) {
             return;
@@ -297,9 +178,5 @@ final class ReferenceChanges {
 
     private static String symbol(final Packed2Decoder packed) {
         return PackedAscii.unpack(packed.word0(), packed.word1());
-    }
-
-    private static UUID uuid(final Id128Decoder id) {
-        return new UUID(id.high(), id.low());
     }
 }

@@ -1,5 +1,7 @@
 package io.bourse.persistence.write;
 
+import io.bourse.accounts.data.Codec;
+import io.bourse.accounts.data.Row;
 import io.bourse.client.EventCheckpoint;
 import io.bourse.client.EventHandler;
 import io.bourse.client.EventSource;
@@ -39,7 +41,9 @@ import io.bourse.schema.PositionChangedEncoder;
 import io.bourse.schema.PreventedMatchEncoder;
 import io.bourse.schema.QuoteRejectedEncoder;
 import io.bourse.schema.ResultCode;
+import io.bourse.schema.RowChangedEncoder;
 import io.bourse.schema.SelfTradePrevention;
+import io.bourse.schema.SelfTradePreventionSetEncoder;
 import io.bourse.schema.SessionBlockedEncoder;
 import io.bourse.schema.Side;
 import io.bourse.schema.TimeInForce;
@@ -140,6 +144,33 @@ public final class EventLog {
         fill(paid.wrapAndApplyHeader(cleared(), 0, header).header());
         paid.accountId(1).assetId(2).instrumentId(1).cause(PositionCause.FUNDING).lots(1).amount(amount).walletBalance(balance);
         return end(false);
+    }
+
+    EventLog position(final long accountId, final PositionCause cause, final long lots, final long balance) {
+        final PositionChangedEncoder event = new PositionChangedEncoder();
+        fill(event.wrapAndApplyHeader(cleared(), 0, header).header());
+        event.accountId(accountId).assetId(2).instrumentId(1).cause(cause).lots(lots).walletBalance(balance);
+        return end(false);
+    }
+
+    EventLog selfTradePrevention(final long accountId, final SelfTradePrevention mode) {
+        final SelfTradePreventionSetEncoder event = new SelfTradePreventionSetEncoder();
+        fill(event.wrapAndApplyHeader(cleared(), 0, header).header());
+        event.accountId(accountId).mode(mode);
+        return end(false);
+    }
+
+    EventLog row(final Row row, final boolean isRemoved) {
+        final byte[] bytes = Codec.encode(row);
+        for (int from = 0; from < bytes.length; from += RowChangedEncoder.pieceLength()) {
+            final int length = Math.min(RowChangedEncoder.pieceLength(), bytes.length - from);
+            final RowChangedEncoder event = new RowChangedEncoder();
+            fill(event.wrapAndApplyHeader(cleared(), 0, header).header());
+            event.isFirst((short) (from == 0 ? 1 : 0)).isLast((short) (from + length == bytes.length ? 1 : 0))
+                .isRemoved((short) (isRemoved ? 1 : 0)).length((short) length).putPiece(bytes, from, length);
+            end(false);
+        }
+        return this;
     }
 
     public EventLog instrumentState(final int instrumentId, final InstrumentState state) {
