@@ -54,7 +54,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  */
 @Timeout(120)
 class GoldenSnapshotTest {
-    private static final Path FILE = Path.of("src/test/resources/snapshots/golden-12.bin");
+    private static final Path FILE = Path.of("src/test/resources/snapshots/golden-13.bin");
+    /** Written by release 0.10.0. */
+    private static final Path FILE_OF_0_10 = Path.of("src/test/resources/snapshots/golden-12.bin");
     /** Written by release 0.9.0. */
     private static final Path FILE_OF_0_9 = Path.of("src/test/resources/snapshots/golden-11.bin");
     /** Written by release 0.8.0. */
@@ -123,6 +125,17 @@ class GoldenSnapshotTest {
         final Engine engine = GoldenState.emptyEngine();
         load(read(FILE_OF_0_9), engine);
         assertArrayEquals(Files.readAllBytes(FILE_OF_0_9), join(write(engine)));
+    }
+
+    @Test
+    void shouldWriteAndLoadTheBytesOfRelease010ByItsRules() throws IOException {
+        assertArrayEquals(Files.readAllBytes(FILE_OF_0_10), join(write(GoldenState.engine(RuleLevel.V0_10))));
+
+        final Engine engine = GoldenState.emptyEngine();
+        load(read(FILE_OF_0_10), engine);
+
+        assertEquals(RuleLevel.V0_10, engine.ruleLevel());
+        assertArrayEquals(Files.readAllBytes(FILE_OF_0_10), join(write(engine)));
     }
 
     @Test

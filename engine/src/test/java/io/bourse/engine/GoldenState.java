@@ -21,7 +21,8 @@ public final class GoldenState {
         try (InputStream commands = GoldenState.class.getResourceAsStream("/golden-state.txt")) {
             new String(commands.readAllBytes(), StandardCharsets.US_ASCII).lines().filter(line -> !line.startsWith("#"))
                 .filter(line -> level != RuleLevel.V0_8 || !line.contains(" as=renamed"))
-                .filter(line -> level.compareTo(RuleLevel.V0_10) >= 0 || !line.startsWith("default-stp")).forEach(driver::execute);
+                .filter(line -> level.compareTo(RuleLevel.V0_10) >= 0 || !line.startsWith("default-stp"))
+                .forEach(driver::execute);
         }
         return driver.engine;
     }

@@ -36,7 +36,7 @@ final class Generator {
         commands.add(command(CommandKind.LOGON, 0, EngineDriver.GATEWAY_ID, 1));
         commands.add(command(CommandKind.LOGON, 0, EngineDriver.OTHER_GATEWAY_ID, 1));
         // Some runs begin with the earlier rules, and some of those are upgraded on the way.
-        commands.add(command(CommandKind.RULES, 0, swarm.pick(8, 9, 10, 10)));
+        commands.add(command(CommandKind.RULES, 0, swarm.pick(8, 9, 10, 11, 11)));
         for (int asset = 1; asset <= ASSETS; asset++) {
             commands.add(command(CommandKind.DEFINE_ASSET, 0, 'A' + asset, 0, asset == 1 ? swarm.pick(0, 2) : 0));
         }
@@ -205,7 +205,7 @@ final class Generator {
                 set(it, swarm.random.nextInt(6), 40_000L * swarm.random.nextInt(8) + swarm.pick(0, 1));
                 return swarm.oneIn(5) ? 0 : account;
             }
-            case RULES -> set(it, swarm.pick(8, 8, 8, 9, 10));
+            case RULES -> set(it, swarm.pick(8, 8, 8, 9, 10, 11));
             case WITH_DEADLINE -> {
                 set(it, nowNs + swarm.pick(-5, -1, 0, 1), 0, 0, 0, 0, swarm.pick(0, 1));
                 orders.name(it, 1);
