@@ -5,7 +5,8 @@ import io.bourse.accounts.data.Index;
 import io.bourse.accounts.data.Refusal;
 import io.bourse.accounts.data.Row;
 import io.bourse.engine.RejectReason;
-import org.agrona.collections.Long2LongHashMap;
+import io.bourse.engine.collection.IdTable;
+import io.bourse.engine.collection.Keyed;
 
 /** Verification levels: what a user may do, and how much it may withdraw. Sub-accounts have the level of their master. */
 final class Levels {
@@ -14,7 +15,7 @@ final class Levels {
     private final Rows rows;
     private final Owners owners;
     /** Follows from the rows. Each order asks, and must not decode them. */
-    private final Long2LongHashMap levelByAccount = new Long2LongHashMap(0);
+    private final IdTable<Verified> byAccount = new IdTable<>();
     /** A bit for each level. */
     private int levelsWithoutTrading;
 
@@ -24,7 +25,7 @@ final class Levels {
     }
 
     boolean mayTrade(final long masterAccountId) {
-        return levelsWithoutTrading == 0 || (levelsWithoutTrading >> levelByAccount.get(masterAccountId) & 1) == 0;
+        return levelsWithoutTrading == 0 || (levelsWithoutTrading >> levelOf(masterAccountId) & 1) == 0;
     }
 
     /** Takes note of a row that is stored. */
@@ -33,10 +34,9 @@ final class Levels {
             final int bit = 1 << it.level();
             levelsWithoutTrading = it.mayTrade() ? levelsWithoutTrading & ~bit : levelsWithoutTrading | bit;
         } else if (row instanceof final Row.Verification it) {
-            if (it.level() == 0) {
-                levelByAccount.remove(it.accountId());
-            } else {
-                levelByAccount.put(it.accountId(), it.level());
+            byAccount.remove(it.accountId());
+            if (it.level() != 0) {
+                byAccount.add(it.accountId(), new Verified(it.level()));
             }
         }
     }
@@ -75,5 +75,19 @@ final class Levels {
     private void put(final Row row) {
         rows.put(row);
         onRow(row);
+    }
+
+    private long levelOf(final long accountId) {
+        final Verified verified = byAccount.get(accountId);
+        return verified == null ? 0 : verified.level;
+    }
+
+    /** An account whose level is not 0. */
+    private static final class Verified extends Keyed {
+        private final long level;
+
+        private Verified(final long level) {
+            this.level = level;
+        }
     }
 }

@@ -4,7 +4,6 @@ import io.bourse.engine.Instrument;
 import io.bourse.engine.InstrumentState;
 import io.bourse.engine.collection.IndexedHeap;
 
-import java.util.ArrayList;
 import java.util.List;
 
 /** A perpetual: its instrument, prices, funding, insurance fund and holders. */
@@ -18,7 +17,7 @@ final class Market {
     /**
      * The positions with lots, except for the fund's. Sweeps go from the last to the first, so a removal hides none from them.
      */
-    final List<Position> holders = new ArrayList<>();
+    final List<Position> holders = new PagedList<>();
     /** The wake-up prices below the mark, with their signs reversed, and those above it. */
     final IndexedHeap<Position> falls = new IndexedHeap<>();
     final IndexedHeap<Position> rises = new IndexedHeap<>();

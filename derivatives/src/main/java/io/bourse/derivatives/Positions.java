@@ -2,7 +2,7 @@ package io.bourse.derivatives;
 
 import io.bourse.engine.Account;
 import io.bourse.engine.RejectReason;
-import org.agrona.collections.Long2ObjectHashMap;
+import io.bourse.engine.collection.IdTable;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -23,7 +23,9 @@ final class Positions {
     /** The account that holds all money of perpetuals in the spot ledger, and owns the funds; null before the first market. */
     Account clearingAccount;
 
-    private final Long2ObjectHashMap<Trader> traders = new Long2ObjectHashMap<>();
+    private final IdTable<Trader> traders = new IdTable<>();
+    /** In no visible order: a snapshot changes it. */
+    private final List<Trader> allTraders = new PagedList<>();
     private final Margin emptyWallet = new Margin(new Trader(null), 0, null);
     private final Position blank = new Position();
     private Market[] byId = {};
@@ -55,7 +57,7 @@ final class Positions {
     }
 
     List<Trader> sortedTraders() {
-        final List<Trader> all = new ArrayList<>(traders.values());
+        final List<Trader> all = new ArrayList<>(allTraders);
         all.sort(Comparator.comparingLong(trader -> trader.account.accountId()));
         return all;
     }
@@ -99,7 +101,8 @@ final class Positions {
         Trader trader = trader(account.accountId());
         if (trader == null) {
             trader = new Trader(account);
-            traders.put(account.accountId(), trader);
+            traders.add(account.accountId(), trader);
+            allTraders.add(trader);
         }
         Margin previous = null;
         Margin following = trader.firstWallet;

@@ -1,9 +1,10 @@
 package io.bourse.derivatives;
 
 import io.bourse.engine.Account;
+import io.bourse.engine.collection.Keyed;
 
 /** What an account has in perpetuals. */
-final class Trader {
+final class Trader extends Keyed {
     final Account account;
     /** The start of its positions, in the order of their markets. */
     Position firstPosition;

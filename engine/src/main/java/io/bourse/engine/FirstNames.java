@@ -2,14 +2,14 @@ package io.bourse.engine;
 
 import io.bourse.engine.collection.HashTable;
 import io.bourse.engine.collection.Hashing;
+import io.bourse.engine.collection.IdTable;
 import io.bourse.engine.collection.IntrusiveList;
 import io.bourse.engine.collection.Keyed;
-import org.agrona.collections.Long2ObjectHashMap;
 
 /** The client order ids with which renamed open orders were entered. There is at most one for each open order. */
 final class FirstNames {
     private final HashTable<Name> byId = new HashTable<>();
-    private final Long2ObjectHashMap<Name> byOrderId = new Long2ObjectHashMap<>();
+    private final IdTable<OrderKey> byOrderId = new IdTable<>();
     private final IntrusiveList<Name> oldestFirst = new IntrusiveList<>();
     private final Hashing hashing;
     private Name free;
@@ -17,8 +17,18 @@ final class FirstNames {
     private static final class Name extends Keyed {
         private final ClientOrderId id = new ClientOrderId();
         private final IntrusiveList.Link<Name> link = new IntrusiveList.Link<>();
+        private final OrderKey orderKey = new OrderKey(this);
         private Order order;
         private Name nextFree;
+    }
+
+    /** The place of a name in the second table. */
+    private static final class OrderKey extends Keyed {
+        private final Name name;
+
+        private OrderKey(final Name name) {
+            this.name = name;
+        }
     }
 
     FirstNames(final Hashing hashing) {
@@ -36,7 +46,7 @@ final class FirstNames {
 
     /** Returns false if the order has a first name already, which stays. */
     boolean add(final Order order, final ClientOrderId id) {
-        if (byOrderId.containsKey(order.orderId)) {
+        if (byOrderId.get(order.orderId) != null) {
             return false;
         }
         final Name name = free == null ? new Name() : free;
@@ -44,14 +54,15 @@ final class FirstNames {
         name.order = order;
         name.id.set(id);
         byId.add(name, id.hash(hashing, order.account));
-        byOrderId.put(order.orderId, name);
+        byOrderId.add(order.orderId, name.orderKey);
         oldestFirst.append(name, name.link);
         return true;
     }
 
     void remove(final Order order) {
-        final Name name = byId.size() == 0 ? null : byOrderId.remove(order.orderId);
-        if (name != null) {
+        final OrderKey key = byId.size() == 0 ? null : byOrderId.remove(order.orderId);
+        if (key != null) {
+            final Name name = key.name;
             byId.remove(name);
             oldestFirst.remove(name.link);
             name.nextFree = free;

@@ -2,6 +2,7 @@ package io.bourse.engine;
 
 import io.bourse.engine.collection.HashTable;
 import io.bourse.engine.collection.Hashing;
+import io.bourse.engine.collection.Pages;
 
 import java.util.Arrays;
 
@@ -12,8 +13,6 @@ final class Ledger {
     /** Maximum supply of one asset in the exchange, minor units, so that no sum of balances overflows. */
     static final long SUPPLY_MAX = Long.MAX_VALUE / 2;
 
-    private static final int INITIAL_ACCOUNTS = 64;
-
     private final EngineListener listener;
     private final Hashing hashing;
     private final HashTable<Account> byExternalId = new HashTable<>();
@@ -22,7 +21,7 @@ final class Ledger {
     /** By id; null for one that was removed. */
     private Asset[] assets = new Asset[1];
     /** In the order of their ids, from index 1. */
-    private Account[] accounts = new Account[INITIAL_ACCOUNTS];
+    private final Pages<Account> accounts = new Pages<>();
     private int accountCount;
     /** The indexes at which the ids jump, because a restore has skipped some. */
     private int[] jumps = {};
@@ -55,7 +54,7 @@ final class Ledger {
 
     /** The account of an id, or null. */
     Account account(final long accountId) {
-        final Account atIndex = accountId > 0 && accountId <= accountCount ? accounts[(int) accountId] : null;
+        final Account atIndex = accountId > 0 && accountId <= accountCount ? accounts.get((int) accountId) : null;
         return atIndex != null && atIndex.accountId == accountId ? atIndex : accountAfterJump(accountId);
     }
 
@@ -63,22 +62,22 @@ final class Ledger {
         long index = accountId;
         int last = accountCount;
         for (int i = jumps.length - 1; i >= 0; i--) {
-            if (accountId >= accounts[jumps[i]].accountId) {
-                index = accountId - accounts[jumps[i]].accountId + jumps[i];
+            if (accountId >= accounts.get(jumps[i]).accountId) {
+                index = accountId - accounts.get(jumps[i]).accountId + jumps[i];
                 break;
             }
             last = jumps[i] - 1;
         }
-        return index > 0 && index <= last ? accounts[(int) index] : null;
+        return index > 0 && index <= last ? accounts.get((int) index) : null;
     }
 
     /** The account at a place in the order of ids, from 1 to {@link #accountCount}. */
     Account accountAt(final int index) {
-        return accounts[index];
+        return accounts.get(index);
     }
 
     long lastAccountId() {
-        return accountCount == 0 ? 0 : accounts[accountCount].accountId;
+        return accountCount == 0 ? 0 : accounts.get(accountCount).accountId;
     }
 
     /** Makes the ids of later accounts higher than this one. */
@@ -104,11 +103,10 @@ final class Ledger {
             jumps = Arrays.copyOf(jumps, jumps.length + 1);
             jumps[jumps.length - 1] = accountCount + 1;
         }
-        if (++accountCount >= accounts.length) {
-            accounts = Arrays.copyOf(accounts, 2 * accounts.length);
-        }
+        accountCount++;
+        accounts.reserve(accountCount);
         final Account account = new Account(accountId, externalIdHigh, externalIdLow);
-        accounts[accountCount] = account;
+        accounts.set(accountCount, account);
         byExternalId.add(account, hashing.hash(externalIdHigh, externalIdLow, 0));
         return account;
     }
@@ -160,7 +158,7 @@ final class Ledger {
     long accountsTotal(final int assetId) {
         long total = 0;
         for (int i = 1; i <= accountCount; i++) {
-            final Account account = accounts[i];
+            final Account account = accounts.get(i);
             total = Math.addExact(total, account.available(assetId) + account.locked(assetId));
         }
         return total;

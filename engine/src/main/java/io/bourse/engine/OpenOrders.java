@@ -5,8 +5,7 @@ import io.bourse.engine.book.OrderBooks;
 import io.bourse.engine.book.Side;
 import io.bourse.engine.collection.HashTable;
 import io.bourse.engine.collection.Hashing;
-
-import java.util.Arrays;
+import io.bourse.engine.collection.Pages;
 
 /** The pool of orders, and the open ones by id, by client order id and by account. */
 final class OpenOrders {
@@ -15,7 +14,7 @@ final class OpenOrders {
     final FirstNames firstNames;
     /** By client order id; quotes, which have none, by quote set, instrument and side. */
     private final HashTable<Order> byName = new HashTable<>();
-    private Order[] bySlot = {};
+    private final Pages<Order> bySlot = new Pages<>();
     private Order freeOrders;
     private OrderDetails freeDetails;
 
@@ -75,7 +74,7 @@ final class OpenOrders {
     /** The open order with this id, or null. */
     Order get(final long orderId) {
         final int slot = orderId > 0 ? books.slot(orderId) : OrderBook.NONE;
-        return slot == OrderBook.NONE ? null : bySlot[slot];
+        return slot == OrderBook.NONE ? null : bySlot.get(slot);
     }
 
     /** Like {@link #get(long)}, for an order that is about to be changed. */
@@ -85,12 +84,12 @@ final class OpenOrders {
             return null;
         }
         books.prefetch(slot);
-        return bySlot[slot];
+        return bySlot.get(slot);
     }
 
     /** The open order of a slot. */
     Order order(final int slot) {
-        return bySlot[slot];
+        return bySlot.get(slot);
     }
 
     /** The open order of an account that has this client order id or was entered with it, or null. */
@@ -154,10 +153,8 @@ final class OpenOrders {
     /** Like {@link #add}, but without the list of the account and the open notional. */
     void register(final Order order) {
         order.slot = books.allocate(order.orderId);
-        if (order.slot >= bySlot.length) {
-            bySlot = Arrays.copyOf(bySlot, 2 * order.slot);
-        }
-        bySlot[order.slot] = order;
+        bySlot.reserve(order.slot);
+        bySlot.set(order.slot, order);
         if (order.hasClientOrderId()) {
             byName.add(order, order.clientOrderId.hash(hashing, order.account));
         } else if (order.details.quoteSetId != 0) {

@@ -1,7 +1,7 @@
 package io.bourse.engine;
 
+import io.bourse.engine.collection.IdTable;
 import io.bourse.engine.collection.IntrusiveList;
-import org.agrona.collections.Long2ObjectHashMap;
 
 /** Deposits, withdrawals in two steps, and transfers between accounts. */
 final class Transfers {
@@ -11,7 +11,7 @@ final class Transfers {
     private final Limits limits;
     private final Rules rules;
     private final Shares shares;
-    private final Long2ObjectHashMap<Withdrawal> pendingById = new Long2ObjectHashMap<>();
+    private final IdTable<Withdrawal> pendingById = new IdTable<>();
     /** Pending withdrawals, lowest id first. */
     private final IntrusiveList<Withdrawal> pending = new IntrusiveList<>();
     private Withdrawal free;
@@ -242,7 +242,7 @@ final class Transfers {
         withdrawal.nextFree = null;
         pending.append(withdrawal, withdrawal.link);
         account.master.pendingWithdrawalCount++;
-        pendingById.put(withdrawalId, withdrawal);
+        pendingById.add(withdrawalId, withdrawal);
     }
 
     private RejectReason check(

@@ -1,9 +1,10 @@
 package io.bourse.engine;
 
 import io.bourse.engine.collection.IntrusiveList;
+import io.bourse.engine.collection.Keyed;
 
 /** A pending withdrawal; its amount is locked until it is settled or rejected. */
-final class Withdrawal {
+final class Withdrawal extends Keyed {
     long withdrawalId;
     long amount;
     int assetId;

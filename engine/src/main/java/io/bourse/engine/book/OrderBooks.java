@@ -60,4 +60,19 @@ public final class OrderBooks {
     public int levelCount() {
         return levels.occupiedLevels();
     }
+
+    /**
+     * Visits the slots of the ids for which {@code id / 16 % partCount} is the part, in an order that differs between members.
+     *
+     * @param partCount 1, or a power of two up to a sixteenth of {@link #orderCount}
+     */
+    public void visit(final int part, final int partCount, final SlotListener listener) {
+        index.visit(part, partCount, listener);
+    }
+
+    /** See {@link #visit}. */
+    public interface SlotListener {
+        /** It must neither allocate nor free a slot. */
+        void onSlot(int slot);
+    }
 }

@@ -1,6 +1,7 @@
 package io.bourse.engine.book;
 
-import java.util.Arrays;
+import io.bourse.engine.collection.IntPages;
+import io.bourse.engine.collection.LongPages;
 
 /**
  * The fields of open orders that the book needs, in records of 16 bytes in one array; the engine has all other fields. So an
@@ -21,49 +22,45 @@ final class OrderSlots {
     /** Displayed open quantity, or the complement of its index in {@link #large}; not negative outside a level. */
     private static final int LOTS = 3;
 
-    private int[] words = new int[OrderIndex.RUN_LENGTH << WORDS_LOG2];
+    private final IntPages words = new IntPages();
     /** Hidden quantity and slice of each slot, lots; empty until there is an iceberg. */
-    private long[] icebergs = {};
+    private final LongPages icebergs = new LongPages();
     /** Quantities of more than 31 bits, lots; a free place holds the index of the next free one. */
-    private long[] large = {};
+    private final LongPages large = new LongPages();
     private int largeCount;
     private int firstFreeLarge = -1;
 
-    /** Ensures capacity for slots below this one. */
-    void reserve(final int end) {
-        if (end << WORDS_LOG2 > words.length) {
-            words = Arrays.copyOf(words, Math.max(end << WORDS_LOG2, 2 * words.length));
-        }
+    /** Ensures capacity for the run that begins with this slot. */
+    void reserveRun(final int firstSlot) {
+        words.reserve(firstSlot << WORDS_LOG2);
     }
 
     long hiddenLots(final int slot) {
-        return 2 * slot < icebergs.length ? icebergs[2 * slot] : 0;
+        return icebergs.isReserved(2 * slot) ? icebergs.get(2 * slot) : 0;
     }
 
     /** Changes the hidden quantity of an order whose slice has been set. */
     void addHidden(final int slot, final long lots) {
-        icebergs[2 * slot] += lots;
+        icebergs.set(2 * slot, icebergs.get(2 * slot) + lots);
     }
 
     long sliceLots(final int slot) {
-        return icebergs[2 * slot + 1];
+        return icebergs.get(2 * slot + 1);
     }
 
     void sliceLots(final int slot, final long lots) {
-        if (2 * slot >= icebergs.length) {
-            icebergs = Arrays.copyOf(icebergs, 2 * (words.length >> WORDS_LOG2));
-        }
-        icebergs[2 * slot + 1] = lots;
+        icebergs.reserve(2 * slot);
+        icebergs.set(2 * slot + 1, lots);
     }
 
     /** The previous order of its level; {@link #NONE} for the first. */
     int previous(final int slot) {
-        return words[slot << WORDS_LOG2];
+        return words.get(slot << WORDS_LOG2);
     }
 
     /** The next order of its level; {@link #NONE} for the last. */
     int next(final int slot) {
-        return words[(slot << WORDS_LOG2) + NEXT];
+        return words.get((slot << WORDS_LOG2) + NEXT);
     }
 
     /** Whether it is the only order of its level. Does not read the level. */
@@ -73,37 +70,37 @@ final class OrderSlots {
 
     /** The level in which the order rests, see {@link PriceLevels}. */
     int level(final int slot) {
-        return words[(slot << WORDS_LOG2) + LEVEL];
+        return words.get((slot << WORDS_LOG2) + LEVEL);
     }
 
     /** Displayed open quantity, lots; 0 for an order that is in no level. */
     long lots(final int slot) {
-        final int lots = words[(slot << WORDS_LOG2) + LOTS];
-        return lots >= 0 ? lots : large[~lots];
+        final int lots = words.get((slot << WORDS_LOG2) + LOTS);
+        return lots >= 0 ? lots : large.get(~lots);
     }
 
     void lots(final int slot, final long lots) {
         clearLots(slot);
-        words[(slot << WORDS_LOG2) + LOTS] = word(lots);
+        words.set((slot << WORDS_LOG2) + LOTS, word(lots));
     }
 
     /** Adds the order at the end of a level. */
     void append(final int slot, final long lots, final int previous, final int level) {
         final int index = slot << WORDS_LOG2;
-        words[index] = previous;
-        words[index + NEXT] = NONE;
-        words[index + LEVEL] = level;
-        words[index + LOTS] = word(lots);
-        words[(previous << WORDS_LOG2) + NEXT] = slot;
+        words.set(index, previous);
+        words.set(index + NEXT, NONE);
+        words.set(index + LEVEL, level);
+        words.set(index + LOTS, word(lots));
+        words.set((previous << WORDS_LOG2) + NEXT, slot);
     }
 
     /** Removes the order from its level and links its neighbours. */
     void remove(final int slot) {
         final int index = slot << WORDS_LOG2;
-        final int previous = words[index];
-        final int next = words[index + NEXT];
-        words[(previous << WORDS_LOG2) + NEXT] = next;
-        words[next << WORDS_LOG2] = previous;
+        final int previous = words.get(index);
+        final int next = words.get(index + NEXT);
+        words.set((previous << WORDS_LOG2) + NEXT, next);
+        words.set(next << WORDS_LOG2, previous);
         clearLots(slot);
     }
 
@@ -112,25 +109,23 @@ final class OrderSlots {
     }
 
     private void clearLots(final int slot) {
-        final int lots = words[(slot << WORDS_LOG2) + LOTS];
+        final int lots = words.get((slot << WORDS_LOG2) + LOTS);
         if (lots < 0) {
-            large[~lots] = firstFreeLarge;
+            large.set(~lots, firstFreeLarge);
             firstFreeLarge = ~lots;
-            words[(slot << WORDS_LOG2) + LOTS] = 0;
+            words.set((slot << WORDS_LOG2) + LOTS, 0);
         }
     }
 
     private int addLarge(final long lots) {
         if (firstFreeLarge < 0) {
-            if (largeCount == large.length) {
-                large = Arrays.copyOf(large, Math.max(OrderIndex.RUN_LENGTH, 2 * large.length));
-            }
-            large[largeCount] = lots;
+            large.reserve(largeCount);
+            large.set(largeCount, lots);
             return largeCount++;
         }
         final int place = firstFreeLarge;
-        firstFreeLarge = (int) large[place];
-        large[place] = lots;
+        firstFreeLarge = (int) large.get(place);
+        large.set(place, lots);
         return place;
     }
 }

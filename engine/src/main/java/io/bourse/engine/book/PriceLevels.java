@@ -1,19 +1,19 @@
 package io.bourse.engine.book;
 
 import io.bourse.engine.collection.Hashing;
-
-import java.util.Arrays;
+import io.bourse.engine.collection.IntPages;
+import io.bourse.engine.collection.LongPages;
+import io.bourse.engine.collection.Pages;
 
 /**
  * The price levels of all books, grouped in pages of sixteen adjacent prices: finding a level by its price costs one cache miss
  * in these arrays, and reading its price costs no other. Fields that every change uses are in records of 16 bytes, four to a
  * cache line. The order counts, and the hidden quantities that few levels have, are in separate arrays. A level is identified
- * by its record number, which consists of its page and its place in the page; 0 is none. Grows by doubling.
+ * by its record number, which consists of its page and its place in the page; 0 is none.
  */
 final class PriceLevels {
     static final int NONE = OrderBook.NONE;
 
-    private static final int INITIAL_PAGES = 1 << 3;
     private static final int WORDS_LOG2 = 2;
     /** Words 0 and 1 are the sum of the displayed open quantities, low half first. It is at most the base supply, which fits. */
     private static final int FIRST = 2;
@@ -24,11 +24,11 @@ final class PriceLevels {
 
     private final OrderSlots slots;
     private final Hashing hashing;
-    private int[] words = new int[INITIAL_PAGES << PricePage.KEYS_LOG2 + WORDS_LOG2];
-    private int[] counts = new int[INITIAL_PAGES << PricePage.KEYS_LOG2];
+    private final IntPages words = new IntPages();
+    private final IntPages counts = new IntPages();
     /** Sums of the hidden open quantities; empty until a level has any. */
-    private long[] hidden = {};
-    private PricePage[] pages = new PricePage[INITIAL_PAGES];
+    private final LongPages hidden = new LongPages();
+    private final Pages<PricePage> pages = new Pages<>();
     /** Number of pages ever created, including page 0, which is none. */
     private int pageCount = 1;
     private PricePage freePages;
@@ -38,26 +38,27 @@ final class PriceLevels {
     PriceLevels(final OrderSlots slots, final Hashing hashing) {
         this.slots = slots;
         this.hashing = hashing;
+        reserve(NONE);
     }
 
     /** Sum of the displayed open quantities, lots. */
     long quantityLots(final int level) {
         final int index = level << WORDS_LOG2;
-        return words[index] & LOW_HALF | (long) words[index + 1] << Integer.SIZE;
+        return words.get(index) & LOW_HALF | (long) words.get(index + 1) << Integer.SIZE;
     }
 
     /** Sum of the hidden open quantities, lots. */
     long hiddenLots(final int level) {
-        return level < hidden.length ? hidden[level] : 0;
+        return hidden.isReserved(level) ? hidden.get(level) : 0;
     }
 
     int orderCount(final int level) {
-        return counts[level] & ~CHANGED;
+        return counts.get(level) & ~CHANGED;
     }
 
     /** The order with the best priority. */
     int first(final int level) {
-        return words[(level << WORDS_LOG2) + FIRST];
+        return words.get((level << WORDS_LOG2) + FIRST);
     }
 
     boolean isEmpty(final int level) {
@@ -65,7 +66,7 @@ final class PriceLevels {
     }
 
     PricePage page(final int level) {
-        return pages[level >>> PricePage.KEYS_LOG2];
+        return pages.get(level >>> PricePage.KEYS_LOG2);
     }
 
     long priceTicks(final int level) {
@@ -83,10 +84,10 @@ final class PriceLevels {
      */
     boolean append(final int level, final int slot, final long displayed) {
         final int index = level << WORDS_LOG2;
-        final int first = words[index + FIRST];
-        slots.append(slot, displayed, words[index + LAST], level);
-        words[index + FIRST] = first == OrderSlots.NONE ? slot : first;
-        words[index + LAST] = slot;
+        final int first = words.get(index + FIRST);
+        slots.append(slot, displayed, words.get(index + LAST), level);
+        words.set(index + FIRST, first == OrderSlots.NONE ? slot : first);
+        words.set(index + LAST, slot);
         return change(level, displayed, 1);
     }
 
@@ -97,10 +98,10 @@ final class PriceLevels {
         final int next = slots.next(slot);
         final long lots = slots.lots(slot);
         slots.remove(slot);
-        final int first = words[index + FIRST];
-        final int last = words[index + LAST];
-        words[index + FIRST] = first == slot ? next : first;
-        words[index + LAST] = last == slot ? previous : last;
+        final int first = words.get(index + FIRST);
+        final int last = words.get(index + LAST);
+        words.set(index + FIRST, first == slot ? next : first);
+        words.set(index + LAST, last == slot ? previous : last);
         return change(level, -lots, -1);
     }
 
@@ -111,15 +112,13 @@ final class PriceLevels {
 
     /** Changes the hidden quantity of a level, which is not a visible change. */
     void addHidden(final int level, final long hiddenLots) {
-        if (level >= hidden.length) {
-            hidden = Arrays.copyOf(hidden, counts.length);
-        }
-        hidden[level] += hiddenLots;
+        hidden.reserve(level);
+        hidden.set(level, hidden.get(level) + hiddenLots);
     }
 
     /** Marks the changes of a level as reported. */
     void settle(final int level) {
-        counts[level] &= ~CHANGED;
+        counts.set(level, counts.get(level) & ~CHANGED);
     }
 
     void levelOccupied() {
@@ -173,21 +172,23 @@ final class PriceLevels {
     private boolean change(final int level, final long displayed, final int orders) {
         final int index = level << WORDS_LOG2;
         final long lots = quantityLots(level) + displayed;
-        words[index] = (int) lots;
-        words[index + 1] = (int) (lots >>> Integer.SIZE);
-        final int count = counts[level];
-        counts[level] = count + orders | CHANGED;
+        words.set(index, (int) lots);
+        words.set(index + 1, (int) (lots >>> Integer.SIZE));
+        final int count = counts.get(level);
+        counts.set(level, count + orders | CHANGED);
         return count >= 0;
     }
 
     private PricePage newPage() {
-        if (pageCount == pages.length) {
-            pages = Arrays.copyOf(pages, 2 * pageCount);
-            words = Arrays.copyOf(words, 2 * words.length);
-            counts = Arrays.copyOf(counts, 2 * counts.length);
-        }
+        reserve(pageCount);
         final PricePage page = new PricePage(pageCount << PricePage.KEYS_LOG2);
-        pages[pageCount++] = page;
+        pages.set(pageCount++, page);
         return page;
+    }
+
+    private void reserve(final int page) {
+        pages.reserve(page);
+        words.reserve(page << PricePage.KEYS_LOG2 + WORDS_LOG2);
+        counts.reserve(page << PricePage.KEYS_LOG2);
     }
 }

@@ -1,19 +1,25 @@
 package io.bourse.engine.collection;
 
 /**
- * Chained hash table whose links are part of the elements. It allocates only to grow, by doubling the buckets. The caller
+ * Chained hash table whose links are part of the elements. It allocates only to grow, by two buckets at a time. The caller
  * compares the keys: {@code for (e = table.first(hash); e != null; e = table.next(e))} visits all elements of equal hash. The
  * table is never iterated, so its order is not visible.
  */
 public final class HashTable<E extends Keyed> {
     private static final int INITIAL_BUCKETS = 1 << 6;
 
-    private Keyed[] buckets = new Keyed[INITIAL_BUCKETS];
+    private final Pages<Keyed> buckets = new Pages<>();
+    private int bucketCount = INITIAL_BUCKETS;
     private int size;
+
+    /** Creates an empty table. */
+    public HashTable() {
+        buckets.reserve(INITIAL_BUCKETS - 1);
+    }
 
     /** The first element with this hash; null if there is none. */
     public E first(final long hash) {
-        return match(buckets[(int) hash & (buckets.length - 1)], hash);
+        return match(buckets.get(Hashing.bucket(hash, bucketCount)), hash);
     }
 
     /** The next element with the same hash; null after the last. */
@@ -23,21 +29,19 @@ public final class HashTable<E extends Keyed> {
 
     /** Adds an element that is in no table. */
     public void add(final E element, final long hash) {
-        if (size >= buckets.length) {
-            grow();
-        }
-        final int bucket = (int) hash & (buckets.length - 1);
-        element.hash = hash;
-        element.nextInBucket = buckets[bucket];
-        buckets[bucket] = element;
         size++;
+        if (bucketCount >> 1 < size) {
+            reserve(size);
+        }
+        element.hash = hash;
+        link(element);
     }
 
     /** Removes an element; throws IllegalStateException if it is not in the table. */
     public void remove(final E element) {
-        final int bucket = (int) element.hash & (buckets.length - 1);
+        final int bucket = Hashing.bucket(element.hash, bucketCount);
         Keyed previous = null;
-        Keyed current = buckets[bucket];
+        Keyed current = buckets.get(bucket);
         while (current != element) {
             if (current == null) {
                 throw new IllegalStateException("element is not in the table: hash=" + element.hash);
@@ -46,7 +50,7 @@ public final class HashTable<E extends Keyed> {
             current = current.nextInBucket;
         }
         if (previous == null) {
-            buckets[bucket] = element.nextInBucket;
+            buckets.set(bucket, element.nextInBucket);
         } else {
             previous.nextInBucket = element.nextInBucket;
         }
@@ -54,10 +58,10 @@ public final class HashTable<E extends Keyed> {
         size--;
     }
 
-    /** Reserves buckets for this many elements. The table must be empty. */
+    /** Reserves buckets for this many elements. */
     public void reserve(final int count) {
-        while (buckets.length < count) {
-            buckets = new Keyed[2 * buckets.length];
+        while (bucketCount >> 1 < count) {
+            addBucket();
         }
     }
 
@@ -75,20 +79,22 @@ public final class HashTable<E extends Keyed> {
         return (E) current;
     }
 
-    private void grow() {
-        final Keyed[] old = buckets;
-        final Keyed[] grown = new Keyed[2 * old.length];
-        final int mask = grown.length - 1;
-        for (final Keyed head : old) {
-            Keyed current = head;
-            while (current != null) {
-                final Keyed next = current.nextInBucket;
-                final int bucket = (int) current.hash & mask;
-                current.nextInBucket = grown[bucket];
-                grown[bucket] = current;
-                current = next;
-            }
+    private void link(final Keyed element) {
+        final int bucket = Hashing.bucket(element.hash, bucketCount);
+        element.nextInBucket = buckets.get(bucket);
+        buckets.set(bucket, element);
+    }
+
+    private void addBucket() {
+        final int parent = Hashing.parent(bucketCount);
+        buckets.reserve(bucketCount);
+        bucketCount++;
+        Keyed current = buckets.get(parent);
+        buckets.set(parent, null);
+        while (current != null) {
+            final Keyed next = current.nextInBucket;
+            link(current);
+            current = next;
         }
-        buckets = grown;
     }
 }

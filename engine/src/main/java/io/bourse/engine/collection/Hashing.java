@@ -46,4 +46,21 @@ public final class Hashing {
         z = (z ^ (z >>> 27)) * 0x94D049BB133111EBL;
         return z ^ (z >>> 31);
     }
+
+    /**
+     * The bucket of a hash in a table that grows by one bucket at a time (linear hashing, Litwin 1980). It is the low bits of the
+     * hash, without the highest of them if that bucket does not exist yet. There must be at least two buckets.
+     */
+    public static int bucket(final long hash, final int bucketCount) {
+        final int last = bucketCount - 1;
+        final int mask = -1 >>> Integer.numberOfLeadingZeros(last);
+        final int bucket = (int) hash & mask;
+        // A branch could not be predicted here.
+        return bucket & mask >>> (last - bucket >>> Integer.SIZE - 1);
+    }
+
+    /** The bucket that holds the elements of another one while that does not exist. */
+    public static int parent(final int bucket) {
+        return bucket - Integer.highestOneBit(bucket);
+    }
 }

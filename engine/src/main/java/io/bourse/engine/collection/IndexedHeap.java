@@ -1,10 +1,8 @@
 package io.bourse.engine.collection;
 
-import java.util.Arrays;
-
 /**
  * Binary heap by (key, id), lowest first. The {@link Entry} of an element holds its index, so removing any element costs
- * O(log size). It grows by doubling.
+ * O(log size).
  */
 public final class IndexedHeap<E> {
     /** The position of an element in a heap. Reusable after its removal. */
@@ -24,25 +22,22 @@ public final class IndexedHeap<E> {
         }
     }
 
-    private static final int INITIAL_LENGTH = 64;
-
-    @SuppressWarnings("unchecked")
-    private Entry<E>[] heap = (Entry<E>[]) new Entry<?>[INITIAL_LENGTH];
+    private final Pages<Entry<E>> heap = new Pages<>();
     private int size;
 
     /** The lowest element; null if the heap is empty. */
     public E first() {
-        return size == 0 ? null : heap[0].element;
+        return size == 0 ? null : heap.get(0).element;
     }
 
     /** The lowest key; Long.MAX_VALUE if the heap is empty. */
     public long firstKey() {
-        return size == 0 ? Long.MAX_VALUE : heap[0].key;
+        return size == 0 ? Long.MAX_VALUE : heap.get(0).key;
     }
 
     /** Whether an entry, which may be null, is in this heap. */
     public boolean contains(final Entry<E> entry) {
-        return entry != null && entry.index < size && heap[entry.index] == entry;
+        return entry != null && entry.index < size && heap.get(entry.index) == entry;
     }
 
     /** Removes an entry if it is in this heap. */
@@ -62,7 +57,7 @@ public final class IndexedHeap<E> {
      * display.
      */
     public E peek(final int index) {
-        return heap[index].element;
+        return heap.get(index).element;
     }
 
     /** Number of elements. */
@@ -72,9 +67,7 @@ public final class IndexedHeap<E> {
 
     /** Adds an element. The entry must be in no heap. The id orders elements of equal key and must be unique. */
     public void add(final E element, final Entry<E> entry, final long key, final long id) {
-        if (size == heap.length) {
-            heap = Arrays.copyOf(heap, 2 * size);
-        }
+        heap.reserve(size);
         entry.element = element;
         entry.key = key;
         entry.id = id;
@@ -84,11 +77,11 @@ public final class IndexedHeap<E> {
     /** Removes the element of an entry; throws IllegalStateException if it is not in this heap. */
     public void remove(final Entry<E> entry) {
         final int index = entry.index;
-        if (index >= size || heap[index] != entry) {
+        if (index >= size || heap.get(index) != entry) {
             throw new IllegalStateException("element is not in the heap: id=" + entry.id);
         }
-        final Entry<E> last = heap[--size];
-        heap[size] = null;
+        final Entry<E> last = heap.get(--size);
+        heap.set(size, null);
         if (last.isBefore(entry)) {
             siftUp(last, index);
         } else if (last != entry) {
@@ -98,8 +91,8 @@ public final class IndexedHeap<E> {
 
     private void siftUp(final Entry<E> entry, final int from) {
         int index = from;
-        while (index > 0 && entry.isBefore(heap[(index - 1) / 2])) {
-            put(heap[(index - 1) / 2], index);
+        while (index > 0 && entry.isBefore(heap.get((index - 1) / 2))) {
+            put(heap.get((index - 1) / 2), index);
             index = (index - 1) / 2;
         }
         put(entry, index);
@@ -107,8 +100,8 @@ public final class IndexedHeap<E> {
 
     private void siftDown(final Entry<E> entry, final int from) {
         int index = from;
-        for (int child = lowerChild(index); child < size && heap[child].isBefore(entry); child = lowerChild(index)) {
-            put(heap[child], index);
+        for (int child = lowerChild(index); child < size && heap.get(child).isBefore(entry); child = lowerChild(index)) {
+            put(heap.get(child), index);
             index = child;
         }
         put(entry, index);
@@ -117,11 +110,11 @@ public final class IndexedHeap<E> {
     /** Index of the lower child; at or above the size if there is none. */
     private int lowerChild(final int index) {
         final int left = 2 * index + 1;
-        return left + 1 < size && heap[left + 1].isBefore(heap[left]) ? left + 1 : left;
+        return left + 1 < size && heap.get(left + 1).isBefore(heap.get(left)) ? left + 1 : left;
     }
 
     private void put(final Entry<E> entry, final int index) {
-        heap[index] = entry;
+        heap.set(index, entry);
         entry.index = index;
     }
 }

@@ -150,7 +150,9 @@ class BookStructuresTest {
     @Test
     void shouldKeepQuantitiesOfAnySize() {
         final OrderSlots slots = new OrderSlots();
-        slots.reserve(MANY_SLOTS);
+        for (int slot = 0; slot < MANY_SLOTS; slot += OrderIndex.RUN_LENGTH) {
+            slots.reserveRun(slot);
+        }
         final long[] expected = new long[MANY_SLOTS];
         final boolean[] rests = new boolean[MANY_SLOTS];
         long allocated = 0;

@@ -1,0 +1,39 @@
+package io.bourse.engine.collection;
+
+import java.util.Arrays;
+
+/** An array of references that grows without a long copy, see {@link Paging}. */
+public final class Pages<E> {
+    private Object[][] pages = {};
+
+    /** The element at a reserved index; null if it was never set. */
+    @SuppressWarnings("unchecked")
+    public E get(final int index) {
+        return (E) pages[index >>> Paging.SHIFT][index & Paging.MASK];
+    }
+
+    /** Sets the element at a reserved index. */
+    public void set(final int index, final E value) {
+        pages[index >>> Paging.SHIFT][index & Paging.MASK] = value;
+    }
+
+    /** Whether an index can be used. */
+    public boolean isReserved(final int index) {
+        final int page = index >>> Paging.SHIFT;
+        return page < pages.length && pages[page] != null && (index & Paging.MASK) < pages[page].length;
+    }
+
+    /** Makes an index usable, with the aligned group of 64 that contains it. It allocates at most one page. */
+    public void reserve(final int index) {
+        if (!isReserved(index)) {
+            grow(index >>> Paging.SHIFT, Paging.lengthFor(index));
+        }
+    }
+
+    private void grow(final int page, final int length) {
+        if (page >= pages.length) {
+            pages = Arrays.copyOf(pages, 2 * page + 1);
+        }
+        pages[page] = pages[page] == null ? new Object[length] : Arrays.copyOf(pages[page], length);
+    }
+}
