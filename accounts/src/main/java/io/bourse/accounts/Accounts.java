@@ -153,6 +153,11 @@ public final class Accounts {
         return rows.hash();
     }
 
+    /** The number of rows that {@link #accept} visits, in constant time. */
+    public long rowCount() {
+        return rows.count();
+    }
+
     /** About the memory that all rows need, in bytes. */
     public long memory() {
         return rows.memory();

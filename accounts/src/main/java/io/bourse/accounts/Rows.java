@@ -75,6 +75,15 @@ final class Rows {
         return counts[index.code()];
     }
 
+    /** The number of all rows. */
+    long count() {
+        long sum = 0;
+        for (final int each : counts) {
+            sum += each;
+        }
+        return sum;
+    }
+
     /** The first row whose path begins like this, even if it has expired; null if there is none. */
     <R extends Row> R first(final Class<R> type, final byte[] start) {
         return from(start, null).findFirst().map(entry -> Codec.decode(entry.getValue(), type)).orElse(null);

@@ -1,5 +1,6 @@
 package io.bourse.derivatives;
 
+import io.bourse.engine.Account;
 import io.bourse.engine.Engine;
 import io.bourse.engine.Instrument;
 import io.bourse.engine.RecordKind;
@@ -19,6 +20,7 @@ import java.util.List;
 final class PerpetualRecords implements StatePart {
     private static final long ABSENT = Long.MIN_VALUE;
     private static final Type[] TYPES = Type.values();
+    private static final Term[] TERMS = Term.values();
 
     /** Exactly one of the two is set while a record is written or read. */
     private StateVisitor out;
@@ -50,24 +52,32 @@ final class PerpetualRecords implements StatePart {
         begin(Type.CLEARING, "accountId", positions.clearingAccount.accountId());
         work();
         for (final Market market : positions.markets) {
-            begin(Type.TERMS, "instrumentId", market.instrumentId);
-            writeTerms(market.terms);
-            begin(Type.MARKET, "instrumentId", market.instrumentId);
-            market(market);
+            writeMarket(market);
         }
         for (final Trader trader : positions.sortedTraders()) {
-            for (Margin wallet = trader.firstWallet; wallet != null; wallet = wallet.next) {
-                begin(Type.WALLET, "accountId", trader.account.accountId());
-                out.field("assetId", wallet.assetId);
-                margin(wallet);
-            }
-            for (Position position = trader.firstPosition; position != null; position = position.next) {
-                begin(Type.POSITION, "accountId", trader.account.accountId());
-                out.field("instrumentId", position.market.instrumentId);
-                position(position);
-            }
+            writeTrader(trader);
         }
         out = null;
+    }
+
+    private void writeTrader(final Trader trader) {
+        for (Margin wallet = trader.firstWallet; wallet != null; wallet = wallet.next) {
+            begin(Type.WALLET, "accountId", trader.account.accountId());
+            out.field("assetId", wallet.assetId);
+            margin(wallet);
+        }
+        for (Position position = trader.firstPosition; position != null; position = position.next) {
+            begin(Type.POSITION, "accountId", trader.account.accountId());
+            out.field("instrumentId", position.market.instrumentId);
+            position(position);
+        }
+    }
+
+    private void writeMarket(final Market market) {
+        begin(Type.TERMS, "instrumentId", market.instrumentId);
+        writeTerms(market.terms);
+        begin(Type.MARKET, "instrumentId", market.instrumentId);
+        market(market);
     }
 
     @Override
@@ -86,6 +96,31 @@ final class PerpetualRecords implements StatePart {
             default -> position(positions.open(in.nextAccount(), nextMarket()));
         }
         in = null;
+    }
+
+    @Override
+    public void sample(final long round, final StateVisitor visitor) {
+        if (!positions.markets.isEmpty()) {
+            out = visitor;
+            work();
+            writeMarket(positions.markets.get(Math.floorMod(round, positions.markets.size())));
+            out = null;
+        }
+    }
+
+    @Override
+    public void sampleAccount(final Account account, final StateVisitor visitor) {
+        final Trader trader = positions.trader(account.accountId());
+        if (trader != null) {
+            out = visitor;
+            writeTrader(trader);
+            out = null;
+        }
+    }
+
+    @Override
+    public long recordCount() {
+        return 2L * positions.markets.size() + positions.size();
     }
 
     @Override
@@ -119,7 +154,7 @@ final class PerpetualRecords implements StatePart {
             out.field("leverageMax", terms.bracket(i).leverageMax());
             out.field("maintenancePpm", terms.bracket(i).maintenancePpm());
         }
-        for (final Term term : Term.values()) {
+        for (final Term term : TERMS) {
             out.field("term", terms.get(term));
         }
         for (int source = 0; source < Terms.SOURCES_MAX; source++) {
@@ -144,12 +179,15 @@ final class PerpetualRecords implements StatePart {
         it.sweepCount = (int) field("sweepCount", it.sweepCount);
         it.isSaleDue = flag("isSaleDue", it.isSaleDue);
         it.awaitsOperator = flag("awaitsOperator", it.awaitsOperator);
-        for (final Ranking ranking : List.of(it.longs, it.shorts)) {
-            ranking.unvisitedCount = (int) field("unvisitedCount", ranking.unvisitedCount);
-            ranking.builtFor = field("builtFor", ranking.builtFor);
-        }
+        ranking(it.longs);
+        ranking(it.shorts);
         funding(it.funding);
         prices(it.prices);
+    }
+
+    private void ranking(final Ranking ranking) {
+        ranking.unvisitedCount = (int) field("unvisitedCount", ranking.unvisitedCount);
+        ranking.builtFor = field("builtFor", ranking.builtFor);
     }
 
     private void funding(final Funding it) {

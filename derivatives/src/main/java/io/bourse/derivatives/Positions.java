@@ -56,6 +56,11 @@ final class Positions {
         return traders.get(accountId);
     }
 
+    /** The number of traders and positions. */
+    long size() {
+        return traders.size() + count;
+    }
+
     List<Trader> sortedTraders() {
         final List<Trader> all = new ArrayList<>(allTraders);
         all.sort(Comparator.comparingLong(trader -> trader.account.accountId()));

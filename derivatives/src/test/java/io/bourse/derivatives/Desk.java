@@ -227,13 +227,21 @@ final class Desk implements EngineListener, PerpetualListener {
 
     /** Goes on with a new engine that has loaded a snapshot. */
     void restart() {
+        final Engine before = engine;
+        restartWithDamaged("");
+        assertEquals(before.stateHash(), engine.stateHash());
+        assertEquals(before.sampleHash(header.inSequence), engine.sampleHash(header.inSequence));
+        assertEquals(before.recordCount(), engine.recordCount());
+    }
+
+    /** Restarts from a snapshot in which the fields of this name are too high by 1. */
+    void restartWithDamaged(final String field) {
         final Records records = new Records();
-        final long hash = engine.stateHash();
+        records.damagedField = field;
         engine.accept(records);
         engine = new Engine(EngineLimits.defaults(), this);
         perpetuals = new Perpetuals(engine, this);
         engine.load(records);
-        assertEquals(hash, engine.stateHash());
     }
 
     @Override
@@ -277,6 +285,7 @@ final class Desk implements EngineListener, PerpetualListener {
     private static final class Records implements StateVisitor, StateSource {
         private final Deque<Deque<Long>> records = new ArrayDeque<>();
         private Deque<Long> fields;
+        private String damagedField;
 
         @Override
         public void record(final RecordKind kind) {
@@ -285,7 +294,7 @@ final class Desk implements EngineListener, PerpetualListener {
 
         @Override
         public void field(final String name, final long value) {
-            records.getLast().add(value);
+            records.getLast().add(name.equals(damagedField) ? value + 1 : value);
         }
 
         @Override

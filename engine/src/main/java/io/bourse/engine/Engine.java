@@ -611,6 +611,22 @@ public final class Engine {
     }
 
     /**
+     * A hash of the counters, of up to 64 accounts, of about 128 open orders and of some markets, whatever the size of the state.
+     * It depends only on the round and on what a snapshot holds, changes nothing and allocates nothing. Consecutive rounds cycle
+     * through the state, see docs/contribute/engine.md#samples-of-the-state.
+     */
+    public long sampleHash(final long round) {
+        stateHash.reset();
+        state.sample(round, cycle.timestampNs, ledger, stateHash);
+        return stateHash.value();
+    }
+
+    /** About the number of records in a snapshot, in constant time. Engines with the same state give the same number. */
+    public long recordCount() {
+        return state.recordCount();
+    }
+
+    /**
      * Hash of a state that was just loaded, to be compared with the hash in the snapshot. Older formats cannot be written
      * again, so for them it is the hash of the records.
      */

@@ -34,6 +34,26 @@ final class EngineState {
         }
     }
 
+    /** See {@link Engine#sampleHash}. */
+    void sample(final long round, final long timestampNs, final Ledger ledger, final StateVisitor visitor) {
+        header.sample(timestampNs, visitor);
+        final int count = ledger.accountCount();
+        for (final StatePart part : parts) {
+            part.sample(round, visitor);
+            for (int i = Sampling.ACCOUNTS.first(round, count); i < count; i += Sampling.ACCOUNTS.stride(count)) {
+                part.sampleAccount(ledger.accountAt(i + 1), visitor);
+            }
+        }
+    }
+
+    long recordCount() {
+        long count = 1;
+        for (final StatePart part : parts) {
+            count += part.recordCount();
+        }
+        return count;
+    }
+
     /** Loads all records into an empty engine. An invalid record causes an IllegalStateException that names it. */
     void load(final RecordReader in, final Hashing hashing) {
         final long[] seen = new long[RecordKind.CODE_COUNT];

@@ -48,6 +48,35 @@ final class ExtensionRecords implements StatePart, StateVisitor {
     }
 
     @Override
+    public void sample(final long round, final StateVisitor visitor) {
+        for (final StatePart part : parts) {
+            if (part != null) {
+                part.sample(round, visitor);
+            }
+        }
+    }
+
+    @Override
+    public void sampleAccount(final Account account, final StateVisitor visitor) {
+        for (final StatePart part : parts) {
+            if (part != null) {
+                part.sampleAccount(account, visitor);
+            }
+        }
+    }
+
+    @Override
+    public long recordCount() {
+        long count = 0;
+        for (final StatePart part : parts) {
+            if (part != null) {
+                count += part.recordCount();
+            }
+        }
+        return count;
+    }
+
+    @Override
     public void onLoaded() {
         for (final StatePart part : parts) {
             if (part != null) {

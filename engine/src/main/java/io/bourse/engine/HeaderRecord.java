@@ -39,14 +39,25 @@ final class HeaderRecord {
 
     void write(final long timestampNs, final StateVisitor visitor) {
         final Instrument[] listed = instruments.listed();
+        write(timestampNs, assetCount(), listed.length, instrumentChangeCount(listed), visitor);
+    }
+
+    /** Leaves out the counts that need a search. */
+    void sample(final long timestampNs, final StateVisitor visitor) {
+        write(timestampNs, 0, 0, 0, visitor);
+    }
+
+    private void write(
+        final long timestampNs, final int assetCount, final int instrumentCount, final int changeCount,
+        final StateVisitor visitor) {
         visitor.record(RecordKind.ENGINE);
         visitor.field("formatVersion", rules.level.formatVersion);
         visitor.field("timestampNs", timestampNs);
         visitor.field("lastOrderId", matcher.lastOrderId);
         visitor.field("lastWithdrawalId", transfers.lastWithdrawalId);
         visitor.field("gatewayCount", gateways.count());
-        visitor.field("assetCount", assetCount());
-        visitor.field("instrumentCount", listed.length);
+        visitor.field("assetCount", assetCount);
+        visitor.field("instrumentCount", instrumentCount);
         visitor.field("accountCount", ledger.accountCount());
         visitor.field("openOrderCount", orders.count());
         visitor.field("transferCount", transfers.window().count());
@@ -57,7 +68,7 @@ final class HeaderRecord {
         visitor.field("storageMemberCount", storage.memberCount());
         visitor.field("clientSessionCount", clientSessions.count());
         visitor.field("quoteSetCount", matcher.quoteSets.count());
-        visitor.field("instrumentChangeCount", instrumentChangeCount(listed));
+        visitor.field("instrumentChangeCount", changeCount);
         visitor.field("nonceCount", nonces.count());
         visitor.field("operatorNonceFloorMs", nonces.operators.floorMs);
         if (rules.since(RuleLevel.V0_9)) {

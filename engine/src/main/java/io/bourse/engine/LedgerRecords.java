@@ -41,21 +41,48 @@ final class LedgerRecords implements StatePart {
         }
     }
 
+    @Override
+    public void sample(final long round, final StateVisitor visitor) {
+        final int count = ledger.assetCount();
+        for (int i = Sampling.DEFINITIONS.first(round, count); i < count; i += Sampling.DEFINITIONS.stride(count)) {
+            final Asset asset = ledger.asset(i + 1);
+            if (asset != null) {
+                writeAsset(asset, visitor);
+            }
+        }
+    }
+
+    @Override
+    public void sampleAccount(final Account account, final StateVisitor visitor) {
+        writeAccount(account, visitor);
+        writeBalances(account, visitor);
+    }
+
+    @Override
+    public long recordCount() {
+        // Balances are not counted, so each account is taken to have two.
+        return ledger.assetCount() + 3L * ledger.accountCount();
+    }
+
     private void writeAssets(final StateVisitor visitor) {
         for (int i = 1; i <= ledger.assetCount(); i++) {
             final Asset asset = ledger.asset(i);
             if (asset == null) {
                 continue;
             }
-            visitor.record(RecordKind.ASSET);
-            visitor.field("assetId", i);
-            visitor.field("symbol0", asset.symbol0);
-            visitor.field("symbol1", asset.symbol1);
-            visitor.field("decimals", asset.decimals);
-            visitor.field("feesCollected", asset.feesCollected);
-            visitor.field("depositsTotal", asset.depositsTotal);
-            visitor.field("withdrawalsTotal", asset.withdrawalsTotal);
+            writeAsset(asset, visitor);
         }
+    }
+
+    private static void writeAsset(final Asset asset, final StateVisitor visitor) {
+        visitor.record(RecordKind.ASSET);
+        visitor.field("assetId", asset.assetId);
+        visitor.field("symbol0", asset.symbol0);
+        visitor.field("symbol1", asset.symbol1);
+        visitor.field("decimals", asset.decimals);
+        visitor.field("feesCollected", asset.feesCollected);
+        visitor.field("depositsTotal", asset.depositsTotal);
+        visitor.field("withdrawalsTotal", asset.withdrawalsTotal);
     }
 
     private void readAsset(final RecordReader in) {
@@ -73,26 +100,30 @@ final class LedgerRecords implements StatePart {
     private void writeAccounts(final StateVisitor visitor) {
         for (int i = 1; i <= ledger.accountCount(); i++) {
             final Account account = ledger.accountAt(i);
-            visitor.record(RecordKind.ACCOUNT);
-            visitor.field("accountId", account.accountId);
-            visitor.field("externalIdHigh", account.externalIdHigh);
-            visitor.field("externalIdLow", account.externalIdLow);
-            visitor.field("blocked", account.block.code());
-            visitor.field("tradeGroup", account.tradeGroup);
-            visitor.field("feeTier", account.feeTier);
-            visitor.field("maxOpenOrders", account.maxOpenOrders);
-            visitor.field("maxOpenNotional", account.maxOpenNotional);
-            visitor.field("deadManDeadlineNs", account.deadManDeadlineNs);
-            visitor.field("reportCount", account.reportCount);
-            visitor.field("masterAccountId", account.masterAccountId());
-            visitor.field("paysFeesInQuote", account.paysFeesInQuote ? 1 : 0);
-            visitor.field("nonceFloorMs", account.nonces == null ? 0 : account.nonces.floorMs);
-            if (rules.since(RuleLevel.V0_9)) {
-                account.recentIds.write(visitor);
-            }
-            if (rules.since(RuleLevel.V0_10)) {
-                visitor.field("selfTradePrevention", account.selfTradePrevention.code());
-            }
+            writeAccount(account, visitor);
+        }
+    }
+
+    private void writeAccount(final Account account, final StateVisitor visitor) {
+        visitor.record(RecordKind.ACCOUNT);
+        visitor.field("accountId", account.accountId);
+        visitor.field("externalIdHigh", account.externalIdHigh);
+        visitor.field("externalIdLow", account.externalIdLow);
+        visitor.field("blocked", account.block.code());
+        visitor.field("tradeGroup", account.tradeGroup);
+        visitor.field("feeTier", account.feeTier);
+        visitor.field("maxOpenOrders", account.maxOpenOrders);
+        visitor.field("maxOpenNotional", account.maxOpenNotional);
+        visitor.field("deadManDeadlineNs", account.deadManDeadlineNs);
+        visitor.field("reportCount", account.reportCount);
+        visitor.field("masterAccountId", account.masterAccountId());
+        visitor.field("paysFeesInQuote", account.paysFeesInQuote ? 1 : 0);
+        visitor.field("nonceFloorMs", account.nonces == null ? 0 : account.nonces.floorMs);
+        if (rules.since(RuleLevel.V0_9)) {
+            account.recentIds.write(visitor);
+        }
+        if (rules.since(RuleLevel.V0_10)) {
+            visitor.field("selfTradePrevention", account.selfTradePrevention.code());
         }
     }
 
@@ -141,14 +172,18 @@ final class LedgerRecords implements StatePart {
     private void writeBalances(final StateVisitor visitor) {
         for (int i = 1; i <= ledger.accountCount(); i++) {
             final Account account = ledger.accountAt(i);
-            for (int assetId = 1; assetId <= ledger.assetCount(); assetId++) {
-                if ((account.available(assetId) | account.locked(assetId)) != 0) {
-                    visitor.record(RecordKind.BALANCE);
-                    visitor.field("accountId", account.accountId);
-                    visitor.field("assetId", assetId);
-                    visitor.field("available", account.available(assetId));
-                    visitor.field("locked", account.locked(assetId));
-                }
+            writeBalances(account, visitor);
+        }
+    }
+
+    private void writeBalances(final Account account, final StateVisitor visitor) {
+        for (int assetId = 1; assetId <= ledger.assetCount(); assetId++) {
+            if ((account.available(assetId) | account.locked(assetId)) != 0) {
+                visitor.record(RecordKind.BALANCE);
+                visitor.field("accountId", account.accountId);
+                visitor.field("assetId", assetId);
+                visitor.field("available", account.available(assetId));
+                visitor.field("locked", account.locked(assetId));
             }
         }
     }

@@ -32,6 +32,23 @@ final class MarketRecords implements StatePart {
         }
     }
 
+    @Override
+    public void sample(final long round, final StateVisitor visitor) {
+        final int count = instruments.count();
+        for (int i = Sampling.DEFINITIONS.first(round, count); i < count; i += Sampling.DEFINITIONS.stride(count)) {
+            final Instrument instrument = instruments.get(i + 1);
+            if (instrument != null) {
+                writeInstrument(instrument, visitor);
+                writeInstrumentChange(instrument, visitor);
+            }
+        }
+    }
+
+    @Override
+    public long recordCount() {
+        return instruments.count();
+    }
+
     private void writeInstruments(final StateVisitor visitor) {
         for (final Instrument instrument : instruments.listed()) {
             writeInstrument(instrument, visitor);
@@ -150,14 +167,18 @@ final class MarketRecords implements StatePart {
 
     private void writeInstrumentChanges(final StateVisitor visitor) {
         for (final Instrument instrument : instruments.listed()) {
-            final InstrumentChange change = instrument.announcedChange();
-            if (change != null) {
-                visitor.record(RecordKind.INSTRUMENT_CHANGE);
-                visitor.field("instrumentId", instrument.instrumentId);
-                visitor.field("effectiveNs", change.effectiveNs);
-                for (final InstrumentRule rule : InstrumentRule.ALL) {
-                    visitor.field("value", change.get(rule));
-                }
+            writeInstrumentChange(instrument, visitor);
+        }
+    }
+
+    private static void writeInstrumentChange(final Instrument instrument, final StateVisitor visitor) {
+        final InstrumentChange change = instrument.announcedChange();
+        if (change != null) {
+            visitor.record(RecordKind.INSTRUMENT_CHANGE);
+            visitor.field("instrumentId", instrument.instrumentId);
+            visitor.field("effectiveNs", change.effectiveNs);
+            for (final InstrumentRule rule : InstrumentRule.ALL) {
+                visitor.field("value", change.get(rule));
             }
         }
     }

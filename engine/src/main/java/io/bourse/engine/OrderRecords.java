@@ -22,6 +22,7 @@ final class OrderRecords implements StatePart {
     private final TriggeredStops triggered;
     private final Matcher matcher;
     private final Rules rules;
+    private final OrderSample sample;
     private long[] orderIds;
     /** Hidden quantity of the order that is being read. */
     private long hiddenLots;
@@ -36,6 +37,7 @@ final class OrderRecords implements StatePart {
         this.expiries = expiries;
         this.triggered = triggered;
         this.matcher = matcher;
+        sample = new OrderSample(orders, rules);
     }
 
     @Override
@@ -57,6 +59,16 @@ final class OrderRecords implements StatePart {
         } else {
             readOrder(in);
         }
+    }
+
+    @Override
+    public void sample(final long round, final StateVisitor visitor) {
+        visitor.field("orders", sample.hash(round));
+    }
+
+    @Override
+    public long recordCount() {
+        return orders.count();
     }
 
     @Override

@@ -44,7 +44,7 @@ final class OrderWriter {
         }
     }
 
-    private void order(final Order order) {
+    void order(final Order order) {
         visitor.record(RecordKind.ORDER);
         visitor.field("orderId", order.orderId);
         visitor.field("accountId", order.account.accountId);

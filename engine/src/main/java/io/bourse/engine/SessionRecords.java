@@ -48,15 +48,40 @@ final class SessionRecords implements StatePart {
         }
     }
 
+    @Override
+    public void sample(final long round, final StateVisitor visitor) {
+        final int count = gateways.count();
+        for (int i = Sampling.DEFINITIONS.first(round, count); i < count; i += Sampling.DEFINITIONS.stride(count)) {
+            writeGateway(i, visitor);
+        }
+    }
+
+    @Override
+    public void sampleAccount(final Account account, final StateVisitor visitor) {
+        for (ClientSession session = account.firstClientSession; session != null; session = session.nextOfAccount) {
+            writeClientSession(session, visitor);
+        }
+        writeQuoteSets(account, visitor);
+    }
+
+    @Override
+    public long recordCount() {
+        return gateways.count() + blockedSessions.count() + clientSessions.count() + quoteSets.count() + nonces.count();
+    }
+
     private void writeGateways(final StateVisitor visitor) {
         for (int i = 0; i < gateways.count(); i++) {
-            visitor.record(RecordKind.GATEWAY);
-            visitor.field("gatewayId", gateways.gatewayId(i));
-            visitor.field("gatewayEpoch", gateways.epoch(i));
-            visitor.field("lastInSequence", gateways.lastInSequence(i));
-            visitor.field("isClosed", gateways.isClosed(i) ? 1 : 0);
-            visitor.field("orphansDueNs", gateways.orphansDueNs(i));
+            writeGateway(i, visitor);
         }
+    }
+
+    private void writeGateway(final int index, final StateVisitor visitor) {
+        visitor.record(RecordKind.GATEWAY);
+        visitor.field("gatewayId", gateways.gatewayId(index));
+        visitor.field("gatewayEpoch", gateways.epoch(index));
+        visitor.field("lastInSequence", gateways.lastInSequence(index));
+        visitor.field("isClosed", gateways.isClosed(index) ? 1 : 0);
+        visitor.field("orphansDueNs", gateways.orphansDueNs(index));
     }
 
     private void readGateway(final RecordReader in) {
@@ -89,14 +114,18 @@ final class SessionRecords implements StatePart {
 
     private void writeClientSessions(final StateVisitor visitor) {
         for (ClientSession session = clientSessions.oldest(); session != null; session = session.link.next()) {
-            visitor.record(RecordKind.CLIENT_SESSION);
-            visitor.field("accountId", session.account.accountId);
-            visitor.field("sessionId", session.sessionId);
-            visitor.field("lastRequest", session.lastRequest);
-            visitor.field("usedNs", session.usedNs);
-            visitor.field("gatewayId", session.gatewayId);
-            visitor.field("gatewayEpoch", session.gatewayEpoch);
+            writeClientSession(session, visitor);
         }
+    }
+
+    private static void writeClientSession(final ClientSession session, final StateVisitor visitor) {
+        visitor.record(RecordKind.CLIENT_SESSION);
+        visitor.field("accountId", session.account.accountId);
+        visitor.field("sessionId", session.sessionId);
+        visitor.field("lastRequest", session.lastRequest);
+        visitor.field("usedNs", session.usedNs);
+        visitor.field("gatewayId", session.gatewayId);
+        visitor.field("gatewayEpoch", session.gatewayEpoch);
     }
 
     private void readClientSession(final RecordReader in) {
@@ -115,20 +144,24 @@ final class SessionRecords implements StatePart {
 
     private void writeQuoteSets(final StateVisitor visitor) {
         for (int i = 1; i <= ledger.accountCount(); i++) {
-            for (QuoteSet set = ledger.accountAt(i).firstQuoteSet; set != null; set = set.nextOfAccount) {
-                visitor.record(RecordKind.QUOTE_SET);
-                visitor.field("accountId", ledger.accountAt(i).accountId);
-                visitor.field("quoteSetId", set.quoteSetId);
-                visitor.field("windowNs", set.windowNs);
-                visitor.field("maxLots", set.maxLots);
-                visitor.field("maxFills", set.maxFills);
-                visitor.field("startNs", set.startNs);
-                visitor.field("lots", set.lots);
-                visitor.field("fills", set.fills);
-                visitor.field("isEnabled", set.isEnabled ? 1 : 0);
-                if (rules.since(RuleLevel.V0_9)) {
-                    visitor.field("usedNs", set.usedNs);
-                }
+            writeQuoteSets(ledger.accountAt(i), visitor);
+        }
+    }
+
+    private void writeQuoteSets(final Account account, final StateVisitor visitor) {
+        for (QuoteSet set = account.firstQuoteSet; set != null; set = set.nextOfAccount) {
+            visitor.record(RecordKind.QUOTE_SET);
+            visitor.field("accountId", account.accountId);
+            visitor.field("quoteSetId", set.quoteSetId);
+            visitor.field("windowNs", set.windowNs);
+            visitor.field("maxLots", set.maxLots);
+            visitor.field("maxFills", set.maxFills);
+            visitor.field("startNs", set.startNs);
+            visitor.field("lots", set.lots);
+            visitor.field("fills", set.fills);
+            visitor.field("isEnabled", set.isEnabled ? 1 : 0);
+            if (rules.since(RuleLevel.V0_9)) {
+                visitor.field("usedNs", set.usedNs);
             }
         }
     }

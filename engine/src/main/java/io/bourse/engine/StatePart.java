@@ -11,4 +11,20 @@ public interface StatePart {
     /** Checks and derives what needs all records. */
     default void onLoaded() {
     }
+
+    /**
+     * Writes a bounded part of what belongs to no account, for {@link Engine#sampleHash}. It depends only on the round and on
+     * what a snapshot holds, and consecutive rounds take turns. It must neither allocate nor change anything.
+     */
+    default void sample(final long round, final StateVisitor visitor) {
+    }
+
+    /** Like {@link #sample}, for what belongs to one account. */
+    default void sampleAccount(final Account account, final StateVisitor visitor) {
+    }
+
+    /** About the number of its records, in constant time. It depends only on what a snapshot holds. */
+    default long recordCount() {
+        return 0;
+    }
 }

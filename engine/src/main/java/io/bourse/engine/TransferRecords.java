@@ -35,20 +35,41 @@ final class TransferRecords implements StatePart {
         }
     }
 
+    @Override
+    public void sampleAccount(final Account account, final StateVisitor visitor) {
+        visitor.field("transferCount", account.transferCount);
+        visitor.field("usedIdCount", account.usedTransferIds == null ? 0 : account.usedTransferIds.count());
+        visitor.field("pendingWithdrawalCount", account.pendingWithdrawalCount);
+        if (account.youngestTransfer != null) {
+            writeTransfer(account.youngestTransfer, visitor);
+        }
+    }
+
+    @Override
+    public long recordCount() {
+        final long idCount = transfers.window().usedIdCount();
+        final long idRecordCount = Math.max(idCount / IDS_OF_RECORD, Math.min(idCount, ledger.accountCount()));
+        return transfers.window().count() + transfers.pendingCount() + idRecordCount;
+    }
+
     private void writeTransfers(final StateVisitor visitor) {
         for (Transfer transfer = transfers.window().oldest(); transfer != null; transfer = transfer.link.next()) {
-            visitor.record(RecordKind.TRANSFER);
-            visitor.field("accountId", transfer.account.accountId);
-            visitor.field("idempotencyHigh", transfer.idempotencyHigh);
-            visitor.field("idempotencyLow", transfer.idempotencyLow);
-            visitor.field("assetId", transfer.assetId);
-            visitor.field("amount", transfer.amount);
-            visitor.field("withdrawalId", transfer.withdrawalId);
-            visitor.field("toAccountId", transfer.toAccountId);
-            visitor.field("settledAtOnce", transfer.settledAtOnce ? 1 : 0);
-            visitor.field("available", transfer.available);
-            visitor.field("locked", transfer.locked);
+            writeTransfer(transfer, visitor);
         }
+    }
+
+    private static void writeTransfer(final Transfer transfer, final StateVisitor visitor) {
+        visitor.record(RecordKind.TRANSFER);
+        visitor.field("accountId", transfer.account.accountId);
+        visitor.field("idempotencyHigh", transfer.idempotencyHigh);
+        visitor.field("idempotencyLow", transfer.idempotencyLow);
+        visitor.field("assetId", transfer.assetId);
+        visitor.field("amount", transfer.amount);
+        visitor.field("withdrawalId", transfer.withdrawalId);
+        visitor.field("toAccountId", transfer.toAccountId);
+        visitor.field("settledAtOnce", transfer.settledAtOnce ? 1 : 0);
+        visitor.field("available", transfer.available);
+        visitor.field("locked", transfer.locked);
     }
 
     private void readTransfer(final RecordReader in) {

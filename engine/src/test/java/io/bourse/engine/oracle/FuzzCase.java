@@ -127,6 +127,12 @@ final class FuzzCase {
         if (loaded.engine.stateHash() != expected) {
             throw new AssertionError("the hash differs after snapshot and load");
         }
+        if (loaded.engine.sampleHash(executed.size()) != driver.engine.sampleHash(executed.size())) {
+            throw new AssertionError("the sample differs after snapshot and load");
+        }
+        if (loaded.engine.recordCount() != driver.engine.recordCount()) {
+            throw new AssertionError("the estimate of records differs after snapshot and load");
+        }
         driver = loaded;
     }
 
