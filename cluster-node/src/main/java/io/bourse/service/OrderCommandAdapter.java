@@ -166,7 +166,7 @@ final class OrderCommandAdapter {
         request.minimumLots = since2(version, message.minimumLots());
         request.pegOffsetLevels = since2(version, message.pegOffsetLevels());
         request.pricing = since2(version, message.pricingRaw());
-        labels(request, message.buffer(), HEADER_LENGTH + NewOrderDecoder.BLOCK_LENGTH, message.limit());
+        labels(request, message.buffer(), HEADER_LENGTH + LabelTail.IN_NEW_ORDER, message.limit());
         engine.newOrder(header, request);
     }
 
@@ -179,7 +179,7 @@ final class OrderCommandAdapter {
         listRequest.orders[0].quoteAmount = message.quoteAmount();
         for (int i = 0; i < listRequest.orders.length; i++) {
             labels(listRequest.orders[i], message.buffer(),
-                HEADER_LENGTH + NewOrderListDecoder.BLOCK_LENGTH + i * LabelTail.LENGTH, message.limit());
+                HEADER_LENGTH + LabelTail.IN_NEW_ORDER_LIST + i * LabelTail.LENGTH, message.limit());
         }
         engine.newOrderList(header, listRequest);
     }
@@ -239,7 +239,7 @@ final class OrderCommandAdapter {
         request.minimumLots = since2(version, message.minimumLots());
         request.pegOffsetLevels = since2(version, message.pegOffsetLevels());
         request.pricing = since2(version, message.pricingRaw());
-        labels(request, message.buffer(), HEADER_LENGTH + ReplaceOrderDecoder.BLOCK_LENGTH, message.limit());
+        labels(request, message.buffer(), HEADER_LENGTH + LabelTail.IN_REPLACE_ORDER, message.limit());
         engine.replaceOrder(header, message.originalOrderId(), decode(message.originalClientOrderId(), clientOrderId), request,
             since1(version, message.mode()));
     }
