@@ -1,22 +1,31 @@
 #!/usr/bin/env bash
-# Builds the earlier releases from the history, in target/releases. What is built already is kept.
+# Builds earlier releases from the history: those that are named, or all. The builds are kept in the user's cache folder, where
+# every clone finds them, and target/releases has a link to each.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 unset BOURSE_SKIP_BUILD
-mkdir -p target/releases
-# ./bourse test --slow begins this early, and a test then waits for it.
-exec 8> target/releases/lock
-flock 8
+cache="${XDG_CACHE_HOME:-$HOME/.cache}/bourse/releases"
+mkdir -p target/releases "$cache"
 
-for release in 0.4.0=449f5015 0.8.0=ba5921f4 0.9.0=0c8e2484; do
-  folder="target/releases/${release%=*}"
+for release in 0.4.0=449f5015 0.8.0=ba5921f4 0.9.0=0c8e2484 0.10.0=d038e9a8; do
+  version="${release%=*}"
   commit="${release#*=}"
+  folder="$cache/$version-$commit"
+  [[ $# -eq 0 || " $* " == *" $version "* ]] || continue
   git cat-file -e "$commit" 2> /dev/null || continue
-  [ "$(cat "$folder.commit" 2> /dev/null)" != "$commit" ] || continue
-  rm -rf "$folder" "$folder.commit"
-  mkdir "$folder"
-  git archive "$commit" | tar -xC "$folder"
-  # Any command of the script builds it.
-  "$folder/bourse" help up
-  echo "$commit" > "$folder.commit"
+  # A test waits here for a build that began in the background, or in another clone.
+  exec 8> "$folder.lock"
+  flock 8
+  if [ ! -e "$folder/.complete" ]; then
+    rm -rf "$folder"
+    mkdir "$folder"
+    git archive "$commit" | tar -xC "$folder"
+    # Any command of the script builds it.
+    "$folder/bourse" help up
+    touch "$folder/.complete"
+  fi
+  if [ ! "target/releases/$version" -ef "$folder" ]; then
+    rm -rf "target/releases/$version"
+    ln -s "$folder" "target/releases/$version"
+  fi
 done

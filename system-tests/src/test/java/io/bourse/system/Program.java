@@ -31,6 +31,8 @@ import static io.bourse.client.rest.RestClient.JSON;
  * ws NAME open|send|await TEXT  a WebSocket; await takes the first message that contains a regular expression
  * fix send|await TEXT           see {@link FixProgram}
  * binary send|await TEXT        see {@link BinaryProgram}
+ * index MARKET PRICE            makes a price the mark price of a perpetual, for ten seconds
+ * disconnect                    closes all connections
  * sql QUERY, file NAME, status, options
  * </pre>
  * After " | " may follow: {@code user NAME} and {@code let NAME POINTER}, which keep a part of the answer as {@code ${NAME}};
@@ -62,7 +64,7 @@ final class Program implements AutoCloseable {
         final String base = "BASE" + number;
         final String quote = "QUOTE" + number;
         variables.putAll(Map.of("B", base, "Q", quote, "M", base + "_" + quote, "S", base + quote,
-            "s", (base + quote).toLowerCase(Locale.ROOT), "time", "20260101-00:00:00"));
+            "s", (base + quote).toLowerCase(Locale.ROOT), "b", base.toLowerCase(Locale.ROOT), "time", "20260101-00:00:00"));
         clients.put("anybody", RestClient.anonymous(exchange.url()));
         clients.put("operator", exchange.operator());
     }
@@ -97,6 +99,17 @@ final class Program implements AutoCloseable {
                 "--data", exchange.data().toString())).ok().output());
             case "sql" -> JSON.readTree(
                 exchange.database().texts("select coalesce(json_agg(r), '[]') from (" + words[1] + ") r").getFirst());
+            case "index" -> {
+                final String[] terms = words[1].split(" ");
+                StoredPerpetual.awaitMark(exchange, terms[0], Integer.parseInt(terms[1]));
+                yield JSON.nullNode();
+            }
+            case "disconnect" -> {
+                close();
+                fix = null;
+                binary = null;
+                yield JSON.nullNode();
+            }
             case "ws" -> webSocket(words[1].split(" ", 3));
             case "fix" -> (fix = fix == null ? new FixProgram(port("fixAddress")) : fix).run(words[1]);
             case "binary" -> (binary = binary == null ?

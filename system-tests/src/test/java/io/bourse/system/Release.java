@@ -8,16 +8,17 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 enum Release {
     V0_4_0("0.4.0", "449f5015"),
     V0_8_0("0.8.0", "ba5921f4"),
-    V0_9_0("0.9.0", "0c8e2484");
-
-    private static final Build BUILD = new Build("target/releases", "bash scripts/build-releases.sh");
+    V0_9_0("0.9.0", "0c8e2484"),
+    V0_10_0("0.10.0", "d038e9a8");
 
     private final String version;
     private final String commit;
+    private final Build build;
 
     Release(final String version, final String commit) {
         this.version = version;
         this.commit = commit;
+        build = new Build("target/releases/" + version, "bash scripts/build-releases.sh " + version);
     }
 
     String version() {
@@ -31,7 +32,7 @@ enum Release {
     Path tree() {
         assumeTrue(Shell.attempt("git", "cat-file", "-e", commit).exitCode() == 0,
             () -> "needs a full clone, with commit " + commit);
-        return BUILD.folder().resolve(version);
+        return build.folder();
     }
 
     @Override

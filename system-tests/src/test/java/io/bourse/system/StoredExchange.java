@@ -37,9 +37,21 @@ final class StoredExchange {
     private final RestClient revoked;
     private final List<String> withdrawals = new ArrayList<>();
     private final List<String> queue = new ArrayList<>();
+    private final List<Part> parts = new ArrayList<>();
     private String stopId;
     private String addressId;
     private String heldId;
+
+    /** What only later releases can store. */
+    interface Part {
+        /** Adds data. It is called before the snapshot, and again after it. */
+        void trade(ExchangeProcess exchange);
+
+        /** Names the users and paths whose responses must stay the same. */
+        void read(BiConsumer<RestClient, String> ask);
+
+        void assertGoesOn(ExchangeProcess exchange);
+    }
 
     /** Answers and rows at one moment. */
     record State(Map<Request, JsonNode> answers, List<List<String>> history) {
@@ -68,6 +80,10 @@ final class StoredExchange {
         }
         if (release != Release.V0_4_0) {
             holdWithdrawal(session);
+        }
+        if (release.compareTo(Release.V0_10_0) >= 0) {
+            parts.add(new StoredPerpetual(exchange));
+            parts.add(new StoredBank(operator, carol, session));
         }
         trade(exchange);
         rest();
@@ -108,6 +124,7 @@ final class StoredExchange {
         order(seller, "BUY price=150 quantity=1 stp_mode=EXPIRE_TAKER");
         order(buyer, "BUY price=150 quantity=3 time_in_force=IOC");
         buyer.delete(API + "/order?order_id=" + order(buyer, "BUY price=100 quantity=1")).ok();
+        parts.forEach(part -> part.trade(exchange));
     }
 
     private void rest() {
@@ -155,6 +172,7 @@ final class StoredExchange {
             Stream.of("/admin/approvals", "/admin/withdrawals", "/admin/withdrawal-limits", "/admin/audit?before=8")
                 .forEach(path -> ask.accept(operator, path));
         }
+        parts.forEach(part -> part.read(ask));
         return new State(answers, history(exchange));
     }
 
@@ -196,6 +214,7 @@ final class StoredExchange {
         assertEquals("FILLED", depositor.get(API + "/order?order_id=" + stopId).ok().text("order_status"));
         assertEquals(List.of("SETTLED", "REJECTED"),
             database.texts("select status::text from transfers where withdrawal_id in (1, 2) order by withdrawal_id"));
+        parts.forEach(part -> part.assertGoesOn(exchange));
         exchange.bourse("reconcile", "--data", exchange.data().toString()).ok();
     }
 
@@ -226,9 +245,10 @@ final class StoredExchange {
     }
 
     /** Sends an order such as {@code BUY price=1 quantity=2} and returns its id. */
-    private static String order(final RestClient user, final String terms) {
-        final Map<String, String> fields = new HashMap<>(Map.of("market", "SOL_USDC"));
-        Stream.of(("side=" + terms).split(" ")).map(term -> term.split("=")).forEach(term -> fields.put(term[0], term[1]));
+    static String order(final RestClient user, final String terms) {
+        final Map<String, Object> fields = new HashMap<>(Map.of("market", "SOL_USDC"));
+        Stream.of(("side=" + terms).split(" ")).map(term -> term.split("="))
+            .forEach(term -> fields.put(term[0], "true".equals(term[1]) ? Boolean.TRUE : term[1]));
         return user.post(API + "/order", fields).ok().text("order_id");
     }
 }

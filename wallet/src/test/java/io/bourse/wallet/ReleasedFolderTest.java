@@ -31,7 +31,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  */
 class ReleasedFolderTest {
     @ParameterizedTest
-    @ValueSource(strings = "0.9.0")
+    @ValueSource(strings = {"0.9.0", "0.10.0"})
     void shouldKeepKeysSettingsAndRecords(final String release, @TempDir final Path path) throws IOException {
         try (FileSystem archive = FileSystems.newFileSystem(Path.of("src/test/resources/releases", release + ".zip"))) {
             for (final String file : List.of("keys.json", "chains.json", "ETH.sqlite")) {
