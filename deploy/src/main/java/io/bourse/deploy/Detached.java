@@ -1,5 +1,6 @@
 package io.bourse.deploy;
 
+import io.bourse.config.Durability;
 import io.bourse.deploy.config.DataFolder;
 import io.bourse.deploy.config.ExchangeOptions;
 import io.bourse.deploy.config.Ports;
@@ -18,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /** Starts {@code up} in a background process and shows its output until the exchange is ready. */
@@ -30,7 +32,8 @@ final class Detached {
     }
 
     /** Returns the exit code. */
-    static int start(final DataFolder folder, final ExchangeOptions options, final Progress progress) {
+    static int start(
+        final DataFolder folder, final ExchangeOptions options, final Optional<Durability> durability, final Progress progress) {
         // Reports errors here, where possible, rather than in the background process.
         if (folder.members().isPresent()) {
             RoleProcess.requireNoneRunning(folder);
@@ -42,7 +45,7 @@ final class Detached {
         } catch (final IOException e) {
             throw new StartupException("cannot make a temporary file: " + e, e);
         }
-        final Process process = launch(folder, options, output);
+        final Process process = launch(folder, options, durability, output);
         final Tail tail = new Tail(output, progress);
         final BooleanSupplier hasEnded = () -> !process.isAlive() || isReadyBy(folder, process);
         boolean isAdvancing = true;
@@ -70,7 +73,8 @@ final class Detached {
         return RunFile.read(folder).filter(run -> run.path("pid").asLong() == process.pid()).isPresent();
     }
 
-    private static Process launch(final DataFolder folder, final ExchangeOptions options, final Path output) {
+    private static Process launch(
+        final DataFolder folder, final ExchangeOptions options, final Optional<Durability> durability, final Path output) {
         final List<String> command = new ArrayList<>(Processes.ownSession());
         command.addAll(JvmCommand.ofThisProcess());
         command.addAll(List.of(Bourse.class.getName(), "up", "--data", folder.root().toString(),
@@ -79,6 +83,7 @@ final class Detached {
             "--members", Integer.toString(options.membersFor(folder)),
             "--cluster-port-base", Integer.toString(options.clusterPortBase())));
         options.identity().ifPresent(identity -> command.add("--identity=" + identity));
+        durability.ifPresent(given -> command.add("--durability=" + given));
         command.addAll(options.gatewayOptions());
         if (!options.demoBot()) {
             command.add("--no-demo");

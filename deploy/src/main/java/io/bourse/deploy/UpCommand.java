@@ -1,5 +1,6 @@
 package io.bourse.deploy;
 
+import io.bourse.config.Durability;
 import io.bourse.deploy.config.DataFolder;
 import io.bourse.deploy.config.ExchangeOptions;
 import io.bourse.deploy.config.Ports;
@@ -29,6 +30,7 @@ import picocli.CommandLine.Option;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
@@ -47,18 +49,26 @@ final class UpCommand implements Callable<Integer> {
     @Option(names = "--detach", description = "Return when the exchange is ready, and leave it running; ./bourse down stops it.")
     private boolean detach;
 
+    @Option(names = "--durability", paramLabel = "power|process",
+        description = "power: a command is acknowledged when it is on disk; process: when it is in memory, so that a power loss "
+            + "can lose it. Default: power, and process for a demo")
+    private Durability durability;
+
     @Override
     public Integer call() throws Exception {
         options.requireSane();
         final Progress progress = new Progress(System.out);
         final DataFolder folder = options.folder();
         if (detach) {
-            return Detached.start(folder, options, progress);
+            return Detached.start(folder, options, Optional.ofNullable(durability), progress);
         }
         final AutoCloseable lock = prepare(folder, options, progress);
         LocalMetrics.serve(folder);
         folder.pidFile(PidFile.ALL_IN_ONE).write(ProcessHandle.current());
-        final Settings settings = options.settings(folder);
+        final Settings settings = settings(folder);
+        if (settings.identity() != Identity.DEMO && settings.durability() == Durability.PROCESS) {
+            progress.step("with --durability process, a power loss can lose acknowledged orders and payments");
+        }
         final AllInOne exchange = new AllInOne(settings, progress);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {
             progress.say("");
@@ -73,6 +83,13 @@ final class UpCommand implements Callable<Integer> {
         new CountDownLatch(1).await();
         lock.close();
         return 0;
+    }
+
+    /** The default durability follows the folder, because only the first start needs {@code --identity}. */
+    Settings settings(final DataFolder folder) {
+        final Settings settings = options.settings(folder);
+        final Durability usual = settings.identity() == Identity.DEMO ? Durability.PROCESS : Durability.POWER;
+        return settings.with(Objects.requireNonNullElse(durability, usual));
     }
 
     /** Checks the data folder and the HTTP port, and locks and migrates the folder. */

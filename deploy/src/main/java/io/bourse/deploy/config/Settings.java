@@ -43,11 +43,6 @@ public record Settings(
     public static final String HOST = "127.0.0.1";
     /** The maximum of two million open orders needs at most 1.7 GiB. The JVM allocates only what it uses. */
     public static final String DEFAULT_HEAP = "3g";
-    /**
-     * Options of members that share one process. Data survives the end of the process but not a power loss. The longer
-     * timeout prevents elections during pauses such as garbage collection.
-     */
-    private static final List<String> ONE_PROCESS = List.of("--durability=process", "--leader-timeout=2000");
 
     public Settings {
         memberOptions = List.copyOf(memberOptions);
@@ -59,7 +54,7 @@ public record Settings(
         final DataFolder folder, final int members, final int httpPort, final int binaryPort, final int clusterPortBase,
         final boolean demoBot) {
         this(folder, members, httpPort, binaryPort, clusterPortBase, demoBot, 1, false, true, Identity.DEMO, DEFAULT_HEAP,
-            ONE_PROCESS, List.of());
+            ofOneProcess(Durability.PROCESS), List.of());
     }
 
     /** Copy with another number of gateways, standbys, restart policy, heap and member options. */
@@ -69,6 +64,11 @@ public record Settings(
         return new Settings(
             folder, members, httpPort, binaryPort, clusterPortBase, demoBot, gatewayCount, standby, restarting, identity,
             memberHeap, options, gatewayOptions);
+    }
+
+    /** Copy for an exchange in one process with another durability. */
+    public Settings with(final Durability durability) {
+        return with(gateways, hasStandby, isRestarting, heap, ofOneProcess(durability));
     }
 
     /** Copy with another authentication method. */
@@ -205,6 +205,11 @@ public record Settings(
             "--durability=" + ProfileOption.durabilityOf(lines.get(6))));
         present.addAll(lines.subList(7, lines.size()));
         return present;
+    }
+
+    /** Options of members that share one process. The longer timeout prevents elections during its garbage collections. */
+    private static List<String> ofOneProcess(final Durability durability) {
+        return List.of("--durability=" + durability, "--leader-timeout=2000");
     }
 
     private static Path file(final DataFolder folder) {
