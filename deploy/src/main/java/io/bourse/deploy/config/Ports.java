@@ -23,6 +23,7 @@ public final class Ports {
     private static final int METRICS_PORT_MAX = 65_400;
     private static final int CLUSTER_PORT_BASE_STEP = 1000;
     private static final int CLUSTER_PORT_BASE_ATTEMPTS = 20;
+    private static final int TCP_PORT_ATTEMPTS = 20;
     private static final int BINARY_PORT_OFFSET = 1000;
     /** Distance from the binary protocol port of a gateway to its FIX port. It leaves room for all gateways. */
     static final int FIX_PORT_OFFSET = 10;
@@ -64,11 +65,12 @@ public final class Ports {
                 throw new StartupException("cluster port " + taken + " (UDP, 127.0.0.1) is in use by another program; stop " +
                     "that program, or choose other ports with --cluster-port-base PORT");
             }
+            PortClaims.tryClaim(asked, _ -> true);
             return asked;
         }
         for (int i = 0; i < CLUSTER_PORT_BASE_ATTEMPTS; i++) {
             final int base = CLUSTER_PORT_BASE + i * CLUSTER_PORT_BASE_STEP;
-            if (firstTakenClusterPort(base, members) == 0) {
+            if (PortClaims.tryClaim(base, first -> firstTakenClusterPort(first, members) == 0)) {
                 return base;
             }
         }
@@ -90,7 +92,7 @@ public final class Ports {
             if (port + free > 65_535) {
                 port = BINARY_PORT_OFFSET;
                 free = -1;
-            } else if (!isFreeTcp(port + free)) {
+            } else if (!PortClaims.tryClaim(port + free, Ports::isFreeTcp)) {
                 port += free + 1;
                 free = -1;
             }
@@ -100,9 +102,17 @@ public final class Ports {
 
     /** Returns a free TCP port on the loopback address, preferably the requested one. */
     public static int freeTcpPort(final int wished) {
-        if (wished != 0 && isFreeTcp(wished)) {
-            return wished;
+        int port = wished == 0 ? ephemeralPort() : wished;
+        for (int i = 0; i < TCP_PORT_ATTEMPTS; i++) {
+            if (PortClaims.tryClaim(port, Ports::isFreeTcp)) {
+                return port;
+            }
+            port = ephemeralPort();
         }
+        throw new StartupException("no free TCP port on the loopback address in " + TCP_PORT_ATTEMPTS + " attempts");
+    }
+
+    private static int ephemeralPort() {
         try (ServerSocket socket = new ServerSocket(0, 1, LOOPBACK)) {
             return socket.getLocalPort();
         } catch (final IOException e) {
