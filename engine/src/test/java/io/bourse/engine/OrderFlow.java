@@ -10,7 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.zip.GZIPInputStream;
 
-/** The order book conformance data set, located next to the repository or by -Dbourse.orderflow. See its README. */
+/** The messages in a file of an order flow. */
 final class OrderFlow {
     static final int NEW = 0;
     static final int CANCEL = 1;
@@ -23,25 +23,12 @@ final class OrderFlow {
     private final ByteBuffer records;
     private final int count;
 
-    private OrderFlow(final byte[] bytes) {
+    OrderFlow(final byte[] bytes) {
         records = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
         if (records.getLong(0) != MAGIC) {
             throw new IllegalArgumentException("not an order flow: magic=" + Long.toHexString(records.getLong(0)));
         }
         count = records.getInt(12);
-    }
-
-    /** The folder, which may not exist. */
-    static Path folder() {
-        final String given = System.getProperty("bourse.orderflow");
-        if (given != null) {
-            return Path.of(given);
-        }
-        Path root = Path.of("").toAbsolutePath();
-        while (root.getParent() != null && !Files.isDirectory(root.resolve(".mvn"))) {
-            root = root.getParent();
-        }
-        return root.resolveSibling("shared").resolve("orderflow");
     }
 
     static OrderFlow read(final Path file) throws IOException {

@@ -1,10 +1,14 @@
 package io.bourse.tools.load;
 
 import io.bourse.client.orderflow.OrderFlow;
-import org.junit.jupiter.api.Assumptions;
-import org.junit.jupiter.api.Test;
+import io.bourse.testing.GeneratedFlow;
+import io.bourse.testing.Seeds;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,25 +17,24 @@ import java.util.stream.Stream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-/** Tests the oracle against the published data set, if available: {@code -Dbourse.orderflow=DIR}. */
+/** Tests the oracle on generated flows, and on a data set if one is given. */
 final class OracleBookTest {
-    private static final Path DATA_SET = DataSet.folder();
+    @ParameterizedTest
+    @ValueSource(ints = {1, 40, 5_000})
+    void shouldReportWhatAFlatListOfOrdersDoes(final int priceCount) {
+        final GeneratedFlow flow = new GeneratedFlow(Seeds.seed(), 10_000, priceCount);
 
-    @Test
-    void shouldReportWhatTheStreamsOfTheDataSetPublish() throws IOException {
-        assertHashes(DATA_SET.resolve("workloads"));
+        assertEquals(OrderFlow.sha256(flow.reports().getBytes(StandardCharsets.US_ASCII)),
+            Expectation.of(OrderFlow.of("generated", flow.bytes())).sha256());
     }
 
-    @Test
-    void shouldReportWhatTheEdgeCasesOfTheDataSetPublish() throws IOException {
-        assertHashes(DATA_SET.resolve("edge"));
+    static Stream<Path> folders() {
+        return GeneratedFlow.dataSet().stream().flatMap(root -> Stream.of(root.resolve("workloads"), root.resolve("edge")));
     }
 
-    private static void assertHashes(final Path folder) throws IOException {
-        if (!Files.isDirectory(folder)) {
-            System.err.println("SKIPPED: no order flow data set in " + folder + "; give its place with -Dbourse.orderflow=DIR");
-            Assumptions.abort("no data set in " + folder);
-        }
+    @ParameterizedTest(allowZeroInvocations = true)
+    @MethodSource("folders")
+    void shouldReportWhatTheDataSetPublishes(final Path folder) throws IOException {
         final List<Path> files;
         try (Stream<Path> list = Files.list(folder)) {
             files = list.filter(file -> file.toString().matches(".*\\.bin(\\.gz)?")).sorted().toList();

@@ -20,6 +20,7 @@ import io.bourse.schema.OrderAcceptedDecoder;
 import io.bourse.schema.Packed4Decoder;
 import io.bourse.schema.TradeDecoder;
 import io.bourse.testing.FreePorts;
+import io.bourse.testing.GeneratedFlow;
 import io.bourse.testing.Seeds;
 import io.bourse.wire.EventFrame;
 import io.bourse.wire.PackedAscii;
@@ -30,15 +31,11 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
@@ -132,34 +129,20 @@ final class ReplayTest {
             replay.results());
     }
 
-    /** Returns a random flow and, if the data set is available, its edge cases and one full stream. */
+    /** Returns a random flow and, if a data set is given, one of its streams. */
     private static List<OrderFlow> flows() throws IOException {
         final List<OrderFlow> flows = new ArrayList<>();
         final long seed = Seeds.seed();
         flows.add(random(seed, 20_000));
-        final Path dataSet = DataSet.folder();
         final String stream = System.getProperty("orderflow.stream", "orders_overlap_s101_n150000");
-        final Path workload = dataSet.resolve("workloads").resolve(stream + ".bin.gz");
-        if (Files.isReadable(workload)) {
-            flows.add(OrderFlow.read(workload));
-        } else {
-            System.err.println("SKIPPED: no order flow data set in " + dataSet + "; give its place with -Dbourse.orderflow=DIR");
+        if (GeneratedFlow.dataSet().isPresent()) {
+            flows.add(OrderFlow.read(GeneratedFlow.dataSet().get().resolve("workloads").resolve(stream + ".bin.gz")));
         }
         return flows;
     }
 
     private static OrderFlow random(final long seed, final int count) {
-        final Random random = new Random(seed);
-        final ByteBuffer buffer = ByteBuffer.allocate(16 + 40 * count).order(ByteOrder.LITTLE_ENDIAN);
-        buffer.putLong(0x4D45_4257_5F30_3031L).putInt(1).putInt(count);
-        long orderId = 0;
-        for (int i = 0; i < count; i++) {
-            final int type = orderId < 10 ? OrderFlow.NEW : Math.max(0, random.nextInt(5) - 2);
-            final long subject = type == OrderFlow.NEW ? ++orderId : 1 + random.nextLong(orderId);
-            buffer.put((byte) type).put((byte) random.nextInt(2)).put((byte) (random.nextInt(10) == 0 ? 1 : 0)).put((byte) 0)
-                .putInt(1 + random.nextInt(100)).putLong(i).putLong(subject).putLong(1_000 + random.nextInt(40)).putLong(0);
-        }
-        return OrderFlow.of("random-" + seed, buffer.array());
+        return OrderFlow.of("random-" + seed, new GeneratedFlow(seed, count, 40).bytes());
     }
 
     private static Instrument defineMarket(final ClusterRequests requests) {
