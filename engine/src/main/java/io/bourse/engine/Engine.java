@@ -574,6 +574,11 @@ public final class Engine {
         return orders.count();
     }
 
+    /** Creates a reader of the open orders of instruments. */
+    public BookReader newBookReader() {
+        return new BookReader(orders);
+    }
+
     /** Number of accounts. Their ids are 1 to this, unless {@link Funds#skipIds} was called. */
     public long accountCount() {
         return ledger.accountCount();

@@ -58,7 +58,7 @@ final class BlockTree {
         block.height = 0;
     }
 
-    private PriceBlock below(final long number) {
+    PriceBlock below(final long number) {
         PriceBlock below = null;
         PriceBlock block = root;
         while (block != null) {

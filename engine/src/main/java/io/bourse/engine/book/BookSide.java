@@ -55,6 +55,17 @@ final class BookSide {
         return behind == PriceLevels.NONE ? lowestBehind(page) : behind;
     }
 
+    /** The best occupied level at a price or a worse one, or {@link PriceLevels#NONE}. It searches at most one block. */
+    int from(final long priceTicks) {
+        final long key = key(priceTicks);
+        final PriceBlock below = blocks.below(PriceBlock.numberOf(key));
+        int level = below == null ? best : lowestBehind(below);
+        while (level != PriceLevels.NONE && levels.page(level).key(level) < key) {
+            level = next(level);
+        }
+        return level;
+    }
+
     /** The level of a price if it holds orders; else {@link PriceLevels#NONE}. */
     int find(final long priceTicks) {
         final long key = key(priceTicks);

@@ -117,6 +117,16 @@ public final class OrderBook {
         return side(side).find(priceTicks);
     }
 
+    /** The best level at a price or a worse one; {@link #NONE} if there is none. */
+    public int levelFrom(final Side side, final long priceTicks) {
+        return side(side).from(priceTicks);
+    }
+
+    /** Displayed quantity of a level, lots. */
+    public long levelLots(final int level) {
+        return levels.quantityLots(level);
+    }
+
     /** The level of a resting order. */
     public int levelOf(final int slot) {
         return slots.level(slot);
