@@ -365,6 +365,20 @@
       <type name="isStale" primitiveType="uint8"/>
       <type name="isInDeficit" primitiveType="uint8"/>
     </composite>
+    <enum name="MarketPart" encodingType="uint8" description="What a MarketPiece holds. The parts from PENDING to BOOK are the open orders of an instrument, in the order in which an order can pass through them">
+      <validValue name="ASSETS">0</validValue>
+      <validValue name="INSTRUMENTS">1</validValue>
+      <validValue name="LEVELS">2</validValue>
+      <validValue name="PENDING">3</validValue>
+      <validValue name="ENTERING">4</validValue>
+      <validValue name="STOPS">5</validValue>
+      <validValue name="MARK_STOPS">6</validValue>
+      <validValue name="RISING_STOPS">7</validValue>
+      <validValue name="FALLING_STOPS">8</validValue>
+      <validValue name="TRIGGERED">9</validValue>
+      <validValue name="BOOK">10</validValue>
+      <validValue name="END">11</validValue>
+    </enum>
   </types>
 
   <!-- ======== commands: gateway to cluster ======== -->
@@ -712,8 +726,15 @@
     <field name="freePercent" id="2" type="int32" description="Informational only"/>
     <field name="isLow" id="3" type="uint8" description="1 or 0"/>
   </sbe:message>
-  <sbe:message name="RequestMarketSnapshot" id="41" description="Sent by market-data when its store is empty and the first events are no longer available, and by a gateway for its first subscriber of market data. The engine then writes a market snapshot into the event stream">
-    <field name="reserved" id="1" type="int64"/>
+  <sbe:message name="RequestMarketSnapshot" id="41" description="Sent by market-data or a gateway. The engine writes all books into the event stream in one step, during which it executes no command">
+    <field name="reserved" id="1" type="int64" description="0, or MarketPieces.ONLY_WITHOUT_PIECES for a request that the rules of 0.11 and later ignore"/>
+  </sbe:message>
+  <sbe:message name="QueryMarketPiece" id="46" description="Sent by market-data or a gateway. The reply is a MarketPiece. Rules before 0.11 drop it">
+    <field name="key" id="1" type="int64" description="Where to begin: the id of an asset or instrument, the negated price of a bid, or the price of an ask"/>
+    <field name="afterOrderId" id="2" type="int64" description="The last order with this key that the sender has; 0 for none"/>
+    <field name="instrumentId" id="3" type="int32" description="0 for assets and instruments"/>
+    <field name="entriesMax" id="4" type="int32" description="At least 1. A piece never has more than fit one reply"/>
+    <field name="part" id="5" type="MarketPart"/>
   </sbe:message>
   <sbe:message name="FollowEvents" id="43" description="Subscribes the session of a gateway to the live feed, and may be repeated. The response is an empty LivePacket">
     <field name="reserved" id="1" type="int64"/>
@@ -838,6 +859,32 @@
   <sbe:message name="EventFormatReply" id="81" description="The format in which events are recorded">
     <field name="correlationId" id="1" type="int64"/>
     <field name="format" id="2" type="EventFormat"/>
+  </sbe:message>
+  <sbe:message name="MarketPiece" id="88" description="A bounded part of the markets as they are after an event. It repeats the cursor of its query">
+    <field name="eventSequence" id="1" type="int64"/>
+    <field name="timestampNs" id="2" type="int64" description="Engine time"/>
+    <field name="updateId" id="3" type="int64" description="Of the instrument's newest BookDelta"/>
+    <field name="key" id="4" type="int64"/>
+    <field name="afterOrderId" id="5" type="int64"/>
+    <field name="nextKey" id="6" type="int64"/>
+    <field name="nextAfterOrderId" id="7" type="int64"/>
+    <field name="instrumentId" id="8" type="int32"/>
+    <field name="part" id="9" type="MarketPart"/>
+    <field name="nextPart" id="10" type="MarketPart" description="END after the last piece. The next cursor equals that of the query if its order has left"/>
+    <group name="orders" id="11" dimensionType="groupSizeEncoding" description="As in MarketSnapshotOrder">
+      <field name="orderId" id="12" type="int64"/>
+      <field name="priceTicks" id="13" type="int64"/>
+      <field name="remainingLots" id="14" type="int64"/>
+      <field name="displayLots" id="15" type="int64"/>
+      <field name="shownLots" id="16" type="int64"/>
+      <field name="side" id="17" type="Side"/>
+    </group>
+    <group name="levels" id="18" dimensionType="groupSizeEncoding" description="As in BookDelta">
+      <field name="priceTicks" id="19" type="int64"/>
+      <field name="quantityLots" id="20" type="int64"/>
+      <field name="side" id="21" type="Side"/>
+    </group>
+    <data name="definitions" id="22" type="bytes" description="MarketSnapshotAsset or MarketSnapshotInstrument messages with empty event headers"/>
   </sbe:message>
 
   <!-- ======== events: recorded in packets, which the leader also sends to gateways ======== -->

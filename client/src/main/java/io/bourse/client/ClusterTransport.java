@@ -1,6 +1,7 @@
 package io.bourse.client;
 
 import io.aeron.cluster.client.EgressListener;
+import io.bourse.client.market.PieceRequester;
 import io.bourse.media.Core;
 import io.bourse.media.WakeableIdleStrategy;
 
@@ -29,4 +30,9 @@ public interface ClusterTransport extends MemberEvents.Source {
 
     /** Wakes all agents that use this transport, because there is new work. Any thread may call it. */
     void signal();
+
+    /** The most entries that a piece of the markets should have on this transport. */
+    default int pieceEntriesMax() {
+        return PieceRequester.FULL_PIECES;
+    }
 }

@@ -5,11 +5,15 @@ import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.client.EgressListener;
 import io.aeron.logbuffer.BufferClaim;
 import io.aeron.logbuffer.Header;
+import io.bourse.client.market.MarketPiece;
+import io.bourse.client.market.PieceRequester;
 import io.bourse.config.ClusterEndpoints;
 import io.bourse.config.PrincipalKey;
 import io.bourse.schema.ConsumerProgressEncoder;
+import io.bourse.schema.MarketPieceDecoder;
 import io.bourse.schema.MessageHeaderEncoder;
 import io.bourse.schema.RequestMarketSnapshotEncoder;
+import io.bourse.wire.EventFrame;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -44,6 +48,7 @@ public final class ConsumerSession implements AutoCloseable {
     private final Aeron aeron;
     private final ClusterEndpoints endpoints;
     private final PrincipalKey key;
+    private PieceRequester pieces;
     private AeronCluster cluster;
     private AeronCluster.AsyncConnect connecting;
     private int attempts;
@@ -85,6 +90,14 @@ public final class ConsumerSession implements AutoCloseable {
     public void wantMarketSnapshot(final boolean isWanted) {
         isSnapshotWanted = isWanted;
         isRequested &= isWanted;
+    }
+
+    /** Sends the next query of a requester, which also gets the replies from now on. */
+    void ask(final PieceRequester requester, final long nowNs) {
+        pieces = requester;
+        if (cluster != null) {
+            requester.poll((message, offset, length) -> cluster.offer(message, offset, length) > 0, nowNs);
+        }
     }
 
     /** Id of the leader; -1 without a session. */
@@ -199,7 +212,12 @@ public final class ConsumerSession implements AutoCloseable {
         public void onMessage(
             final long clusterSessionId, final long timestamp, final DirectBuffer message, final int offset,
             final int length, final Header header) {
-            // The members do not answer consumers.
+            if (pieces == null) {
+                return;
+            }
+            if (EventFrame.templateId(message, offset) == MarketPieceDecoder.TEMPLATE_ID) {
+                pieces.onPiece(MarketPiece.of(message, offset));
+            }
         }
 
         @Override

@@ -1,5 +1,7 @@
 package io.bourse.client;
 
+import io.bourse.client.market.MarketLoader;
+
 /** The events of a consumer: {@link ClusterEventSource}, or events in memory. One thread calls all methods. */
 public interface EventSource extends AutoCloseable {
     /** Delivers up to {@code limit} events without blocking and returns their number. 0 only keeps connections alive. */
@@ -28,7 +30,7 @@ public interface EventSource extends AutoCloseable {
         // Only members remove events.
     }
 
-    /** Sets whether to request a market snapshot, which is delivered among the events. */
+    /** Sets whether the handler needs the markets. A {@link MarketLoader} gets pieces, and any other a market snapshot. */
     default void wantMarketSnapshot(final boolean isWanted) {
         // Only the engine makes snapshots.
     }

@@ -50,6 +50,15 @@ final class Egress {
         }
     }
 
+    /** Sends a message to all sessions of the live feed but one. */
+    void sendToOthers(final ClientSession excepted, final DirectBuffer buffer, final int messageLength) {
+        for (int i = 0; i < subscribers.size(); i++) {
+            if (subscribers.get(i).id() != excepted.id()) {
+                send(subscribers.get(i), buffer, messageLength);
+            }
+        }
+    }
+
     void send(final ClientSession session, final DirectBuffer buffer, final int messageLength) {
         for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
             if (session.offer(buffer, 0, messageLength) > 0) {

@@ -91,7 +91,7 @@ final class IngressAdapter {
         this.engine = engine;
         orderCommands = new OrderCommandAdapter(engine);
         accountCommands = new AccountCommandAdapter(engine);
-        principalMessages = new PrincipalMessages(engine, events, replies, view);
+        principalMessages = new PrincipalMessages(engine, events, replies, egress, view);
         accounts = new Accounts(engine, new RowPublisher(events));
         accountsMessages = new AccountsAdapter(accounts, events, egress);
         perpetuals = new Perpetuals(engine, new PerpetualEventPublisher(events));

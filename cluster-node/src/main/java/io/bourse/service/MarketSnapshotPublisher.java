@@ -3,10 +3,8 @@ package io.bourse.service;
 import io.bourse.engine.Asset;
 import io.bourse.engine.Engine;
 import io.bourse.engine.Instrument;
-import io.bourse.engine.InstrumentChange;
 import io.bourse.engine.RecordKind;
 import io.bourse.engine.StateVisitor;
-import io.bourse.schema.InstrumentState;
 import io.bourse.schema.MarketSnapshotAssetEncoder;
 import io.bourse.schema.MarketSnapshotBeginEncoder;
 import io.bourse.schema.MarketSnapshotEndEncoder;
@@ -16,9 +14,8 @@ import io.bourse.schema.MarketSnapshotOrderEncoder;
 import io.bourse.schema.Side;
 
 /**
- * Writes the state of the market to the event stream, for a gateway or a market-data process that does not start from the
- * first event. The price levels are built in a single traversal of the state, in which the orders of a book are sorted by
- * side, price and priority.
+ * Writes all books to the event stream in one step, for programs and rules that do not know {@link MarketPiecePublisher}. The
+ * price levels are built in a single traversal of the orders, which are sorted by side, price and priority.
  */
 final class MarketSnapshotPublisher implements StateVisitor {
     /** Value of {@code place} for an order that is in the book. */
@@ -69,7 +66,11 @@ final class MarketSnapshotPublisher implements StateVisitor {
                 publish(engine.asset(assetId));
             }
         }
-        engine.accept(this);
+        for (int id = 1; id <= engine.instrumentCount(); id++) {
+            if (engine.instrument(id) != null) {
+                engine.newBookReader().accept(engine.instrument(id), this);
+            }
+        }
         endOrder();
         endLevel();
         publishInstrumentsThrough(engine.instrumentCount());
@@ -161,36 +162,13 @@ final class MarketSnapshotPublisher implements StateVisitor {
 
     private void publish(final Asset asset) {
         frames.head(assetEncoder.wrapAndApplyHeader(frames.clear(), 0, frames.messageHeader()).header());
-        assetEncoder.symbol().word0(asset.symbol0()).word1(asset.symbol1());
-        assetEncoder.assetId(asset.assetId()).decimals(asset.decimals());
+        MarketDefinitions.encode(asset, assetEncoder);
         frames.publish();
     }
 
     private void publish(final Instrument instrument) {
         frames.head(instrumentEncoder.wrapAndApplyHeader(frames.clear(), 0, frames.messageHeader()).header());
-        instrumentEncoder.symbol().word0(instrument.symbol0()).word1(instrument.symbol1());
-        instrumentEncoder
-            .tickQuoteUnits(instrument.tickQuoteUnits())
-            .lotBaseUnits(instrument.lotBaseUnits())
-            .quoteUnitsPerTickLot(instrument.quoteUnitsPerTickLot())
-            .minQuantityLots(instrument.minQuantityLots())
-            .maxQuantityLots(instrument.maxQuantityLots())
-            .maxPriceTicks(instrument.maxPriceTicks())
-            .minNotional(instrument.minNotional())
-            .maxNotional(instrument.maxNotional())
-            .updateId(instrument.lastUpdateId())
-            .instrumentId(instrument.instrumentId())
-            .baseAssetId(instrument.baseAssetId())
-            .quoteAssetId(instrument.quoteAssetId())
-            .makerFeePpm(instrument.makerFeePpm())
-            .takerFeePpm(instrument.takerFeePpm())
-            .priceRangeBasisPoints(instrument.priceRangeBasisPoints())
-            .state(InstrumentState.get((short) instrument.state().code()));
-        InstrumentRules.encode(instrument::rule, instrumentEncoder.rules());
-        final InstrumentChange announced = instrument.announcedChange();
-        InstrumentRules.encode(rule -> announced == null || announced.get(rule) == InstrumentChange.KEEP
-            ? instrument.rule(rule) : announced.get(rule), instrumentEncoder.announcedRules());
-        instrumentEncoder.announcedNs(announced == null ? 0 : announced.effectiveNs);
+        MarketDefinitions.encode(instrument, instrumentEncoder);
         frames.publish();
     }
 }

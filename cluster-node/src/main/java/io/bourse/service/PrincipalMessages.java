@@ -8,9 +8,11 @@ import io.bourse.schema.ConsumerProgressDecoder;
 import io.bourse.schema.EventFormat;
 import io.bourse.schema.FollowEventsDecoder;
 import io.bourse.schema.MessageHeaderDecoder;
+import io.bourse.schema.QueryMarketPieceDecoder;
 import io.bourse.schema.RequestMarketSnapshotDecoder;
 import io.bourse.schema.SetEventFormatDecoder;
 import io.bourse.schema.StorageReportDecoder;
+import io.bourse.wire.MarketPieces;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -22,17 +24,21 @@ final class PrincipalMessages {
     private final MessageHeaderDecoder messageHeader = new MessageHeaderDecoder();
     private final ConsumerProgressDecoder consumerProgress = new ConsumerProgressDecoder();
     private final StorageReportDecoder storageReport = new StorageReportDecoder();
+    private final RequestMarketSnapshotDecoder snapshotRequest = new RequestMarketSnapshotDecoder();
+    private final QueryMarketPieceDecoder pieceQuery = new QueryMarketPieceDecoder();
+    private final MarketPiecePublisher pieces;
     private final Engine engine;
     private final EventFrames events;
     private final ReplyPublisher replies;
     private final HousekeepingView view;
 
-    PrincipalMessages(final Engine engine, final EventFrames events, final ReplyPublisher replies,
+    PrincipalMessages(final Engine engine, final EventFrames events, final ReplyPublisher replies, final Egress egress,
         final HousekeepingView view) {
         this.replies = replies;
         this.engine = engine;
         this.events = events;
         this.view = view;
+        pieces = new MarketPiecePublisher(engine, events, egress);
     }
 
     /** Returns false if the message is of another kind or incomplete, or if its sender may not send it. */
@@ -53,6 +59,8 @@ final class PrincipalMessages {
             case StorageReportDecoder.TEMPLATE_ID ->
                 messageHeader.blockLength() >= StorageReportDecoder.BLOCK_LENGTH && onStorageReport(session);
             case RequestMarketSnapshotDecoder.TEMPLATE_ID -> onRequestMarketSnapshot(session, logPosition);
+            case QueryMarketPieceDecoder.TEMPLATE_ID ->
+                messageHeader.blockLength() >= QueryMarketPieceDecoder.BLOCK_LENGTH && onQueryMarketPiece(session);
             case FollowEventsDecoder.TEMPLATE_ID -> onFollowEvents(session);
             case SetEventFormatDecoder.TEMPLATE_ID ->
                 messageHeader.blockLength() >= SetEventFormatDecoder.BLOCK_LENGTH && onSetEventFormat(session);
@@ -93,14 +101,43 @@ final class PrincipalMessages {
     }
 
     private boolean onRequestMarketSnapshot(final ClientSession session, final long logPosition) {
-        final Principal sender = Principal.kindOf(session.encodedPrincipal());
-        if (sender != Principal.MARKET_DATA && sender != Principal.GATEWAY) {
+        if (!mayReadMarkets(session)) {
             return false;
+        }
+        if (isReplacedByPieces()) {
+            return true;
         }
         events.begin(logPosition);
         new MarketSnapshotPublisher(events).publish(engine);
         events.end();
         return true;
+    }
+
+    private boolean isReplacedByPieces() {
+        if (messageHeader.blockLength() < RequestMarketSnapshotDecoder.BLOCK_LENGTH) {
+            return false;
+        }
+        snapshotRequest.wrapAndApplyHeader(message, 0, messageHeader);
+        return hasPieces() && snapshotRequest.reserved() == MarketPieces.ONLY_WITHOUT_PIECES;
+    }
+
+    private boolean onQueryMarketPiece(final ClientSession session) {
+        if (!mayReadMarkets(session)) {
+            return false;
+        }
+        if (!hasPieces()) {
+            return false;
+        }
+        return pieces.publish(session, pieceQuery.wrapAndApplyHeader(message, 0, messageHeader));
+    }
+
+    private boolean hasPieces() {
+        return engine.ruleLevel().compareTo(RuleLevel.V0_11) >= 0;
+    }
+
+    private static boolean mayReadMarkets(final ClientSession session) {
+        final Principal sender = Principal.kindOf(session.encodedPrincipal());
+        return sender == Principal.MARKET_DATA || sender == Principal.GATEWAY;
     }
 
     private boolean onFollowEvents(final ClientSession session) {

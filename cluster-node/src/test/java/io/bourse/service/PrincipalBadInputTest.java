@@ -35,8 +35,8 @@ class PrincipalBadInputTest {
         BenchMarket.define(bench, 2, 2, 1_000_000);
         final List<CommandSchema.Message> messages = CommandSchema.messagesOfOthers();
         assertEquals(
-            List.of("ConsumerProgress", "FollowEvents", "RequestMarketSnapshot", "SetEventFormat", "StateReport",
-            "StorageReport"),
+            List.of("ConsumerProgress", "FollowEvents", "QueryMarketPiece", "RequestMarketSnapshot", "SetEventFormat",
+                "StateReport", "StorageReport"),
             messages.stream().map(CommandSchema.Message::name).sorted().collect(Collectors.toList()));
         for (final String name : NAMES) {
             for (final CommandSchema.Message message : messages) {

@@ -3,6 +3,8 @@ package io.bourse.client.cluster;
 import io.bourse.client.AeronTransport;
 import io.bourse.client.ClusterOperator;
 import io.bourse.client.ClusterTransport;
+import io.bourse.client.market.MarketLoader;
+import io.bourse.client.market.PieceRequester;
 import io.bourse.media.Core;
 import io.bourse.media.WakeableIdleStrategy;
 import org.agrona.CloseHelper;
@@ -52,7 +54,7 @@ public final class ClusterAgent implements AutoCloseable {
         final RequestQueue queue = new RequestQueue(gatewayEpoch, requestDeadlineNs, clock);
         final WakeableIdleStrategy waiter = transport.idleStrategy(core);
         queue.wakeWith(waiter::wake);
-        follower = new EventFollower(transport);
+        follower = new EventFollower(transport, new PieceRequester(transport.pieceEntriesMax(), clock.nanoTime()));
         agent = new SessionAgent(gatewayId, transport, gatewayEpoch, clock, queue, follower);
         requests = new ClusterRequests(queue, gatewayId, agent::isActive);
         runner = new AgentRunner(waiter, ClusterAgent::onError, null, agent);
@@ -99,7 +101,22 @@ public final class ClusterAgent implements AutoCloseable {
         agent.clientSessionListener(listener);
     }
 
-    /** Requests market snapshots in the event stream while the condition holds. Call it before {@link #start()}. */
+    /**
+     * Adds a loader of markets, which must also listen to the events. Those that were added first are served first.
+     *
+     * @throws IllegalStateException after {@link #start()}
+     */
+    public void addMarketLoader(final MarketLoader loader) {
+        if (started) {
+            throw new IllegalStateException("loaders must be added before the start");
+        }
+        follower.pieces().add(loader);
+    }
+
+    /**
+     * Requests market snapshots in the event stream while the condition holds. Call it before {@link #start()}. Each snapshot
+     * pauses trading, which {@link #addMarketLoader} does not.
+     */
     public void wantMarketSnapshot(final BooleanSupplier isWanted) {
         agent.wantMarketSnapshot(isWanted);
     }

@@ -4,6 +4,7 @@ import io.bourse.client.EventCheckpoint;
 import io.bourse.client.EventStreamReader;
 import io.bourse.client.LiveFeed;
 import io.bourse.client.MemberEvents;
+import io.bourse.client.market.PieceRequester;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.slf4j.Logger;
@@ -26,12 +27,14 @@ final class EventFollower implements AutoCloseable {
     private long recentLength;
     private final MemberEvents.Source members;
 
+    private final PieceRequester pieces;
     private EventStreamReader reader;
     private boolean hasFollowed;
     private boolean failed;
     private long retryNs;
 
-    EventFollower(final MemberEvents.Source members) {
+    EventFollower(final MemberEvents.Source members, final PieceRequester pieces) {
+        this.pieces = pieces;
         this.members = members;
     }
 
@@ -60,6 +63,10 @@ final class EventFollower implements AutoCloseable {
 
     LiveFeed feed() {
         return feed;
+    }
+
+    PieceRequester pieces() {
+        return pieces;
     }
 
     boolean isLive() {
@@ -98,6 +105,7 @@ final class EventFollower implements AutoCloseable {
             if (sessionListener != null) {
                 sessionListener.onEventsLost();
             }
+            pieces.onEventsLost();
             failed = true;
             hasFollowed = false;
             retryNs = nowNs + RETRY_INTERVAL_NS;
@@ -126,5 +134,6 @@ final class EventFollower implements AutoCloseable {
                 LOGGER.error("listener failed at eventSequence={}", checkpoint.eventSequence(), failure);
             }
         }
+        pieces.onEvent(checkpoint.eventSequence());
     }
 }

@@ -5,8 +5,11 @@ import io.aeron.cluster.codecs.EventCode;
 import io.aeron.logbuffer.Header;
 import io.bourse.client.ClusterOperator.Leader;
 import io.bourse.client.ClusterTransport;
+import io.bourse.client.market.MarketPiece;
+import io.bourse.client.market.PieceRequester;
 import io.bourse.schema.GatewayLogonReplyDecoder;
 import io.bourse.schema.LivePacketDecoder;
+import io.bourse.schema.MarketPieceDecoder;
 import io.bourse.schema.MessageHeaderDecoder;
 import io.bourse.schema.ResultCode;
 import io.bourse.schema.SequenceReplyDecoder;
@@ -48,6 +51,7 @@ final class SessionAgent implements Agent, ReplyAdapter.Listener {
     private final RequestTracker tracker;
     private final ReplyAdapter replies = new ReplyAdapter(this);
     private final SessionPublisher publisher;
+    private final PieceRequester.Sender pieceSender;
     private ClientSessionListener clientSessions;
     private BooleanSupplier isSnapshotWanted = () -> false;
 
@@ -87,6 +91,7 @@ final class SessionAgent implements Agent, ReplyAdapter.Listener {
         this.tracker = new RequestTracker(queue, connection);
         final ResultAdapter results = new ResultAdapter(gatewayId, tracker);
         this.publisher = new SessionPublisher(connection, gatewayId);
+        this.pieceSender = connection::send;
         nowNs = clock.nanoTime();
         retryNs = nowNs;
         snapshotNs = nowNs;
@@ -228,6 +233,7 @@ final class SessionAgent implements Agent, ReplyAdapter.Listener {
             nowNs - snapshotNs >= 0 && publisher.sendMarketSnapshotRequest()) {
             snapshotNs = nowNs + SNAPSHOT_INTERVAL_NS;
         }
+        follower.pieces().poll(pieceSender, nowNs);
         final int workCount = pollSession();
         return state == SessionState.ACTIVE ? workCount + tracker.sendNew() : workCount;
     }
@@ -403,6 +409,8 @@ final class SessionAgent implements Agent, ReplyAdapter.Listener {
             } else if (templateId == LivePacketDecoder.TEMPLATE_ID) {
                 tracker.onLogTime(timestamp);
                 follower.feed().onMessage(buffer, offset, length, leader.memberId(), nowNs);
+            } else if (templateId == MarketPieceDecoder.TEMPLATE_ID) {
+                follower.pieces().onPiece(MarketPiece.of(buffer, offset));
             }
         }
 
