@@ -195,6 +195,10 @@ final class MarketDataAgent implements Agent {
     private int rebuild(final long nowNs) {
         final int events = poll();
         view.clearChanges();
+        if (view.isAwaitingSnapshot()) {
+            // Waiting for a piece counts as work, so that the pause between two pieces stays short.
+            return Math.max(1, events);
+        }
         // Write only when the view is current: readers that have seen newer books must not receive older ones.
         if (!view.isAtBoundary() || view.eventSequence() == 0 || !feed.isCurrent()) {
             return events;
@@ -445,7 +449,7 @@ final class MarketDataAgent implements Agent {
         }
     }
 
-    /** The required events were removed. Books come from a market snapshot, trades from later events and PostgreSQL. */
+    /** The required events were removed. Books come from the engine, trades from later events and PostgreSQL. */
     private void onEventsRemoved(final long nowNs, final EventsRemovedException error) {
         LOGGER.warn("begins with a snapshot of the market and the trades that members still have: {}", error.getMessage());
         begin(PublicView.fromNextSnapshot(), isSeizing || isRestored, nowNs);

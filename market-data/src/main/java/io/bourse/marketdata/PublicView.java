@@ -4,6 +4,9 @@ import io.bourse.client.Asset;
 import io.bourse.client.EventCheckpoint;
 import io.bourse.client.Instrument;
 import io.bourse.client.RecordHandler;
+import io.bourse.client.market.MarketCursor;
+import io.bourse.client.market.MarketLoader;
+import io.bourse.client.market.MarketPiece;
 import io.bourse.schema.AssetDefinedDecoder;
 import io.bourse.schema.AssetRemovedDecoder;
 import io.bourse.schema.AuctionIndicatedDecoder;
@@ -38,12 +41,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /**
  * All public data, derived from the events alone: assets, instruments, books, newest trades and one-minute bars. It
  * tracks the changes since the last write. Its state is consistent only between commands, see {@link #isAtBoundary}.
  */
-final class PublicView implements RecordHandler {
+final class PublicView implements RecordHandler, MarketLoader {
     private static final long NS_PER_MS = 1_000_000;
 
     private final TreeMap<Integer, Asset> assets = new TreeMap<>();
@@ -54,6 +58,9 @@ final class PublicView implements RecordHandler {
     private final List<Integer> removedAssetIds = new ArrayList<>();
     private final List<String> removedSymbols = new ArrayList<>();
     private final EventCheckpoint applied = new EventCheckpoint();
+    /** The newest event before the first piece. */
+    private final EventCheckpoint skipped = new EventCheckpoint();
+    private final ViewPieces pieces = new ViewPieces(markets);
     private final MessageHeaderDecoder messageHeader = new MessageHeaderDecoder();
     private final AssetDefinedDecoder assetDefined = new AssetDefinedDecoder();
     private final InstrumentDefinedDecoder instrumentDefined = new InstrumentDefinedDecoder();
@@ -86,18 +93,40 @@ final class PublicView implements RecordHandler {
     }
 
     /**
-     * Creates a view that starts with the next market snapshot in the stream. Used when the first events were removed.
-     * Of the events before the snapshot it takes only the trades.
+     * Creates a view that starts with pieces, or with a market snapshot if that comes first. Used when the first events were
+     * removed. Of the events before its start it takes only the trades.
      */
     static PublicView fromNextSnapshot() {
         final PublicView view = new PublicView();
         view.isAwaitingSnapshot = true;
+        view.pieces.begin();
         return view;
     }
 
-    /** Whether the view is waiting for its initial market snapshot. */
+    /** Whether the view is waiting for pieces or for its initial market snapshot. */
     boolean isAwaitingSnapshot() {
-        return isAwaitingSnapshot;
+        return isAwaitingSnapshot || !pieces.isCompleteAt(applied.eventSequence());
+    }
+
+    @Override
+    public MarketCursor nextQuery() {
+        return pieces.cursor();
+    }
+
+    @Override
+    public void onPiece(final MarketPiece piece) {
+        if (!piece.cursor().isSame(pieces.cursor())) {
+            return;
+        }
+        if (isAwaitingSnapshot) {
+            isAwaitingSnapshot = false;
+            applied.set(skipped);
+            engineTimeMs = piece.timestampNs() / NS_PER_MS;
+            advanceTo(engineTimeMs);
+        }
+        piece.assets().forEach(this::restore);
+        piece.instruments().forEach(this::restoreInstrument);
+        pieces.onPiece(piece);
     }
 
     /** Sequence of the newest event whose trades this view lacks; 0 if it lacks none. */
@@ -123,6 +152,7 @@ final class PublicView implements RecordHandler {
         final long sequence = checkpoint.eventSequence();
         final int templateId = EventFrame.templateId(buffer, offset);
         if (isAwaitingSnapshot) {
+            skipped.set(checkpoint);
             if (lastMissedEvent == 0) {
                 lastMissedEvent = sequence - 1;
             }
@@ -137,6 +167,7 @@ final class PublicView implements RecordHandler {
             }
             isAwaitingSnapshot = false;
             isInSnapshot = true;
+            pieces.cancel();
             applied.set(checkpoint.epoch(), sequence - 1, 0, 0, 0);
         }
         if (sequence <= applied.eventSequence()) {
@@ -153,10 +184,11 @@ final class PublicView implements RecordHandler {
     @Override
     public void onOrder(final OrderRecordDecoder order, final long timestampNs, final EventCheckpoint checkpoint) {
         if (isAwaitingSnapshot) {
+            skipped.set(checkpoint);
             return;
         }
         beginEvent(checkpoint.eventSequence() - OrderRecordLayout.EVENT_COUNT + 1, timestampNs);
-        market(order.instrumentId()).onBookDelta(order.updateId(), known(order.side()), order.priceTicks(), order.levelLots());
+        onLevel(order.instrumentId(), order.updateId(), order.side(), order.priceTicks(), order.levelLots());
         atBoundary = true;
         applied.set(checkpoint);
     }
@@ -279,13 +311,12 @@ final class PublicView implements RecordHandler {
             case InstrumentStateChangedDecoder.TEMPLATE_ID -> {
                 checkLength(InstrumentStateChangedDecoder.BLOCK_LENGTH, length);
                 stateChanged.wrap(buffer, body, blockLength, version);
-                final PublicMarket market = market(stateChanged.instrumentId());
-                market.instrument(market.instrument().withState(stateChanged.state()));
+                change(stateChanged.instrumentId(), instrument -> instrument.withState(stateChanged.state()));
             }
             case InstrumentChangedDecoder.TEMPLATE_ID -> {
                 checkLength(InstrumentChangedDecoder.BLOCK_LENGTH, length);
-                final PublicMarket market = market(instrumentChanged.wrap(buffer, body, blockLength, version).instrumentId());
-                market.instrument(market.instrument().withChange(instrumentChanged));
+                instrumentChanged.wrap(buffer, body, blockLength, version);
+                change(instrumentChanged.instrumentId(), instrument -> instrument.withChange(instrumentChanged));
             }
             case MaxPriceChangedDecoder.TEMPLATE_ID -> {
                 checkLength(MaxPriceChangedDecoder.BLOCK_LENGTH, length);
@@ -293,16 +324,15 @@ final class PublicView implements RecordHandler {
             }
             case AuctionIndicatedDecoder.TEMPLATE_ID -> {
                 checkLength(AuctionIndicatedDecoder.BLOCK_LENGTH, length);
-                final PublicMarket market = market(auctionIndicated.wrap(buffer, body, blockLength, version).instrumentId());
-                market.instrument(market.instrument().withAuction(auctionIndicated));
+                auctionIndicated.wrap(buffer, body, blockLength, version);
+                change(auctionIndicated.instrumentId(), instrument -> instrument.withAuction(auctionIndicated));
             }
             case FeeRatesChangedDecoder.TEMPLATE_ID -> {
                 checkLength(FeeRatesChangedDecoder.BLOCK_LENGTH, length);
                 feeRatesChanged.wrap(buffer, body, blockLength, version);
                 if (feeRatesChanged.feeTier() == 0) {
-                    final PublicMarket market = market(feeRatesChanged.instrumentId());
-                    market.instrument(market.instrument().withFees(
-                        feeRatesChanged.makerFeePpm(), feeRatesChanged.takerFeePpm()));
+                    change(feeRatesChanged.instrumentId(),
+                        instrument -> instrument.withFees(feeRatesChanged.makerFeePpm(), feeRatesChanged.takerFeePpm()));
                 }
             }
             case AssetRemovedDecoder.TEMPLATE_ID, InstrumentRemovedDecoder.TEMPLATE_ID -> onRemoved(buffer, offset, length);
@@ -329,9 +359,7 @@ final class PublicView implements RecordHandler {
             }
             case MarketSnapshotInstrumentDecoder.TEMPLATE_ID -> {
                 checkLength(MarketSnapshotInstrumentDecoder.BLOCK_LENGTH, length);
-                final MarketSnapshotInstrumentDecoder event = snapshotInstrument.wrap(buffer, body, blockLength, version);
-                restore(Instrument.ofSnapshot(event, asset(event.baseAssetId()), asset(event.quoteAssetId())))
-                    .restored(event.updateId());
+                restoreInstrument(snapshotInstrument.wrap(buffer, body, blockLength, version));
             }
             case MarketSnapshotLevelDecoder.TEMPLATE_ID -> {
                 checkLength(MarketSnapshotLevelDecoder.BLOCK_LENGTH, length);
@@ -349,12 +377,33 @@ final class PublicView implements RecordHandler {
     }
 
     private void onBookDelta(final BookDeltaDecoder delta) {
-        market(delta.instrumentId()).onBookDelta(
-            delta.updateId(), known(delta.side()), delta.priceTicks(), delta.quantityLots());
+        onLevel(delta.instrumentId(), delta.updateId(), delta.side(), delta.priceTicks(), delta.quantityLots());
+    }
+
+    private void onLevel(final int instrumentId, final long updateId, final Side side, final long priceTicks, final long lots) {
+        if (!isInLaterPiece(instrumentId)) {
+            market(instrumentId).onBookDelta(updateId, known(side), priceTicks, lots);
+        }
+    }
+
+    private void change(final int instrumentId, final UnaryOperator<Instrument> change) {
+        if (!isInLaterPiece(instrumentId)) {
+            final PublicMarket market = market(instrumentId);
+            market.instrument(change.apply(market.instrument()));
+        }
+    }
+
+    private boolean isInLaterPiece(final int instrumentId) {
+        return pieces.lacksDefinitions() && !markets.containsKey(instrumentId);
+    }
+
+    private void restoreInstrument(final MarketSnapshotInstrumentDecoder event) {
+        restore(Instrument.ofSnapshot(event, asset(event.baseAssetId()), asset(event.quoteAssetId()))).restored(event.updateId());
     }
 
     private void onTrade(final TradeDecoder event) {
-        final PublicMarket market = isAwaitingSnapshot ? earlyMarket(event.instrumentId()) : market(event.instrumentId());
+        final int id = event.instrumentId();
+        final PublicMarket market = isInLaterPiece(id) ? earlyMarket(id) : market(id);
         market.onTrade(new PublicTrade(event.tradeId(), engineTimeMs,
             known(event.takerSide()) == Side.SELL, event.priceTicks(), event.quantityLots(), event.quoteAmount()));
     }
@@ -367,8 +416,7 @@ final class PublicView implements RecordHandler {
     }
 
     private void onMaxPrice(final MaxPriceChangedDecoder event) {
-        final PublicMarket market = market(event.instrumentId());
-        market.instrument(market.instrument().withMaxPrice(event.maxPriceTicks()));
+        change(event.instrumentId(), instrument -> instrument.withMaxPrice(event.maxPriceTicks()));
     }
 
     private void onAsset(final AssetDefinedDecoder event) {
@@ -381,19 +429,30 @@ final class PublicView implements RecordHandler {
     private void onRemoved(final DirectBuffer buffer, final int offset, final int length) {
         if (messageHeader.templateId() == AssetRemovedDecoder.TEMPLATE_ID) {
             checkLength(AssetRemovedDecoder.BLOCK_LENGTH, length);
-            final Asset asset = asset(new AssetRemovedDecoder().wrapAndApplyHeader(buffer, offset, messageHeader).assetId());
+            final int id = new AssetRemovedDecoder().wrapAndApplyHeader(buffer, offset, messageHeader).assetId();
+            if (pieces.lacksDefinitions()) {
+                assets.remove(id);
+                return;
+            }
+            final Asset asset = asset(id);
             assets.remove(asset.assetId());
             newAssets.remove(asset);
             removedAssetIds.add(asset.assetId());
         } else {
             checkLength(InstrumentRemovedDecoder.BLOCK_LENGTH, length);
             final int id = new InstrumentRemovedDecoder().wrapAndApplyHeader(buffer, offset, messageHeader).instrumentId();
+            if (isInLaterPiece(id)) {
+                return;
+            }
             removedSymbols.add(market(id).symbol());
             markets.remove(id);
         }
     }
 
     private void onInstrument(final InstrumentDefinedDecoder event) {
+        if (isInLaterPiece(event.instrumentId())) {
+            return;
+        }
         final Instrument instrument = Instrument.of(event, asset(event.baseAssetId()), asset(event.quoteAssetId()));
         final PublicMarket known = markets.get(instrument.instrumentId());
         if (known == null) {
