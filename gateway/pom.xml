@@ -84,11 +84,12 @@
 
   <profiles>
     <profile>
-      <!-- ./bourse up builds without tests, and then this jar does not exist. -->
+      <!-- ./bourse up builds without tests, and then these jars do not exist. -->
       <id>bench</id>
       <activation><property><name>maven.test.skip</name><value>!true</value></property></activation>
       <dependencies>
         <dependency><groupId>io.bourse</groupId><artifactId>bourse-accounts</artifactId><type>test-jar</type><scope>test</scope></dependency>
+        <dependency><groupId>io.bourse</groupId><artifactId>bourse-engine</artifactId><type>test-jar</type><scope>test</scope></dependency>
       </dependencies>
     </profile>
   </profiles>

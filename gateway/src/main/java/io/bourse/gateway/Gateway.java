@@ -229,6 +229,7 @@ public final class Gateway implements AutoCloseable {
         final Wiring wiring = new Wiring(options, backends, cluster.requests(), catalogue, registry, users, workers,
             authenticator, options.compatibility().isClientOrderIdUsedOnce() ? open(history.clientIdLocks()) : null);
         List.of(new UserChanges(authenticator), catalogue).forEach(cluster::addEventListener);
+        cluster.addMarketLoader(catalogue);
         final EventLoops loops = openLoops(backends.loops().get());
         // It closes before the loops and the agent, which pass on the cancels of its connections.
         opened.push(() -> CloseHelper.close(clusterLoop));
@@ -236,7 +237,6 @@ public final class Gateway implements AutoCloseable {
         final PrivateStreams privateStreams = new PrivateStreams(catalogue, cluster.requests(), clients.recordings());
         final AccountEvents accountEvents = wiring.accountEvents();
         List.of(privateStreams, accountEvents, freshness).forEach(cluster::addEventListener);
-        cluster.wantMarketSnapshot(catalogue::wantsMarketSnapshot);
         final KindOfExchange kind = open(new KindOfExchange(cluster.requests(), isDemo, backends.earlier(), onRefused));
         open(new UserImport(registry, backends.earlier(), backends.orders()::appliedEventSequence, kind::kind))
             .start(cluster.requests()::isConnected);

@@ -145,7 +145,10 @@ final class BinarySession extends SimpleChannelInboundHandler<ByteBuf> implement
 
     @Override
     public void channelWritabilityChanged(final ChannelHandlerContext ctx) {
-        wake();
+        // A scheduled task waits for the loop's next round. Otherwise a fast reader of a large book would keep the thread.
+        if (ctx.channel().isWritable()) {
+            ctx.executor().schedule(pump, 0, TimeUnit.NANOSECONDS);
+        }
     }
 
     @Override

@@ -3,6 +3,9 @@ package io.bourse.gateway.core;
 import io.bourse.client.Asset;
 import io.bourse.client.Instrument;
 import io.bourse.client.cluster.ClusterEventListener;
+import io.bourse.client.market.MarketCursor;
+import io.bourse.client.market.MarketLoader;
+import io.bourse.client.market.MarketPiece;
 import io.bourse.gateway.limits.Workers;
 import io.bourse.gateway.request.ErrorCode;
 import io.bourse.gateway.request.RequestError;
@@ -46,10 +49,10 @@ import java.util.stream.Collectors;
 
 /**
  * In-memory catalogue of assets and instruments. It is loaded from Redis when the gateway joins the event stream, and then
- * updated from the events. If Redis is down or behind, it is loaded from a market snapshot in the stream. Until it is complete it
+ * updated from the events. If Redis is down or behind, it is loaded from the engine in pieces. Until it is complete it
  * calls no name unknown, but says that it is not ready. Thread-safe; a method blocks only if it says so.
  */
-public final class Catalogue implements ClusterEventListener {
+public final class Catalogue implements ClusterEventListener, MarketLoader {
     private static final Logger LOG = LoggerFactory.getLogger(Catalogue.class);
     private static final long REFRESH_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
     /** Maximum wait for a market snapshot, or for the event of a new instrument. */
@@ -81,6 +84,7 @@ public final class Catalogue implements ClusterEventListener {
     private CompletableFuture<Void> lastRefresh = CompletableFuture.completedFuture(null);
     private volatile boolean hasMissedRedis;
     private boolean isInSnapshot;
+    private MarketCursor cursor = MarketCursor.DEFINITIONS;
     private volatile Contents contents = new Contents(Map.of(), Map.of(), 0);
 
     /** Creates an empty catalogue; {@link #refresh} fills it. */
@@ -277,9 +281,32 @@ public final class Catalogue implements ClusterEventListener {
         return begun;
     }
 
-    /** Whether the catalogue cannot be loaded without a market snapshot. */
-    public boolean wantsMarketSnapshot() {
+    /** Whether only the engine can complete the catalogue. */
+    private boolean wantsMarketSnapshot() {
         return hasMissedRedis && !isRead();
+    }
+
+    @Override
+    public MarketCursor nextQuery() {
+        return wantsMarketSnapshot() && !isInSnapshot ? cursor : null;
+    }
+
+    @Override
+    public void onPiece(final MarketPiece piece) {
+        if (!piece.cursor().isSame(nextQuery())) {
+            return;
+        }
+        synchronized (this) {
+            final Contents next = contents.copy();
+            piece.assets().forEach(asset -> next.assets.put(asset.assetId(), asset));
+            piece.instruments().forEach(each -> next.instruments.put(
+                each.instrumentId(), Instrument.ofSnapshot(each, asset(each.baseAssetId()), asset(each.quoteAssetId()))));
+            publish(next, piece.eventSequence());
+        }
+        cursor = piece.next();
+        if (cursor.isEnd()) {
+            coverage.onComplete();
+        }
     }
 
     /** Reloads the catalogue from Redis, or else waits for a market snapshot; blocks. */
@@ -350,6 +377,7 @@ public final class Catalogue implements ClusterEventListener {
         final int templateId = EventFrame.templateId(buffer, offset);
         if (coverage.onEvent(EventFrame.eventSequence(buffer, offset))) {
             isInSnapshot = false;
+            cursor = MarketCursor.DEFINITIONS;
             onEventsMissed();
         }
         if (isInSnapshot || templateId == MarketSnapshotBeginDecoder.TEMPLATE_ID && wantsMarketSnapshot()) {

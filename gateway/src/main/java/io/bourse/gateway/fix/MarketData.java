@@ -216,9 +216,10 @@ final class MarketData implements Subscriptions.Output {
         switch (header.wrap(frame.buffer(), Frame.BODY).templateId()) {
             case BookBeginDecoder.TEMPLATE_ID ->
                 reset(books.get(begin.wrapAndApplyHeader(frame.buffer(), Frame.BODY, header).instrumentId()));
-            case BookLevelDecoder.TEMPLATE_ID ->
-                books.get(level.wrapAndApplyHeader(frame.buffer(), Frame.BODY, header).instrumentId()).changes
-                    .add(new Change(level.side(), level.price(), level.quantity()));
+            case BookLevelDecoder.TEMPLATE_ID -> {
+                final Book book = books.get(level.wrapAndApplyHeader(frame.buffer(), Frame.BODY, header).instrumentId());
+                (level.side() == Side.BUY ? book.bids : book.asks).lots().put(level.price(), level.quantity());
+            }
             case BookChangeDecoder.TEMPLATE_ID ->
                 books.get(change.wrapAndApplyHeader(frame.buffer(), Frame.BODY, header).instrumentId()).changes
                     .add(new Change(change.side(), change.price(), change.quantity()));

@@ -29,6 +29,7 @@ final class BookAdapter {
     private final MarketSnapshotOrderDecoder order = new MarketSnapshotOrderDecoder();
     private final IntFunction<PublicBook> books;
 
+    /** {@code books} returns null for an instrument whose orders are not followed. */
     BookAdapter(final IntFunction<PublicBook> books) {
         this.books = books;
     }
@@ -47,37 +48,47 @@ final class BookAdapter {
     }
 
     void onEvent(final int templateId, final DirectBuffer buffer, final int offset) {
+        final int instrumentId = wrap(templateId, buffer, offset);
+        final PublicBook book = instrumentId == 0 ? null : books.apply(instrumentId);
+        if (book == null) {
+            return;
+        }
         switch (templateId) {
             case OrderAcceptedDecoder.TEMPLATE_ID -> {
-                final PublicBook book = books.apply(accepted.wrapAndApplyHeader(buffer, offset, header).instrumentId());
                 book.open(accepted.orderId(), Side.get(accepted.sideRaw()), accepted.priceTicks(), accepted.quantityLots(),
                     accepted.displayLots(), 0);
                 if (accepted.isPending() == 0 && accepted.stopPriceTicks() == 0 && accepted.trailingDeltaBasisPoints() == 0) {
                     book.enter(accepted.orderId());
                 }
             }
-            case OrderTriggeredDecoder.TEMPLATE_ID ->
-                books.apply(triggered.wrapAndApplyHeader(buffer, offset, header).instrumentId()).enter(triggered.orderId());
+            case OrderTriggeredDecoder.TEMPLATE_ID -> book.enter(triggered.orderId());
             case OrderAmendedDecoder.TEMPLATE_ID ->
-                books.apply(amended.wrapAndApplyHeader(buffer, offset, header).instrumentId())
-                    .amend(amended.orderId(), amended.priceTicks(), amended.remainingLots(), amended.keepsPriority() == 1);
+                book.amend(amended.orderId(), amended.priceTicks(), amended.remainingLots(), amended.keepsPriority() == 1);
             case TradeDecoder.TEMPLATE_ID -> {
-                final PublicBook book = books.apply(trade.wrapAndApplyHeader(buffer, offset, header).instrumentId());
                 book.consume(trade.makerOrderId(), trade.quantityLots(), trade.tradeId());
                 book.consume(trade.takerOrderId(), trade.quantityLots(), trade.tradeId());
             }
             case PreventedMatchDecoder.TEMPLATE_ID -> {
-                final PublicBook book = books.apply(prevented.wrapAndApplyHeader(buffer, offset, header).instrumentId());
                 book.consume(prevented.makerOrderId(), prevented.makerPreventedLots(), 0);
                 book.consume(prevented.takerOrderId(), prevented.takerPreventedLots(), 0);
             }
-            case OrderCancelledDecoder.TEMPLATE_ID ->
-                books.apply(cancelled.wrapAndApplyHeader(buffer, offset, header).instrumentId()).close(cancelled.orderId());
-            case OrderExpiredDecoder.TEMPLATE_ID ->
-                books.apply(expired.wrapAndApplyHeader(buffer, offset, header).instrumentId()).close(expired.orderId());
-            default -> {
-                // Other events change no order.
-            }
+            case OrderCancelledDecoder.TEMPLATE_ID -> book.close(cancelled.orderId());
+            case OrderExpiredDecoder.TEMPLATE_ID -> book.close(expired.orderId());
+            default -> throw new IllegalArgumentException("templateId=" + templateId);
         }
+    }
+
+    /** Points the event's decoder at it, and returns its instrument; 0 for an event that changes no order. */
+    private int wrap(final int templateId, final DirectBuffer buffer, final int offset) {
+        return switch (templateId) {
+            case OrderAcceptedDecoder.TEMPLATE_ID -> accepted.wrapAndApplyHeader(buffer, offset, header).instrumentId();
+            case OrderTriggeredDecoder.TEMPLATE_ID -> triggered.wrapAndApplyHeader(buffer, offset, header).instrumentId();
+            case OrderAmendedDecoder.TEMPLATE_ID -> amended.wrapAndApplyHeader(buffer, offset, header).instrumentId();
+            case TradeDecoder.TEMPLATE_ID -> trade.wrapAndApplyHeader(buffer, offset, header).instrumentId();
+            case PreventedMatchDecoder.TEMPLATE_ID -> prevented.wrapAndApplyHeader(buffer, offset, header).instrumentId();
+            case OrderCancelledDecoder.TEMPLATE_ID -> cancelled.wrapAndApplyHeader(buffer, offset, header).instrumentId();
+            case OrderExpiredDecoder.TEMPLATE_ID -> expired.wrapAndApplyHeader(buffer, offset, header).instrumentId();
+            default -> 0;
+        };
     }
 }

@@ -82,6 +82,7 @@ public final class ClientSessions implements AutoCloseable {
         // Reports take nearly twice the bytes of their compact events.
         cluster.clientSessionListener(events, reportMemory / 2);
         cluster.addEventListener(events::onCatalogueEvent);
+        cluster.addMarketLoader(markets);
         clusterChecks = loops.scheduleWithFixedDelay(this::checkCluster, 0, CLUSTER_CHECK_MS, TimeUnit.MILLISECONDS);
     }
 

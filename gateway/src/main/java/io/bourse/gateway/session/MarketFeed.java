@@ -1,5 +1,8 @@
 package io.bourse.gateway.session;
 
+import io.bourse.client.market.MarketCursor;
+import io.bourse.client.market.MarketLoader;
+import io.bourse.client.market.MarketPiece;
 import io.bourse.schema.AuctionIndicatedDecoder;
 import io.bourse.schema.BookDeltaDecoder;
 import io.bourse.schema.CommandResultDecoder;
@@ -8,6 +11,7 @@ import io.bourse.schema.MarketSnapshotEndDecoder;
 import io.bourse.schema.MarketSnapshotInstrumentDecoder;
 import io.bourse.schema.MessageHeaderDecoder;
 import io.bourse.schema.TradeDecoder;
+import io.bourse.trading.BookAction;
 import io.bourse.trading.BookDepth;
 import io.bourse.trading.Side;
 import io.bourse.wire.EventFrame;
@@ -18,60 +22,65 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import java.util.ArrayDeque;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Queue;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 
 /**
- * Market data for all subscribers. Each message is encoded once into a {@link ReportLog} whose keys are instruments. The books
- * begin with a market snapshot in the event stream, which is requested for the first subscriber. Runs on the cluster agent's
- * thread, except where noted.
+ * Market data for all subscribers. Each message is encoded once into a {@link ReportLog} whose keys are instruments. A book
+ * is loaded in pieces when any gateway gets its first subscriber. Under a leader of release 0.10, all books begin with a market
+ * snapshot in the event stream. Runs on the cluster agent's thread, except where noted.
  */
-final class MarketFeed {
-    /** The frames with which a subscription begins, and the update that they end with. */
-    record Snapshot(long updateId, byte[] frames, long createdNs) {
+final class MarketFeed implements MarketLoader {
+    /** The update after which a subscription begins, and the book at that point; null if the subscriber has it. */
+    record Start(long updateId, BookSnapshot snapshot) {
     }
 
-    private record View(int instrumentId, BookDepth depth) {
+    private record Request(int instrumentId, BookDepth depth, long nextUpdateId, Consumer<Start> answer) {
     }
 
-    private record Request(View view, long nextUpdateId, Consumer<Snapshot> answer) {
-    }
-
-    private enum State { NO_BOOKS, LOADING, BETWEEN_COMMANDS, IN_COMMAND }
+    /** Where the books come from. */
+    private enum Source { PIECES, INCOMPLETE_SNAPSHOT, SNAPSHOT }
 
     private static final Logger LOG = LoggerFactory.getLogger(MarketFeed.class);
     /** Bytes for the newest updates, and for the newest trades, of all instruments. */
     private static final int UPDATE_MEMORY = 16 * 1024 * 1024;
     private static final int TRADE_MEMORY = 4 * 1024 * 1024;
     private static final int REQUESTS_MAX = 8_192;
-    /** Subscribers share a snapshot for this time, so that they cannot keep the thread busy. */
-    private static final long SNAPSHOT_AGE_NS_MAX = TimeUnit.SECONDS.toNanos(1);
 
     final ReportLog updates;
     final ReportLog trades;
     final SessionTable subscribers = new SessionTable();
 
     private final Queue<Request> requests = new ManyToOneConcurrentArrayQueue<>(REQUESTS_MAX);
-    private final Map<View, Snapshot> snapshots = new HashMap<>();
+    /** Counts the requests in all three collections. */
+    private final Semaphore requestPlaces = new Semaphore(REQUESTS_MAX);
+    private final Int2ObjectHashMap<List<Request>> awaitingBook = new Int2ObjectHashMap<>();
+    private final ArrayDeque<Request> resumedRequests = new ArrayDeque<>();
+    private final SharedSnapshots snapshots;
+    /** The complete books. */
     private final Int2ObjectHashMap<PublicBook> books = new Int2ObjectHashMap<>();
+    private final Int2ObjectHashMap<BookLoad> loads = new Int2ObjectHashMap<>();
+    /** The loads take turns, so that a small book does not wait for a large one. */
+    private final ArrayDeque<BookLoad> turns = new ArrayDeque<>();
+    private final PublicBook.Listener orderListener = this::onOrder;
     private final ArrayDeque<PublicBook> changedBooks = new ArrayDeque<>();
-    private final BookAdapter adapter = new BookAdapter(this::book);
+    private final BookAdapter adapter = new BookAdapter(this::followedBook);
     private final MarketPublisher publisher = new MarketPublisher();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final BookDeltaDecoder delta = new BookDeltaDecoder();
     private final TradeDecoder trade = new TradeDecoder();
     private final AuctionIndicatedDecoder indicated = new AuctionIndicatedDecoder();
     private final Runnable wakeAgent;
-    private State state = State.NO_BOOKS;
-    private boolean isUsed;
+    private Source source = Source.PIECES;
 
     /** Neither log gets more than {@code memoryMax} bytes. */
     MarketFeed(final Runnable wakeAgent, final int memoryMax) {
         updates = new ReportLog(Math.min(UPDATE_MEMORY, memoryMax));
         trades = new ReportLog(Math.min(TRADE_MEMORY, memoryMax));
+        snapshots = new SharedSnapshots(updates);
         this.wakeAgent = wakeAgent;
     }
 
@@ -81,36 +90,88 @@ final class MarketFeed {
     }
 
     /**
-     * Requests the start of a subscription, from any thread. The answer has no frames if the subscriber can try to continue at
+     * Requests the start of a subscription, from any thread. The answer has no snapshot if the subscriber can try to continue at
      * {@code nextUpdateId}. Returns false if too many requests wait.
      */
-    boolean request(final int instrumentId, final BookDepth depth, final long nextUpdateId, final Consumer<Snapshot> answer) {
-        final boolean isQueued = requests.offer(new Request(new View(instrumentId, depth), nextUpdateId, answer));
-        wakeAgent.run();
-        return isQueued;
+    boolean request(final int instrumentId, final BookDepth depth, final long nextUpdateId, final Consumer<Start> answer) {
+        final boolean hasPlace = requestPlaces.tryAcquire();
+        if (hasPlace) {
+            requests.add(new Request(instrumentId, depth, nextUpdateId, answer));
+            wakeAgent.run();
+        }
+        return hasPlace;
     }
 
-    boolean wantsSnapshot() {
-        return state == State.NO_BOOKS && (isUsed || !requests.isEmpty());
-    }
-
-    /** Answers one request. */
+    /** Answers one request, or lets it wait for its book. */
     int doWork(final long nowNs) {
-        final Request request = state == State.BETWEEN_COMMANDS ? requests.poll() : null;
+        if (source == Source.INCOMPLETE_SNAPSHOT) {
+            return 0;
+        }
+        if (!changedBooks.isEmpty()) {
+            return 0;
+        }
+        final Request request = resumedRequests.isEmpty() ? requests.poll() : resumedRequests.poll();
         if (request == null) {
             return 0;
         }
-        isUsed = true;
-        final PublicBook book = book(request.view.instrumentId);
-        Snapshot snapshot = snapshots.get(request.view);
-        if (request.nextUpdateId > 0 && request.nextUpdateId <= book.updateId + 1) {
-            snapshot = new Snapshot(request.nextUpdateId - 1, new byte[0], nowNs);
-        } else if (snapshot == null || snapshot.updateId != book.updateId && nowNs - snapshot.createdNs > SNAPSHOT_AGE_NS_MAX) {
-            snapshot = new Snapshot(book.updateId, publisher.snapshot(book, request.view.depth), nowNs);
-            snapshots.put(request.view, snapshot);
+        final PublicBook book = book(request.instrumentId);
+        if (book == null) {
+            awaitingBook.computeIfAbsent(request.instrumentId, _ -> new ArrayList<>()).add(request);
+            load(request.instrumentId);
+        } else {
+            requestPlaces.release();
+            request.answer.accept(start(request, book, nowNs));
         }
-        request.answer.accept(snapshot);
         return 1;
+    }
+
+    private Start start(final Request request, final PublicBook book, final long nowNs) {
+        if (request.nextUpdateId > 0 && request.nextUpdateId <= book.updateId + 1) {
+            return new Start(request.nextUpdateId - 1, null);
+        }
+        final BookSnapshot snapshot = snapshots.of(book, request.depth, nowNs);
+        return new Start(snapshot.updateId, snapshot);
+    }
+
+    @Override
+    public MarketCursor nextQuery() {
+        final BookLoad load = turns.poll();
+        if (load == null) {
+            return null;
+        }
+        turns.add(load);
+        return load.query();
+    }
+
+    @Override
+    public void onPiece(final MarketPiece piece) {
+        final int instrumentId = piece.cursor().instrumentId();
+        if (piece.cursor().isSame(MarketCursor.orders(instrumentId))) {
+            // It may be meant for another gateway, whose subscribers may come here for the updates that they missed.
+            load(instrumentId);
+        }
+        final BookLoad load = loads.get(instrumentId);
+        if (load == null) {
+            return;
+        }
+        load.onPiece(piece);
+        if (load.isComplete()) {
+            loads.remove(instrumentId);
+            turns.removeLastOccurrence(load);
+            books.put(instrumentId, load.book());
+            onLoaded(load.book());
+        }
+    }
+
+    private void load(final int instrumentId) {
+        if (book(instrumentId) != null) {
+            return;
+        }
+        if (!loads.containsKey(instrumentId)) {
+            final BookLoad load = new BookLoad(instrumentId);
+            loads.put(instrumentId, load);
+            turns.add(load);
+        }
     }
 
     void onEvent(final DirectBuffer buffer, final int offset) {
@@ -124,17 +185,13 @@ final class MarketFeed {
                 subscriber.onAuctionIndication(frame);
             }
         }
-        if (state == State.NO_BOOKS) {
-            // The snapshot for another gateway is taken, too: its subscribers may come here for the updates that they missed.
-            // Snapshots from before an upgrade to schema version 2 have no orders.
-            if (templateId == MarketSnapshotBeginDecoder.TEMPLATE_ID &&
-                header.wrap(buffer, offset).version() >= MarketSnapshotInstrumentDecoder.rulesSinceVersion()) {
-                state = State.LOADING;
-            }
-        } else if (state == State.LOADING) {
+        if (templateId == MarketSnapshotBeginDecoder.TEMPLATE_ID) {
+            onSnapshotBegin(header.wrap(buffer, offset).version());
+        } else if (source == Source.INCOMPLETE_SNAPSHOT) {
             adapter.onSnapshotEvent(templateId, buffer, offset);
             if (templateId == MarketSnapshotEndDecoder.TEMPLATE_ID) {
-                onLoaded();
+                source = Source.SNAPSHOT;
+                books.values().forEach(this::onLoaded);
             }
         } else if (templateId == BookDeltaDecoder.TEMPLATE_ID) {
             onBookDelta(delta.wrapAndApplyHeader(buffer, offset, header));
@@ -150,28 +207,67 @@ final class MarketFeed {
         dropBooks();
     }
 
-    private void dropBooks() {
-        state = State.NO_BOOKS;
-        updates.clear();
-        books.clear();
-        changedBooks.clear();
-        snapshots.clear();
+    /** A gateway without books takes any snapshot, also one that another gateway has requested. */
+    private void onSnapshotBegin(final int version) {
+        if (version < MarketSnapshotInstrumentDecoder.rulesSinceVersion()) {
+            // Snapshots from before an upgrade to schema version 2 have no orders.
+            return;
+        }
+        if (books.isEmpty()) {
+            source = Source.INCOMPLETE_SNAPSHOT;
+            // The snapshot leaves out an instrument that was removed, and its requests need an answer too.
+            loads.keySet().forEach(this::book);
+            loads.clear();
+            turns.clear();
+        }
     }
 
-    private void onLoaded() {
-        state = State.BETWEEN_COMMANDS;
-        for (final PublicBook book : books.values()) {
-            pollBestChanged(book);
-            updates.onKnown(book.instrumentId, numberAfter(book.updateId) - 1);
-            wakeSubscribers(book);
+    /** Forgets all books, and loads them again for those who follow them. */
+    private void dropBooks() {
+        final List<Integer> instrumentIds = new ArrayList<>();
+        books.keySet().forEach(instrumentIds::add);
+        loads.keySet().forEach(instrumentIds::add);
+        source = Source.PIECES;
+        updates.clear();
+        books.clear();
+        loads.clear();
+        turns.clear();
+        changedBooks.clear();
+        snapshots.clear();
+        instrumentIds.forEach(this::load);
+    }
+
+    private void onLoaded(final PublicBook book) {
+        book.listener = orderListener;
+        pollBestChanged(book);
+        updates.onKnown(book.instrumentId, numberAfter(book.updateId) - 1);
+        wakeSubscribers(book);
+        final List<Request> waiting = awaitingBook.remove(book.instrumentId);
+        if (waiting != null) {
+            resumedRequests.addAll(waiting);
         }
+    }
+
+    private void onOrder(final PublicBook book, final PublicBook.Order order, final BookAction action, final long tradeId) {
+        append(book, publisher.order(book.instrumentId, order, action, tradeId));
     }
 
     /** The totals of the engine verify the derived book, so that a wrong update is never completed. */
     private void onBookDelta(final BookDeltaDecoder event) {
-        final PublicBook book = book(event.instrumentId());
+        final PublicBook book = followedBook(event.instrumentId());
+        if (book == null) {
+            return;
+        }
         book.settle();
-        final long lots = book.levels(Side.get(event.sideRaw())).lots(event.priceTicks());
+        final Side side = Side.get(event.sideRaw());
+        final long lots = book.levels(side).lots(event.priceTicks());
+        final BookLoad load = loads.get(book.instrumentId);
+        if (load != null) {
+            if (lots != event.quantityLots()) {
+                load.onWrongLevel(BookLevels.key(side, event.priceTicks()));
+            }
+            return;
+        }
         if (lots != event.quantityLots()) {
             LOG.error("the orders of a level add up to {} lots, which contradicts {}: loading the books again", lots, event);
             dropBooks();
@@ -189,7 +285,6 @@ final class MarketFeed {
             book.isInUpdate = false;
             wakeSubscribers(book);
         }
-        state = State.BETWEEN_COMMANDS;
     }
 
     private static boolean pollBestChanged(final PublicBook book) {
@@ -200,7 +295,6 @@ final class MarketFeed {
     private void append(final PublicBook book, final Frame frame) {
         if (!book.isInUpdate) {
             changedBooks.add(book);
-            state = State.IN_COMMAND;
         }
         updates.append(book.instrumentId, numberAfter(book.updateId) + (book.isInUpdate ? 1 : 0), frame.buffer(), frame.length());
         book.isInUpdate = true;
@@ -212,13 +306,18 @@ final class MarketFeed {
         }
     }
 
+    /** The book that takes the events of an instrument, complete or not; null if there is none. */
+    private PublicBook followedBook(final int instrumentId) {
+        final BookLoad load = loads.get(instrumentId);
+        return load == null ? book(instrumentId) : load.book();
+    }
+
+    /** The complete book of an instrument, or null. An instrument that is newer than a snapshot begins with an empty one. */
     private PublicBook book(final int instrumentId) {
-        PublicBook book = books.get(instrumentId);
-        if (book == null) {
-            book = new PublicBook(
-                instrumentId, (of, order, action, tradeId) -> append(of, publisher.order(of, order, action, tradeId)));
-            books.put(instrumentId, book);
+        final boolean isNew = source != Source.PIECES && !books.containsKey(instrumentId);
+        if (isNew) {
+            books.put(instrumentId, new PublicBook(instrumentId, orderListener));
         }
-        return book;
+        return books.get(instrumentId);
     }
 }

@@ -8,15 +8,12 @@ import io.bourse.trading.BestPricesEncoder;
 import io.bourse.trading.BookAction;
 import io.bourse.trading.BookBeginEncoder;
 import io.bourse.trading.BookChangeEncoder;
-import io.bourse.trading.BookDepth;
 import io.bourse.trading.BookLevelEncoder;
 import io.bourse.trading.BookOrderEncoder;
 import io.bourse.trading.PublicTradeEncoder;
 import io.bourse.trading.Side;
 
-import java.io.ByteArrayOutputStream;
 import java.util.Arrays;
-import java.util.List;
 
 /** Encodes market data. A frame is valid until the next call. Used by one thread. */
 final class MarketPublisher {
@@ -29,13 +26,13 @@ final class MarketPublisher {
     private final PublicTradeEncoder publicTrade = new PublicTradeEncoder();
     private final AuctionIndicationEncoder indication = new AuctionIndicationEncoder();
 
-    Frame order(final PublicBook book, final PublicBook.Order order, final BookAction action, final long tradeId) {
+    Frame order(final int instrumentId, final PublicBook.Order order, final BookAction action, final long tradeId) {
         bookOrder.wrapAndApplyHeader(frame.begin(BookOrderEncoder.BLOCK_LENGTH), Frame.BODY, frame.header())
             .orderId(order.orderId)
             .price(order.priceTicks)
             .quantity(order.shownLots)
             .tradeId(tradeId)
-            .instrumentId(book.instrumentId)
+            .instrumentId(instrumentId)
             .side(order.side)
             .action(action);
         return frame;
@@ -54,16 +51,16 @@ final class MarketPublisher {
     }
 
     Frame bestPrices(final PublicBook book, final long updateId, final boolean isChanged) {
-        final BookLevels.Level bid = book.levels(Side.BUY).best();
-        final BookLevels.Level ask = book.levels(Side.SELL).best();
+        final long bidTicks = book.levels(Side.BUY).bestTicks();
+        final long askTicks = book.levels(Side.SELL).bestTicks();
         best.wrapAndApplyHeader(frame.begin(BestPricesEncoder.BLOCK_LENGTH), Frame.BODY, frame.header())
             .updateId(updateId)
             .previousUpdateId(book.updateId)
             .timeNs(book.timeNs)
-            .bidPrice(bid.priceTicks)
-            .bidQuantity(bid.lots)
-            .askPrice(ask.priceTicks)
-            .askQuantity(ask.lots)
+            .bidPrice(bidTicks)
+            .bidQuantity(book.levels(Side.BUY).lots(bidTicks))
+            .askPrice(askTicks)
+            .askQuantity(book.levels(Side.SELL).lots(askTicks))
             .instrumentId(book.instrumentId)
             .isChanged((short) (isChanged ? 1 : 0));
         return frame;
@@ -91,29 +88,15 @@ final class MarketPublisher {
         return Arrays.copyOf(frame.bytes(), frame.length());
     }
 
-    /** All frames of a snapshot. */
-    byte[] snapshot(final PublicBook book, final BookDepth depth) {
-        final ByteArrayOutputStream frames = new ByteArrayOutputStream();
-        final int levelCount = depth == BookDepth.LEVELS ? book.levels(Side.BUY).count() + book.levels(Side.SELL).count() : 0;
+    Frame begin(final int instrumentId, final long updateId, final int levelCount) {
         begin.wrapAndApplyHeader(frame.begin(BookBeginEncoder.BLOCK_LENGTH), Frame.BODY, frame.header())
-            .updateId(book.updateId).instrumentId(book.instrumentId).levelCount(levelCount).code(0);
-        add(frame, frames);
-        if (depth == BookDepth.ORDERS) {
-            book.forEach(order -> add(order(book, order, BookAction.ADD, 0), frames));
-        } else if (depth == BookDepth.LEVELS) {
-            for (final Side side : List.of(Side.BUY, Side.SELL)) {
-                for (final BookLevels.Level each : book.levels(side).sorted()) {
-                    level.wrapAndApplyHeader(frame.begin(BookLevelEncoder.BLOCK_LENGTH), Frame.BODY, frame.header())
-                        .price(each.priceTicks).quantity(each.lots).instrumentId(book.instrumentId).side(side);
-                    add(frame, frames);
-                }
-            }
-        }
-        add(bestPrices(book, book.updateId, true), frames);
-        return frames.toByteArray();
+            .updateId(updateId).instrumentId(instrumentId).levelCount(levelCount).code(0);
+        return frame;
     }
 
-    private static void add(final Frame frame, final ByteArrayOutputStream frames) {
-        frames.write(frame.bytes(), 0, frame.length());
+    Frame level(final int instrumentId, final BookLevels levels, final long priceTicks) {
+        level.wrapAndApplyHeader(frame.begin(BookLevelEncoder.BLOCK_LENGTH), Frame.BODY, frame.header())
+            .price(priceTicks).quantity(levels.lots(priceTicks)).instrumentId(instrumentId).side(levels.side);
+        return frame;
     }
 }

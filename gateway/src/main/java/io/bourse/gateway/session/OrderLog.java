@@ -44,7 +44,7 @@ public final class OrderLog {
         book = new PublicBook(instrumentId, (of, order, action, tradeId) -> write(order, action));
         final Int2ObjectHashMap<PublicBook> books = new Int2ObjectHashMap<>();
         books.put(instrumentId, book);
-        adapter = new BookAdapter(id -> books.computeIfAbsent(id, other -> new PublicBook(other, (_, _, _, _) -> { })));
+        adapter = new BookAdapter(id -> books.computeIfAbsent(id, other -> new PublicBook(other, PublicBook.Listener.NOBODY)));
     }
 
     /**

@@ -109,6 +109,16 @@ final class ReportLog {
         }
     }
 
+    /** Writer: the position behind the newest report. */
+    long endPosition() {
+        return end;
+    }
+
+    /** Writer: whether the reports after a position fill less than half of the log. */
+    boolean isRecent(final long position) {
+        return end - position < capacity / 2;
+    }
+
     /** Writer: removes all reports, because later ones were lost and readers could not continue from these. */
     void clear() {
         newest = new NewestReports();

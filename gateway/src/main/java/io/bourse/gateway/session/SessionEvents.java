@@ -99,7 +99,7 @@ final class SessionEvents implements ClientSessionListener, ReportAdapter.Listen
 
     @Override
     public boolean wantsMarketSnapshot() {
-        return markets.wantsSnapshot();
+        return false;
     }
 
     @Override

@@ -7,8 +7,6 @@ import io.bourse.trading.BookOrderDecoder;
 import io.bourse.trading.MessageHeaderDecoder;
 import org.agrona.collections.Int2ObjectHashMap;
 
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.util.ArrayDeque;
 import java.util.concurrent.Executor;
 
@@ -34,7 +32,7 @@ public final class Subscriptions {
         private int instrumentId;
         private BookDepth depth;
         /** Frames of a snapshot that have not been sent yet; null for none. */
-        private ByteBuffer snapshot;
+        private BookSnapshot.Reader snapshot;
         /** Null while the subscription waits for its start. */
         private ReportLog.Cursor updates;
         private ReportLog.Cursor trades;
@@ -110,7 +108,7 @@ public final class Subscriptions {
     private void start(final Subscription subscription, final long nextUpdateId) {
         subscription.updates = null;
         if (waitingCount < WAITING_MAX && feed.request(subscription.instrumentId, subscription.depth, nextUpdateId,
-            snapshot -> output.execute(() -> onStarted(subscription, snapshot)))) {
+            start -> output.execute(() -> onStarted(subscription, start)))) {
             waitingCount++;
         } else {
             unsubscribe(subscription.instrumentId);
@@ -118,22 +116,20 @@ public final class Subscriptions {
         }
     }
 
-    private void onStarted(final Subscription subscription, final MarketFeed.Snapshot snapshot) {
+    private void onStarted(final Subscription subscription, final MarketFeed.Start start) {
         waitingCount--;
-        subscription.snapshot = ByteBuffer.wrap(snapshot.frames()).order(ByteOrder.LITTLE_ENDIAN);
-        subscription.updates = new ReportLog.Cursor(subscription.instrumentId, MarketFeed.numberAfter(snapshot.updateId()));
+        subscription.snapshot = start.snapshot() == null ? null : start.snapshot().reader();
+        subscription.updates = new ReportLog.Cursor(subscription.instrumentId, MarketFeed.numberAfter(start.updateId()));
         connection.wake();
     }
 
     private void sendSnapshot(final Subscription subscription) {
         while (subscription.snapshot != null && output.hasRoom()) {
-            final ByteBuffer frames = subscription.snapshot;
-            if (!frames.hasRemaining()) {
+            final int length = subscription.snapshot.read(output.frame().bytes());
+            if (length == 0) {
                 subscription.snapshot = null;
                 return;
             }
-            final int length = Frame.BODY + frames.getShort(frames.position());
-            frames.get(output.frame().bytes(), 0, length);
             output.write(length);
         }
     }

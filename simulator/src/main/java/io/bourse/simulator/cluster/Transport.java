@@ -19,6 +19,8 @@ public final class Transport implements ClusterTransport {
     /** The longest sleep of an agent without input. */
     private static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(25);
     private static final double LIVE_LOSS_SHARE = 0.2;
+    /** The simulated books are small. They take several pieces all the same, so that orders and faults come between them. */
+    private static final int PIECE_ENTRIES_MAX = 3;
 
     private final List<Sleeper> sleepers = new ArrayList<>();
     private final ReplicatedLog log;
@@ -46,6 +48,11 @@ public final class Transport implements ClusterTransport {
     public Runnable delayReplays(final long delayNs) {
         replayDelayNs += delayNs;
         return () -> replayDelayNs -= delayNs;
+    }
+
+    @Override
+    public int pieceEntriesMax() {
+        return PIECE_ENTRIES_MAX;
     }
 
     @Override
