@@ -157,6 +157,47 @@ final class ReleasedDataSystemTest {
         }
     }
 
+    /** The release has snapshot records 12, compact events, perpetuals and bank payments. */
+    @Test
+    void shouldOpenRelease010AndUpgradeItWhileItRuns() throws IOException {
+        release = Release.V0_10_0;
+        try (ExchangeProcess running = exchange("running"); ExchangeProcess killed = exchange("killed");
+            ExchangeProcess restored = exchange("restored")) {
+            fill(running);
+            assertTrue(earlier(running, "cluster", "event-format").output().contains("compact"));
+            stored.trade(running);
+            final State atKill = stored.read(running);
+            backUp(running);
+            running.killAll();
+            copy(running, killed);
+
+            assertOpens(killed, atKill);
+            assertTrue(present(killed, "rebuild", "postgres", "--check").ok().output().contains("verdict: EQUAL"));
+            killed.down();
+            assertStoreRestores(running);
+            present(restored, "cluster", "restore", "--from", backup(running).toString()).ok();
+            assertOpens(restored, atKill);
+            restored.down();
+
+            startEarlier(running);
+            for (final String role : List.of("persistence", "market-data", "gateway")) {
+                present(running, "cluster", "kill", role).ok();
+                present(running, "cluster", "start", role).ok();
+            }
+            running.awaitReady();
+            assertEquals(Version.TEXT, RestClient.anonymous(running.url()).get("/api/v1/health").text("version"));
+            stored.assertWhole(running, atKill);
+
+            present(running, "cluster", "restart", "--all").ok();
+            running.awaitReady();
+            stored.assertWhole(running, atKill);
+            assertServesReleasedGateway(running);
+            present(running, "snapshot").ok();
+            stored.assertTradesOn(running);
+            present(running, "cluster", "audit").ok();
+        }
+    }
+
     /** A released gateway has the released event reader, from which it now gets all results. */
     private void assertServesReleasedGateway(final ExchangeProcess exchange) {
         present(exchange, "cluster", "kill", "gateway").ok();
@@ -284,8 +325,8 @@ final class ReleasedDataSystemTest {
         exchange.awaitReady();
     }
 
-    private void earlier(final ExchangeProcess exchange, final String... words) {
-        run(release.tree().resolve("bourse").toString(), exchange, words).ok();
+    private CommandResult earlier(final ExchangeProcess exchange, final String... words) {
+        return run(release.tree().resolve("bourse").toString(), exchange, words).ok();
     }
 
     private static CommandResult present(final ExchangeProcess exchange, final String... words) {
