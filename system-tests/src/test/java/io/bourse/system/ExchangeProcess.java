@@ -339,8 +339,12 @@ final class ExchangeProcess implements AutoCloseable {
 
     /** Removes the shared memory of killed media drivers. A running driver removes its own. */
     private void removeSharedMemory() {
+        final Path shared = Path.of("/dev/shm");
+        if (!Files.isDirectory(shared)) {
+            return;
+        }
         final String name = Integer.toHexString(data.toString().hashCode());
-        try (Stream<Path> entries = Files.list(Path.of("/dev/shm"))) {
+        try (Stream<Path> entries = Files.list(shared)) {
             entries.filter(path -> path.getFileName().toString().contains(name)).toList().forEach(ExchangeProcess::deleteTree);
         } catch (final IOException ex) {
             throw new UncheckedIOException(ex);

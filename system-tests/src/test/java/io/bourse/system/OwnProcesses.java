@@ -1,5 +1,7 @@
 package io.bourse.system;
 
+import io.bourse.deploy.process.Processes;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -8,15 +10,19 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * All processes of one exchange under test, regardless of their parent: those that inherited its mark in the environment,
  * and servers that cleared their environment but have the data folder in their command line or as working directory.
+ * Without {@code /proc}, they are those with the data folder in their command line, and their descendants.
  */
 final class OwnProcesses {
     /** Environment variable that contains the mark. */
     static final String MARK_NAME = "BOURSE_TEST_MARK";
+
+    private static final boolean HAS_PROC = Files.exists(Path.of("/proc/self"));
 
     private final String mark;
     private final String dataFolder;
@@ -28,13 +34,18 @@ final class OwnProcesses {
 
     /** The running processes. */
     List<ProcessHandle> alive() {
+        if (!HAS_PROC) {
+            final Pattern folder = Pattern.compile(Pattern.quote(dataFolder) + "(?![\\w.-])");
+            return ProcessHandle.allProcesses().filter(process -> folder.matcher(Processes.commandLine(process)).find())
+                .flatMap(process -> Stream.concat(Stream.of(process), process.descendants())).distinct().toList();
+        }
         return ProcessHandle.allProcesses().filter(this::isOurs).toList();
     }
 
     /** One line per running process. */
     List<String> descriptions() {
         return alive().stream().map(process -> {
-            final String commandLine = read(process.pid(), "cmdline").replace('\0', ' ');
+            final String commandLine = Processes.commandLine(process).replace('\0', ' ');
             return process.pid() + " " + commandLine.substring(0, Math.min(160, commandLine.length()));
         }).toList();
     }
@@ -47,7 +58,7 @@ final class OwnProcesses {
         final List<ProcessHandle> killed = alive();
         killed.forEach(ProcessHandle::destroyForcibly);
         Await.until("the end of all processes", Duration.ofSeconds(20),
-            () -> killed.stream().noneMatch(process -> Files.exists(Path.of("/proc/" + process.pid() + "/stat"))));
+            () -> killed.stream().noneMatch(ProcessHandle::isAlive));
     }
 
     /** CPU time of the running processes in ms, by thread name. */

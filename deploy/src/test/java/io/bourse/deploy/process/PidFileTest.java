@@ -1,6 +1,8 @@
 package io.bourse.deploy.process;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
@@ -16,8 +18,18 @@ final class PidFileTest {
     @TempDir
     private Path folder;
 
+    @Test
+    void shouldKnowAProcessByItsIdAndItsStart() throws IOException {
+        final PidFile file = new PidFile(folder.resolve("a.pid"));
+        file.write(self);
+        assertEquals(Optional.of(self), file.process());
+        Files.writeString(file.path(), Files.readString(file.path()).replaceFirst(" ", " 1"));
+        assertEquals(Optional.empty(), file.process());
+    }
+
     /** Setting the system clock shifts derived times, such as the start time of a process. */
     @Test
+    @EnabledOnOs(OS.LINUX)
     void shouldKnowAProcessWithoutTheTimeOfDay() throws IOException {
         final PidFile file = new PidFile(folder.resolve("a.pid"));
         file.write(self);
@@ -28,6 +40,7 @@ final class PidFileTest {
     }
 
     @Test
+    @EnabledOnOs(OS.LINUX)
     void shouldNotTakeAnotherProcessWithTheSameIdForIt() throws IOException {
         final PidFile file = new PidFile(folder.resolve("a.pid"));
         file.write(self);

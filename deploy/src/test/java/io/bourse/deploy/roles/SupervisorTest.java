@@ -113,18 +113,10 @@ final class SupervisorTest {
         newer.set(newer.size() - 1, newer.getLast() + ":/newer/version.jar");
         gateway.want(newer);
         final ProcessHandle second = awaitOther(gateway, first.pid());
-        await("its command line", () -> commandLine(second).contains("/newer/version.jar"));
+        await("its command line", () -> Processes.commandLine(second).contains("/newer/version.jar"));
         second.destroyForcibly();
         final ProcessHandle third = awaitOther(gateway, second.pid());
-        await("the same after it was killed", () -> commandLine(third).contains("/newer/version.jar"));
-    }
-
-    private static String commandLine(final ProcessHandle process) {
-        try {
-            return Files.readString(Path.of("/proc/" + process.pid() + "/cmdline"));
-        } catch (final IOException ended) {
-            return "";
-        }
+        await("the same after it was killed", () -> Processes.commandLine(third).contains("/newer/version.jar"));
     }
 
     @Test
