@@ -147,6 +147,21 @@ class PressureTest {
     }
 
     @Test
+    @Order(6)
+    void shouldCountTheRepliesThatAGatewayDoesNotReadAndServeTheOthers() {
+        try (TestGateway deaf = cluster.gateway(1); TestGateway other = cluster.gateway(OPERATOR)) {
+            deaf.connectAndLogon();
+            final long dropped = counter(DROPPED_REPLIES);
+            TestCluster.await("a dropped reply", () -> {
+                IntStream.range(0, 1_000).forEach(i -> deaf.tryDeposit(TestTrader.SELLER, 1));
+                return counter(DROPPED_REPLIES) > dropped;
+            });
+            other.connectAndLogon();
+            other.depositSurely(TestTrader.SELLER, 1);
+        }
+    }
+
+    @Test
     @Order(3)
     void shouldStartFromASnapshotLongerThanATerm(@TempDir final Path own) {
         try (TestCluster other = new TestCluster(own, 1).startAll();

@@ -31,6 +31,7 @@ import java.util.stream.Collectors;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
  * Measures the cost of messages, sessions and subscribers. The test prints its figures and asserts no times. See
@@ -77,7 +78,26 @@ class BinaryLoadTest {
             assertEquals(2L * requests, trader.executedCount());
             assertTrue(bytes.size() >= 4, bytes::toString);
             bytes.values().forEach(each -> assertTrue(each < (Epoll.isAvailable() ? 16 : 128), bytes::toString));
+        }
+    }
+
+    /**
+     * Aeron's media driver allocates in every duty cycle, which would hide an object per read or write. This gateway uses the
+     * member's driver, so that its threads run only its own code.
+     */
+    @Test
+    void shouldAllocateNothingPerSystemCall() throws Exception {
+        assumeTrue(Epoll.isAvailable(), "without epoll, the JDK allocates for each read and write");
+        final Set<Thread> others = Thread.getAllStackTraces().keySet();
+        try (Gateway gateway = exchange.gateway(5, "--binary-port", "0", "--aeron-dir", exchange.aeronFolder());
+            PolledClient trader = new PolledClient(exchange.trader(), gateway.binaryPort())) {
+            trader.client.subscribe(1, BookDepth.ORDERS);
             trader.exchangeOrders(ORDERS, 1);
+            final List<Thread> threads =
+                threads(others).stream().filter(thread -> thread.getName().startsWith("gateway-http")).toList();
+            final Map<String, Double> cpuNs =
+                cost(THREADS::getThreadCpuTime, threads, ORDERS, () -> trader.exchangeOrders(ORDERS, 1));
+            assertTrue(cpuNs.values().stream().anyMatch(each -> each > 1_000), () -> "other threads serve: " + cpuNs);
             // A median, because one buffer that grows once would count as much as an object for each of so few requests.
             final List<Map<String, Double>> series = new ArrayList<>();
             for (int i = 0; i < 3; i++) {
@@ -86,8 +106,7 @@ class BinaryLoadTest {
             final Map<String, Double> single = series.getFirst().keySet().stream().collect(Collectors.toMap(
                 thread -> thread, thread -> series.stream().map(each -> each.get(thread)).sorted().toList().get(1)));
             System.out.println("figure: bytes per request with a system call for each: " + single);
-            single.forEach((thread, each) ->
-                assertTrue(each < 32 || !thread.startsWith("gateway-http") || !Epoll.isAvailable(), single::toString));
+            single.values().forEach(each -> assertTrue(each < 16, single::toString));
         }
     }
 

@@ -49,7 +49,9 @@ final class SimulationTest {
 
     @Test
     void shouldFindNoViolationOfCustody() {
-        final Campaign campaign = runWallet(Simulator.load(Subject.WALLET, Map.of()), WALLET_FAULTS / 2, Seeds.seed());
+        final Campaign campaign = runWallet(Simulator.load(Subject.WALLET, Map.of()), WALLET_FAULTS / 2, Seeds.seed(), EVM_SEED);
+        // The faults of an arbitrary seed may prevent every payment.
+        assertTrue(((Map<?, ?>) campaign.json().get("counts")).containsKey("payment SETTLED"), campaign::text);
         Figures.note("simulation of the wallet: " + campaign.text().lines().findFirst().orElseThrow());
     }
 

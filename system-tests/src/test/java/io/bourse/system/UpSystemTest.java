@@ -65,7 +65,7 @@ final class UpSystemTest {
             Await.until("all trades of before in PostgreSQL", PATIENCE,
                 () -> exchange.database().number("select count(*) from trades") >= tradesBefore);
             assertMarketDataMoves(exchange);
-            assertTrue(exchange.command("reconcile").ok().output().contains("verdict: EQUAL"));
+            assertEveryStoreSaysTheSame(exchange);
             exchange.down();
             assertEquals(List.of(), exchange.processes().descriptions());
         }
@@ -81,7 +81,8 @@ final class UpSystemTest {
             }
             assertExamplesTrade(exchange);
             assertLoadRunsOverEveryProtocol(exchange);
-            assertEveryStoreSaysTheSame(exchange);
+            assertTrue(exchange.command("rebuild", "postgres", "--check").ok().output().contains("verdict: EQUAL"));
+            assertTrue(exchange.command("reconcile").ok().output().contains("verdict: EQUAL"));
         }
     }
 

@@ -28,7 +28,7 @@ class FuzzTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("gate")
     void shouldReachEveryCommandReasonAndEvent() {
         final Coverage coverage = compare(Seeds.seed() + SEEDS, COVERING_SEEDS);
         assertEquals(List.of(), coverage.missing(), "never occurred");

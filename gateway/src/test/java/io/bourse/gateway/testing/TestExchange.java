@@ -160,6 +160,11 @@ public final class TestExchange implements AutoCloseable {
         consumers.clear();
     }
 
+    /** The folder of the member's media driver. */
+    public String aeronFolder() {
+        return member.aeronDirectoryName();
+    }
+
     public int port() {
         return gateway.port();
     }
