@@ -7,15 +7,19 @@ import java.util.Arrays;
 
 /**
  * Ids of the orders of an account, lowest first. Ids of ended orders may stay in the list until space is needed, so ending an
- * order costs nothing; links between neighbours would cost a cache miss for each of them. When the array is full, ended orders
- * are removed; if more than half are still open, the array is doubled. So each new order costs at most two lookups.
+ * order costs nothing; links between neighbours would cost a cache miss for each of them. Before the array is full, each new
+ * order checks a few ids and removes those of ended orders; if more than half of the array is then still in use, it is doubled.
  */
 final class OrderIdList {
     private static final int INITIAL_LENGTH = 8;
+    private static final int CHECKS_PER_APPEND = 64;
     private static final long[] NONE = {};
 
     private long[] ids = NONE;
     private int size;
+    /** While ended orders are being removed, a gap separates the ids that were checked and kept from the others. */
+    private int keptCount;
+    private int gapLength;
 
     /** Number of ids, including some of ended orders. */
     int size() {
@@ -23,21 +27,28 @@ final class OrderIdList {
     }
 
     long get(final int index) {
-        return ids[index];
+        return ids[index < keptCount ? index : index + gapLength];
     }
 
     /** Index of the first id above this one. */
     int above(final long orderId) {
-        final int found = Arrays.binarySearch(ids, 0, size, orderId);
+        return keptCount > 0 && orderId < ids[keptCount - 1] ? above(orderId, 0, keptCount) :
+            above(orderId, keptCount + gapLength, size + gapLength) - gapLength;
+    }
+
+    private int above(final long orderId, final int from, final int to) {
+        final int found = Arrays.binarySearch(ids, from, to, orderId);
         return found < 0 ? ~found : found + 1;
     }
 
     /** Appends the id of a new order; it must be the highest so far. */
     void append(final long orderId, final OrderBooks open) {
-        if (size == ids.length) {
+        // The checks begin early enough to end before the array is full.
+        if (size + gapLength >= ids.length - ids.length / CHECKS_PER_APPEND) {
             makeRoom(open);
         }
-        ids[size++] = orderId;
+        ids[size + gapLength] = orderId;
+        size++;
     }
 
     /**
@@ -45,20 +56,28 @@ final class OrderIdList {
      * last.
      */
     void remove(final long orderId) {
-        if (ids[size - 1] == orderId) {
+        if (size > keptCount && ids[size + gapLength - 1] == orderId) {
             size--;
         }
     }
 
     private void makeRoom(final OrderBooks open) {
-        int kept = 0;
-        for (int i = 0; i < size; i++) {
-            if (open.slot(ids[i]) != OrderBook.NONE) {
-                ids[kept++] = ids[i];
+        for (int i = 0; i < CHECKS_PER_APPEND && keptCount < size; i++) {
+            final long orderId = ids[keptCount + gapLength];
+            if (open.slot(orderId) == OrderBook.NONE) {
+                gapLength++;
+                size--;
+            } else {
+                ids[keptCount] = orderId;
+                keptCount++;
             }
         }
-        size = kept;
-        if (kept > ids.length / 2 || ids == NONE) {
+        if (keptCount < size) {
+            return;
+        }
+        keptCount = 0;
+        gapLength = 0;
+        if (size > ids.length / 2 || ids == NONE) {
             ids = Arrays.copyOf(ids, Math.max(INITIAL_LENGTH, 2 * ids.length));
         }
     }

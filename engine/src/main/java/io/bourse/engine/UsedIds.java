@@ -11,23 +11,24 @@ import java.util.Arrays;
  */
 final class UsedIds {
     private static final int INITIAL_LENGTH = 16;
-    private static final int SPLIT_LENGTH = 2_048;
+    private static final int SPLIT_LENGTH = 8_192;
 
     private final Hashing hashing;
     /** The number of leading bits that the hashes of its ids have in common. */
     private final int depth;
     /** Null after the split, when the two halves hold the ids. */
-    private long[] table = new long[INITIAL_LENGTH];
+    private long[] table;
     private UsedIds[] halves;
     private int count;
 
     UsedIds(final Hashing hashing) {
-        this(hashing, 0);
+        this(hashing, 0, INITIAL_LENGTH);
     }
 
-    private UsedIds(final Hashing hashing, final int depth) {
+    private UsedIds(final Hashing hashing, final int depth, final int length) {
         this.hashing = hashing;
         this.depth = depth;
+        table = new long[length];
     }
 
     /**
@@ -85,8 +86,9 @@ final class UsedIds {
         if (old.length < SPLIT_LENGTH) {
             table = new long[old.length + old.length / 2];
         } else {
+            final int length = old.length * 3 / 4;
             table = null;
-            halves = new UsedIds[] {new UsedIds(hashing, depth + 1), new UsedIds(hashing, depth + 1)};
+            halves = new UsedIds[] {new UsedIds(hashing, depth + 1, length), new UsedIds(hashing, depth + 1, length)};
         }
         for (final long id : old) {
             if (id != 0) {

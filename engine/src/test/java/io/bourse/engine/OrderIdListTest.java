@@ -42,7 +42,7 @@ class OrderIdListTest {
                 expected.remove(id);
             }
             mostOpen = Math.max(mostOpen, expected.size());
-            if (i % 500 == 0) {
+            if (i % 50 == 0 || i < 2_000) {
                 check(ids, index, expected, random.nextLong(lastId + 2));
             }
         }

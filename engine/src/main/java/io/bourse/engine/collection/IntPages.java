@@ -4,35 +4,48 @@ import java.util.Arrays;
 
 /** An array of ints that grows without a long copy, see {@link Paging}. */
 public final class IntPages {
+    private int[] head = {};
     private int[][] pages = {};
 
     /** The element at a reserved index; 0 if it was never set. */
     public int get(final int index) {
-        return pages[index >>> Paging.SHIFT][index & Paging.MASK];
+        return index >= 0 && index < head.length ? head[index] : page(index)[index & Paging.MASK];
     }
 
     /** Sets the element at a reserved index. */
     public void set(final int index, final int value) {
-        pages[index >>> Paging.SHIFT][index & Paging.MASK] = value;
+        if (index >= 0 && index < head.length) {
+            head[index] = value;
+        } else {
+            page(index)[index & Paging.MASK] = value;
+        }
     }
 
     /** Whether an index can be used. */
     public boolean isReserved(final int index) {
-        final int page = index >>> Paging.SHIFT;
-        return page < pages.length && pages[page] != null && (index & Paging.MASK) < pages[page].length;
+        return index < head.length || index >>> Paging.SHIFT < pages.length && page(index) != null;
     }
 
-    /** Makes an index usable, with the aligned group of 64 that contains it. It allocates at most one page. */
+    /** Makes an index usable, with the aligned group of 64 that contains it. */
     public void reserve(final int index) {
         if (!isReserved(index)) {
-            grow(index >>> Paging.SHIFT, Paging.lengthFor(index));
+            grow(index);
         }
     }
 
-    private void grow(final int page, final int length) {
-        if (page >= pages.length) {
-            pages = Arrays.copyOf(pages, 2 * page + 1);
+    private int[] page(final int index) {
+        return pages[index >>> Paging.SHIFT];
+    }
+
+    private void grow(final int index) {
+        if (index < Paging.HEAD_LENGTH_MAX) {
+            head = Arrays.copyOf(head, Paging.headLength(index));
+            return;
         }
-        pages[page] = pages[page] == null ? new int[length] : Arrays.copyOf(pages[page], length);
+        final int page = index >>> Paging.SHIFT;
+        if (page >= pages.length) {
+            pages = Arrays.copyOf(pages, 2 * page);
+        }
+        pages[page] = new int[Paging.LENGTH];
     }
 }
