@@ -130,9 +130,9 @@ final class Rows {
 
     /** Adds or replaces a row without an event. */
     void store(final Row row, final byte[] encoded) {
-        forget(row);
+        final List<byte[]> paths = paths(row);
+        forget(paths.getFirst());
         if (row.isHeld()) {
-            final List<byte[]> paths = paths(row);
             for (final byte[] path : paths) {
                 byPath.put(path, encoded);
             }
@@ -158,7 +158,11 @@ final class Rows {
 
     /** Removes the row with the identity of this one, if there is one. The history keeps it. */
     void forget(final Row row) {
-        final byte[] encoded = byPath.get(row.paths().getFirst());
+        forget(row.paths().getFirst());
+    }
+
+    private void forget(final byte[] firstPath) {
+        final byte[] encoded = byPath.get(firstPath);
         if (encoded != null) {
             final Row held = Codec.decode(encoded, Row.class);
             final List<byte[]> paths = paths(held);
