@@ -4,6 +4,8 @@ package io.bourse.engine;
 public final class Asset {
     long symbol0;
     long symbol1;
+    /** The sum of the available and locked balances of all accounts. It is derived, so that a query need not visit them. */
+    long accountsTotal;
     long feesCollected;
     long depositsTotal;
     long withdrawalsTotal;

@@ -556,13 +556,13 @@ public final class Engine {
         return orderCommands.next(accountId, instrumentId, afterOrderId);
     }
 
-    /** Calculates the sums of an asset over all accounts. Returns false for an unknown asset. */
+    /** Gives the sums of an asset over all accounts, in constant time. Returns false for an unknown asset. */
     public boolean assetTotals(final int assetId, final AssetTotals totals) {
         final Asset asset = ledger.asset(assetId);
         if (asset == null) {
             return false;
         }
-        totals.accountsTotal = ledger.accountsTotal(assetId);
+        totals.accountsTotal = asset.accountsTotal;
         totals.feesCollected = asset.feesCollected;
         totals.depositsTotal = asset.depositsTotal;
         totals.withdrawalsTotal = asset.withdrawalsTotal;

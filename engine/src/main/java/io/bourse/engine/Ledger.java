@@ -154,16 +154,6 @@ final class Ledger {
         assets[asset.assetId] = null;
     }
 
-    /** Sum of available and locked balances over all accounts. */
-    long accountsTotal(final int assetId) {
-        long total = 0;
-        for (int i = 1; i <= accountCount; i++) {
-            final Account account = accounts.get(i);
-            total = Math.addExact(total, account.available(assetId) + account.locked(assetId));
-        }
-        return total;
-    }
-
     void lock(
         final Account account, final int assetId, final long amount, final BalanceCause cause,
         final long referenceId, final int instrumentId) {
@@ -190,6 +180,9 @@ final class Ledger {
                 " available=" + available + " locked=" + locked + " cause=" + cause + " referenceId=" + referenceId);
         }
         account.balance(assetId, available, locked);
+        if (availableDelta != -lockedDelta) {
+            assets[assetId].accountsTotal += availableDelta + lockedDelta;
+        }
         listener.onBalanceChanged(
             account.accountId, assetId, available, locked, availableDelta, lockedDelta, cause, referenceId, instrumentId);
     }

@@ -1,7 +1,5 @@
 package io.bourse.engine;
 
-import java.util.Arrays;
-
 import static io.bourse.engine.RecordReader.require;
 
 /** The records of assets, accounts and balances. */
@@ -10,8 +8,6 @@ final class LedgerRecords implements StatePart {
     private final InstrumentTable instruments;
     private final DeadManTimers deadManTimers;
     private final Rules rules;
-    /** By asset: sum of the balances loaded so far. */
-    private long[] held = new long[1];
 
     LedgerRecords(
         final Ledger ledger, final InstrumentTable instruments, final DeadManTimers deadManTimers, final Rules rules) {
@@ -94,7 +90,6 @@ final class LedgerRecords implements StatePart {
         asset.feesCollected = in.next();
         asset.depositsTotal = in.next();
         asset.withdrawalsTotal = in.next();
-        held = Arrays.copyOf(held, assetId + 1);
     }
 
     private void writeAccounts(final StateVisitor visitor) {
@@ -195,9 +190,11 @@ final class LedgerRecords implements StatePart {
         final long locked = in.next();
         require(ledger.asset(assetId) != null && available >= 0 && locked >= 0,
             "balance of accountId=", account.accountId, " is negative, or of an unknown asset");
-        require(locked <= Ledger.SUPPLY_MAX - held[assetId] && available <= Ledger.SUPPLY_MAX - held[assetId] - locked,
+        final Asset asset = ledger.asset(assetId);
+        final long room = Ledger.SUPPLY_MAX - asset.accountsTotal;
+        require(locked <= room && available <= room - locked,
             "more than can be of an asset up to accountId=", account.accountId, "");
-        held[assetId] += available + locked;
+        asset.accountsTotal += available + locked;
         account.balance(assetId, available, locked);
     }
 
@@ -208,8 +205,8 @@ final class LedgerRecords implements StatePart {
             if (asset == null) {
                 continue;
             }
-            require(held[assetId] + asset.feesCollected == asset.depositsTotal - asset.withdrawalsTotal,
-                "assetId=" + assetId + " does not add up: held=" + held[assetId] + " fees=" + asset.feesCollected +
+            require(asset.accountsTotal + asset.feesCollected == asset.depositsTotal - asset.withdrawalsTotal,
+                "assetId=" + assetId + " does not add up: held=" + asset.accountsTotal + " fees=" + asset.feesCollected +
                 " deposits=" + asset.depositsTotal + " withdrawals=" + asset.withdrawalsTotal);
         }
     }

@@ -173,6 +173,11 @@ final class Invariants {
         final AssetTotals totals = new AssetTotals();
         for (int asset = 1; asset <= engine.assetCount(); asset++) {
             engine.assetTotals(asset, totals);
+            long sum = 0;
+            for (long id = 1; id <= engine.accountCount(); id++) {
+                sum += engine.available(id, asset) + engine.locked(id, asset);
+            }
+            require(engine.asset(asset) == null || sum == totals.accountsTotal, "running total of assetId=" + asset);
             require(totals.feesCollected >= 0 && totals.accountsTotal + totals.feesCollected ==
                 totals.depositsTotal - totals.withdrawalsTotal, "money of assetId=" + asset);
         }
