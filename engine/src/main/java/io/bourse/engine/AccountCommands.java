@@ -14,11 +14,13 @@ final class AccountCommands implements DueTask {
     private final BlockedSessions blockedSessions;
     private final DeadManTimers deadManTimers;
     private final ClientSessions clientSessions;
+    private final Limits limits;
+    private final Rules rules;
 
     AccountCommands(
         final EngineListener listener, final Ledger ledger, final InstrumentTable instruments, final OpenOrders orders,
         final MassCancels massCancels, final BlockedSessions blockedSessions, final DeadManTimers deadManTimers,
-        final ClientSessions clientSessions) {
+        final ClientSessions clientSessions, final Limits limits, final Rules rules) {
         this.listener = listener;
         this.ledger = ledger;
         this.instruments = instruments;
@@ -27,6 +29,8 @@ final class AccountCommands implements DueTask {
         this.blockedSessions = blockedSessions;
         this.deadManTimers = deadManTimers;
         this.clientSessions = clientSessions;
+        this.limits = limits;
+        this.rules = rules;
     }
 
     RejectReason create(
@@ -165,16 +169,20 @@ final class AccountCommands implements DueTask {
         return null;
     }
 
-    /** Fires the dead-man timers that are due. */
+    /**
+     * Fires the dead-man timers that are due. The orders of one that waits can still trade, so it waits only if the command has
+     * already cancelled as many orders as a single mass cancel may.
+     */
     @Override
     public int runDue(final long nowNs, final int budget) {
-        for (int count = 0; count < budget; count++) {
+        long ordersLeft = rules.since(RuleLevel.V0_11) ? limits.openOrdersPerAccount : Long.MAX_VALUE;
+        for (int count = 0; count < budget && ordersLeft > 0; count++) {
             final Account account = deadManTimers.popDue(nowNs);
             if (account == null) {
                 return count;
             }
             listener.onDeadManTimerSet(account.accountId, DeadManTimers.NONE);
-            massCancels.all(account, CloseReason.DEAD_MAN_TIMER);
+            ordersLeft -= massCancels.all(account, CloseReason.DEAD_MAN_TIMER);
         }
         return budget;
     }

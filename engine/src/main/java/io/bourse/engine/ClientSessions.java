@@ -17,10 +17,13 @@ final class ClientSessions implements DueTask {
     private final IntrusiveList<ClientSession> byAge = new IntrusiveList<>();
     private final Shares shares;
     private final Limits limits;
+    private final Rules rules;
     /** No session that is disconnected was last used before this time. Derived: it only saves searches. */
     private long unusedSinceNs;
 
-    ClientSessions(final Gateways gateways, final MassCancels massCancels, final Shares shares, final Limits limits) {
+    ClientSessions(
+        final Gateways gateways, final MassCancels massCancels, final Shares shares, final Limits limits, final Rules rules) {
+        this.rules = rules;
         this.limits = limits;
         this.gateways = gateways;
         this.massCancels = massCancels;
@@ -120,10 +123,10 @@ final class ClientSessions implements DueTask {
         return gateways.firstOrphansDueNs();
     }
 
-    /** Disconnects clients that have not reconnected in time, at most limit of them. Returns their number. */
+    /** Disconnects clients that have not reconnected in time. Each takes a step for every order that it may have to search. */
     @Override
     public int runDue(final long nowNs, final int limit) {
-        int ended = 0;
+        int steps = 0;
         for (int i = 0; i < gateways.count(); i++) {
             final long dueNs = gateways.orphansDueNs(i);
             if (dueNs == Gateways.NO_ORPHANS || dueNs > nowNs) {
@@ -131,17 +134,18 @@ final class ClientSessions implements DueTask {
             }
             for (ClientSession session = byAge.first(); session != null; session = session.link.next()) {
                 if (isOrphan(session, i)) {
-                    if (ended == limit) {
-                        return ended;
+                    if (steps == limit) {
+                        return steps;
                     }
+                    steps += rules.since(RuleLevel.V0_11) ?
+                        Math.clamp(session.account.master.openOrderCount, 1, limit - steps) : 1;
                     disconnect(session);
                     massCancels.ofSession(session.account, session.sessionId, true, CloseReason.DISCONNECT);
-                    ended++;
                 }
             }
             gateways.orphansDueNs(i, Gateways.NO_ORPHANS);
         }
-        return ended;
+        return steps;
     }
 
     /** If the table is half full, removes the sessions that are disconnected and were not used after a time. */

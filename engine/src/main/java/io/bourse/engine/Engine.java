@@ -41,6 +41,7 @@ public final class Engine {
     private final Matcher matcher;
     private final Activations activations;
     private final DueWork dueWork;
+    private final Delistings delistings;
     private final OrderCommands orderCommands;
     private final OrderListCommands orderListCommands;
     private final QuoteCommands quoteCommands;
@@ -91,15 +92,16 @@ public final class Engine {
         matcher = new Matcher(
             listener, instruments, orders, lifecycle, margins, triggered, trades, touched, live, capacity, quoteSets);
         activations = new Activations(listener, lifecycle, expiries, triggered, lists, capacity, matcher, margins);
+        delistings = new Delistings(instruments, orders, lifecycle, limits, expiries.alarm);
         final InstrumentCommands instrumentCommands = new InstrumentCommands(
-            listener, instruments, ledger, orders, lifecycle, expiries,
+            listener, instruments, new Misfits(ledger, orders, lifecycle), delistings, expiries,
             new Auctions(listener, orders, lifecycle, expiries, touched, trades, quoteSets, triggered, margins), rules);
         blockedSessions = new BlockedSessions(limits, hashing);
-        clientSessions = new ClientSessions(gateways, massCancels, shares, limits);
+        clientSessions = new ClientSessions(gateways, massCancels, shares, limits, rules);
         accountCommands = new AccountCommands(
-            listener, ledger, instruments, orders, massCancels, blockedSessions, deadManTimers, clientSessions);
+            listener, ledger, instruments, orders, massCancels, blockedSessions, deadManTimers, clientSessions, limits, rules);
         dueWork = new DueWork(limits, expiries, triggered, clientSessions, quoteSets, rules)
-            .add(lifecycle).add(accountCommands).add(clientSessions).add(instrumentCommands);
+            .add(lifecycle).add(accountCommands).add(clientSessions).add(instrumentCommands).add(delistings);
         final OrderValidator validator =
             new OrderValidator(expiries, live, capacity, blockedSessions, storage, rules, margins);
         final Amendments amendments =
@@ -606,6 +608,7 @@ public final class Engine {
         rules.level = in.ruleLevel;
         olderFormatHash = in.formatVersion == rules.level.formatVersion ? 0 : records.hash();
         expiries.nowNs = cycle.timestampNs;
+        expiries.alarm.include(delistings.nextDeadlineNs());
     }
 
     /** 64-bit hash of the state. */

@@ -4,9 +4,8 @@ package io.bourse.engine;
 final class InstrumentCommands implements DueTask {
     private final EngineListener listener;
     private final InstrumentTable instruments;
-    private final Ledger ledger;
-    private final OpenOrders orders;
-    private final OrderLifecycle lifecycle;
+    private final Misfits misfits;
+    private final Delistings delistings;
     private final Expiries expiries;
     private final Auctions auctions;
     private final Rules rules;
@@ -14,13 +13,12 @@ final class InstrumentCommands implements DueTask {
     private final InstrumentChange complete = new InstrumentChange();
 
     InstrumentCommands(
-        final EngineListener listener, final InstrumentTable instruments, final Ledger ledger, final OpenOrders orders,
-        final OrderLifecycle lifecycle, final Expiries expiries, final Auctions auctions, final Rules rules) {
+        final EngineListener listener, final InstrumentTable instruments, final Misfits misfits, final Delistings delistings,
+        final Expiries expiries, final Auctions auctions, final Rules rules) {
         this.listener = listener;
         this.instruments = instruments;
-        this.ledger = ledger;
-        this.orders = orders;
-        this.lifecycle = lifecycle;
+        this.misfits = misfits;
+        this.delistings = delistings;
         this.expiries = expiries;
         this.auctions = auctions;
         this.rules = rules;
@@ -112,7 +110,7 @@ final class InstrumentCommands implements DueTask {
             applyAnnounced(instrument);
         }
         if (isLowered) {
-            cancelMisfits(instrument, Misfit.ABOVE_MAX_PRICE, CloseReason.INSTRUMENT_CHANGED);
+            misfits.cancel(instrument, Misfits.Kind.ABOVE_MAX_PRICE, CloseReason.INSTRUMENT_CHANGED);
         }
         instruments.updateDeadline();
         return null;
@@ -187,8 +185,10 @@ final class InstrumentCommands implements DueTask {
         }
         if (state == InstrumentState.CLOSED) {
             expiries.endSession(instrument);
+        } else if (state == InstrumentState.DELISTED && rules.since(RuleLevel.V0_11)) {
+            delistings.onDelisted(instrument);
         } else if (state == InstrumentState.DELISTED) {
-            cancelMisfits(instrument, Misfit.ANY, CloseReason.DELISTED);
+            misfits.cancel(instrument, Misfits.Kind.ANY, CloseReason.DELISTED);
         }
     }
 
@@ -222,7 +222,7 @@ final class InstrumentCommands implements DueTask {
         applyFees(instrument, (int) change.get(InstrumentRule.MAKER_FEE_PPM), (int) change.get(InstrumentRule.TAKER_FEE_PPM));
         listener.onInstrumentChanged(change, true);
         if (affectsOrders) {
-            cancelMisfits(instrument, isNewQuantityStep ? Misfit.OFF_RULES_OR_STEP : Misfit.OFF_RULES,
+            misfits.cancel(instrument, isNewQuantityStep ? Misfits.Kind.OFF_RULES_OR_STEP : Misfits.Kind.OFF_RULES,
                 CloseReason.INSTRUMENT_CHANGED);
         }
     }
@@ -240,40 +240,5 @@ final class InstrumentCommands implements DueTask {
                 listener.onFeeRatesChanged(instrument.instrumentId, tier, makerFeePpm, takerFeePpm);
             }
         }
-    }
-
-    /** Cancels the orders that the instrument allows no longer, by account and id. Visits all open orders of the exchange. */
-    private void cancelMisfits(final Instrument instrument, final Misfit misfit, final CloseReason reason) {
-        for (int index = 1; index <= ledger.accountCount(); index++) {
-            final OrderIdList ids = ledger.accountAt(index).orderIds;
-            for (int i = 0; i < ids.size(); i++) {
-                final Order order = orders.get(ids.get(i));
-                if (order != null && order.instrument == instrument && isMisfit(order, misfit)) {
-                    lifecycle.cancel(order, reason);
-                }
-            }
-        }
-    }
-
-    private static boolean isMisfit(final Order order, final Misfit misfit) {
-        final Instrument instrument = order.instrument;
-        return switch (misfit) {
-            case ANY -> true;
-            case OFF_RULES -> order.quantityLots > instrument.maxQuantityLots ||
-                RequestChecks.isOffStep(order.priceTicks, instrument.priceStepTicks);
-            case OFF_RULES_OR_STEP ->
-                isMisfit(order, Misfit.OFF_RULES) || !OrderFlags.onlyReduces(order.flags()) &&
-                RequestChecks.isOffStep(order.remainingLots, instrument.quantityStepLots);
-            // What an order has executed must fit, too: it could grow beyond 63 bits under a higher maximum quantity.
-            case ABOVE_MAX_PRICE -> order.priceTicks > instrument.maxPriceTicks ||
-                (order.location == OrderLocation.PARKED || order.isPending()) &&
-                    order.details.stopPriceTicks > instrument.maxPriceTicks ||
-                order.executedQuote > order.executedLots * instrument.maxPriceTicks * instrument.quoteUnitsPerTickLot;
-        };
-    }
-
-    /** Which orders a change cancels. */
-    private enum Misfit {
-        ANY, OFF_RULES, OFF_RULES_OR_STEP, ABOVE_MAX_PRICE
     }
 }

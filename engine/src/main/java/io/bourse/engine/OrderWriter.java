@@ -1,47 +1,23 @@
 package io.bourse.engine;
 
-import io.bourse.engine.book.OrderBook;
-import io.bourse.engine.book.Side;
-
 /** Writes open orders for {@link OrderRecords}, which reads them. */
 final class OrderWriter {
-    private final OpenOrders open;
+    private final OrderSearch search;
     private final StateVisitor visitor;
     private final boolean hasLabels;
 
     OrderWriter(final OpenOrders open, final StateVisitor visitor, final boolean hasLabels) {
-        this.open = open;
+        search = new OrderSearch(open, order -> {
+            order(order);
+            return false;
+        });
         this.visitor = visitor;
         this.hasLabels = hasLabels;
     }
 
     /** The open orders of an instrument, see {@link RecordKind#ORDER}. */
     void accept(final Instrument instrument) {
-        final StopBook stops = instrument.stops;
-        orders(instrument.book, Side.BUY);
-        orders(instrument.book, Side.SELL);
-        orders(stops.parked, StopBook.side(true));
-        orders(stops.parked, StopBook.side(false));
-        orders(stops.parkedOnMark, StopBook.side(true));
-        orders(stops.parkedOnMark, StopBook.side(false));
-        orders(stops.risingTrailing.first());
-        orders(stops.fallingTrailing.first());
-        orders(stops.waiting.first());
-        orders(stops.pending.first());
-    }
-
-    private void orders(final OrderBook book, final Side side) {
-        for (int level = book.best(side); level != OrderBook.NONE; level = book.next(level)) {
-            for (int slot = book.firstOrder(level); slot != OrderBook.NONE; slot = book.nextOrder(slot)) {
-                order(open.order(slot));
-            }
-        }
-    }
-
-    private void orders(final Order first) {
-        for (Order order = first; order != null; order = order.details.link.next()) {
-            order(order);
-        }
+        search.search(instrument);
     }
 
     void order(final Order order) {

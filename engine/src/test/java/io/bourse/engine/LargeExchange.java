@@ -9,6 +9,9 @@ final class LargeExchange implements EngineListener {
     final Engine engine;
     final CommandHeader header = new CommandHeader();
     final OrderRequest request = new OrderRequest();
+    /** The most orders that one command has cancelled, expired or triggered. */
+    int workMax;
+    private int work;
 
     LargeExchange(final RuleLevel level) {
         engine = new Engine(EngineLimits.defaults(), this, level);
@@ -46,8 +49,33 @@ final class LargeExchange implements EngineListener {
         return header;
     }
 
+    /** Lets time pass, and timers finish the work that is due. */
+    void pass(final long durationNs) {
+        header.timestampNs += durationNs;
+        while (engine.nextDeadlineNs() <= header.timestampNs) {
+            engine.onTimer(header);
+        }
+    }
+
+    @Override
+    public void onOrderCancelled(final Order order, final CloseReason reason) {
+        work++;
+    }
+
+    @Override
+    public void onOrderExpired(final Order order, final CloseReason reason) {
+        work++;
+    }
+
+    @Override
+    public void onOrderTriggered(final Order order, final long priceTicks) {
+        work++;
+    }
+
     @Override
     public void onCommandResult(final CommandHeader of, final CommandResult result) {
+        workMax = Math.max(workMax, work);
+        work = 0;
         if (result.rejectReason != null) {
             throw new AssertionError("rejected with " + result.rejectReason);
         }

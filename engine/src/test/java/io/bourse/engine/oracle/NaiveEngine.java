@@ -148,6 +148,7 @@ final class NaiveEngine {
     /** Processes expiries, dead-man timers and disconnected clients, up to the per-command limit. */
     private void doDueWork() {
         int budget = state.limits.expiriesPerCommand();
+        int cancelled = 0;
         for (; budget > 0; budget--) {
             final NaiveOrder order = state.nextDue();
             if (order != null) {
@@ -160,10 +161,17 @@ final class NaiveEngine {
             }
             account.deadlineNs = 0;
             state.log.add(EventKind.DEAD_MAN_TIMER, account.id, 0);
-            lifecycle.cancelAll(it -> it.accountId == account.id, CloseReason.DEAD_MAN_TIMER);
+            cancelled += lifecycle.cancelAll(it -> it.accountId == account.id, CloseReason.DEAD_MAN_TIMER);
+            if (state.rules >= 11 && cancelled >= state.limits.openOrdersPerAccount()) {
+                budget = 0;
+                break;
+            }
         }
-        sessions.giveUp(budget);
+        budget = sessions.giveUp(budget);
         markets.doDueWork();
+        for (final NaiveInstrument instrument : state.instruments) {
+            budget = instrument.state == NaiveInstrument.DELISTED ? markets.cancelDelisted(instrument, budget) : budget;
+        }
         if (state.hasRulesOf9()) {
             reclaim(state.nowNs - 7 * 86_400_000_000_000L);
         }
@@ -199,7 +207,7 @@ final class NaiveEngine {
             if (order.timeInForce == NaiveOrder.GTD) {
                 deadline = Math.min(deadline, order.expires);
             }
-            if (order.sessionEnded) {
+            if (order.sessionEnded || state.instrument(order.instrumentId).state == NaiveInstrument.DELISTED) {
                 deadline = Math.min(deadline, state.nowNs);
             }
         }

@@ -3,6 +3,8 @@ package io.bourse.engine.oracle;
 import io.bourse.engine.CloseReason;
 import io.bourse.engine.RejectReason;
 
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
@@ -61,6 +63,29 @@ final class NaiveMarkets {
         }
     }
 
+    /** Returns what is left of the budget. */
+    int cancelDelisted(final NaiveInstrument instrument, final int budget) {
+        int left = budget;
+        for (final NaiveOrder order : state.open.stream().filter(it -> it.instrumentId == instrument.id)
+            .sorted(Comparator.comparing(it -> rank(it, instrument), Arrays::compare)).toList()) {
+            if (left > 0 && state.open.contains(order)) {
+                lifecycle.cancel(order, CloseReason.DELISTED);
+                left--;
+            }
+        }
+        return left;
+    }
+
+    private static long[] rank(final NaiveOrder it, final NaiveInstrument instrument) {
+        return switch (it.location) {
+            case RESTING -> it.isBuy() ? new long[] {0, -it.price, it.turn} : new long[] {1, it.price, it.turn};
+            case PARKED -> it.trailing != 0 ? new long[] {it.isBuy() ? 4 : 5, it.turn} :
+                it.triggersUpwards() ? new long[] {2, it.stop, it.turn} : new long[] {3, -it.stop, it.turn};
+            case WAITING, ENTERING -> new long[] {6, instrument.waiting.indexOf(it)};
+            default -> new long[] {7, it.id};
+        };
+    }
+
     long nextDeadlineNs() {
         long deadline = Long.MAX_VALUE;
         for (final NaiveInstrument it : state.instruments) {
@@ -91,7 +116,11 @@ final class NaiveMarkets {
         }
         if (next == NaiveInstrument.DELISTED) {
             instrument.change = null;
-            cancel(instrument, order -> true, CloseReason.DELISTED);
+            if (state.rules >= 11) {
+                cancelDelisted(instrument, state.limits.expiriesPerCommand());
+            } else {
+                cancel(instrument, order -> true, CloseReason.DELISTED);
+            }
         }
         return null;
     }

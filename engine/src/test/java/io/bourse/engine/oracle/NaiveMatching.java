@@ -205,6 +205,7 @@ final class NaiveMatching {
         if (state.hasRulesOf9() || validator.hasStopRoom(order, null)) {
             instrument.waiting.remove(order);
             order.location = NaiveOrder.Location.PARKED;
+            order.turn = ++state.lastTurn;
         } else {
             lifecycle.expire(order, CloseReason.CAPACITY);
         }

@@ -145,6 +145,7 @@ final class NaiveOrderCommands {
         ledger.lock(order, reservation);
         if (order.isStop()) {
             order.location = NaiveOrder.Location.PARKED;
+            order.turn = ++state.lastTurn;
             state.open.add(order);
             result.show(order, OrderStatus.NEW);
         } else {

@@ -130,22 +130,25 @@ final class NaiveSessions {
         return gateways.stream().mapToLong(it -> it.giveUpNs).filter(ns -> ns != 0).min().orElse(Long.MAX_VALUE);
     }
 
-    void giveUp(final int budget) {
+    /** Returns what is left of the budget. */
+    int giveUp(final int budget) {
         int left = budget;
         for (final Gateway gateway : gateways.stream().sorted((one, other) -> Integer.compare(one.id, other.id)).toList()) {
             if (gateway.giveUpNs == 0 || gateway.giveUpNs > state.nowNs) {
                 continue;
             }
             for (final NaiveSession session : lost(gateway)) {
-                if (left-- == 0) {
-                    return;
+                if (left <= 0) {
+                    return 0;
                 }
+                left -= state.rules >= 11 ? Math.max(1, state.openCount(session.accountId)) : 1;
                 session.gateway = 0;
                 lifecycle.cancelAll(order -> order.accountId == session.accountId && order.session == session.id &&
                     order.onDisconnect, CloseReason.DISCONNECT);
             }
             gateway.giveUpNs = 0;
         }
+        return Math.max(0, left);
     }
 
     private List<NaiveSession> lost(final Gateway gateway) {
