@@ -15,6 +15,7 @@ import io.bourse.engine.OrderRequest;
 import io.bourse.engine.OrderType;
 import io.bourse.engine.RecordKind;
 import io.bourse.engine.RejectReason;
+import io.bourse.engine.RuleLevel;
 import io.bourse.engine.StateSource;
 import io.bourse.engine.StateVisitor;
 import io.bourse.engine.TimeInForce;
@@ -44,8 +45,8 @@ final class Desk implements EngineListener, PerpetualListener {
     final List<Entry> entries = new ArrayList<>();
     final List<CloseReason> closed = new ArrayList<>();
     final CommandHeader header = new CommandHeader();
-    Engine engine = new Engine(EngineLimits.defaults(), this);
-    Perpetuals perpetuals = new Perpetuals(engine, this);
+    Engine engine;
+    Perpetuals perpetuals;
     /** Whether timers finish the due work after each command. */
     boolean drains = true;
     long subjectId;
@@ -59,6 +60,12 @@ final class Desk implements EngineListener, PerpetualListener {
     }
 
     Desk() {
+        this(RuleLevel.newest());
+    }
+
+    Desk(final RuleLevel level) {
+        engine = new Engine(EngineLimits.defaults(), this, level);
+        perpetuals = new Perpetuals(engine, this);
         header.gatewayId = 1;
         header.timestampNs = TimeUnit.DAYS.toNanos(20_000) + SECOND;
         engine.gatewayLogon(header, 1);

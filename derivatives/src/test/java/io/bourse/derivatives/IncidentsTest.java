@@ -8,6 +8,7 @@ import io.bourse.engine.OrderFlags;
 import io.bourse.engine.OrderRequest;
 import io.bourse.engine.RecordKind;
 import io.bourse.engine.RejectReason;
+import io.bourse.engine.RuleLevel;
 import io.bourse.engine.StateVisitor;
 import io.bourse.testing.Seeds;
 import org.junit.jupiter.api.BeforeEach;
@@ -32,7 +33,7 @@ class IncidentsTest {
     private static final Terms TERMS = Desk.terms(Map.of(Term.MARK_CLAMP_BASIS_POINTS, 10L, Term.OPEN_INTEREST_MAX_LOTS, 500L,
         Term.FUND_MAX_LOTS, 100L, Term.FUND_SALE_BASIS_POINTS, 29L, Term.RESUME_MS, 2_000L), BRACKETS);
 
-    private final Desk desk = new Desk();
+    private Desk desk = new Desk();
 
     @BeforeEach
     void list() {
@@ -301,10 +302,15 @@ class IncidentsTest {
     /** The hash covers every field of the records. If it changes, the snapshots of this release need a migration. */
     @Test
     void shouldKeepTheFormatOfItsSnapshots() {
+        desk = new Desk(RuleLevel.V0_10);
+        list();
         ok(desk.isolate(1, 1, true));
         desk.trade(1, RICH, 1, 100, 1_000);
         desk.index(972);
         desk.restart();
         assertEquals(8470968316873445332L, desk.engine.stateHash());
+        desk.engine.raiseRuleLevel(RuleLevel.V0_11);
+        desk.restart();
+        assertEquals(1925287458018818241L, desk.engine.stateHash());
     }
 }
