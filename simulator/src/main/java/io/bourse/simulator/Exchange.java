@@ -14,6 +14,7 @@ import io.bourse.gateway.users.Users;
 import io.bourse.media.Core;
 import io.bourse.schema.ExchangeKind;
 import io.bourse.schema.InstrumentState;
+import io.bourse.schema.Limit;
 import io.bourse.schema.SelfTradePrevention;
 import io.bourse.simulator.client.Connection;
 import io.bourse.simulator.client.Customer;
@@ -204,6 +205,15 @@ public final class Exchange {
     CompletableFuture<Void> setState(final Market market, final InstrumentState state) {
         return CompletableFuture.runAsync(() -> {
             while (operator.operator().setInstrumentState(market.id(), state).exceptionally(failure -> null).join() == null) {
+                operatorHost.sleep(TimeUnit.MILLISECONDS.toNanos(100));
+            }
+        }, operatorHost.threads()::start);
+    }
+
+    /** Lets each command do only one step of due work, so that even a small market is delisted by many commands. */
+    CompletableFuture<Void> divideDueWork() {
+        return CompletableFuture.runAsync(() -> {
+            while (operator.operator().setLimit(Limit.EXPIRIES_PER_COMMAND, 1).exceptionally(failure -> null).join() == null) {
                 operatorHost.sleep(TimeUnit.MILLISECONDS.toNanos(100));
             }
         }, operatorHost.threads()::start);

@@ -1,10 +1,12 @@
 package io.bourse.simulator;
 
+import io.bourse.schema.InstrumentState;
 import io.bourse.simulator.client.BinaryClient;
 import io.bourse.simulator.client.Customer;
 import io.bourse.simulator.client.FixClient;
 import io.bourse.simulator.client.FuturesClient;
 import io.bourse.simulator.client.HealthProbe;
+import io.bourse.simulator.client.Market;
 import io.bourse.simulator.client.ModelClient;
 import io.bourse.simulator.client.Surroundings;
 import io.bourse.simulator.client.V1Client;
@@ -43,6 +45,7 @@ final class Simulation {
     private final Calm calm;
     private final Surroundings world;
     private List<ModelClient> clients = List.of();
+    private List<Long> accountIds = List.of();
     private HealthProbe probe;
     private int faultCount;
     private long longestRecoveryNs;
@@ -66,6 +69,9 @@ final class Simulation {
         if (!trace.hasViolations()) {
             EngineCheck.compare(exchange);
         }
+        if (!trace.hasViolations()) {
+            delist();
+        }
         return scheduler.result(seed, faultCount, longestRecoveryNs);
     }
 
@@ -75,6 +81,7 @@ final class Simulation {
             .violation("", "The exchange does not start."))) {
             return;
         }
+        accountIds = setUp.join().stream().map(Customer::accountId).toList();
         final Iterator<Customer> customers = setUp.join().iterator();
         clients = List.of(new BinaryClient("binary-1", customers.next(), world, BookDepth.LEVELS),
             new BinaryClient("binary-2", customers.next(), world, BookDepth.ORDERS),
@@ -109,6 +116,26 @@ final class Simulation {
         final long endNs = scheduler.nowNs();
         recover();
         longestRecoveryNs = Math.max(longestRecoveryNs, scheduler.nowNs() - endNs);
+    }
+
+    /** A delisting is final, so it comes last. Timers must finish it, although the leader changes in the middle. */
+    private void delist() {
+        calm.disturb();
+        final CompletableFuture<Void> delisted = exchange.divideDueWork().thenCompose(any -> CompletableFuture.allOf(
+            exchange.setState(Market.SOL_USDC, InstrumentState.DELISTED),
+            exchange.setState(Market.ETH_USDC, InstrumentState.DELISTED),
+            exchange.setState(Market.PERPETUAL, InstrumentState.DELISTED))).thenRun(() -> {
+                scheduler.trace().count(hasOpenOrders() ? "delisting interrupted" : "delisting at once");
+                scheduler.after(0, () -> exchange.log.leader().ifPresent(leader -> exchange.log.forceElection()));
+            });
+        scheduler.runUntil(() -> delisted.isDone() && !hasOpenOrders(), RECOVERY_NS_MAX,
+            () -> scheduler.trace().violation("", "A delisted market keeps open orders."));
+        recover();
+        EngineCheck.compare(exchange);
+    }
+
+    private boolean hasOpenOrders() {
+        return accountIds.stream().anyMatch(id -> !exchange.truth.account(id).openOrders().isEmpty());
     }
 
     private void recover() {
