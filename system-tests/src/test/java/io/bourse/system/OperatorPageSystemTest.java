@@ -27,6 +27,7 @@ import picocli.CommandLine;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -40,6 +41,7 @@ import static io.bourse.system.OperatorPage.panel;
 import static io.bourse.system.OperatorPage.row;
 import static io.bourse.system.TraderPage.assertAccessible;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Tests the operator's page in a real browser, with an exchange that has no play money. */
@@ -52,6 +54,8 @@ final class OperatorPageSystemTest {
     private static Chromium chromium;
     private static ExchangeProcess exchange;
     private static String url;
+
+    private int proposalCount;
 
     @BeforeAll
     static void start() throws IOException, InterruptedException {
@@ -81,7 +85,8 @@ final class OperatorPageSystemTest {
     /** The browser itself logs the answers that ask for a log-in, a code or a second operator. */
     @AfterEach
     void shouldHaveWrittenNothingToTheConsole() {
-        assertEquals(List.of(), chromium.closePages().stream().filter(line -> !line.matches(".*status of 40[19].*")).toList());
+        assertLinesMatch(Collections.nCopies(proposalCount, ".*status of 409.*"),
+            chromium.closePages().stream().filter(line -> !line.contains("status of 401")).toList());
     }
 
     @Test
@@ -282,9 +287,10 @@ final class OperatorPageSystemTest {
     }
 
     /** Confirms an action that becomes a proposal, and lets a new operator approve it by a part of its request. */
-    private static void confirmWithASecondOperator(final Page page, final String name, final String request) throws IOException {
+    private void confirmWithASecondOperator(final Page page, final String name, final String request) throws IOException {
         page.locator("button:text-is('Confirm')").click();
         assertThat(page.locator("dialog .problem")).containsText("This is now a proposal");
+        proposalCount++;
         page.keyboard().press("Escape");
         final Page second = OperatorPage.as(chromium, url, name, add(name, "operator").path("password").asText());
         open(second, "Proposals");
