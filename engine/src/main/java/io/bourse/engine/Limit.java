@@ -30,7 +30,7 @@ public enum Limit {
     BLOCKED_SESSIONS,
     /** Trailing stops of an instrument. */
     TRAILING_ORDERS,
-    /** Expired orders, fired timers and ended sessions that are processed at the start of a command. */
+    /** Steps of due work, such as expired orders, fired timers and cancels of a delisting, at the start of a command. */
     EXPIRIES_PER_COMMAND,
     /** Stops and pending orders that one command activates. */
     TRIGGERS_PER_COMMAND,
