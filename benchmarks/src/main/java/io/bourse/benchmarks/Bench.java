@@ -1,5 +1,6 @@
 package io.bourse.benchmarks;
 
+import io.bourse.benchmarks.pauses.PausesCommand;
 import io.bourse.client.orderflow.OrderFlowException;
 import io.bourse.tools.load.LoadException;
 import picocli.CommandLine;
@@ -17,7 +18,8 @@ import java.util.Objects;
     description = "Benchmarks the exchange and its order book against other implementations.",
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {ClusterCommand.class, WorkloadCommand.class, GenerateCommand.class, GrowthCommand.class, CapacityCommand.class,
-        HistoryCommand.class, WebSocketCommand.class, WalletCommand.class, PerpetualsCommand.class, HelpCommand.class})
+        HistoryCommand.class, WebSocketCommand.class, WalletCommand.class, PerpetualsCommand.class, PausesCommand.class,
+        HelpCommand.class})
 public final class Bench implements Runnable {
     @Spec
     private CommandLine.Model.CommandSpec spec;
@@ -39,7 +41,7 @@ public final class Bench implements Runnable {
     @Override
     public void run() {
         throw new ParameterException(spec.commandLine(), "a command is missing: cluster, workload, generate, growth, "
-            + "capacity, history, websocket, wallet or perpetuals");
+            + "capacity, history, websocket, wallet, perpetuals or pauses");
     }
 
     private static int report(final Exception failure, final CommandLine command) throws Exception {

@@ -161,7 +161,8 @@ public final class Processes {
         return 1024 * (proportional > 0 ? proportional : kilobytes(Path.of("/proc/" + process.pid() + "/status"), "VmRSS:"));
     }
 
-    private static long kilobytes(final Path file, final String field) {
+    /** A field of a file in /proc; 0 if it is unknown. */
+    public static long kilobytes(final Path file, final String field) {
         try (Stream<String> lines = Files.lines(file)) {
             return lines.filter(line -> line.startsWith(field))
                 .mapToLong(line -> Long.parseLong(line.replaceAll("[^0-9]", "")))

@@ -20,11 +20,11 @@ import java.sql.SQLException;
 import java.util.concurrent.TimeUnit;
 
 /** Addresses of the exchange that runs on a data folder, read from its {@code run.json}. */
-record ExchangeAddress(Path dataFolder, JsonNode json) {
+public record ExchangeAddress(Path dataFolder, JsonNode json) {
     private static final String RUN_FILE = "run.json";
     private static final long REQUEST_DEADLINE_NS = TimeUnit.SECONDS.toNanos(60);
 
-    interface Work<T> {
+    public interface Work<T> {
         T with(ClusterRequests requests) throws IOException, InterruptedException;
     }
 
@@ -52,7 +52,7 @@ record ExchangeAddress(Path dataFolder, JsonNode json) {
     }
 
     /** Connects to the members for the time of some work. No other process may use the id. */
-    <T> T asGateway(final int gatewayId, final Work<T> work) throws IOException, InterruptedException {
+    public <T> T asGateway(final int gatewayId, final Work<T> work) throws IOException, InterruptedException {
         try (AeronConnection aeron = AeronConnection.connect(null, cluster());
             ClusterAgent agent = new ClusterAgent(
                 new ClusterAgentConfiguration(gatewayId, key(gatewayId), cluster(), aeron, REQUEST_DEADLINE_NS))) {
@@ -67,7 +67,7 @@ record ExchangeAddress(Path dataFolder, JsonNode json) {
     }
 
     /** Binary protocol address of the first gateway, such as {@code 127.0.0.1:9080}. */
-    String binaryAddress() {
+    public String binaryAddress() {
         return text("binaryAddress");
     }
 

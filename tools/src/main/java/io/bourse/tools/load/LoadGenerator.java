@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  */
 public final class LoadGenerator {
     /** Receives each answer on the sending thread. */
-    interface Observer {
+    public interface Observer {
         /**
          * Called when a request is answered.
          *
@@ -55,6 +55,7 @@ public final class LoadGenerator {
     private long answered;
     private long accepted;
     private long lastAnswerNs;
+    private volatile boolean isStopped;
 
     /** Creates a generator. The caller must close the client. */
     public LoadGenerator(final LoadClient client, final OrderMix mix) {
@@ -62,7 +63,7 @@ public final class LoadGenerator {
     }
 
     /** Creates a generator with an observer of the answers. */
-    LoadGenerator(final LoadClient client, final OrderMix mix, final Observer observer) {
+    public LoadGenerator(final LoadClient client, final OrderMix mix, final Observer observer) {
         this.client = client;
         this.mix = mix;
         this.observer = observer;
@@ -79,7 +80,7 @@ public final class LoadGenerator {
         begin(WINDOW_COUNT);
         final long total = (long) (perSecond * (durationNs / 1e9));
         final double intervalNs = 1e9 / perSecond;
-        while (answered < total) {
+        while (answered < total && !isStopped) {
             int work = 0;
             final long nowNs = System.nanoTime();
             for (int i = 0; i < BURST && sent < total && sent - answered < IN_FLIGHT_MAX; i++) {
@@ -119,6 +120,11 @@ public final class LoadGenerator {
             nowNs = System.nanoTime();
         }
         return result(0);
+    }
+
+    /** Makes {@link #atRate} return without waiting for further responses. Any thread may call it. */
+    public void stop() {
+        isStopped = true;
     }
 
     /** Keeps the session open between two measurements. To be called at least once a second. */

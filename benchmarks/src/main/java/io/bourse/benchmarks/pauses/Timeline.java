@@ -1,0 +1,46 @@
+package io.bourse.benchmarks.pauses;
+
+import io.bourse.tools.load.LoadGenerator;
+
+import java.util.Arrays;
+import java.util.concurrent.TimeUnit;
+
+/** The requests of each tenth of a second, by the time at which they were due. It allocates nothing while it records. */
+final class Timeline implements LoadGenerator.Observer {
+    static final long DURATION_NS_MAX = TimeUnit.HOURS.toNanos(12);
+    static final int SLOTS_PER_SECOND = 10;
+    private static final long SLOT_NS = TimeUnit.SECONDS.toNanos(1) / SLOTS_PER_SECOND;
+
+    private final long[] slowestNs = new long[(int) (2 * DURATION_NS_MAX / SLOT_NS)];
+    private final int[] failed = new int[slowestNs.length];
+    private final long startNs;
+    private long answeredCount;
+
+    Timeline(final long startNs) {
+        this.startNs = startNs;
+    }
+
+    @Override
+    public synchronized void onAnswer(final long dueNs, final long answeredNs, final boolean isAccepted, final long orderId) {
+        final int slot = slot(dueNs);
+        slowestNs[slot] = Math.max(slowestNs[slot], answeredNs - dueNs);
+        failed[slot] += isAccepted ? 0 : 1;
+        answeredCount++;
+    }
+
+    int slot(final long timeNs) {
+        return (int) ((timeNs - startNs) / SLOT_NS);
+    }
+
+    synchronized long answeredCount() {
+        return answeredCount;
+    }
+
+    synchronized double slowestMs(final int fromSlot, final int toSlot) {
+        return Arrays.stream(slowestNs, fromSlot, toSlot).max().orElse(0) / 1e6;
+    }
+
+    synchronized int failedCount(final int fromSlot, final int toSlot) {
+        return Arrays.stream(failed, fromSlot, toSlot).sum();
+    }
+}
