@@ -5,6 +5,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.bourse.client.CommandTelemetry;
 import io.bourse.deploy.config.HostRole;
 import io.bourse.deploy.process.StartupException;
+import io.bourse.node.pause.Pauses;
 import io.micrometer.core.instrument.Metrics;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
@@ -45,6 +46,9 @@ public final class MetricsEndpoint {
         new DiskSpaceMetrics(disk.toFile()).bindTo(registry);
         aeron = new AeronMetrics(registry, role == HostRole.MEMBER);
         CommandTelemetry.add(new CommandMetrics(registry));
+        if (role == HostRole.MEMBER) {
+            Pauses.listener(new PauseMetrics(registry));
+        }
         // Metrics of the role itself.
         Metrics.addRegistry(registry);
     }

@@ -32,7 +32,7 @@ final class MonitoringPages {
             .forEach(row -> rows.put(row.getFirst(), row));
         return new Page("Metrics", "the meters that the sources register").paragraph("""
             [Monitoring](../operate/monitoring.md) says where each role serves its metrics. A timer has the series `_count` and
-            `_sum`, and those of requests and commands also have `_bucket`.""")
+            `_sum`, and those of requests, commands and pauses also have `_bucket`.""")
             .table(List.copyOf(rows.values()), "Metric", "Type", "Labels", "Meaning").paragraph("""
             Every role also exports Aeron's counters of traffic and lost packets as `bourse_aeron_*`, and the usual `jvm_*`,
             `process_*`, `disk_*` and `logback_*` metrics. With `--metrics-file`, `bourse reconcile` writes
