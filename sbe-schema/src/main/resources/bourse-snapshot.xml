@@ -36,4 +36,7 @@
     <field name="checksum" id="3" type="uint32" sinceVersion="2" description="CRC-32C of all bytes of the messages before it"/>
   </sbe:message>
   <sbe:message name="SnapshotCompactEvents" id="4" description="Follows SnapshotBegin if events are recorded in the compact format"/>
+  <sbe:message name="SnapshotPlaceholder" id="5" description="Stands for the state until that is written in the background. No member starts from it">
+    <field name="sampleHash" id="1" type="int64" description="Hash of all events so far, and of a sample of the live state"/>
+  </sbe:message>
 </sbe:messageSchema>

@@ -17,8 +17,13 @@ import io.bourse.engine.EngineLimits;
 import io.bourse.media.EmbeddedDriver;
 import io.bourse.node.exit.MemberExit;
 import io.bourse.node.exit.NodeException;
+import io.bourse.node.pause.TimedService;
 import io.bourse.node.recording.ArchiveRepair;
+import io.bourse.node.snapshot.BackgroundSnapshots;
+import io.bourse.node.snapshot.SnapshotProgress;
+import io.bourse.node.snapshot.SnapshotRegistry;
 import io.bourse.service.DamagedSnapshotException;
+import io.bourse.service.DeferredSnapshots;
 import io.bourse.service.DivergedException;
 import io.bourse.service.EventSync;
 import io.bourse.service.ExchangeService;
@@ -68,6 +73,8 @@ public final class ClusterNode implements AutoCloseable {
     private ClusteredServiceContainer container;
     private StateReporter reporter;
     private Housekeeping housekeeping;
+    private SnapshotRegistry snapshotRegistry;
+    private BackgroundSnapshots backgroundSnapshots;
     private boolean isRunning;
     private boolean isClosing;
     private Throwable failure;
@@ -146,7 +153,7 @@ public final class ClusterNode implements AutoCloseable {
     /**
      * Requests a cluster snapshot from the member that runs on a data folder, in any process.
      *
-     * @return true if that member is the leader and the snapshot was taken; false if another member must be asked
+     * @return true if that member is the leader and has begun the snapshot; false if another member must be asked
      */
     public static boolean snapshot(final Path dataDir) {
         final ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -212,7 +219,12 @@ public final class ClusterNode implements AutoCloseable {
         }
     }
 
-    /** Snapshots taken since this member started. */
+    /** Which snapshot of this member is complete, and which it is writing. */
+    public SnapshotProgress snapshotProgress() {
+        return snapshotRegistry.progress();
+    }
+
+    /** Snapshots begun since this member started. */
     public long snapshotCount() {
         synchronized (lock) {
             return isRunning ? consensusModule.context().snapshotCounter().get() : 0;
@@ -277,21 +289,26 @@ public final class ClusterNode implements AutoCloseable {
         eventSync = new EventSync(archive.context());
         eventSync.start(contexts.name(), view, this::onServiceFailure);
         consensusClient = Aeron.connect(contexts.client(driver));
-        consensusModule = ConsensusModule.launch(contexts.consensusModule(driver, archive, consensusClient));
+        final DeferredSnapshots deferred = options.members().deferredSnapshots();
+        final ConsensusModule.Context consensus = contexts.consensusModule(driver, archive, consensusClient);
+        snapshotRegistry = new SnapshotRegistry(consensus, deferred);
+        consensusModule = ConsensusModule.launch(consensus.dutyCycleTracker(snapshotRegistry));
         serviceClient = Aeron.connect(contexts.client(driver));
         reporter = contexts.stateReporter(driver, this::isFollowing);
         if (options.endpoints().memberCount() > 1) {
             reporter.start();
         }
         container = ClusteredServiceContainer.launch(contexts.container(driver, serviceClient, consensusModule)
-            .clusteredService(new ExchangeService(
+            .clusteredService(new TimedService(contexts.name(), new ExchangeService(
                 EngineLimits.defaults(), memberId, options.endpoints().memberCount(), options.members().auditInterval(), reporter,
-                options.members().snapshotSchedule(), this::snapshot, view, eventSync, this::onServiceFailure)));
+                options.members().snapshotSchedule(), this::snapshot, deferred, view, eventSync, this::onServiceFailure))));
         synchronized (lock) {
             isRunning = !isClosing;
         }
         housekeeping = Housekeeping.start(options.members().housekeeping(), folder, contexts, driver, view, stuckJoin,
-            this::onLeftBehind, () -> checkElection(view), this::isFollowing);
+            this::onLeftBehind, () -> checkElection(view), this::isFollowing, snapshotRegistry);
+        backgroundSnapshots = contexts.backgroundSnapshots(driver, snapshotRegistry, deferred, this::isFollowing);
+        backgroundSnapshots.start();
     }
 
     private void checkElection(final HousekeepingView view) {
@@ -423,8 +440,8 @@ public final class ClusterNode implements AutoCloseable {
     private void releaseParts() {
         try {
             CloseHelper.closeAll(
-                reporter, housekeeping, container, serviceClient, consensusModule, securityCounters, consensusClient, archive,
-                eventSync, driver, contexts);
+                backgroundSnapshots, reporter, housekeeping, container, serviceClient, consensusModule, securityCounters,
+                consensusClient, archive, eventSync, driver, contexts);
             final boolean isClean;
             synchronized (lock) {
                 isClean = failure == null;

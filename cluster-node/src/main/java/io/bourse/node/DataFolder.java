@@ -4,6 +4,8 @@ import io.bourse.config.FileSync;
 import io.bourse.node.exit.MemberExit;
 import io.bourse.node.exit.NodeException;
 import io.bourse.node.recording.ArchiveRepair;
+import io.bourse.node.recording.KeptSnapshots;
+import io.bourse.node.recording.SnapshotReplay;
 
 import java.io.File;
 import java.io.IOException;
@@ -59,6 +61,8 @@ final class DataFolder implements AutoCloseable {
                 folder.deleteMarkFiles();
             }
             ArchiveRepair.repair(folder.archive().toPath(), wasClean);
+            KeptSnapshots.read(folder.cluster().toPath())
+                .invalidateIncomplete(SnapshotReplay.placeholderIds(folder.archive().toPath()));
             if (wasClean) {
                 Files.createFile(path.resolve(RUNNING));
             }

@@ -5,6 +5,7 @@ import io.aeron.archive.client.AeronArchive;
 import io.bourse.media.EmbeddedDriver;
 import io.bourse.node.recording.ArchivePurge;
 import io.bourse.node.recording.KeptSnapshots;
+import io.bourse.node.snapshot.SnapshotRegistry;
 import io.bourse.service.HousekeepingView;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,6 +34,7 @@ final class Housekeeping implements AutoCloseable {
     private final Runnable onLeftBehind;
     private final Runnable checkElection;
     private final BooleanSupplier isFollowing;
+    private final SnapshotRegistry registry;
     private final Thread thread;
     private long purgedKeptFrom = KeptSnapshots.NONE;
     private long purgedEvents;
@@ -40,7 +42,8 @@ final class Housekeeping implements AutoCloseable {
     private Housekeeping(
         final HousekeepingOptions options, final DataFolder folder, final MemberContexts contexts, final EmbeddedDriver driver,
         final HousekeepingView view, final StalledJoinDetector stuckJoin, final Runnable onLeftBehind,
-        final Runnable checkElection, final BooleanSupplier isFollowing) {
+        final Runnable checkElection, final BooleanSupplier isFollowing, final SnapshotRegistry registry) {
+        this.registry = registry;
         this.options = options;
         this.folder = folder;
         this.contexts = contexts;
@@ -67,9 +70,9 @@ final class Housekeeping implements AutoCloseable {
     static Housekeeping start(
         final HousekeepingOptions options, final DataFolder folder, final MemberContexts contexts, final EmbeddedDriver driver,
         final HousekeepingView view, final StalledJoinDetector stuckJoin, final Runnable onLeftBehind,
-        final Runnable checkElection, final BooleanSupplier isFollowing) {
-        final Housekeeping housekeeping =
-            new Housekeeping(options, folder, contexts, driver, view, stuckJoin, onLeftBehind, checkElection, isFollowing);
+        final Runnable checkElection, final BooleanSupplier isFollowing, final SnapshotRegistry registry) {
+        final Housekeeping housekeeping = new Housekeeping(
+            options, folder, contexts, driver, view, stuckJoin, onLeftBehind, checkElection, isFollowing, registry);
         housekeeping.thread.start();
         return housekeeping;
     }
@@ -111,6 +114,10 @@ final class Housekeeping implements AutoCloseable {
         }
         try {
             final KeptSnapshots snapshots = KeptSnapshots.read(folder.cluster().toPath());
+            if (snapshots.newestPosition() > registry.progress().completePosition()) {
+                // The file lists a placeholder for a moment, or a snapshot whose entries are not on disk yet.
+                return;
+            }
             // While the member replays its log, it sees confirmations that a restore at the end of that log may undo.
             final long confirmed = isFollowing.getAsBoolean() ? view.confirmedPosition() : HousekeepingView.UNKNOWN;
             final long events = eventsRemovable(confirmed);

@@ -23,7 +23,10 @@ import io.bourse.media.Inputs;
 import io.bourse.media.MediaDriverSettings;
 import io.bourse.media.Waiter;
 import io.bourse.node.SecurityCounters.Refusal;
+import io.bourse.node.snapshot.BackgroundSnapshots;
+import io.bourse.node.snapshot.SnapshotRegistry;
 import io.bourse.service.ApplicationVersion;
+import io.bourse.service.DeferredSnapshots;
 import io.bourse.service.ExchangeService;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.NoOpLock;
@@ -31,7 +34,9 @@ import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.agrona.concurrent.status.AtomicCounter;
 
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** Settings of the Aeron components of a member, derived from its options. */
 final class MemberContexts implements AutoCloseable {
@@ -56,6 +61,9 @@ final class MemberContexts implements AutoCloseable {
     private static final int CONSENSUS_RESPONSE_STREAM_ID = 121;
     private static final int SERVICE_RESPONSE_STREAM_ID = 122;
     private static final int HOUSEKEEPING_RESPONSE_STREAM_ID = 123;
+    private static final int SNAPSHOT_RESPONSE_STREAM_ID = 124;
+    /** A background snapshot leaves room for one more segment of the log, and for one of the events. */
+    private static final int RESERVED_SEGMENTS = 2;
     private static final long QUESTION_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
     /** Driver timeout of every client of a member's or a backup's own media driver, in ms. */
     static final long DRIVER_TIMEOUT_MS =
@@ -226,6 +234,18 @@ final class MemberContexts implements AutoCloseable {
     StateReporter stateReporter(final EmbeddedDriver driver, final BooleanSupplier isFollowing) {
         return new StateReporter(
             name, ExchangeService.HASH_VERSION, isFollowing, () -> Aeron.connect(client(driver)), this::clusterClient);
+    }
+
+    /** Its client has a conductor thread, because the thread that uses it blocks while it waits for the writer. */
+    BackgroundSnapshots backgroundSnapshots(
+        final EmbeddedDriver driver, final SnapshotRegistry registry, final DeferredSnapshots deferred,
+        final BooleanSupplier isFollowing) {
+        final Supplier<AeronArchive> newClient = () -> AeronArchive.connect(archiveClient(SNAPSHOT_RESPONSE_STREAM_ID)
+            .aeron(Aeron.connect(client(driver).useConductorAgentInvoker(false).clientLock(new ReentrantLock())))
+            .ownsAeronClient(true)
+            .idleStrategy(driver.idleStrategy()));
+        return new BackgroundSnapshots(name, folder.path(), (long) RESERVED_SEGMENTS * members.housekeeping().segmentLength(),
+            registry, deferred, newClient, isFollowing);
     }
 
     /** Name of the member. */

@@ -2,6 +2,7 @@ package io.bourse.node;
 
 import io.bourse.config.Durability;
 import io.bourse.config.ProfileOption;
+import io.bourse.service.DeferredSnapshots;
 import io.bourse.service.SnapshotSchedule;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -55,6 +56,12 @@ public final class MemberOptions {
             + "(default: ${DEFAULT-VALUE}).")
     private long snapshotLogMegabytes;
 
+    @Option(
+        names = "--background-snapshots-from", defaultValue = "20000", paramLabel = "RECORDS",
+        description = "Size of the state from which a second process writes the snapshots while trading continues, 0 to "
+            + "1000000000. An account, a balance and an order are one record each (default: ${DEFAULT-VALUE}).")
+    private long backgroundRecordCount;
+
     @Mixin
     private HousekeepingOptions housekeeping = new HousekeepingOptions();
 
@@ -97,6 +104,11 @@ public final class MemberOptions {
         return new SnapshotSchedule(TimeUnit.SECONDS.toNanos(snapshotIntervalSeconds), snapshotLogMegabytes * MEGABYTE);
     }
 
+    /** Each service needs its own instance. */
+    DeferredSnapshots deferredSnapshots() {
+        return new DeferredSnapshots(backgroundRecordCount);
+    }
+
     /** Options for retention and disk space. */
     HousekeepingOptions housekeeping() {
         return housekeeping;
@@ -120,6 +132,7 @@ public final class MemberOptions {
         }
         requireRange("--audit-interval", auditInterval, 10, 1_000_000_000, " events");
         requireRange("--snapshot-log-length", snapshotLogMegabytes, 0, SNAPSHOT_LOG_MEGABYTES_MAX, " megabytes");
+        requireRange("--background-snapshots-from", backgroundRecordCount, 0, 1_000_000_000, " records");
         housekeeping.validate();
     }
 }

@@ -39,6 +39,7 @@ public final class ExchangeService implements ClusteredService, StateAuditListen
     private final StateAuditListener auditListener;
     private final SnapshotSchedule snapshotSchedule;
     private final Runnable snapshotRequest;
+    private final DeferredSnapshots deferredSnapshots;
     private final HousekeepingView view;
     private final EventSync eventSync;
     private final ErrorHandler errorHandler;
@@ -50,6 +51,7 @@ public final class ExchangeService implements ClusteredService, StateAuditListen
     private EventFrames events;
     private IngressAdapter ingress;
     private StateAudit audit;
+    private StateSamples samples;
     private long nextRecordingCheckNs = Long.MIN_VALUE;
     private long nextSnapshotRequestNs = Long.MIN_VALUE;
 
@@ -61,6 +63,7 @@ public final class ExchangeService implements ClusteredService, StateAuditListen
      * @param auditListener    receives these hashes
      * @param snapshotSchedule when snapshots are due, the same on every member
      * @param snapshotRequest  requests a snapshot from the consensus module; called on the leader only
+     * @param deferred         says which snapshots are written in the background
      * @param view             receives the positions up to which events exist and are confirmed
      * @param eventSync        syncs the recorded events
      * @param errorHandler     receives the reason why the member terminates
@@ -68,7 +71,8 @@ public final class ExchangeService implements ClusteredService, StateAuditListen
     public ExchangeService(
         final EngineLimits limits, final int memberId, final int memberCount, final long auditInterval,
         final StateAuditListener auditListener, final SnapshotSchedule snapshotSchedule, final Runnable snapshotRequest,
-        final HousekeepingView view, final EventSync eventSync, final ErrorHandler errorHandler) {
+        final DeferredSnapshots deferred, final HousekeepingView view, final EventSync eventSync,
+        final ErrorHandler errorHandler) {
         this.limits = limits;
         this.memberId = memberId;
         this.memberCount = memberCount;
@@ -76,6 +80,7 @@ public final class ExchangeService implements ClusteredService, StateAuditListen
         this.auditListener = auditListener;
         this.snapshotSchedule = snapshotSchedule;
         this.snapshotRequest = snapshotRequest;
+        this.deferredSnapshots = deferred;
         this.view = view;
         this.eventSync = eventSync;
         this.errorHandler = errorHandler;
@@ -113,6 +118,7 @@ public final class ExchangeService implements ClusteredService, StateAuditListen
         events.engine(engine);
         ingress = new IngressAdapter(engine, events, new ReplyPublisher(engine, events, stream, egress), egress, counters, view);
         audit = new StateAudit(memberId, memberCount, auditInterval, engine, events, this);
+        samples = new StateSamples(engine, ingress.accounts(), audit);
         if (loader == null) {
             stream.start(recording, 0);
         } else {
@@ -150,6 +156,7 @@ public final class ExchangeService implements ClusteredService, StateAuditListen
             if (!audit.onMessage(session, buffer, offset, length)) {
                 ingress.onMessage(session, timestamp, cluster.logPosition(), buffer, offset, length);
                 audit.onApplied(cluster.logPosition());
+                samples.onApplied(cluster.logPosition());
                 snapshotSchedule.onLogEntry(cluster.logPosition(), timestamp);
             }
             timer.update(cluster, engine.nextDeadlineNs());
@@ -165,6 +172,7 @@ public final class ExchangeService implements ClusteredService, StateAuditListen
             timer.onTimerEvent(correlationId);
             ingress.onTimer(correlationId, timestamp, cluster.logPosition());
             audit.onApplied(cluster.logPosition());
+            samples.onApplied(cluster.logPosition());
             timer.update(cluster, engine.nextDeadlineNs());
             snapshotSchedule.onLogEntry(cluster.logPosition(), timestamp);
         } catch (final Throwable failure) {
@@ -183,13 +191,22 @@ public final class ExchangeService implements ClusteredService, StateAuditListen
         }
     }
 
-    /** Writes the state after the log so far. The recording of events is synced first, so that it is never behind. */
+    /** Writes the state or its placeholder. The recording of events is synced first, so that it is never behind. */
     public void takeSnapshot(final SnapshotSink sink) {
         stream.awaitRecorded();
-        final long stateHash = new SnapshotPublisher(sink).publish(engine, ingress.accounts(), events, stream);
-        snapshotSchedule.onSnapshot(cluster.logPosition(), cluster.time());
+        final long logPosition = cluster.logPosition();
+        final long sampleHash = samples.hash();
+        audit.onSamples(logPosition, sampleHash);
+        final boolean isDeferred = deferredSnapshots.defer(logPosition, engine.recordCount() + ingress.accounts().rowCount());
+        if (isDeferred) {
+            SnapshotPlaceholder.write(sink, sampleHash);
+            audit.onSnapshotBegun(logPosition);
+        } else {
+            final long stateHash = new SnapshotPublisher(sink).publish(engine, ingress.accounts(), events, stream);
+            audit.onSnapshot(logPosition, stateHash);
+        }
+        snapshotSchedule.onSnapshot(logPosition, cluster.time());
         counters.snapshots.increment();
-        audit.onSnapshot(cluster.logPosition(), stateHash);
     }
 
     @Override
@@ -230,6 +247,10 @@ public final class ExchangeService implements ClusteredService, StateAuditListen
                 view.eventPosition(stream.position());
                 view.lowStorageMembers(engine.lowStorageMembers());
                 counters.measure(ingress.accounts());
+                final DeferredSnapshots.Written written = deferredSnapshots.takeWritten();
+                if (written != null) {
+                    audit.onSnapshotWritten(written.logPosition(), written.stateHash());
+                }
             } catch (final Throwable failure) {
                 throw failStop(failure);
             }
@@ -249,7 +270,10 @@ public final class ExchangeService implements ClusteredService, StateAuditListen
 
     @Override
     public void onStateHash(final int kind, final long logPosition, final long hash) {
-        counters.stateHash(logPosition, hash);
+        // A member that has just started lacks a hash of samples, so operators could not compare them.
+        if (kind != StateAudit.SAMPLES) {
+            counters.stateHash(logPosition, hash);
+        }
         auditListener.onStateHash(kind, logPosition, hash);
     }
 

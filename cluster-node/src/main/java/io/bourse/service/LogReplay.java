@@ -25,7 +25,7 @@ import java.util.function.Consumer;
 
 /**
  * Replays a log through the engine without a cluster, as {@link ExchangeService} does within one. It is used to check whether
- * recordings match what the log produces.
+ * recordings match what the log produces, and to write the snapshots of a large state.
  */
 public final class LogReplay implements StateAuditListener {
     /** Receives the output of the replay. */
@@ -42,6 +42,11 @@ public final class LogReplay implements StateAuditListener {
 
         /** Called before each message of a batch. False leaves the rest of the batch out; the replay must end then. */
         default boolean goesOn() {
+            return true;
+        }
+
+        /** False saves the traversal of the state at each snapshot in the log, and {@link #onSnapshot} is not called. */
+        default boolean hashesSnapshots() {
             return true;
         }
 
@@ -87,12 +92,32 @@ public final class LogReplay implements StateAuditListener {
         audit = new StateAudit(NO_MEMBER, memberCount, auditInterval, engine, events, this);
     }
 
+    /** A replay whose only result is its state, for {@link #completeSnapshot}. */
+    public static LogReplay forSnapshot() {
+        // Reports change no state, so it accepts those of as many members as an audit can tell apart.
+        return new LogReplay(Long.SIZE, Long.MAX_VALUE, new StateOnly());
+    }
+
+    /**
+     * Writes a snapshot of the replayed state.
+     *
+     * @param placeholder the messages that a member has recorded at the same log position
+     * @throws IllegalStateException if that member had other events or another state
+     */
+    public void completeSnapshot(final List<DirectBuffer> placeholder, final SnapshotSink sink) {
+        if (SnapshotPlaceholder.sampleHash(placeholder.getLast()) != new StateSamples(engine, ingress.accounts(), audit).hash()) {
+            throw new IllegalStateException("the log does not lead to the member's live state; run bourse cluster audit");
+        }
+        placeholder.subList(0, placeholder.size() - 1).forEach(message -> sink.write(message, message.capacity()));
+        new SnapshotPublisher(sink).publish(engine, ingress.accounts(), events, stream);
+    }
+
     /**
      * Starts from a snapshot of the service instead of the empty state. Takes all messages of its recording.
      *
      * @throws DamagedSnapshotException if the snapshot is invalid
      */
-    public void load(final List<DirectBuffer> messages) {
+    public void load(final Iterable<DirectBuffer> messages) {
         final SnapshotLoader loader = new SnapshotLoader(ownMessages(messages));
         try {
             loader.load(engine, ingress.accounts());
@@ -126,7 +151,7 @@ public final class LogReplay implements StateAuditListener {
     }
 
     /** Sequence of the newest event before a snapshot. */
-    public static long eventSequence(final List<DirectBuffer> messages) {
+    public static long eventSequence(final Iterable<DirectBuffer> messages) {
         final var messageHeader = new io.bourse.schema.snapshot.MessageHeaderDecoder();
         for (final DirectBuffer message : messages) {
             messageHeader.wrap(message, 0);
@@ -217,7 +242,7 @@ public final class LogReplay implements StateAuditListener {
             }
             case ClusterActionRequestDecoder.TEMPLATE_ID -> {
                 action.wrap(buffer, body, blockLength, version);
-                if (action.action() == ClusterAction.SNAPSHOT) {
+                if (action.action() == ClusterAction.SNAPSHOT && listener.hashesSnapshots()) {
                     final long stateHash = engine.stateHash() + ingress.accounts().stateHash();
                     audit.onSnapshot(action.logPosition(), stateHash);
                     listener.onSnapshot(action.logPosition(), stateHash);
@@ -275,9 +300,9 @@ public final class LogReplay implements StateAuditListener {
     }
 
     /** Returns the service's messages. Those of the container come before: a begin marker, the sessions and an end marker. */
-    private Iterator<DirectBuffer> ownMessages(final List<DirectBuffer> messages) {
+    private Iterator<DirectBuffer> ownMessages(final Iterable<DirectBuffer> messages) {
         final ClientSessionDecoder client = new ClientSessionDecoder();
-        int own = 0;
+        final Iterator<DirectBuffer> own = messages.iterator();
         for (final DirectBuffer message : messages) {
             header.wrap(message, 0);
             if (header.schemaId() != MessageHeaderDecoder.SCHEMA_ID) {
@@ -290,9 +315,31 @@ public final class LogReplay implements StateAuditListener {
                 client.getEncodedPrincipal(principal, 0, principal.length);
                 sessions.put(client.clusterSessionId(), new RecordedSession(client.clusterSessionId(), principal));
             }
-            own++;
+            own.next();
         }
-        return messages.subList(own, messages.size()).iterator();
+        return own;
+    }
+
+    private static final class StateOnly implements Listener {
+        @Override
+        public void onEvents(final DirectBuffer buffer, final int length, final long begin, final long end) {
+            // The hash of the placeholder covers them.
+        }
+
+        @Override
+        public boolean hashesSnapshots() {
+            return false;
+        }
+
+        @Override
+        public void onSnapshot(final long logPosition, final long stateHash) {
+            throw new IllegalStateException("no snapshot is hashed");
+        }
+
+        @Override
+        public void onDifference(final String what) {
+            // The members compare their reports themselves.
+        }
     }
 
     /** Computes positions as in the recorded stream and passes packets to the listener. */

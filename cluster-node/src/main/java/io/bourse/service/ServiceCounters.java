@@ -87,6 +87,10 @@ public final class ServiceCounters {
 
     /** Sets hash and position. Readers read the position before and after the hash; if it is the same, both belong together. */
     void stateHash(final long logPosition, final long hash) {
+        if (logPosition < stateHashPosition.getPlain()) {
+            // The hash of a background snapshot can arrive after newer ones.
+            return;
+        }
         stateHashPosition.set(NO_POSITION);
         stateHash.set(hash);
         stateHashPosition.set(logPosition);

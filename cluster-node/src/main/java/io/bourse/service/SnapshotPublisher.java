@@ -19,7 +19,7 @@ import java.util.zip.CRC32C;
 /**
  * Writes the state as a snapshot: begin, records, end. Most fields are small numbers. Records therefore consist of
  * variable-length integers, packed into full messages: a quarter of the bytes, and a fraction of the messages, of a fixed
- * layout. This limits how long a member pauses to take a snapshot.
+ * layout.
  */
 final class SnapshotPublisher implements StateVisitor {
     /** Format of the messages that this version writes. */

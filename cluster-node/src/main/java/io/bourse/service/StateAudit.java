@@ -23,6 +23,8 @@ final class StateAudit {
     static final int EVENTS = 0;
     /** Kind of a report: hash of all events so far and of the whole state. */
     static final int SNAPSHOT = 1;
+    /** Kind of a report: hash of {@link StateSamples}. */
+    static final int SAMPLES = 2;
     /**
      * Version of the hashes. It must be incremented when a new version of this program computes another hash for the same
      * state, or publishes other events for the same effect, at the same level of rules.
@@ -30,20 +32,23 @@ final class StateAudit {
      */
     static final int HASH_VERSION = 6;
 
-    /** Number of hashes kept for later reports; a loaded member may report late. */
+    /** Number of hashes of each kind that are kept for later reports; a loaded member may report late. */
     static final int POINTS_MAX = 512;
     /** With few events, a hash is due when engine time reaches the next multiple of this, in ns. */
     private static final long AGE_MAX_NS = 60_000_000_000L;
+    private static final String[] KIND_NAMES = {"events", "state", "samples of the state"};
     private static final int TEMPLATE_ID_OFFSET = 2;
     private static final int LENGTH = MessageHeaderDecoder.ENCODED_LENGTH + StateReportDecoder.BLOCK_LENGTH;
     private static final long PRIME = 0x9E3779B97F4A7C15L;
 
     private final MessageHeaderDecoder messageHeader = new MessageHeaderDecoder();
     private final StateReportDecoder report = new StateReportDecoder();
-    private final long[] positions = new long[POINTS_MAX];
-    private final long[] hashes = new long[POINTS_MAX];
-    private final int[] kinds = new int[POINTS_MAX];
-    private final long[] reportedBy = new long[POINTS_MAX];
+    private final long[] positions = new long[KIND_NAMES.length * POINTS_MAX];
+    private final long[] hashes = new long[positions.length];
+    /** True for a snapshot that is still being written, whose hash covers only the events so far. */
+    private final boolean[] isPending = new boolean[positions.length];
+    private final long[] pointCounts = new long[KIND_NAMES.length];
+    private final long[] reportedBy = new long[positions.length];
     private final long[] reportedHashes;
     private final int memberId;
     private final int memberCount;
@@ -51,7 +56,6 @@ final class StateAudit {
     private final Engine engine;
     private final EventFrames events;
     private final StateAuditListener listener;
-    private long pointCount;
     private long comparedCount;
     private long nextEventSequence;
     private long nextTimeNs;
@@ -68,7 +72,7 @@ final class StateAudit {
         this.engine = engine;
         this.events = events;
         this.listener = listener;
-        this.reportedHashes = new long[POINTS_MAX * memberCount];
+        this.reportedHashes = new long[positions.length * memberCount];
     }
 
     /** Called when the state is complete, either empty or loaded from a snapshot. */
@@ -91,7 +95,34 @@ final class StateAudit {
 
     /** Called after the whole state has been hashed. */
     void onSnapshot(final long logPosition, final long stateHash) {
-        add(SNAPSHOT, logPosition, mix(eventHash() + mix(stateHash)));
+        onSnapshotBegun(logPosition);
+        onSnapshotWritten(logPosition, stateHash);
+    }
+
+    /** Keeps the reports of the members that complete this snapshot first. */
+    void onSnapshotBegun(final long logPosition) {
+        final int index = store(SNAPSHOT, logPosition, eventHash());
+        isPending[index] = true;
+    }
+
+    /** Throws {@link DivergedException} if a majority of the members has reported another hash already. */
+    void onSnapshotWritten(final long logPosition, final long stateHash) {
+        final int index = indexOf(SNAPSHOT, logPosition);
+        if (index < 0) {
+            return;
+        }
+        hashes[index] = mix(hashes[index] + mix(stateHash));
+        isPending[index] = false;
+        listener.onStateHash(SNAPSHOT, logPosition, hashes[index]);
+        for (int member = 0; member < memberCount; member++) {
+            if ((reportedBy[index] & 1L << member) != 0) {
+                compare(index, member);
+            }
+        }
+    }
+
+    void onSamples(final long logPosition, final long hash) {
+        add(SAMPLES, logPosition, hash);
     }
 
     /**
@@ -124,16 +155,32 @@ final class StateAudit {
     }
 
     private void onReport(final int sender, final int kind, final long logPosition, final long hash) {
-        for (int i = 0; i < POINTS_MAX; i++) {
-            if (positions[i] == logPosition && kinds[i] == kind && i < pointCount) {
-                reportedHashes[i * memberCount + sender] = hash;
-                reportedBy[i] |= 1L << sender;
-                comparedCount++;
-                if (hash != hashes[i]) {
-                    onDifference(i, sender, hash);
-                }
-                return;
+        final int index = kind < KIND_NAMES.length ? indexOf(kind, logPosition) : -1;
+        if (index < 0) {
+            return;
+        }
+        reportedHashes[index * memberCount + sender] = hash;
+        reportedBy[index] |= 1L << sender;
+        if (!isPending[index]) {
+            compare(index, sender);
+        }
+    }
+
+    /** Returns -1 if this member has no such hash. */
+    private int indexOf(final int kind, final long logPosition) {
+        for (int i = 0; i < Math.min(pointCounts[kind], POINTS_MAX); i++) {
+            if (positions[kind * POINTS_MAX + i] == logPosition) {
+                return kind * POINTS_MAX + i;
             }
+        }
+        return -1;
+    }
+
+    private void compare(final int index, final int sender) {
+        final long hash = reportedHashes[index * memberCount + sender];
+        comparedCount++;
+        if (hash != hashes[index]) {
+            onDifference(index, sender, hash);
         }
     }
 
@@ -145,7 +192,7 @@ final class StateAudit {
                 agreeing.append(agreeingCount++ == 0 ? "" : ", ").append(member);
             }
         }
-        final String what = (kinds[index] == SNAPSHOT ? "state" : "events") + " at log position=" + positions[index] +
+        final String what = KIND_NAMES[index / POINTS_MAX] + " at log position=" + positions[index] +
             " hash to " + Long.toHexString(hash) + " on member " + agreeing + ", to " + Long.toHexString(hashes[index]) +
             " on this member " + memberId;
         if (2 * agreeingCount > memberCount) {
@@ -161,20 +208,24 @@ final class StateAudit {
     }
 
     private void add(final int kind, final long logPosition, final long hash) {
-        final int index = (int) (pointCount % POINTS_MAX);
-        positions[index] = logPosition;
-        hashes[index] = hash;
-        kinds[index] = kind;
-        reportedBy[index] = 0;
-        pointCount++;
+        store(kind, logPosition, hash);
         listener.onStateHash(kind, logPosition, hash);
     }
 
-    private long eventHash() {
+    private int store(final int kind, final long logPosition, final long hash) {
+        final int index = kind * POINTS_MAX + (int) (pointCounts[kind] % POINTS_MAX);
+        positions[index] = logPosition;
+        hashes[index] = hash;
+        reportedBy[index] = 0;
+        pointCounts[kind]++;
+        return index;
+    }
+
+    long eventHash() {
         return mix(mix(events.eventSequence()) + Integer.toUnsignedLong(events.chainHash()));
     }
 
-    private static long mix(final long value) {
+    static long mix(final long value) {
         final long spread = (value ^ value >>> 32) * PRIME;
         return spread ^ spread >>> 29;
     }

@@ -9,6 +9,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -35,9 +37,10 @@ class BackupTest {
     Path folder;
 
     /** The log is purged, so the member cannot replicate it from the others. */
-    @Test
-    void shouldReplaceAMemberThatIsLostAfterThePurge() throws IOException {
-        try (TestCluster cluster = new TestCluster(folder, 3).with(SMALL).startAll();
+    @ParameterizedTest
+    @ValueSource(strings = {"0", "20000"})
+    void shouldReplaceAMemberThatIsLostAfterThePurge(final String from) throws IOException {
+        try (TestCluster cluster = new TestCluster(folder, 3).with(SMALL).with("--background-snapshots-from", from).startAll();
             TestGateway gateway = cluster.gateway(1)) {
             final int deposits = purgedCluster(cluster, gateway);
             final int lost = (cluster.awaitLeader() + 1) % 3;

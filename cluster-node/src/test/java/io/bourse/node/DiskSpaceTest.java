@@ -1,5 +1,6 @@
 package io.bourse.node;
 
+import io.bourse.node.snapshot.SnapshotProgress;
 import io.bourse.schema.ResultCode;
 import io.bourse.schema.Side;
 import org.junit.jupiter.api.AfterEach;
@@ -80,6 +81,32 @@ class DiskSpaceTest {
             Files.delete(filler(2));
             TestCluster.await("orders to be taken again",
                 () -> trader.tryLimit(TestTrader.SELLER, Side.SELL, 102) == ResultCode.OK);
+            cluster.assertAudited();
+        }
+    }
+
+    @Test
+    void shouldLeaveTheLastSpaceToTheLogInsteadOfABackgroundSnapshot() throws IOException {
+        try (TestCluster cluster = new TestCluster(folder, 1).with("--background-snapshots-from=0", "--segment-length=64");
+            TestGateway gateway = cluster.gateway(1)) {
+            final ClusterNode member = cluster.startAll().node(0);
+            gateway.connectAndLogon();
+            new TestTrader(gateway).setUp();
+            final long first = BackgroundSnapshotTest.request(member);
+            BackgroundSnapshotTest.awaitComplete(member, first);
+
+            fill(0);
+            BackgroundSnapshotTest.request(member);
+            TestCluster.await("the member to give up", () -> {
+                gateway.depositSurely(TestTrader.SELLER, 1);
+                return member.snapshotProgress().pendingPosition() == SnapshotProgress.NONE;
+            });
+            assertEquals(first, member.snapshotProgress().completePosition());
+
+            Files.delete(filler(0));
+            final long next = BackgroundSnapshotTest.request(member);
+            assertEquals(next, member.snapshotProgress().pendingPosition(), "a full disk is no reason to pause");
+            BackgroundSnapshotTest.awaitComplete(member, next);
             cluster.assertAudited();
         }
     }

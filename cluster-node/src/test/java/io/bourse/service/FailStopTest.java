@@ -23,7 +23,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 class FailStopTest {
     private final List<Throwable> told = new ArrayList<>();
     private final ExchangeService service = new ExchangeService(EngineLimits.defaults(), 0, 1, 10_000, null,
-        new SnapshotSchedule(0, 0), () -> { }, new HousekeepingView(), null, told::add);
+        new SnapshotSchedule(0, 0), () -> { }, new DeferredSnapshots(0), new HousekeepingView(), null, told::add);
 
     @Test
     void shouldEndTheMemberWhateverIsThrown() {

@@ -1,5 +1,6 @@
 package io.bourse.service;
 
+import io.bourse.accounts.Accounts;
 import io.bourse.engine.Engine;
 import io.bourse.engine.EngineLimits;
 import io.bourse.engine.RuleLevel;
@@ -11,7 +12,10 @@ import org.junit.jupiter.api.Test;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -52,6 +56,43 @@ class StateAuditTest implements StateAuditListener {
         report(three, 1, POSITION, ownHash);
         report(three, 1, POSITION, ownHash + 9);
         assertThrows(DivergedException.class, () -> report(three, 1, POSITION, ownHash + 1));
+    }
+
+    @Test
+    void shouldCompareReportsThatArriveWhileItsOwnSnapshotIsWritten() {
+        final StateAudit audit = audit(0, 3);
+        final long hashOfState = ownHash;
+        for (final long position : new long[]{2 * POSITION, 3 * POSITION}) {
+            audit.onSnapshotBegun(position);
+            report(audit, 1, position, hashOfState);
+            report(audit, 2, position, hashOfState);
+        }
+        for (int i = 0; i < 3 * StateAudit.POINTS_MAX; i++) {
+            audit.onSamples(4 * POSITION + i, i);
+        }
+        assertEquals(0, audit.comparedCount());
+        audit.onSnapshotWritten(2 * POSITION, 7);
+        assertEquals(2, audit.comparedCount());
+        assertThrows(DivergedException.class, () -> audit.onSnapshotWritten(3 * POSITION, 8));
+    }
+
+    @Test
+    void shouldReportTheSameSamplesOfAMinuteWheneverAMemberHasStarted() {
+        final Accounts accounts = new Accounts(engine, (row, isRemoved) -> { });
+        final StateSamples early = new StateSamples(engine, accounts, audit(0, 3));
+        final StateSamples late = new StateSamples(engine, accounts, audit(1, 3));
+        final Map<Integer, Long> ofEarly = new HashMap<>();
+        final Map<Integer, Long> ofLate = new HashMap<>();
+        for (int second = 1; second < 200; second++) {
+            engine.raiseRuleLevel(RuleLevel.newest());
+            engine.advanceTime(second * 1_000_000_000L);
+            sample(early, second, ofEarly);
+            if (second > 70) {
+                sample(late, second, ofLate);
+            }
+        }
+        assertEquals(Set.of(120, 180), ofEarly.keySet());
+        assertEquals(Map.of(180, ofEarly.get(180)), ofLate);
     }
 
     @Test
@@ -124,6 +165,14 @@ class StateAuditTest implements StateAuditListener {
     @Override
     public void onDifference(final String what) {
         differences.add(what);
+    }
+
+    private void sample(final StateSamples samples, final int position, final Map<Integer, Long> reports) {
+        ownHash = 0;
+        samples.onApplied(position);
+        if (ownHash != 0) {
+            reports.put(position, ownHash);
+        }
     }
 
     private StateAudit audit(final int memberId, final int memberCount) {

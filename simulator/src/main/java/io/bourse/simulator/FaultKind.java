@@ -14,6 +14,8 @@ enum FaultKind {
     EVENTS_DELAYED(true),
     EVENT_FORMAT_SWITCHED(false),
     SNAPSHOT(false),
+    /** Members die, with or without their power, while they write a snapshot in the background. */
+    SNAPSHOT_INTERRUPTED(true),
     GATEWAY_KILLED(true),
     GATEWAY_STOPPED(true),
     /** All gateways start again at once while Redis does not respond, so clients meet gateways that are still starting. */

@@ -96,6 +96,7 @@ final class Faults {
             case EVENT_FORMAT_SWITCHED -> exchange.log.leader().flatMap(leader -> once("all members",
                 () -> exchange.log.setEventFormat(scheduler.pick(List.of(EventFormat.COMPACT, EventFormat.EXPANDED)))));
             case SNAPSHOT -> exchange.log.leader().flatMap(leader -> once("all members", exchange.log::requestSnapshot));
+            case SNAPSHOT_INTERRUPTED -> exchange.log.leader().flatMap(_ -> interruptSnapshot());
             case GATEWAY_KILLED -> gateway().flatMap(this::kill);
             case GATEWAY_STOPPED -> gateway().filter(GatewayProcess::isListening).flatMap(this::stop);
             case COLD_START -> startCold();
@@ -236,5 +237,12 @@ final class Faults {
 
     private static String name(final Socket client) {
         return client.host().name() + " at " + client.peer().host().name();
+    }
+
+    private Optional<Active> interruptSnapshot() {
+        final List<Member> victims = runningMembers().stream().filter(_ -> scheduler.random().nextBoolean()).toList();
+        victims.forEach(member -> member.dieInNextSnapshot(scheduler.random().nextBoolean()));
+        exchange.log.requestSnapshot();
+        return Active.until(victims.size() + " members", () -> victims.forEach(Member::surviveSnapshots));
     }
 }

@@ -40,11 +40,13 @@ public final class ArchivePurge implements AutoCloseable {
     /**
      * Purges the recordings of snapshots that are not kept.
      *
-     * @param kept ids of the recordings to keep; recordings newer than all of these are kept too, as they may be in progress
+     * @param kept ids of the recordings to keep; those of later snapshots are kept too, as they may be in progress
      * @return false if a recording is in use
      */
     public boolean snapshots(final Set<Long> kept) {
-        final long newest = kept.stream().mapToLong(Long::longValue).max().orElse(Aeron.NULL_VALUE);
+        // Only the consensus module records in the order of the log. A state may be recorded after a later placeholder.
+        final long newest = list(SNAPSHOT_ALIAS, ConsensusModule.Configuration.SNAPSHOT_STREAM_ID_DEFAULT).stream()
+            .mapToLong(Recording::recordingId).filter(kept::contains).max().orElse(Aeron.NULL_VALUE);
         boolean areAllGone = true;
         for (final int streamId : SNAPSHOT_STREAM_IDS) {
             for (final Recording recording : list(SNAPSHOT_ALIAS, streamId)) {

@@ -18,10 +18,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * The snapshots in a member's recording log, of which the newest are kept. The file is read and changed while the consensus
- * module uses it: the module only appends to it and does not read old snapshots again while it runs. Aeron's own class for
+ * module uses it: the module changes only newer entries, and does not use old snapshots again. Aeron's own class for
  * the file can invalidate the newest snapshot only.
  */
 public final class KeptSnapshots {
@@ -76,6 +78,16 @@ public final class KeptSnapshots {
         return keptFrom;
     }
 
+    /** Log position of the newest snapshot; {@link #NONE} if there is none. */
+    public long newestPosition() {
+        return times.isEmpty() ? NONE : times.lastKey();
+    }
+
+    /** Ids of the recordings of all valid snapshots, in a set that the caller may change. */
+    public Set<Long> listedRecordingIds() {
+        return entries.stream().map(Entry::recordingId).collect(Collectors.toCollection(HashSet::new));
+    }
+
     /** Whether the file lists valid snapshots that are not to be kept. */
     public boolean hasObsolete() {
         return keptFrom != NONE && entries.stream().anyMatch(entry -> entry.logPosition < keptFrom);
@@ -90,10 +102,26 @@ public final class KeptSnapshots {
 
     /** Marks the other snapshots as invalid and syncs the file. Later starts do not look for their recordings. */
     public void invalidateObsolete() throws IOException {
+        invalidate(entry -> entry.logPosition < keptFrom);
+    }
+
+    /**
+     * Marks the snapshots as invalid that a crash has left with a placeholder, or with only one of their two entries. The member
+     * must not run.
+     */
+    public void invalidateIncomplete(final Set<Long> placeholderIds) throws IOException {
+        final Predicate<Entry> isIncomplete = entry -> entries.stream().filter(other -> other.logPosition == entry.logPosition)
+            .filter(other -> !placeholderIds.contains(other.recordingId)).count() < 2;
+        if (entries.stream().anyMatch(isIncomplete)) {
+            invalidate(isIncomplete);
+        }
+    }
+
+    private void invalidate(final Predicate<Entry> condition) throws IOException {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
             final ByteBuffer type = ByteBuffer.allocate(Integer.BYTES).order(ByteOrder.LITTLE_ENDIAN);
             for (final Entry entry : entries) {
-                if (entry.logPosition < keptFrom) {
+                if (condition.test(entry)) {
                     type.clear();
                     type.putInt(RecordingLog.ENTRY_TYPE_SNAPSHOT | RecordingLog.ENTRY_TYPE_INVALID_FLAG).flip();
                     channel.write(type, entry.offset + RecordingLog.ENTRY_TYPE_OFFSET);

@@ -12,9 +12,9 @@ import io.bourse.service.ApplicationVersion;
 import io.bourse.wire.EventFrame;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -194,22 +194,17 @@ final class MemberRecordings {
 
     /** Messages of a snapshot. */
     List<DirectBuffer> messages(final Snapshot snapshot) throws IOException {
-        final Recording recording = snapshot.recording();
-        final List<DirectBuffer> messages = new ArrayList<>();
-        try (RecordingReader reader = reader(recording)) {
-            final long end = reader.read(recording.startPosition(), recording.stopPosition(), assembling(
-                (buffer, offset, length, position) -> {
-                    final byte[] copy = new byte[length];
-                    buffer.getBytes(offset, copy);
-                    messages.add(new UnsafeBuffer(copy));
-                }));
-            if (end != recording.stopPosition()) {
-                requireThere(recording, end);
-                throw new IOException("snapshot at log position=" + snapshot.logPosition() + " of member " + memberId +
-                    " is damaged: " + reader.trouble());
-            }
+        try (SnapshotMessages messages = open(snapshot.recording())) {
+            return messages.toList();
+        } catch (final UncheckedIOException damaged) {
+            requireThere(snapshot.recording(), snapshot.recording().startPosition());
+            throw new IOException("snapshot at log position=" + snapshot.logPosition() + " of member " + memberId + ": " +
+                damaged.getMessage(), damaged);
         }
-        return messages;
+    }
+
+    SnapshotMessages open(final Recording snapshot) {
+        return new SnapshotMessages(archive, snapshot);
     }
 
     /** Assembles frames into messages. A message without an end, because its leader died, is dropped. */
@@ -277,6 +272,7 @@ final class MemberRecordings {
             for (final RecordingLog.Entry entry : recordingLog.entries()) {
                 if (entry.type == RecordingLog.ENTRY_TYPE_SNAPSHOT && entry.isValid && entry.serviceId == EXCHANGE_SERVICE) {
                     recordings.stream().filter(each -> each.id() == entry.recordingId).findFirst()
+                        .filter(each -> !SnapshotMessages.isPlaceholder(archive, each))
                         .ifPresent(each -> snapshots.add(new Snapshot(entry.logPosition, each)));
                 }
             }

@@ -164,6 +164,8 @@ public final class RecordingCut {
                 if (entry.isValid && entry.type == RecordingLog.ENTRY_TYPE_TERM && entry.termBaseLogPosition < endPosition) {
                     terms.put(entry.leadershipTermId, new Term(entry.termBaseLogPosition, entry.timestamp));
                 } else if (entry.isValid && entry.type == RecordingLog.ENTRY_TYPE_SNAPSHOT && entry.logPosition <= endPosition) {
+                    // A backup copies a snapshot again if it turns to a member that has not completed the next one yet.
+                    snapshots.removeIf(other -> other.logPosition == entry.logPosition && other.serviceId == entry.serviceId);
                     snapshots.add(entry);
                 }
             }

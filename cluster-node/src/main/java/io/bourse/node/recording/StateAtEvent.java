@@ -144,15 +144,15 @@ public final class StateAtEvent {
     private long load(final MemberRecordings member) throws IOException {
         final Snapshot ofUpgrade = member.snapshotOfUpgrade().orElse(null);
         for (final Snapshot snapshot : member.snapshots().reversed()) {
-            final List<DirectBuffer> messages = member.messages(snapshot);
-            if (LogReplay.eventSequence(messages) <= eventSequences.get(next) &&
-                snapshot.logPosition() >= member.log().start()) {
-                replay.load(messages);
-                return snapshot.logPosition();
-            }
-            if (snapshot.equals(ofUpgrade)) {
-                throw new IOException("its log before event " + LogReplay.eventSequence(messages) + " follows the rules of an " +
-                    "earlier release");
+            try (SnapshotMessages messages = member.open(snapshot.recording())) {
+                final long eventSequence = LogReplay.eventSequence(messages);
+                if (eventSequence <= eventSequences.get(next) && snapshot.logPosition() >= member.log().start()) {
+                    replay.load(messages);
+                    return snapshot.logPosition();
+                }
+                if (snapshot.equals(ofUpgrade)) {
+                    throw new IOException("its log before event " + eventSequence + " follows the rules of an earlier release");
+                }
             }
         }
         if (!member.hasReplayableBeginning()) {

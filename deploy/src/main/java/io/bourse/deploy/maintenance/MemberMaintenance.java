@@ -141,12 +141,14 @@ final class MemberMaintenance {
     }
 
     private void takeSnapshot() {
+        final SnapshotWait wait = SnapshotWait.of(folder);
         final boolean isTaken = Processes.await(() -> cluster.leader()
             .filter(leader -> ClusterNode.snapshot(folder.member(leader))).isPresent(), ACTIVE_TIMEOUT_MS);
         if (!isTaken) {
             throw new StartupException("no member leads, so no snapshot could be taken; see ./bourse cluster status --data "
                 + folder.root());
         }
+        wait.await(progress);
         progress.step("the others have taken a snapshot");
     }
 

@@ -30,6 +30,7 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -132,7 +133,8 @@ public final class MemberProcess {
         final boolean isActive = member != null && member.isFollowing();
         return new MemberState(SemanticVersion.toString(ApplicationVersion.CURRENT), startedMs, isActive,
             isActive && member.isLeader(), member == null ? -1 : member.commitPosition(), damage,
-            Files.exists(options.dataDir()), DiskSpace.free(options.dataDir()));
+            Files.exists(options.dataDir()), DiskSpace.free(options.dataDir()),
+            Optional.ofNullable(member).map(ClusterNode::snapshotProgress));
     }
 
     private synchronized void receiveBackup(final DataInputStream content) throws IOException {

@@ -17,6 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 
 /** Metrics from the counters of this process's media driver: network traffic and errors, and the cluster state of a member. */
 final class AeronMetrics {
@@ -42,6 +43,7 @@ final class AeronMetrics {
             gauge(registry, "bourse.member.term", "Leadership term; increases with each election");
             gauge(registry, "bourse.member.log.position", "Commit position of the Raft log, in bytes");
             gauge(registry, "bourse.member.event.position", "Position of the recorded event stream, in bytes");
+            gauge(registry, "bourse.member.snapshot.due.seconds", "Time for which a snapshot has been incomplete; 0 if none is");
         }
         ownCounters = MultiGauge.builder("bourse.counter").description("Counters of the clustered service and of authentication")
             .register(registry);
@@ -77,6 +79,8 @@ final class AeronMetrics {
         latest.merge("bourse.member.term", member.leadershipTermId(), Math::max);
         latest.merge("bourse.member.log.position", member.commitPosition(), Math::max);
         latest.merge("bourse.member.event.position", member.eventPosition(), Math::max);
+        member.snapshots().ifPresent(snapshots -> latest.merge("bourse.member.snapshot.due.seconds",
+            TimeUnit.MILLISECONDS.toSeconds(snapshots.dueMs(System.currentTimeMillis())), Math::max));
     }
 
     private static void addOwn(final CountersReader counters, final Map<String, Long> own) {

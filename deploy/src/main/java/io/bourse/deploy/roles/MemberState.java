@@ -1,8 +1,11 @@
 package io.bourse.deploy.roles;
 
+import io.bourse.node.snapshot.SnapshotProgress;
+
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.util.Optional;
 
 /**
  * What a member reports at its {@link ControlPort}. New fields are added at the end.
@@ -14,10 +17,11 @@ import java.io.IOException;
  * @param damage      why the member waits for a repair; empty if it does not
  * @param hasData     whether its data folder exists; one of a second site has none before the promotion
  * @param freeBytes   on the disk of that folder
+ * @param snapshots   empty while the member does not run, and for one of release 0.10 or earlier
  */
 public record MemberState(
     String version, long startedMs, boolean isActive, boolean isLeader, long logPosition, String damage, boolean hasData,
-    long freeBytes) {
+    long freeBytes, Optional<SnapshotProgress> snapshots) {
     static MemberState read(final DataInputStream in) throws IOException {
         final String version = in.readUTF();
         final long startedMs = in.readLong();
@@ -27,9 +31,16 @@ public record MemberState(
         final String damage = in.readUTF();
         final int hasData = in.read();
         // The response of release 0.9 ends here.
-        return hasData < 0
-            ? new MemberState(version, startedMs, isActive, isLeader, logPosition, damage, logPosition >= 0, Long.MAX_VALUE)
-            : new MemberState(version, startedMs, isActive, isLeader, logPosition, damage, hasData != 0, in.readLong());
+        if (hasData < 0) {
+            return new MemberState(
+                version, startedMs, isActive, isLeader, logPosition, damage, logPosition >= 0, Long.MAX_VALUE, Optional.empty());
+        }
+        final long freeBytes = in.readLong();
+        // That of release 0.10 ends here.
+        final boolean hasSnapshots = in.read() > 0;
+        final Optional<SnapshotProgress> snapshots =
+            hasSnapshots ? Optional.of(new SnapshotProgress(in.readLong(), in.readLong(), in.readLong())) : Optional.empty();
+        return new MemberState(version, startedMs, isActive, isLeader, logPosition, damage, hasData != 0, freeBytes, snapshots);
     }
 
     public void write(final DataOutputStream out) throws IOException {
@@ -41,5 +52,11 @@ public record MemberState(
         out.writeUTF(damage);
         out.writeBoolean(hasData);
         out.writeLong(freeBytes);
+        out.writeBoolean(snapshots.isPresent());
+        if (snapshots.isPresent()) {
+            out.writeLong(snapshots.get().completePosition());
+            out.writeLong(snapshots.get().pendingPosition());
+            out.writeLong(snapshots.get().dueSinceMs());
+        }
     }
 }

@@ -9,6 +9,9 @@ import java.util.List;
 
 /** A member of the cluster with its disk. It runs the real service, can be killed, and restarts from its newest snapshot. */
 public final class Member {
+    /** The longest time that a background snapshot takes. */
+    private static final int WRITER_MS_MAX = 100;
+
     private final List<Replay> replays = new ArrayList<>();
     private final int id;
     private final ReplicatedLog log;
@@ -20,6 +23,8 @@ public final class Member {
     private int isolationCount;
     private int egressLossCount;
     private boolean isApplying;
+    private Runnable deathInSnapshot;
+    private boolean hasDiedInSnapshot;
 
     Member(final int id, final ReplicatedLog log, final Scheduler scheduler) {
         this.id = id;
@@ -58,6 +63,7 @@ public final class Member {
         host = new Host(scheduler, "member-" + id);
         container = new ServiceContainer(this, log, recording, snapshot);
         isApplying = false;
+        hasDiedInSnapshot = false;
         onCommit();
     }
 
@@ -70,6 +76,19 @@ public final class Member {
         }
         if (log.leader().orElse(null) == this) {
             log.forceElection();
+        }
+    }
+
+    /** Makes its process die between the placeholder of a snapshot and its completion. */
+    public void dieInNextSnapshot(final boolean isPowerLoss) {
+        deathInSnapshot = () -> kill(isPowerLoss);
+    }
+
+    /** Ends {@link #dieInNextSnapshot}, and starts the process again if that has killed it. */
+    public void surviveSnapshots() {
+        deathInSnapshot = null;
+        if (hasDiedInSnapshot) {
+            start();
         }
     }
 
@@ -101,8 +120,22 @@ public final class Member {
         return replays;
     }
 
-    void onSnapshot(final ServiceContainer.Snapshot taken) {
-        snapshot = taken;
+    /** Writes the snapshot a while later, unless the process dies first. It must have the bytes of the live state. */
+    void onPlaceholder(final ServiceContainer.Snapshot placeholder, final List<DirectBuffer> liveState) {
+        host.after(scheduler.durationNs(1, WRITER_MS_MAX), () -> {
+            if (deathInSnapshot != null) {
+                hasDiedInSnapshot = true;
+                deathInSnapshot.run();
+                return;
+            }
+            if (placeholder.entryCount() <= snapshot.entryCount()) {
+                return;
+            }
+            snapshot = ReplayedSnapshot.of(snapshot, log, placeholder);
+            if (!snapshot.messages().equals(liveState)) {
+                scheduler.trace().violation("", "The background snapshot of member " + id + " differs from its live state.");
+            }
+        });
     }
 
     List<Long> takeDueTimers() {

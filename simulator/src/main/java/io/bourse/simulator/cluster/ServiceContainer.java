@@ -10,9 +10,11 @@ import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.logbuffer.BufferClaim;
 import io.bourse.engine.EngineLimits;
 import io.bourse.service.ApplicationVersion;
+import io.bourse.service.DeferredSnapshots;
 import io.bourse.service.ExchangeService;
 import io.bourse.service.HousekeepingView;
 import io.bourse.service.SnapshotSchedule;
+import io.bourse.service.SnapshotSink;
 import io.bourse.service.StateAuditListener;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.IdleStrategy;
@@ -53,6 +55,7 @@ final class ServiceContainer implements Cluster {
     private final Map<Long, Long> timerDeadlinesNs = new TreeMap<>();
     /** Timers that this member has appended to the log in the present term. */
     private final Set<Long> firedTimers = new HashSet<>();
+    private final DeferredSnapshots deferred = new DeferredSnapshots(0);
     private final Member member;
     private final ReplicatedLog log;
     private final ExchangeService service;
@@ -72,7 +75,7 @@ final class ServiceContainer implements Cluster {
         snapshot.principals.forEach(this::open);
         timerDeadlinesNs.putAll(snapshot.timers);
         service = new ExchangeService(EngineLimits.defaults(), member.id(), ReplicatedLog.MEMBER_COUNT, AUDIT_INTERVAL, NO_AUDIT,
-            new SnapshotSchedule(0, 0), log::requestSnapshot, new HousekeepingView(), null, Throwable::getMessage);
+            new SnapshotSchedule(0, 0), log::requestSnapshot, deferred, new HousekeepingView(), null, Throwable::getMessage);
         service.start(this, recording, snapshot.messages);
     }
 
@@ -135,16 +138,23 @@ final class ServiceContainer implements Cluster {
         return logPosition();
     }
 
-    private void takeSnapshot() {
+    static List<DirectBuffer> collect(final Consumer<SnapshotSink> writer) {
         final List<DirectBuffer> messages = new ArrayList<>();
-        service.takeSnapshot((message, length) -> {
+        writer.accept((message, length) -> {
             final byte[] bytes = new byte[length];
             message.getBytes(0, bytes);
             messages.add(new UnsafeBuffer(bytes));
         });
+        return messages;
+    }
+
+    private void takeSnapshot() {
+        final List<DirectBuffer> messages = collect(service::takeSnapshot);
+        deferred.writeNextDirectly();
+        final List<DirectBuffer> liveState = collect(service::takeSnapshot);
         final Map<Long, String> principals = new TreeMap<>();
         sessions.forEach((id, session) -> principals.put(id, new String(session.encodedPrincipal(), StandardCharsets.US_ASCII)));
-        member.onSnapshot(new Snapshot(executedCount, messages, principals, new TreeMap<>(timerDeadlinesNs)));
+        member.onPlaceholder(new Snapshot(executedCount, messages, principals, new TreeMap<>(timerDeadlinesNs)), liveState);
     }
 
     /** A member leads only once it has executed the entries of earlier terms, so it sends no egress for them. */
@@ -160,7 +170,11 @@ final class ServiceContainer implements Cluster {
 
     @Override
     public long logPosition() {
-        return executedCount * ENTRY_LENGTH;
+        return logPosition(executedCount);
+    }
+
+    static long logPosition(final int entryCount) {
+        return entryCount * ENTRY_LENGTH;
     }
 
     @Override
