@@ -15,9 +15,9 @@ fixPort: null
 service: {type: ClusterIP, annotations: {}}
 # The volume of each member. Use the storage class with the lowest latency.
 storage: {size: 100Gi, storageClassName: null}
-# Heap sizes are set by bourse cluster init. A member also needs up to 1 GiB of shared memory.
+# Heap sizes are set by bourse cluster init. A member needs its heap twice during a snapshot, and up to 1 GiB of shared memory.
 resources:
-  member: {requests: {cpu: '2', memory: 5Gi}, limits: {memory: 5Gi}}
+  member: {requests: {cpu: '2', memory: 8Gi}, limits: {memory: 8Gi}}
   gateway: {requests: {cpu: '1', memory: 2560Mi}, limits: {memory: 2560Mi}}
   consumer: {requests: {cpu: 500m, memory: 2Gi}, limits: {memory: 2Gi}}
   backup: {requests: {cpu: 500m, memory: 2Gi}, limits: {memory: 5Gi}}

@@ -37,6 +37,20 @@ groups:
         annotations:
           summary: '{{ $labels.instance }} lacks more than 64 MB of the log'
           description: 'Check its network and disk. It catches up by itself.'
+      - alert: BourseMemberPaused
+        expr: increase(bourse_member_pauses_seconds_count[10m]) - ignoring(le) increase(bourse_member_pauses_seconds_bucket{le="0.25"}[10m]) > 0.5
+        for: 0s
+        labels: {severity: ticket}
+        annotations:
+          summary: '{{ $labels.instance }} has paused for more than 250 ms in a {{ $labels.cause }}'
+          description: 'Search its log for "paused for", which names the commands or the collection. Check the load and the heap of its host.'
+      - alert: BourseSnapshotLate
+        expr: bourse_member_snapshot_due_seconds > 900
+        for: 0s
+        labels: {severity: ticket}
+        annotations:
+          summary: '{{ $labels.instance }} has not completed a snapshot within 15 minutes'
+          description: 'Its log is not purged meanwhile. Search its log for "snapshot", and check the memory, processors and disk of its host.'
       - alert: BourseGatewayDisconnected
         expr: bourse_gateway_connected == 0
         for: 10s

@@ -71,6 +71,21 @@ tests:
       - {expr: *unreported, eval_time: 12m, exp_samples: [{labels: '{}', value: 1}]}
       - {expr: *unreported, eval_time: 16m, exp_samples: []}
       - {expr: *unreported, eval_time: 20m10s, exp_samples: []}
+  - name: one member has short pauses and quick snapshots, and another has one long pause and a snapshot that does not end
+    interval: 1m
+    input_series:
+      - {series: 'bourse_member_pauses_seconds_count{instance="a:9401",cause="collection"}', values: '0+7x30'}
+      - {series: 'bourse_member_pauses_seconds_bucket{instance="a:9401",cause="collection",le="0.25"}', values: '0+7x30'}
+      - {series: 'bourse_member_snapshot_due_seconds{instance="a:9401"}', values: '0+60x5 0x25'}
+      - {series: 'bourse_member_pauses_seconds_count{instance="b:9401",cause="command"}', values: '0x2 1x28'}
+      - {series: 'bourse_member_pauses_seconds_bucket{instance="b:9401",cause="command",le="0.25"}', values: '0x30'}
+      - {series: 'bourse_member_snapshot_due_seconds{instance="b:9401"}', values: '0+60x30'}
+    promql_expr_test:
+      - expr: &pauses count by (alertname, instance) (ALERTS{alertname=~"BourseMemberPaused|BourseSnapshotLate",alertstate="firing"})
+        eval_time: 5m
+        exp_samples: [{labels: '{alertname="BourseMemberPaused",instance="b:9401"}', value: 1}]
+      - {expr: *pauses, eval_time: 14m, exp_samples: []}
+      - {expr: *pauses, eval_time: 17m, exp_samples: [{labels: '{alertname="BourseSnapshotLate",instance="b:9401"}', value: 1}]}
   - name: all is well
     interval: 10s
     input_series:
