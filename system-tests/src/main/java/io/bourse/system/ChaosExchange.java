@@ -16,6 +16,7 @@ import io.bourse.deploy.metrics.MemberCounters;
 import io.bourse.deploy.servers.ServerBinaries;
 import io.bourse.gateway.users.Registry;
 import io.bourse.gateway.users.Users;
+import io.bourse.node.snapshot.SnapshotProgress;
 import io.bourse.persistence.Persistence;
 import io.bourse.wallet.WalletFolder;
 
@@ -349,7 +350,7 @@ final class ChaosExchange implements AutoCloseable {
             java(member, "io.bourse.node.ClusterNode", "--member-id=" + member.substring(1),
                 "--data-dir=" + memberFolder(member), "--aeron-dir=/dev/shm/chaos-" + member,
                 "--cluster-key-file=" + secrets.clusterKeyFile(), "--durability=" + durability,
-                "--leader-timeout=" + leaderTimeoutMs);
+                "--leader-timeout=" + leaderTimeoutMs, "--background-snapshots-from=0");
         }
         for (final String gateway : GATEWAYS) {
             final String gatewayId = gateway.substring(1);
@@ -420,5 +421,10 @@ final class ChaosExchange implements AutoCloseable {
 
     private String principalKey(final String principal) {
         return "--principal-key-file=" + secrets.principalKeyFile(principal);
+    }
+
+    SnapshotProgress snapshots(final String member) {
+        return counters(member).flatMap(MemberCounters::snapshots)
+            .orElse(new SnapshotProgress(SnapshotProgress.NONE, SnapshotProgress.NONE, SnapshotProgress.NONE));
     }
 }

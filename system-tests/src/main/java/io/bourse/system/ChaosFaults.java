@@ -2,6 +2,7 @@ package io.bourse.system;
 
 import io.bourse.node.ClusterNode;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Socket;
@@ -199,13 +200,14 @@ final class ChaosFaults {
         final boolean isEverywhere = random.nextBoolean();
         final List<String> hosts = isEverywhere ? everything() : ChaosExchange.MEMBERS;
         final List<ChaosDisk> disks = hosts.stream().map(exchange::disk).filter(Objects::nonNull).toList();
+        final String moment = random.nextInt(3) == 0 ? "" : awaitMomentInSnapshot(leader());
         hosts.forEach(host -> exchange.process(host).hold(true));
         disks.forEach(ChaosDisk::losePower);
         hosts.parallelStream().forEach(host -> exchange.process(host).kill());
         disks.forEach(ChaosDisk::restorePower);
         hosts.forEach(host -> exchange.process(host).hold(false));
         return new Injected(
-            (isEverywhere ? "everything" : String.join(" ", hosts)) + ", unsynced data is lost", 0, NOTHING);
+            (isEverywhere ? "everything" : String.join(" ", hosts)) + moment + ", unsynced data is lost", 0, NOTHING);
     }
 
     private List<String> everything() {
@@ -221,8 +223,9 @@ final class ChaosFaults {
 
     private Injected fillDisk(final String member) {
         final ChaosDisk disk = exchange.disk(member);
+        final String moment = random.nextBoolean() ? "" : awaitMomentInSnapshot(member);
         disk.fill();
-        return new Injected("of " + member, 4_000 + random.nextInt(3_000), disk::relieve);
+        return new Injected("of " + member + moment, 4_000 + random.nextInt(3_000), disk::relieve);
     }
 
     /** Restarts the member with a preloaded library that makes file writes and syncs fail. */
@@ -301,21 +304,52 @@ final class ChaosFaults {
 
     private Injected killInSnapshot() {
         final String victim = random.nextBoolean() ? leader() : follower();
-        final Path leaderFolder = exchange.memberFolder(leader());
-        Thread.ofPlatform().daemon().uncaughtExceptionHandler((thread, ofTheDead) -> { })
-            .start(() -> ClusterNode.snapshot(leaderFolder));
-        final int delayMs = random.nextInt(120);
-        sleep(delayMs);
+        final String moment = awaitMomentInSnapshot(victim);
+        if (random.nextInt(4) == 0) {
+            ProcessHandle.of(exchange.process(victim).pid()).orElseThrow().children().forEach(ProcessHandle::destroyForcibly);
+            return new Injected("the snapshot writer of " + victim + moment, 0, NOTHING);
+        }
         exchange.process(victim).kill();
-        return new Injected(victim + KILLED + " " + delayMs + " ms after a snapshot was asked for", 0, NOTHING);
+        return new Injected(victim + KILLED + moment, 0, NOTHING);
+    }
+
+    /** Requests a snapshot, and returns while a member writes its placeholder, computes its state, or records that. */
+    private String awaitMomentInSnapshot(final String member) {
+        final Path leaderFolder = exchange.memberFolder(leader());
+        final long before = exchange.snapshots(member).completePosition();
+        final int step = random.nextInt(3);
+        if (step == 0) {
+            Thread.ofPlatform().daemon().uncaughtExceptionHandler((thread, ofTheDead) -> { })
+                .start(() -> ClusterNode.snapshot(leaderFolder));
+            final int delayMs = random.nextInt(120);
+            sleep(delayMs);
+            return " " + delayMs + " ms after a snapshot was asked for";
+        }
+        Await.until("a snapshot", PATIENCE, () -> ClusterNode.snapshot(exchange.memberFolder(leader())));
+        final ProcessHandle process = ProcessHandle.of(exchange.process(member).pid()).orElseThrow();
+        Await.until("the snapshot writer of " + member, PATIENCE,
+            () -> process.children().findAny().isPresent() || exchange.snapshots(member).completePosition() > before);
+        if (step == 1) {
+            sleep(random.nextInt(300));
+            return " while " + member + " computed a snapshot";
+        }
+        final File archive = exchange.memberFolder(member).resolve("archive").toFile();
+        final List<String> files = List.of(archive.list());
+        final long deadlineNs = System.nanoTime() + PATIENCE.toNanos();
+        while (files.containsAll(List.of(archive.list())) && System.nanoTime() - deadlineNs < 0) {
+            sleep(1);
+        }
+        return " while " + member + " recorded a snapshot";
     }
 
     /** Kills a member after a snapshot, so that it recovers from the snapshot instead of the whole log. */
     private Injected killAfterSnapshot() {
-        Await.until("a snapshot", PATIENCE, () -> ClusterNode.snapshot(exchange.memberFolder(leader())));
         final String victim = random.nextBoolean() ? leader() : follower();
+        final long before = exchange.snapshots(victim).completePosition();
+        Await.until("a snapshot", PATIENCE, () -> ClusterNode.snapshot(exchange.memberFolder(leader())));
+        Await.until("the snapshot of " + victim, PATIENCE, () -> exchange.snapshots(victim).completePosition() > before);
         exchange.process(victim).kill();
-        return new Injected(victim + KILLED + " after a snapshot of all members", 0, NOTHING);
+        return new Injected(victim + KILLED + " after its snapshot", 0, NOTHING);
     }
 
     /** Kills persistence in the middle of a transaction, which a table lock keeps open. */

@@ -1,8 +1,8 @@
 package io.bourse.system;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.aeron.cluster.RecordingLog;
 import io.bourse.client.rest.RestClient;
+import io.bourse.deploy.metrics.MemberCounters;
 import io.bourse.node.ClusterNode;
 import io.bourse.node.MemberOptions;
 import io.bourse.node.recording.ClusterAudit;
@@ -29,7 +29,6 @@ import java.util.stream.Stream;
 final class ChaosInvariants {
     private static final String MARKET = "SOL_USDC";
     private static final Duration PATIENCE = Duration.ofSeconds(60);
-    private static final int EXCHANGE_SERVICE = 0;
     private static final long AUDIT_INTERVAL = Long.parseLong(MemberOptions.AUDIT_INTERVAL);
 
     private final ChaosExchange exchange;
@@ -194,14 +193,16 @@ final class ChaosInvariants {
 
     /** Takes a snapshot on every member at the same log position. Returns this position. */
     long snapshot() {
+        final long before = ChaosExchange.MEMBERS.stream().flatMap(member -> exchange.counters(member).stream())
+            .mapToLong(MemberCounters::commitPosition).max().orElse(0);
         Await.until("a snapshot of all members", PATIENCE, () -> {
             final String leader = exchange.leader().orElseThrow();
             return ClusterNode.snapshot(exchange.memberFolder(leader));
         });
         return Await.value("the same newest snapshot at all members", PATIENCE, () -> {
             final List<Long> positions =
-                ChaosExchange.MEMBERS.stream().map(member -> newestSnapshot(member).logPosition).distinct().toList();
-            return positions.size() == 1 ? positions.getFirst() : null;
+                ChaosExchange.MEMBERS.stream().map(member -> exchange.snapshots(member).completePosition()).distinct().toList();
+            return positions.size() == 1 && positions.getFirst() > before ? positions.getFirst() : null;
         });
     }
 
@@ -217,12 +218,6 @@ final class ChaosInvariants {
             OracleAudit.run(folders, AUDIT_INTERVAL, notes::add).forEach(each -> violations.add("I7 " + each));
         }
         return violations;
-    }
-
-    private RecordingLog.Entry newestSnapshot(final String member) {
-        try (RecordingLog log = new RecordingLog(exchange.memberFolder(member).resolve("cluster").toFile(), false)) {
-            return log.getLatestSnapshot(EXCHANGE_SERVICE);
-        }
     }
 
     /** I16: checks that the exchange has left nothing behind. */

@@ -103,6 +103,9 @@ final class LogLines {
             "response publication is closed|local archive is not connected|unexpected termination|" +
             "service terminate: logPosition|a component of the member has stopped", FaultKind.POWER_LOSS, FaultKind.DISK_FULL,
             FaultKind.DISK_ERROR),
+        new Expected("was not written: its writer has ended with exit code 137", FaultKind.KILL_IN_SNAPSHOT),
+        // A member whose disk has gone finds no room on it either.
+        new Expected("was not written: the disk has no room", FaultKind.DISK_FULL, FaultKind.POWER_LOSS),
         new Expected("low storage threshold=", FaultKind.DISK_FULL),
         new Expected("No space left on device|fault occurred in an unsafe memory access|" +
             "fault occurred in a recent unsafe memory access", FaultKind.DISK_FULL, FaultKind.POWER_LOSS),

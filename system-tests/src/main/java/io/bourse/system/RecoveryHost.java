@@ -25,6 +25,7 @@ final class RecoveryHost {
     private static final String MEMBER_OPTIONS = """
         [member]
         snapshot-log-length = 8
+        background-snapshots-from = 0
         log-history = 32
         event-history = 0
         segment-length = 4
