@@ -40,6 +40,8 @@ public final class DatabaseExport {
     private static final String COMMENT = "Bourse tables of version ";
     private static final String VERSION = "select version from flyway_schema_history order by installed_rank desc limit 1";
     private static final String FORMAT = " (format csv, header)";
+    /** The file is synced in such portions, because one large sync would hold up the log of a member on the same disk. */
+    private static final int SYNC_LENGTH = 1024 * 1024;
     private static final int BUFFER_LENGTH = 1 << 16;
 
     /** An export is about this much smaller than the database with its indexes. */
@@ -78,9 +80,10 @@ public final class DatabaseExport {
         throws IOException, SQLException {
         try (Connection connection = postgres.openForLongWork("bourse-export");
             Statement statement = connection.createStatement();
-            FileChannel channel = FileChannel.open(file, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
+            FileChannel channel = FileChannel.open(file,
+                Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE, StandardOpenOption.DSYNC),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-            ZipOutputStream zip = new ZipOutputStream(new BufferedOutputStream(Channels.newOutputStream(channel)))) {
+            ZipOutputStream zip = new ZipOutputStream(new BufferedOutputStream(Channels.newOutputStream(channel), SYNC_LENGTH))) {
             Postgres.beginSnapshot(connection);
             zip.setLevel(Deflater.BEST_SPEED);
             final ExportHeader header = ExportHeader.of(statement);
