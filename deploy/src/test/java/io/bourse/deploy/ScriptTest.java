@@ -1,5 +1,6 @@
 package io.bourse.deploy;
 
+import io.bourse.deploy.process.JvmCommand;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -100,7 +101,8 @@ class ScriptTest {
             run(installation.resolve("bourse"), Map.of("LANG", "xx_XX.UTF-8"), "run", "member", "--config", config.toString());
         assertEquals(0, member.exitCode, member.text);
         assertTrue(member.text.startsWith("C.UTF-8 "), member.text);
-        assertTrue(member.text.contains("-Xmx512m -Dall=1 -Xmx7g -Done=1 -cp " + installation + "/bourse.jar:"
+        assertTrue(member.text.contains("-Xmx512m " + String.join(" ", JvmCommand.MEMBER_COLLECTOR)
+            + " -Dall=1 -Xmx7g -Done=1 -cp " + installation + "/bourse.jar:"
             + installation + "/lib/*"), member.text);
         final Run gateway =
             run(installation.resolve("bourse"), Map.of("LANG", "C.UTF-8"), "run", "--config=" + config, "gateway");

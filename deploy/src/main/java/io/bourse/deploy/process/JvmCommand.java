@@ -17,6 +17,14 @@ public final class JvmCommand {
     public static final List<String> ROLE =
         List.of("-XX:+UseSerialGC", "-Xmx512m", "-Dlogback.configurationFile=bourse-role-logback.xml");
 
+    /**
+     * G1 with a small young generation, because nearly all that a growing member allocates survives and must be copied. G1 is
+     * only made the default, so that an operator can name another collector. The script bourse has the same options.
+     */
+    public static final List<String> MEMBER_COLLECTOR = List.of("-XX:-UseSerialGC", "-XX:+AlwaysActAsServerClassMachine",
+        "-XX:MaxNewSize=8m", "-XX:MaxTenuringThreshold=1", "-XX:G1HeapRegionSize=1m", "-XX:MaxGCPauseMillis=10",
+        "-XX:G1MixedGCCountTarget=128");
+
     private static final List<String> COMMON =
         List.of("--add-opens", "--enable-native-access", "-XX:AOTCache=", "-Xlog:aot", "-Xlog:cds",
             "-Dbourse.cache=", "-XX:FreqInlineSize=", "-XX:InlineSmallCode=", "-XX:MetaspaceSize=",
@@ -27,7 +35,7 @@ public final class JvmCommand {
 
     /** JVM options of a member. If an option is repeated, the last one applies. */
     public static List<String> member(final String heap) {
-        return Stream.concat(ROLE.stream(), Stream.of("-Xmx" + heap)).toList();
+        return Stream.of(ROLE, MEMBER_COLLECTOR, List.of("-Xmx" + heap)).flatMap(List::stream).toList();
     }
 
     /**
