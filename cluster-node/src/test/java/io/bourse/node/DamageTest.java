@@ -24,7 +24,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Tests how a member handles corrupt files. */
 @Timeout(180)
-@Tag("slow")
+@Tag("gate")
 class DamageTest {
     private static final int LOG = ConsensusModule.Configuration.LOG_STREAM_ID_DEFAULT;
     private static final int EVENTS_PER_DEPOSIT = 3;

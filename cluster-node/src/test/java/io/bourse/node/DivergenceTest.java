@@ -19,7 +19,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** One of three members diverges from the others. Only that member must stop. */
 @Timeout(120)
-@Tag("slow")
+@Tag("gate")
 class DivergenceTest {
     private static final String TRANSFERS = "io/bourse/engine/Transfers.java";
     private static final int EVENTS_PER_DEPOSIT = 3;

@@ -31,7 +31,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Checks that a member's disk usage stays bounded and that no data is purged while it is needed. */
 @Timeout(180)
-@Tag("slow")
+@Tag("gate")
 class HousekeepingTest {
     private static final long MEGABYTE = 1024 * 1024;
     private static final String[] SMALL = {

@@ -32,7 +32,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * deposed leaders converge to the same state.
  */
 @Timeout(240)
-@Tag("slow")
+@Tag("gate")
 class MajorityTest {
     private static final int LOG = ConsensusModule.Configuration.LOG_STREAM_ID_DEFAULT;
     private static final long ACCOUNT = 1;

@@ -32,7 +32,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Checks that members recover from a crash without data loss. */
 @Timeout(180)
-@Tag("slow")
+@Tag("gate")
 class RecoveryTest {
     /** Events of one deposit: DepositApplied, BalanceChanged, CommandResult. */
     private static final int EVENTS_PER_DEPOSIT = 3;

@@ -45,7 +45,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * orders of all. The four streams of reports must be equal, agree with PostgreSQL, and contain the state of every answer.
  */
 @Timeout(120)
-@Tag("slow")
+@Tag("gate")
 class FourDoorsTest {
     private static final String MARKET = "ALL_QUO";
     private static final int REQUESTS_OF_DOOR = 120;

@@ -28,7 +28,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 /** Two gateways with {@code --client-order-ids once}. Each test has a market of its own, with an offer of 5 at 100. */
-@Tag("slow")
+@Tag("gate")
 final class SafeRetryTest {
     /** Defined before the gateways start, which take up to a second to learn of a later market. */
     private static final int EARLY_MARKETS = 30;

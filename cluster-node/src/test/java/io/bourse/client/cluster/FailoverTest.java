@@ -23,7 +23,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Three members in processes of their own, killed while orders flow. */
 @Timeout(180)
-@Tag("slow")
+@Tag("gate")
 final class FailoverTest {
     private static final long DEADLINE_NS = TimeUnit.SECONDS.toNanos(60);
     private static final int WINDOW = 64;
