@@ -26,6 +26,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -161,10 +163,11 @@ class PressureTest {
         }
     }
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(strings = {"20000", "1000000000"})
     @Order(3)
-    void shouldStartFromASnapshotLongerThanATerm(@TempDir final Path own) {
-        try (TestCluster other = new TestCluster(own, 1).startAll();
+    void shouldStartFromASnapshotLongerThanATerm(final String backgroundFrom, @TempDir final Path own) {
+        try (TestCluster other = new TestCluster(own, 1).with("--background-snapshots-from", backgroundFrom).startAll();
             TestGateway gateway = other.gateway(1)) {
             gateway.connectAndLogon();
             final TestTrader trader = new TestTrader(gateway);
@@ -180,8 +183,7 @@ class PressureTest {
             }
             trader.limit(TestTrader.BUYER, Side.BUY, 499, 0);
             final long hash = gateway.stateHash();
-            assertTrue(other.node(0).snapshot());
-            TestCluster.await("snapshot", () -> other.node(0).snapshotCount() == 1);
+            BackgroundSnapshotTest.awaitComplete(other.node(0), BackgroundSnapshotTest.request(other.node(0)));
             other.stop(0);
             final Recording snapshot = RecordedFiles.recording(other.dataDir(0), SERVICE_SNAPSHOT);
             assertEquals(TERM_LENGTH, snapshot.termLength());
