@@ -1,8 +1,6 @@
 package io.bourse.client;
 
 import io.aeron.Aeron;
-import io.bourse.client.market.MarketLoader;
-import io.bourse.client.market.PieceRequester;
 import io.bourse.config.ClusterEndpoints;
 import io.bourse.config.PrincipalKey;
 import org.agrona.concurrent.AgentTerminationException;

@@ -1,7 +1,6 @@
 package io.bourse.client;
 
 import io.aeron.cluster.client.EgressListener;
-import io.bourse.client.market.PieceRequester;
 import io.bourse.media.Core;
 import io.bourse.media.WakeableIdleStrategy;
 

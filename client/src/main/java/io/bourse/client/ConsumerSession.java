@@ -5,8 +5,6 @@ import io.aeron.cluster.client.AeronCluster;
 import io.aeron.cluster.client.EgressListener;
 import io.aeron.logbuffer.BufferClaim;
 import io.aeron.logbuffer.Header;
-import io.bourse.client.market.MarketPiece;
-import io.bourse.client.market.PieceRequester;
 import io.bourse.config.ClusterEndpoints;
 import io.bourse.config.PrincipalKey;
 import io.bourse.schema.ConsumerProgressEncoder;

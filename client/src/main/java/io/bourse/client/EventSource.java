@@ -1,7 +1,5 @@
 package io.bourse.client;
 
-import io.bourse.client.market.MarketLoader;
-
 /** The events of a consumer: {@link ClusterEventSource}, or events in memory. One thread calls all methods. */
 public interface EventSource extends AutoCloseable {
     /** Delivers up to {@code limit} events without blocking and returns their number. 0 only keeps connections alive. */

@@ -1,7 +1,7 @@
 package io.bourse.marketdata;
 
 import io.bourse.client.EventCheckpoint;
-import io.bourse.client.market.PieceRequester;
+import io.bourse.client.PieceRequester;
 import io.bourse.engine.RuleLevel;
 import io.bourse.schema.InstrumentState;
 import io.bourse.service.PieceBench;

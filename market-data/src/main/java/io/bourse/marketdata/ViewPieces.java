@@ -1,7 +1,7 @@
 package io.bourse.marketdata;
 
-import io.bourse.client.market.MarketCursor;
-import io.bourse.client.market.MarketPiece;
+import io.bourse.client.MarketCursor;
+import io.bourse.client.MarketPiece;
 import io.bourse.schema.MarketPart;
 
 import java.util.NavigableMap;

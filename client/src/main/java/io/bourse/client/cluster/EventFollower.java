@@ -4,7 +4,7 @@ import io.bourse.client.EventCheckpoint;
 import io.bourse.client.EventStreamReader;
 import io.bourse.client.LiveFeed;
 import io.bourse.client.MemberEvents;
-import io.bourse.client.market.PieceRequester;
+import io.bourse.client.PieceRequester;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.slf4j.Logger;

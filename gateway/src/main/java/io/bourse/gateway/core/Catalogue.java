@@ -2,10 +2,10 @@ package io.bourse.gateway.core;
 
 import io.bourse.client.Asset;
 import io.bourse.client.Instrument;
+import io.bourse.client.MarketCursor;
+import io.bourse.client.MarketLoader;
+import io.bourse.client.MarketPiece;
 import io.bourse.client.cluster.ClusterEventListener;
-import io.bourse.client.market.MarketCursor;
-import io.bourse.client.market.MarketLoader;
-import io.bourse.client.market.MarketPiece;
 import io.bourse.gateway.limits.Workers;
 import io.bourse.gateway.request.ErrorCode;
 import io.bourse.gateway.request.RequestError;

@@ -1,8 +1,8 @@
 package io.bourse.gateway.session;
 
-import io.bourse.client.market.MarketCursor;
-import io.bourse.client.market.MarketLoader;
-import io.bourse.client.market.MarketPiece;
+import io.bourse.client.MarketCursor;
+import io.bourse.client.MarketLoader;
+import io.bourse.client.MarketPiece;
 import io.bourse.schema.AuctionIndicatedDecoder;
 import io.bourse.schema.BookDeltaDecoder;
 import io.bourse.schema.CommandResultDecoder;

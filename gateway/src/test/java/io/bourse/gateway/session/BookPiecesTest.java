@@ -1,7 +1,7 @@
 package io.bourse.gateway.session;
 
-import io.bourse.client.market.MarketCursor;
-import io.bourse.client.market.PieceRequester;
+import io.bourse.client.MarketCursor;
+import io.bourse.client.PieceRequester;
 import io.bourse.engine.ClientOrderId;
 import io.bourse.engine.InstrumentState;
 import io.bourse.engine.RuleLevel;

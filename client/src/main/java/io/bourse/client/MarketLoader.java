@@ -1,4 +1,4 @@
-package io.bourse.client.market;
+package io.bourse.client;
 
 /**
  * A reader of the event stream that gets the earlier state of the markets in pieces. A leader of release 0.10 or earlier writes a

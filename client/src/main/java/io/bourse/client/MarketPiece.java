@@ -1,6 +1,5 @@
-package io.bourse.client.market;
+package io.bourse.client;
 
-import io.bourse.client.Asset;
 import io.bourse.schema.MarketPart;
 import io.bourse.schema.MarketPieceDecoder;
 import io.bourse.schema.MarketSnapshotAssetDecoder;

@@ -1,4 +1,4 @@
-package io.bourse.client.market;
+package io.bourse.client;
 
 import io.bourse.schema.MarketPart;
 import io.bourse.schema.MessageHeaderEncoder;
