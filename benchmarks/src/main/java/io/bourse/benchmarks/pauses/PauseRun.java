@@ -18,6 +18,7 @@ import io.bourse.trading.BestPricesDecoder;
 import io.bourse.trading.BookDepth;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -28,7 +29,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Supplier;
 
 /** Keeps a steady load on an exchange, and lets events happen to it. */
 final class PauseRun implements AutoCloseable {
@@ -68,10 +68,8 @@ final class PauseRun implements AutoCloseable {
         final DemoSetup setup =
             new DemoSetup(RestClient.anonymous(exchange.httpUrl()), DemoCredentials.open(exchange.folder().credentials()));
         setup.listPerpetual(Map.of());
-        final Supplier<RestClient.Answer> index =
-            () -> setup.reportIndex(DemoMarket.PERPETUAL, DemoMarket.PERPETUAL.startTicks());
-        MeasuredExchange.await("the perpetual has an index", () -> index.get().isOk());
-        background.scheduleWithFixedDelay(index::get, 0, 1, TimeUnit.SECONDS);
+        MeasuredExchange.await("the perpetual has an index", () -> reportIndex(setup));
+        background.scheduleWithFixedDelay(() -> reportIndex(setup), 0, 1, TimeUnit.SECONDS);
         background.scheduleWithFixedDelay(
             () -> peakMemoryBytes.accumulateAndGet(exchange.memberMemoryBytes(), Math::max), 0, 1, TimeUnit.SECONDS);
         exchange.awaitSettled();
@@ -124,6 +122,14 @@ final class PauseRun implements AutoCloseable {
         generator.stop();
         background.close();
         client.close();
+    }
+
+    private static boolean reportIndex(final DemoSetup setup) {
+        try {
+            return setup.reportIndex(DemoMarket.PERPETUAL, DemoMarket.PERPETUAL.startTicks()).isOk();
+        } catch (final UncheckedIOException gatewayRestarts) {
+            return false;
+        }
     }
 
     private boolean hasResponses(final int slot) {
