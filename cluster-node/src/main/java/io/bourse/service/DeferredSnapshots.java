@@ -19,7 +19,7 @@ public final class DeferredSnapshots {
     record Written(long logPosition, long stateHash) {
     }
 
-    /** A state with fewer records is written directly, which takes less time than starting a writer. */
+    /** A state with fewer records is written directly, which saves the start of a process. */
     public DeferredSnapshots(final long recordCountMin) {
         this.recordCountMin = recordCountMin;
     }
