@@ -26,7 +26,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Real members whose snapshots are written by real writer processes, which fail or are interrupted at each step. */
-@Timeout(180)
+@Timeout(300)
 class BackgroundSnapshotTest {
     private static final String BACKGROUND = "--background-snapshots-from=0";
     private static final String[] PURGING = {
@@ -46,7 +46,7 @@ class BackgroundSnapshotTest {
                 trader.limit(TestTrader.SELLER, Side.SELL, 100 + round, 0);
                 final long position = request(cluster.node(cluster.awaitLeader()));
                 gateway.depositSurely(1, 1);
-                IntStream.range(0, 3).forEach(member -> awaitComplete(cluster.node(member), position));
+                IntStream.range(0, 3).forEach(member -> awaitComplete(gateway, cluster.node(member), position));
             }
             final long hash = gateway.stateHash();
             cluster.stopAll();
@@ -68,7 +68,7 @@ class BackgroundSnapshotTest {
             setUp(gateway);
             fillSegment(gateway);
             final long first = request(member);
-            awaitComplete(member, first);
+            awaitComplete(gateway, member, first);
 
             request(member);
             final ProcessHandle writer = awaitWriter();
@@ -85,9 +85,9 @@ class BackgroundSnapshotTest {
             assertTrue(member.snapshotProgress().dueMs(System.currentTimeMillis()) >= 3_000);
 
             signal("CONT", writer);
-            awaitComplete(member, newest);
+            awaitComplete(gateway, member, newest);
             assertEquals(new SnapshotProgress(newest, SnapshotProgress.NONE, SnapshotProgress.NONE), member.snapshotProgress());
-            TestCluster.await("the purge of all but two snapshots",
+            gateway.awaitWithKeepAlives("the purge of all but two snapshots",
                 () -> cluster.logRecording(0).startPosition() > 0 && snapshotRecordingCount(cluster) == 4);
             assertRestarts(cluster, gateway);
         }
@@ -100,7 +100,7 @@ class BackgroundSnapshotTest {
         try (TestCluster cluster = new TestCluster(folder, 1).with(BACKGROUND).startAll();
             TestGateway gateway = cluster.gateway(1)) {
             setUp(gateway);
-            awaitComplete(cluster.node(0), request(cluster.node(0)));
+            awaitComplete(gateway, cluster.node(0), request(cluster.node(0)));
             gateway.depositSurely(1, 1);
             final long position = request(cluster.node(0));
             final ProcessHandle writer = awaitWriter();
@@ -115,8 +115,9 @@ class BackgroundSnapshotTest {
                         it.recordingId, it.leadershipTermId, it.termBaseLogPosition, it.logPosition, it.timestamp, it.serviceId));
             }
 
-            awaitComplete(cluster.start(0), position);
+            cluster.start(0);
             gateway.connectAndLogon();
+            awaitComplete(gateway, cluster.node(0), position);
             assertRestarts(cluster, gateway);
         }
     }
@@ -128,7 +129,7 @@ class BackgroundSnapshotTest {
             final ClusterNode member = cluster.node(0);
             setUp(gateway);
             request(member);
-            TestCluster.await("the member to give up", () -> {
+            gateway.awaitWithKeepAlives("the member to give up", () -> {
                 writer().ifPresent(ProcessHandle::destroyForcibly);
                 return member.snapshotProgress().pendingPosition() == SnapshotProgress.NONE;
             });
@@ -139,7 +140,7 @@ class BackgroundSnapshotTest {
             assertEquals(new SnapshotProgress(direct, SnapshotProgress.NONE, SnapshotProgress.NONE), member.snapshotProgress());
             final long next = request(member);
             assertEquals(next, member.snapshotProgress().pendingPosition());
-            awaitComplete(member, next);
+            awaitComplete(gateway, member, next);
             assertRestarts(cluster, gateway);
         }
     }
@@ -156,7 +157,7 @@ class BackgroundSnapshotTest {
             final Process third = cluster.startProcess(2, bent);
             try {
                 request(cluster.node(cluster.awaitLeader()));
-                TestCluster.await("the end of the member", () -> !third.isAlive());
+                gateway.awaitWithKeepAlives("the end of the member", () -> !third.isAlive());
                 final String output = Files.readString(cluster.output(2));
                 assertEquals(MemberExit.DIVERGED.code(), third.exitValue(), output);
                 assertTrue(output.contains("samples of the state at log position="), output);
@@ -175,8 +176,9 @@ class BackgroundSnapshotTest {
         return newestPosition(leader);
     }
 
-    static void awaitComplete(final ClusterNode member, final long position) {
-        TestCluster.await("the snapshot at " + position, () -> member.snapshotProgress().completePosition() == position);
+    static void awaitComplete(final TestGateway gateway, final ClusterNode member, final long position) {
+        gateway.awaitWithKeepAlives("the snapshot at " + position,
+            () -> member.snapshotProgress().completePosition() == position);
     }
 
     static long snapshotRecordingCount(final TestCluster cluster) {

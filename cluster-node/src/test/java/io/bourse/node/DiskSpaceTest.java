@@ -93,11 +93,11 @@ class DiskSpaceTest {
             gateway.connectAndLogon();
             new TestTrader(gateway).setUp();
             final long first = BackgroundSnapshotTest.request(member);
-            BackgroundSnapshotTest.awaitComplete(member, first);
+            BackgroundSnapshotTest.awaitComplete(gateway, member, first);
 
             fill(0);
             BackgroundSnapshotTest.request(member);
-            TestCluster.await("the member to give up", () -> {
+            gateway.awaitWithKeepAlives("the member to give up", () -> {
                 gateway.depositSurely(TestTrader.SELLER, 1);
                 return member.snapshotProgress().pendingPosition() == SnapshotProgress.NONE;
             });
@@ -106,7 +106,7 @@ class DiskSpaceTest {
             Files.delete(filler(0));
             final long next = BackgroundSnapshotTest.request(member);
             assertEquals(next, member.snapshotProgress().pendingPosition(), "a full disk is no reason to pause");
-            BackgroundSnapshotTest.awaitComplete(member, next);
+            BackgroundSnapshotTest.awaitComplete(gateway, member, next);
             cluster.assertAudited();
         }
     }

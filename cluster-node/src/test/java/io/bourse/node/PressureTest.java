@@ -183,7 +183,7 @@ class PressureTest {
             }
             trader.limit(TestTrader.BUYER, Side.BUY, 499, 0);
             final long hash = gateway.stateHash();
-            BackgroundSnapshotTest.awaitComplete(other.node(0), BackgroundSnapshotTest.request(other.node(0)));
+            BackgroundSnapshotTest.awaitComplete(gateway, other.node(0), BackgroundSnapshotTest.request(other.node(0)));
             other.stop(0);
             final Recording snapshot = RecordedFiles.recording(other.dataDir(0), SERVICE_SNAPSHOT);
             assertEquals(TERM_LENGTH, snapshot.termLength());

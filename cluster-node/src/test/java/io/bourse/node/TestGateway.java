@@ -27,6 +27,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -37,6 +38,9 @@ import java.util.function.Consumer;
 /** A test gateway with one cluster session and real ingress and egress. It resends commands after a leader change. */
 final class TestGateway implements AutoCloseable, EgressListener {
     static final long OPERATOR = 0;
+    /** A snapshot writer has a low priority, and other tests fill the machine. */
+    private static final Duration LONG_WAIT = Duration.ofMinutes(2);
+    private static final long KEEP_ALIVE_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
     final List<byte[]> egress = new ArrayList<>();
     private final AeronConnection connection;
@@ -251,6 +255,15 @@ final class TestGateway implements AutoCloseable, EgressListener {
     void poll() {
         cluster.pollEgress();
         cluster.sendKeepAlive();
+    }
+
+    /** Keeps the session alive during a wait that may be longer than its timeout. */
+    void awaitWithKeepAlives(final String what, final BooleanSupplier condition) {
+        TestCluster.await(what, LONG_WAIT, () -> {
+            poll();
+            LockSupport.parkNanos(KEEP_ALIVE_INTERVAL_NS);
+            return condition.getAsBoolean();
+        });
     }
 
     /** Returns whether the session is closed, without sending a keep-alive. */
