@@ -5,6 +5,7 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.media.ReceiveChannelEndpoint;
 import io.aeron.driver.media.ReceiveDestinationTransport;
 import io.aeron.driver.media.SendChannelEndpoint;
+import io.aeron.exceptions.AeronException;
 import io.aeron.logbuffer.FrameDescriptor;
 import org.agrona.BitUtil;
 import org.agrona.CloseHelper;
@@ -13,6 +14,7 @@ import org.agrona.concurrent.status.AtomicCounter;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -20,12 +22,18 @@ import java.nio.channels.ClosedChannelException;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 
 /**
  * A selector on all sockets of a media driver. It lets the driver sleep until a packet arrives. It also saves system calls:
  * Aeron reads every socket in every duty cycle, and here only those with a packet are read.
  */
 final class DriverSockets implements AutoCloseable {
+    private static final int BIND_ATTEMPTS_MAX = 100;
+    private static final long BIND_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(2);
+
     private final Selector selector;
 
     /** @param driver settings of a driver that is about to be launched; its endpoint suppliers are replaced */
@@ -78,7 +86,7 @@ final class DriverSockets implements AutoCloseable {
 
                 @Override
                 public void openDatagramChannel(final AtomicCounter statusIndicator) {
-                    super.openDatagramChannel(statusIndicator);
+                    openWhenFree(super::openDatagramChannel, statusIndicator);
                     register(receiveDatagramChannel, isReadable);
                 }
 
@@ -123,7 +131,7 @@ final class DriverSockets implements AutoCloseable {
 
                 @Override
                 public void openDatagramChannel(final AtomicCounter statusIndicator) {
-                    super.openDatagramChannel(statusIndicator);
+                    openWhenFree(super::openDatagramChannel, statusIndicator);
                     register(receiveDatagramChannel, isReadable);
                 }
 
@@ -138,6 +146,26 @@ final class DriverSockets implements AutoCloseable {
                     return getAndClear(isReadable) ? super.receive(buffer) : null;
                 }
             });
+    }
+
+    /**
+     * A child process, such as a snapshot writer, holds copies of all sockets while it starts. A port that this process has just
+     * closed, as {@link AnswerPorts} does before each use, is then still taken for a moment.
+     */
+    private static void openWhenFree(final Consumer<AtomicCounter> open, final AtomicCounter status) {
+        for (int attempt = 1; attempt < BIND_ATTEMPTS_MAX; attempt++) {
+            try {
+                // Only the last attempt gets the status, because an endpoint never leaves the status of an error.
+                open.accept(null);
+                return;
+            } catch (final AeronException failure) {
+                if (!(failure.getCause() instanceof BindException)) {
+                    throw failure;
+                }
+                LockSupport.parkNanos(BIND_PAUSE_NS);
+            }
+        }
+        open.accept(status);
     }
 
     private void register(final DatagramChannel channel, final MutableBoolean isReadable) {

@@ -3,22 +3,32 @@ package io.bourse.media;
 import io.aeron.Aeron;
 import io.aeron.Publication;
 import io.aeron.Subscription;
+import io.aeron.driver.media.PortManager;
+import io.aeron.driver.media.UdpChannel;
+import io.aeron.driver.media.WildcardPortManager;
 import io.aeron.driver.status.SystemCounterDescriptor;
+import io.aeron.exceptions.RegistrationException;
+import io.aeron.status.ChannelEndpointStatus;
 import io.bourse.config.ClusterEndpoints;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 @Timeout(60)
@@ -74,6 +84,34 @@ class EmbeddedDriverTest {
                 promptCount += System.nanoTime() - sentNs < HALF_A_SLEEP_NS ? 1 : 0;
             }
             assertTrue(promptCount > 40, promptCount + " of 200");
+        }
+    }
+
+    /** The socket stands for the copy that a starting child process holds. It closes when the driver tries again. */
+    @Test
+    void shouldWaitBrieflyForAPortThatIsStillTaken() throws Exception {
+        final DatagramSocket copy = new DatagramSocket(0, InetAddress.getLoopbackAddress());
+        final String channel = "aeron:udp?endpoint=127.0.0.1:" + copy.getLocalPort();
+        final AtomicInteger attemptsLeft = new AtomicInteger(Integer.MAX_VALUE);
+        final PortManager ports = new WildcardPortManager(WildcardPortManager.EMPTY_PORT_RANGE, false) {
+            @Override
+            public InetSocketAddress getManagedPort(final UdpChannel udpChannel, final InetSocketAddress address) {
+                if (attemptsLeft.decrementAndGet() == 0) {
+                    copy.close();
+                }
+                return address;
+            }
+        };
+        try (EmbeddedDriver driver = EmbeddedDriver.launch(
+            MediaDriverSettings.context(temporary.resolve("driver").toString(), true).receiverPortManager(ports));
+            Aeron aeron = connect(driver)) {
+            assertThrows(RegistrationException.class, () -> aeron.addSubscription(channel, 1));
+
+            attemptsLeft.set(2);
+            final Subscription subscription = aeron.addSubscription(channel, 1);
+            aeron.addPublication(channel, 1);
+            await(subscription::isConnected);
+            assertEquals(ChannelEndpointStatus.ACTIVE, subscription.channelStatus());
         }
     }
 
