@@ -1,5 +1,6 @@
 package io.bourse.node.recording;
 
+import io.aeron.Aeron;
 import io.aeron.archive.checksum.Checksum;
 import io.aeron.archive.checksum.Checksums;
 import io.aeron.archive.client.AeronArchive;
@@ -74,6 +75,8 @@ final class RecordingReader implements AutoCloseable {
     private String trouble = "";
     private boolean isInMessage;
     private boolean isPlaceInMessageKnown;
+    /** Where the previous read ended, if it succeeded. A read that continues there also continues its check of the flags. */
+    private long continuedPosition = Aeron.NULL_VALUE;
 
     RecordingReader(final Path archive, final Recording recording) {
         this.archive = archive;
@@ -91,7 +94,8 @@ final class RecordingReader implements AutoCloseable {
      */
     long read(final long from, final long to, final FrameHandler handler) throws IOException {
         trouble = "";
-        isPlaceInMessageKnown = false;
+        isPlaceInMessageKnown &= from == continuedPosition;
+        continuedPosition = Aeron.NULL_VALUE;
         long position = from;
         while (position < to) {
             if (!select(position)) {
@@ -110,6 +114,7 @@ final class RecordingReader implements AutoCloseable {
                 handler.onFrame(segment, offset, length, position);
             }
         }
+        continuedPosition = position;
         return position;
     }
 

@@ -8,6 +8,7 @@ import io.aeron.archive.client.AeronArchive;
 import io.aeron.archive.status.RecordingPos;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import io.aeron.protocol.HeaderFlyweight;
 import io.bourse.node.TestCluster;
 import io.bourse.node.exit.MemberExit;
 import io.bourse.node.exit.NodeException;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -139,6 +141,16 @@ class ArchiveRepairTest {
         ArchiveRepair.repair(archive);
         assertFalse(isDamagedNear(FRAMES.get(20)));
         assertTrue(flipped > 160);
+    }
+
+    /** The checksum does not cover the flags, and a message whose beginning is not marked would be left out. */
+    @Test
+    void shouldFindAFlippedFlagInASnapshotThatIsReadFrameByFrame() throws IOException {
+        flip(FRAMES.get(20).begin() + HeaderFlyweight.FLAGS_FIELD_OFFSET, RecordingReader.FLAG_BEGIN);
+        try (SnapshotMessages messages = new SnapshotMessages(archive, recording())) {
+            final Exception damage = assertThrows(UncheckedIOException.class, messages::toList);
+            assertTrue(damage.getMessage().contains("its flags are inconsistent"), damage::toString);
+        }
     }
 
     /** Corruption in an unfinished recording must not be truncated as a torn tail. */
