@@ -33,6 +33,10 @@ cp -r "$HERE"/{README.md,licences,monitoring,containers,chart,haproxy.cfg} "$tre
 cp -r "$ROOT"/docs/* "$tree/docs"
 mkdir "$tree/systemd"
 cp "$HERE"/*.{service,timer} "$tree/systemd"
+for role in persistence market-data; do
+  mkdir "$tree/systemd/bourse@$role.service.d"
+  cp "$HERE/consumer-priority.conf" "$tree/systemd/bourse@$role.service.d"
+done
 # The startup cache needs the jars in a fixed order, which lib/* does not have.
 (cd "$tree" && printf 'Class-Path: \n' && printf '  %s\n' lib/*.jar) > "$OUT/manifest.log"
 "$JDK/bin/jar" --create --file "$tree/bourse.jar" --manifest "$OUT/manifest.log"

@@ -1,5 +1,6 @@
 package io.bourse.node.snapshot;
 
+import io.bourse.config.BackgroundPriority;
 import io.bourse.node.recording.SnapshotReplay;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -47,7 +48,7 @@ public final class SnapshotWriter implements AutoCloseable {
     /** Starts the process with the heap of this one. The heap is reserved at once, so that it grows without full collections. */
     SnapshotWriter(final Path folder, final SnapshotRegistry.Placeholder placeholder) throws IOException {
         final String heap = (Runtime.getRuntime().maxMemory() >> 20) + "m";
-        final List<String> command = new ArrayList<>(BackgroundPriority.prefix());
+        final List<String> command = new ArrayList<>(BackgroundPriority.expendablePrefix());
         command.addAll(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xms" + heap, "-Xmx" + heap));
         command.addAll(JVM_OPTIONS);
         command.addAll(List.of(SnapshotWriter.class.getName(), folder.toString(),

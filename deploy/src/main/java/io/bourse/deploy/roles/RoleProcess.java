@@ -1,5 +1,6 @@
 package io.bourse.deploy.roles;
 
+import io.bourse.config.BackgroundPriority;
 import io.bourse.deploy.config.DataFolder;
 import io.bourse.deploy.process.JvmCommand;
 import io.bourse.deploy.process.PidFile;
@@ -22,6 +23,7 @@ public record RoleProcess(DataFolder folder, String name) {
     private static final String REQUEST = ".wanted";
     private static final String END = ".end";
     private static final String RESTARTING = ".restarting";
+    private static final List<String> CONSUMERS = List.of(RoleConfiguration.PERSISTENCE, RoleConfiguration.MARKET_DATA);
 
     /**
      * Starts a JVM.
@@ -30,7 +32,8 @@ public record RoleProcess(DataFolder folder, String name) {
      * @param words additional JVM options, the main class of the role and its arguments
      */
     public Process start(final List<String> java, final List<String> words) {
-        final List<String> command = new ArrayList<>(Processes.ownSession());
+        final boolean isConsumer = CONSUMERS.contains(name);
+        final List<String> command = new ArrayList<>(isConsumer ? BackgroundPriority.prefix() : Processes.ownSession());
         command.addAll(java);
         command.addAll(words);
         final Path log = logFile();

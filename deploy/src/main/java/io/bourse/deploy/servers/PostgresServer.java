@@ -1,5 +1,6 @@
 package io.bourse.deploy.servers;
 
+import io.bourse.config.BackgroundPriority;
 import io.bourse.deploy.config.DataFolder;
 import io.bourse.deploy.config.Secrets;
 import io.bourse.deploy.process.LogTail;
@@ -98,7 +99,7 @@ public final class PostgresServer implements AutoCloseable {
         final Path programs, final Path folder, final Path logFile, final int port, final Secrets secrets) {
         endOrphan(folder);
         initialise(programs, folder, logFile, secrets.superuserPasswordFile());
-        final List<String> command = new ArrayList<>(Processes.ownSession());
+        final List<String> command = new ArrayList<>(BackgroundPriority.prefix());
         command.addAll(asOrdinaryUser());
         command.addAll(List.of(
             programs.resolve("bin/postgres").toString(), "-D", folder.toString(), "-p", Integer.toString(port)));

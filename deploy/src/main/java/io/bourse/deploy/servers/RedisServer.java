@@ -1,5 +1,6 @@
 package io.bourse.deploy.servers;
 
+import io.bourse.config.BackgroundPriority;
 import io.bourse.deploy.config.DataFolder;
 import io.bourse.deploy.config.Secrets;
 import io.bourse.deploy.process.LogTail;
@@ -47,7 +48,7 @@ public final class RedisServer implements AutoCloseable {
         final Path program, final Path folder, final Path logFile, final PidFile pidFile, final int port,
         final Path passwordFile) {
         endOrphan(pidFile);
-        final List<String> command = new ArrayList<>(Processes.ownSession());
+        final List<String> command = new ArrayList<>(BackgroundPriority.prefix());
         command.add(program.toString());
         command.add(configuration(folder, port, passwordFile).toString());
         try {

@@ -1,5 +1,6 @@
 package io.bourse.deploy.servers;
 
+import io.bourse.config.BackgroundPriority;
 import io.bourse.deploy.config.DataFolder;
 import io.bourse.deploy.config.Ports;
 import io.bourse.deploy.config.Secrets;
@@ -62,11 +63,12 @@ public final class Servers implements AutoCloseable {
             folder.pidFile("redis"), port, secrets.redisPasswordFile());
     }
 
-    /** Starts a thread that restarts a server on its old port if it ends, and rotates the log files. */
+    /** Starts a thread that restarts a server on its old port if it ends, lowers new backends, and rotates the log files. */
     public void keepRunning() {
         final Thread watch = new Thread(() -> {
             while (!isClosed && Processes.pause(LOOK_INTERVAL_MS)) {
                 restartEnded();
+                postgres.process().children().forEach(BackgroundPriority::lowerSession);
                 LogRotation.rotate(folder.log(), LogRotation.LENGTH_MAX);
             }
         }, "servers");

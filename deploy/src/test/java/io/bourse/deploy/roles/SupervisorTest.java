@@ -8,6 +8,8 @@ import io.bourse.deploy.process.RoleExit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
@@ -26,6 +28,7 @@ final class SupervisorTest {
     private static final long PATIENCE_MS = 30_000;
     /** Long enough for several polls of the supervisor. */
     private static final long LOOKS_MS = 600;
+    private static final int NICE_FIELD = 18;
 
     @TempDir
     private Path root;
@@ -87,6 +90,18 @@ final class SupervisorTest {
         assertTrue(gateway.process().isEmpty(), "nobody wants it any more");
         gateway.want();
         awaitOther(gateway, second.pid());
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void shouldRunOnlyTheConsumersAtALowerPriority() throws IOException {
+        final int usual = niceOf(ProcessHandle.current());
+        for (final String name : List.of("member-0", "gateway", "persistence", "market-data")) {
+            final ProcessHandle process = awaitOther(role(name, ""), 0);
+            await("its JVM", () -> process.info().command().orElse("").endsWith("/java"));
+            final boolean isConsumer = List.of("persistence", "market-data").contains(name);
+            assertEquals(isConsumer ? Math.min(19, usual + 5) : usual, niceOf(process), name);
+        }
     }
 
     /** During a restart, the start request can arrive before the process has exited. */
@@ -171,6 +186,10 @@ final class SupervisorTest {
     private static ProcessHandle awaitOther(final RoleProcess role, final long pid) {
         await("a process of " + role.name(), () -> role.process().filter(process -> process.pid() != pid).isPresent());
         return role.process().orElseThrow();
+    }
+
+    private static int niceOf(final ProcessHandle process) throws IOException {
+        return Integer.parseInt(Files.readString(Path.of("/proc/" + process.pid() + "/stat")).split(" ")[NICE_FIELD]);
     }
 
     private static void await(final String what, final BooleanSupplier condition) {
