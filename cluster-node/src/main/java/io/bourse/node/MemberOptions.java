@@ -57,7 +57,7 @@ public final class MemberOptions {
     private long snapshotLogMegabytes;
 
     @Option(
-        names = "--background-snapshots-from", defaultValue = "20000", paramLabel = "RECORDS",
+        names = "--background-snapshots-from", defaultValue = "2000", paramLabel = "RECORDS",
         description = "Size of the state from which a second process writes the snapshots while trading continues, 0 to "
             + "1000000000. An account, a balance and an order are one record each (default: ${DEFAULT-VALUE}).")
     private long backgroundRecordCount;
