@@ -31,10 +31,7 @@ final class Population {
 
     private static final int GATEWAY_ID = 60;
     /** The timed requests queue behind one batch at most. */
-    private static final int BATCH_USERS = 200;
-    /** The batches begin small, until the code that creates users is compiled. */
-    private static final int FIRST_BATCH_USERS = 20;
-    private static final int FIRST_USERS = 10_000;
+    private static final int BATCH_USERS = 25;
     private static final int PROGRESS_USERS = 50_000;
     private static final int USERS_PER_POSITION = 10;
     private static final int PRICE_LEVELS = 10_000;
@@ -55,7 +52,7 @@ final class Population {
     void growTo(final int wantedCount) throws IOException, InterruptedException {
         spot.exchange().asGateway(GATEWAY_ID, requests -> {
             while (userCount < wantedCount) {
-                add(requests, Math.min(userCount < FIRST_USERS ? FIRST_BATCH_USERS : BATCH_USERS, wantedCount - userCount));
+                add(requests, Math.min(BATCH_USERS, wantedCount - userCount));
                 if (userCount % PROGRESS_USERS == 0) {
                     progress.step(String.format(Locale.ROOT, "%,d of %,d accounts", userCount, wantedCount));
                 }
