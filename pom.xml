@@ -97,10 +97,8 @@
     <!-- Options of test JVMs, in addition to those in jvm.options. Netty tracks every buffer, but not each access to it. -->
     <test.jvm.flags>-Xmx1g -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Dsbe.enable.precedence.checks=true
       -Dio.netty.leakDetection.level=paranoid -Dio.netty.leakDetection.targetRecords=0</test.jvm.flags>
-    <!-- Most tests end before the optimising compiler has paid off. Modules whose tests compute for long replace this.
-         Without the inlining, password hashes take a third of the gateway's tests. -->
-    <test.short.flags>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m
-      -XX:CompileCommand=quiet -XX:CompileCommand=inline,com.password4j.Argon2Function::*</test.short.flags>
+    <!-- Most tests end before the optimising compiler has paid off. Modules whose tests compute for long replace this. -->
+    <test.short.flags>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.short.flags>
     <!-- The profile slow includes them. -->
     <test.excluded.tags>slow,gate</test.excluded.tags>
     <!-- False in the modules that other programs depend on. -->

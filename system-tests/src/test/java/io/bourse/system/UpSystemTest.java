@@ -53,6 +53,8 @@ final class UpSystemTest {
                 .json().size() > WEEKS_OF_THE_PAST, "a new market of the demonstration has a past");
             assertTrue(exchange.command("status").ok().output().toLowerCase().contains("leader"));
             assertPlayWalletSettles(exchange);
+            assertEquals(List.of("m=19456,t=2,p=1"), exchange.database().texts(
+                "select split_part(password_hash, '$', 4) from users where username = 'payee'"), "the cost of a password hash");
 
             final RestClient user = holdSomething(exchange);
             final String balances = user.get("/api/v1/user/balances").ok().json().toString();

@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
 final class Passwords {
     static final int LENGTH_MAX = 256;
 
-    private static final int MEMORY_KIB = 19 * 1024;
+    /** Only the test resources of this module have the file, so no option, property or variable can select the cheap hash. */
+    private static final int MEMORY_KIB = Passwords.class.getResource("cheap-hash.txt") == null ? 19 * 1024 : 64;
     private static final int ITERATIONS = 2;
     private static final int PARALLELISM = 1;
     private static final int HASH_LENGTH = 32;
@@ -24,7 +25,7 @@ final class Passwords {
      * Hash that is checked for unknown users, so that response times do not reveal which users exist. It has the same
      * cost as real hashes.
      */
-    private static final String NOBODY = "$argon2id$v=19$m=19456,t=2,p=1$" +
+    private static final String NOBODY = "$argon2id$v=19$m=" + MEMORY_KIB + ",t=2,p=1$" +
         "VjV1iCBnqHBnrUdJ098cBhzhs7LPwDAz/55vPHDQ8i4FGFwW9K1RzeooUAvjWtiuh5f5NLZmPhERIWmVp9eLmQ$" +
         "42TGwvidTc7LOmIjOAhsdKeqn1CqM4G0YvhSDf5EIag";
     /** The forms of imported hashes. A cost of 14 takes about a second. */

@@ -165,7 +165,7 @@ class UsersTest {
         assertEquals(Optional.empty(), users.authenticate(null, "x"));
         assertEquals(Optional.empty(), users.authenticate("alice", "x".repeat(Users.PASSWORD_LENGTH_MAX + 1)));
         final String hash = ((Row.User) bench.find(Index.USER, ALICE).getFirst()).passwordHash();
-        assertTrue(hash.startsWith("$argon2id$v=19$m=19456,t=2,p=1$"), hash);
+        assertTrue(hash.startsWith("$argon2id$v=19$m=64,t=2,p=1$"), hash);
     }
 
     @ParameterizedTest
