@@ -17,8 +17,8 @@ install_conda() { # the folder in the cache, a program that it gets, and names o
 }
 
 install_common_tools() {
-  # A proxy for the smuggling test, tools for simulated hosts, promtool, and a linter.
-  install_debian nginx-light iproute2 nftables curl jq prometheus shellcheck &
+  # A proxy for the smuggling test, tools for simulated hosts, promtool, a linter, a browser, and a node for the wallet.
+  install_debian nginx-light iproute2 nftables curl jq prometheus shellcheck chromium-headless-shell fonts-dejavu-core litecoind &
   local installing=$! server
   export BOURSE_TEST_REDIS="$CACHE/test-redis"
   for server in redis-server=7.2 redis-server=8.8 valkey-server=9.1; do

@@ -47,7 +47,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The members reject a request that reaches the log after its deadline. */
 @Timeout(120)
-@Tag("slow")
+@Tag("gate")
 class LateRequestsTest {
     private static final String ORDER = "'market':'D_Q','side':'BUY','price':'10','quantity':'1'";
     private static final String FORM = "symbol=DQ&side=BUY&type=LIMIT&timeInForce=GTC&price=10&quantity=1";

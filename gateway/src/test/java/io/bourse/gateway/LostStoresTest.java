@@ -21,7 +21,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The log is the only source of users and custody: PostgreSQL and Redis may stop, fall back in time, or be lost. */
 @Timeout(120)
-@Tag("slow")
+@Tag("gate")
 class LostStoresTest {
     private static final String PASSWORD = "correct horse";
     private static final String BALANCES = "/api/v1/user/balances";

@@ -22,7 +22,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** What clients are told while the cluster or its consumers are down, and afterwards. */
 @Timeout(120)
-@Tag("slow")
+@Tag("gate")
 class OutageTest {
     private static TestExchange exchange;
     private static Gateway gateway;
@@ -73,7 +73,6 @@ class OutageTest {
 
     /** The order expires in the gateway, which then logs the client out and forgets its requests. */
     @Test
-    @Tag("slow")
     void shouldAnswerEveryFixOrderThatWaitedForALeader(@TempDir final Path store) throws Exception {
         final RestClient user = exchange.trader("OUT", "QUO");
         final String order = " 55=OUT_QUO 54=1 38=1 40=2 44=1 59=1";

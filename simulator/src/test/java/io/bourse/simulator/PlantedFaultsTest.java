@@ -27,7 +27,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
  * Puts faults that a release had back into the code, one at a time, and lets random seeds find them. With
  * {@code -Dsearches=N} each is searched for N times, and the figure is the median.
  */
-@Tag("slow")
+@Tag("gate")
 final class PlantedFaultsTest {
     private static final int FAULTS = 100;
     private static final int SEEDS_MAX = 100;

@@ -37,11 +37,12 @@ final class ChaosTest {
 
     /** Cuts the power of all members, once alone and once together with all other hosts. Unsynced data is lost. */
     @Test
+    @Tag("gate")
     void shouldLoseNothingWithAllPower() throws IOException, InterruptedException {
         check("power-loss", POWER_SEED, POWER_LOSSES, "--durability", "power", "--kinds", "power-loss");
     }
 
-    /** The campaign of {@code .ci/run}. A campaign draws every one of its kinds before it repeats one. */
+    /** A campaign draws every one of its kinds before it repeats one. */
     @Test
     @Tag("gate")
     void shouldKeepEveryPromiseUnderKillsAPartitionAndAPause() throws IOException, InterruptedException {

@@ -44,7 +44,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * market data, or states why it does not.
  */
 @Timeout(value = 400, unit = TimeUnit.SECONDS)
-@Tag("slow")
+@Tag("gate")
 @Order(ExchangeProcess.MANY_PROCESSES)
 final class ClientLibrariesTest {
     private static final Path RESOURCES = Path.of("src/test/resources/clients").toAbsolutePath();

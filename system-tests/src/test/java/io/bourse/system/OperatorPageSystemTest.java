@@ -165,6 +165,7 @@ final class OperatorPageSystemTest {
     }
 
     @Test
+    @Tag("gate")
     void shouldPayALargeWithdrawalAfterTwoOperatorsHaveApprovedIt() throws IOException {
         final RestClient trader = exchange.client(signUp("walter"));
         final Page first = OperatorPage.asAdmin(chromium, exchange);

@@ -47,6 +47,7 @@ final class PackageSystemTest {
     }
 
     @Test
+    @Tag("gate")
     void shouldPublishEverythingAndTradeFromThePackage() throws IOException {
         final Path made = Packages.BUILD.folder();
         final String checked = Shell.run("env", "-C", made.toString(), "sha256sum", "-c", "SHA256SUMS");
@@ -60,6 +61,7 @@ final class PackageSystemTest {
         assertEquals(Files.readString(ROOT.resolve("deploy/src/package/README.md")),
             Files.readString(folder.resolve(NAME).resolve("README.md")));
         assertTrue(Files.exists(folder.resolve(NAME).resolve("docs/operate/install.md")));
+        assertEquals(List.of("consumer-priority.conf"), names(folder.resolve(NAME + "/systemd/bourse@persistence.service.d")));
         try (ExchangeProcess exchange = ExchangeProcess.allInOne("package")) {
             // With this option the JVM fails if it cannot use the startup cache.
             exchange.environment("BOURSE_JAVA_OPTS", "-XX:AOTMode=on");

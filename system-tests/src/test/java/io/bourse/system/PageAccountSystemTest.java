@@ -85,6 +85,7 @@ final class PageAccountSystemTest {
     }
 
     @Test
+    @Tag("gate")
     void shouldRegisterTradeWithdrawAndLogInWithACode() {
         final Page page = register("page-test");
         open(page, "Deposit");

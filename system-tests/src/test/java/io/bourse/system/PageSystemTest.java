@@ -81,6 +81,7 @@ final class PageSystemTest {
     }
 
     @Test
+    @Tag("gate")
     void shouldLeadFromTheFirstVisitToAFill() {
         final Page buyer = newTrader(desktop());
         enter(buyer, "Buy", "150.5", "2");
@@ -110,6 +111,16 @@ final class PageSystemTest {
         buyer.locator(".account").getByText("Balances").click();
         assertThat(buyer.locator(".account")).containsText("999,699");
         assertThat(buyer.locator("#last")).hasText("150.50");
+    }
+
+    @Test
+    @Tag("gate")
+    void shouldListTheRoutesInTheApiReference() {
+        final Page page = chromium.newPage(desktop());
+        page.navigate(exchange.url() + "/docs");
+        assertThat(page.locator(".opblock-tag")).hasCount(6);
+        page.locator(".opblock-tag").first().click();
+        assertThat(page.locator(".opblock-summary-path").first()).containsText("/");
     }
 
     @Test

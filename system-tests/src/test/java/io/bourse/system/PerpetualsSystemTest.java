@@ -70,6 +70,7 @@ final class PerpetualsSystemTest {
 
     @ParameterizedTest
     @CsvSource({"ccxt-futures, alice", "usds-futures, bob"})
+    @Tag("gate")
     void shouldServeAnUnmodifiedClientOfBinance(final String program, final String name) {
         Shell.run("cp", "-r", "src/test/resources/clients/.", folder.toString());
         Shell.run("ln", "-s", Build.npm("clients").folder().resolve("node_modules").toString(), folder.toString());
@@ -80,6 +81,7 @@ final class PerpetualsSystemTest {
     }
 
     @Test
+    @Tag("gate")
     void shouldOpenProtectAndCloseAPositionOnThePage() throws IOException {
         final Page page = TraderPage.open(chromium, exchange.url(), TraderPage.desktop());
         page.locator(".markets").getByText("PERP").first().click();
@@ -143,6 +145,7 @@ final class PerpetualsSystemTest {
     /** It runs last, because it drops the history. */
     @Test
     @Order(Integer.MAX_VALUE)
+    @Tag("gate")
     void shouldKeepTheBooks() throws SQLException {
         assertTrue(exchange.command("reconcile").ok().output().contains("positions"));
         assertTrue(exchange.command("export", "futures").ok().output().contains(",USDC,BTC_USDC-PERP,TRADE,"));
