@@ -2,6 +2,7 @@ package io.bourse.marketdata;
 
 import io.bourse.persistence.admin.GeneratedHistory;
 import io.bourse.persistence.query.History;
+import io.bourse.testing.FreePorts;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 
 import java.io.IOException;
@@ -12,7 +13,7 @@ import java.sql.SQLException;
 final class StoredTrades implements AutoCloseable {
     static final long EPOCH = 7;
 
-    private final EmbeddedPostgres postgres = EmbeddedPostgres.start();
+    private final EmbeddedPostgres postgres = EmbeddedPostgres.builder().setPort(FreePorts.tcp()).start();
 
     /** @param columns SQL for time in ms, price, quantity, quote amount and whether the taker sells, of the trade {@code n} */
     StoredTrades(final long count, final String columns) throws IOException, SQLException {
