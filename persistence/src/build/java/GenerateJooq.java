@@ -64,7 +64,8 @@ final class GenerateJooq {
                     .withInputSchema("public")
                     .withOutputSchemaToDefault(true)
                     .withIncludes(".*")
-                    .withExcludes("flyway_.*|.*_view|decimal_amount|ns_time|klines_.+|bar_start|make_.*bars|month_.+|archiv(e|able)_.+"))
+                    .withExcludes("flyway_.*|.*_view|decimal_amount|ns_time|klines_.+|bar_start|make_.*bars|month_.+|archiv(e|able)_.+" +
+                        "|unpack.*|all_.+_blocks|put_open_blocks|ledger_rows_page"))
                 .withGenerate(new Generate()
                     .withDeprecated(false)
                     .withComments(false)

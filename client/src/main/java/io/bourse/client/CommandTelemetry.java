@@ -25,6 +25,10 @@ public final class CommandTelemetry {
         /** PostgreSQL has committed all events up to a sequence number, in a transaction that took {@code durationNs}. */
         default void onCommitted(final long eventSequence, final long durationNs) {
         }
+
+        /** Persistence has measured its database, in bytes. */
+        default void onDatabaseSize(final long bytes) {
+        }
     }
 
     private static volatile Listener[] listeners = {};
@@ -62,6 +66,13 @@ public final class CommandTelemetry {
     public static void committed(final long eventSequence, final long beganNs) {
         for (final Listener listener : listeners) {
             listener.onCommitted(eventSequence, System.nanoTime() - beganNs);
+        }
+    }
+
+    /** See {@link Listener#onDatabaseSize}. */
+    public static void databaseSize(final long bytes) {
+        for (final Listener listener : listeners) {
+            listener.onDatabaseSize(bytes);
         }
     }
 }

@@ -9,6 +9,7 @@ import io.bourse.gateway.core.WalletHealth;
 import io.bourse.marketdata.MarketDataException;
 import io.bourse.marketdata.MarketDataReader;
 import io.bourse.net.Authorities;
+import io.bourse.persistence.admin.TradeIndexes;
 import io.bourse.persistence.database.Postgres;
 import io.bourse.persistence.query.History;
 import io.bourse.persistence.query.Overview;
@@ -86,6 +87,7 @@ final class ServiceChecks {
                     "PostgreSQL", "the right to create tables", "make the role of persistence the owner of the database");
             }
             checkConnections(connection, statement);
+            showGrowth(statement);
             final long beforeMs = System.currentTimeMillis();
             final long thereMs = Postgres.number(statement, "select (extract(epoch from clock_timestamp()) * 1000)::bigint");
             final long differenceMs = Math.abs(Math.clamp(thereMs, beforeMs, System.currentTimeMillis()) - thereMs);
@@ -94,6 +96,20 @@ final class ServiceChecks {
         } catch (final IOException | SQLException e) {
             report.check(false, FAILURE, "PostgreSQL", String.valueOf(e.getMessage()).lines().findFirst().orElse(""),
                 "check postgres-url, user, password, ca-file and pg_hba.conf");
+        }
+    }
+
+    private void showGrowth(final Statement statement) throws SQLException {
+        final boolean isMigrated = Postgres.number(statement, "select count(to_regclass('database_sizes'))") > 0;
+        if (!isMigrated) {
+            return;
+        }
+        final String size = Postgres.texts(statement, "select pg_size_pretty(pg_database_size(current_database()))").getFirst();
+        final String growth = Postgres.texts(statement, "select pg_size_pretty(database_growth())").getFirst();
+        report.remind("PostgreSQL", "the database has " + size +
+            (growth == null ? ", and its growth is known after ten minutes" : ", and grows by " + growth + " a day"));
+        if (TradeIndexes.areWide(statement)) {
+            report.remind("PostgreSQL", "run bourse rebuild indexes to halve the size of the indexes of trades");
         }
     }
 

@@ -14,6 +14,7 @@ import io.bourse.node.exit.NodeException;
 import io.bourse.node.recording.StateAtEvent;
 import io.bourse.persistence.PersistenceOptions;
 import io.bourse.persistence.admin.Rebuild;
+import io.bourse.persistence.admin.TradeIndexes;
 import io.bourse.persistence.write.FirstState;
 import io.bourse.service.LogReplay;
 import picocli.CommandLine.Command;
@@ -40,12 +41,13 @@ public final class RebuildCommand implements Callable<Integer> {
     private static final long REDIS_NS_MAX = TimeUnit.HOURS.toNanos(1);
 
     /** The store to rebuild. */
-    enum Store { POSTGRES, REDIS }
+    enum Store { POSTGRES, REDIS, INDEXES }
 
     @Mixin
     private TargetOption target;
 
-    @Parameters(paramLabel = "postgres|redis", description = "Store to rebuild.")
+    @Parameters(paramLabel = "postgres|redis|indexes",
+        description = "Store to rebuild. With indexes, it only replaces the wide indexes of trades of 0.10.0 by small ones.")
     private Store store;
 
     @Option(names = "--check", description = "PostgreSQL only: compare without replacing anything.")
@@ -63,11 +65,27 @@ public final class RebuildCommand implements Callable<Integer> {
     public Integer call() {
         final Stores stores = Stores.of(target);
         final Progress progress = new Progress(System.out);
-        if (isFromState && (store == Store.REDIS || isCheck || export != null)) {
+        if (isFromState && (store != Store.POSTGRES || isCheck || export != null)) {
             throw new StartupException("--from-state is for postgres, without --check and --from");
         }
-        return isFromState ? fromState(stores, progress) : store == Store.REDIS ? redis(stores, progress)
-            : postgres(stores, progress);
+        return switch (store) {
+            case POSTGRES -> isFromState ? fromState(stores, progress) : postgres(stores, progress);
+            case REDIS -> redis(stores, progress);
+            case INDEXES -> indexes(stores, progress);
+        };
+    }
+
+    private int indexes(final Stores stores, final Progress progress) {
+        if (isCheck || export != null) {
+            throw new StartupException("--check and --from are for postgres");
+        }
+        try {
+            TradeIndexes.replace(stores.postgres(), progress::step);
+            progress.say("the trades have small indexes");
+            return 0;
+        } catch (final SQLException | IllegalStateException e) {
+            throw new StartupException("the wide indexes stay; run the command again to continue: " + e.getMessage(), e);
+        }
     }
 
     private int redis(final Stores stores, final Progress progress) {

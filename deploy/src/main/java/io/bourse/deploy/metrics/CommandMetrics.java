@@ -3,6 +3,7 @@ package io.bourse.deploy.metrics;
 import io.bourse.client.CommandTelemetry;
 import io.bourse.schema.CommandResultDecoder;
 import io.bourse.schema.ResultCode;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 
@@ -22,6 +23,7 @@ final class CommandMetrics implements CommandTelemetry.Listener {
     /** Owned by the gateway's cluster agent. */
     private final Map<ResultCode, Timer> commands = new EnumMap<>(ResultCode.class);
     private final MeterRegistry registry;
+    private volatile long databaseBytes;
 
     CommandMetrics(final MeterRegistry registry) {
         this.registry = registry;
@@ -41,5 +43,15 @@ final class CommandMetrics implements CommandTelemetry.Listener {
     public void onCommitted(final long eventSequence, final long durationNs) {
         Timer.builder("bourse.persistence.transactions").description("Duration of the transactions that store events")
             .register(registry).record(durationNs, TimeUnit.NANOSECONDS);
+    }
+
+    @Override
+    public void onDatabaseSize(final long bytes) {
+        final boolean isFirst = databaseBytes == 0;
+        databaseBytes = bytes;
+        if (isFirst) {
+            Gauge.builder("bourse.database.bytes", this, it -> it.databaseBytes)
+                .description("Size of the database, which the writing persistence measures once a minute").register(registry);
+        }
     }
 }

@@ -96,7 +96,7 @@ public final class OrdersResource {
         final long beforeNs = beforeNs(call);
         final OrderHistory orders = history.orders();
         final List<History.OrderRow> rows = orders.newest(accountId, instrumentId,
-            beforeNs == Long.MAX_VALUE ? before : Math.min(before, orders.firstOrderId(beforeNs)), limit);
+            beforeNs == Long.MAX_VALUE ? before : Math.min(before, orders.firstOrderId(accountId, beforeNs)), limit);
         return HttpAnswer.ok(rows.stream().filter(row -> row.orderId() > after).map(row -> ShownOrder.of(call.principal(),
             catalogue.requiredInstrument(row.instrumentId()), row)).toList());
     }

@@ -214,7 +214,7 @@ public final class DatabaseExport {
         return texts(statement, """
             with recursive ordered (id, depth) as (
                 select oid, 0 from pg_class where relnamespace = 'public'::regnamespace and relkind in ('r', 'p')
-                    and not relispartition and relname <> 'flyway_schema_history'
+                    and not relispartition and relname not in ('flyway_schema_history', 'database_sizes')
                 union select conrelid, depth + 1 from ordered join pg_constraint on confrelid = id and conrelid <> id)
             select id::regclass::text from ordered group by id order by max(depth), id::regclass::text <> 'months', 1""");
     }

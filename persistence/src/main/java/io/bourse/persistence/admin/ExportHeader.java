@@ -64,13 +64,15 @@ public record ExportHeader(String origin, String revision, long eventSequence, l
     }
 
     static ExportHeader of(final Statement statement) throws SQLException {
+        // The database of an earlier release lacks this table.
+        final boolean hasDays = Postgres.number(statement, "select count(to_regclass('archived_days'))") > 0;
         // A rebuild truncates the tables, which gives them new files.
         try (ResultSet row = statement.executeQuery("""
             select (select extract(epoch from min(installed_on)) from flyway_schema_history),
                 concat_ws('-', (select count(*) from flyway_schema_history), (select count(*) from imported_klines),
-                    (select count(*) from months where is_archived), pg_relation_filenode('assets')),
+                    (select count(*) from months where is_archived) + %s, pg_relation_filenode('assets')),
                 event_sequence, start_position
-            from consumer_checkpoint""")) {
+            from consumer_checkpoint""".formatted(hasDays ? "(select count(*) from archived_days)" : "0"))) {
             row.next();
             return new ExportHeader(row.getString(1), row.getString(2), row.getLong(3), row.getLong(4), Instant.now());
         }

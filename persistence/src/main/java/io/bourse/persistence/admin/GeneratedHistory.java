@@ -121,7 +121,7 @@ public record GeneratedHistory(long trades, long accounts, int instruments, long
         final String maker = "greatest(g % 10 + 1, g - 10 * (1 + floor(100 * " + random.formatted("g", 2) + ")::bigint))";
         final String taker = account.formatted("g", 1);
         final String makerAccount = account.formatted(maker, 1);
-        statement.execute("insert into orders (order_id, account_id, instrument_id, client_order_id, side, order_type," +
+        statement.execute("insert into order_rows (order_id, account_id, instrument_id, client_order_id, side, order_type," +
             " time_in_force, price_ticks, quantity_lots, quote_amount, executed_lots, executed_quote, status, timestamp_ns," +
             " updated_ns) select g, " + taker + ", " + instrument + ", case when g % 2 = 0 then 'order-' || g end, 'BUY'," +
             " 'LIMIT', 'GTC', " + price + ", 10, 0, 10, 150000, 'FILLED', " + time + ", " + time + " + 3600000000000" + series);

@@ -114,7 +114,8 @@ public final class HistoryQueries {
         queries.put("orders.hasReplaced: by id", () -> anOrder().forEach(order -> history.orders().hasReplaced(order, id(), "")));
         queries.put("orders.hasReplaced: by client order id",
             () -> anOrder().forEach(order -> history.orders().hasReplaced(order, 0, "order-" + id() / 2 * 2)));
-        queries.put("orders.firstOrderId", () -> history.orders().firstOrderId(past.timeNs(id())));
+        queries.put("orders.firstOrderId", () -> history.orders().firstOrderId(account(), past.timeNs(id())));
+        queries.put("orders.isArchived", () -> history.orders().isArchived(account(), 0, "order-" + id()));
         queries.put("orders.newest: newest", () -> history.orders().newest(account(), 0, Long.MAX_VALUE, PAGE_ROWS));
         queries.put("orders.newest: a page", () -> history.orders().newest(account(), 0, id(), PAGE_ROWS));
         queries.put("orders.newest: of a market", () -> history.orders().newest(account(), instrument(), id(), PAGE_ROWS));

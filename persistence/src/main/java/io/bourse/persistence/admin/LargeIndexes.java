@@ -11,7 +11,8 @@ import static io.bourse.persistence.database.Postgres.texts;
 final class LargeIndexes {
     /** An export of an earlier release is loaded into the tables of that release. */
     private static final String TABLES = "select tablename from pg_tables where schemaname = current_schema()" +
-        " and tablename in ('orders', 'trades', 'ledger_entries', 'ledger_singles', 'ledger_runs') order by 1";
+        " and tablename in ('orders', 'order_rows', 'order_keys', 'trades', 'ledger_entries', 'ledger_singles', 'ledger_runs')" +
+        " order by 1";
 
     private LargeIndexes() {
     }

@@ -47,6 +47,7 @@ import static io.bourse.persistence.database.Postgres.texts;
 public final class Rebuild {
     private static final List<String> WITH_ACCOUNTS = Stream.concat(TABLES.stream(), AccountTable.NAMES.stream()).toList();
     private static final String SCHEMA = "rebuild";
+    private static final String LOCK_NOT_AVAILABLE = "55P03";
     private static final long LOCK_KEY = Layout.LOCK_KEY + 1;
     private static final int BATCH_EVENTS = 32_768;
     private static final long COMMIT_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(20);
@@ -99,9 +100,21 @@ public final class Rebuild {
 
     /** Takes the lock that a rebuild and archiving hold until their connection closes. */
     static void lock(final Statement statement) throws SQLException {
-        if (number(statement, "select pg_try_advisory_lock(" + (LOCK_KEY + 1) + ")::int") == 0) {
-            throw new IllegalStateException("another rebuild, archiving or an import runs on this database: wait for its end");
+        try {
+            // The server releases the lock of a connection a moment after that has closed.
+            executeBriefly(statement, "select pg_advisory_lock(" + (LOCK_KEY + 1) + ")");
+        } catch (final SQLException failure) {
+            if (!LOCK_NOT_AVAILABLE.equals(failure.getSQLState())) {
+                throw failure;
+            }
+            throw new IllegalStateException(
+                "another rebuild, archiving or an import runs on this database: wait for its end", failure);
         }
+    }
+
+    /** Executes a statement that fails if it has to wait long for a lock. */
+    static void executeBriefly(final Statement statement, final String sql) throws SQLException {
+        statement.execute("set lock_timeout = " + Retention.LOCK_WAIT_MS_MAX + "; " + sql + "; reset lock_timeout");
     }
 
     /** Keeps a rebuild and archiving from starting until the transaction ends; false if one of them runs. */
@@ -177,6 +190,7 @@ public final class Rebuild {
                 (byMonth.contains(table) ? " partition by range (timestamp_ns)" : ""));
         }
         statement.execute(String.join("", views));
+        statement.execute("create table " + SCHEMA + ".database_sizes (like public.database_sizes including all)");
         statement.execute("create table " + SCHEMA + "." + CHECKPOINT + " (like public." + CHECKPOINT + " including all)");
         statement.execute("insert into " + CHECKPOINT + " values ('persistence', 0, 0, 0, 0, 0)");
         statement.execute("insert into accounts select * from public.accounts where account_id <= 0");
@@ -200,9 +214,15 @@ public final class Rebuild {
     }
 
     private static void removeArchived(final Statement statement) throws SQLException {
+        Retention.closeOpenBlocks(statement);
         for (final String startNs : texts(statement, "select start_ns from months m join public.months p using (start_ns)" +
             " where p.is_archived and not m.is_archived order by 1")) {
-            statement.execute("select archive_month(" + startNs + "); select update_partitions()");
+            statement.execute(("do $$ begin perform archive_choose_orders(month_start_ns(%1$s, 1), false);" +
+                " perform archive_month(%1$s); perform update_partitions(); end $$").formatted(startNs));
+        }
+        for (final String startNs : texts(statement, "select start_ns from archived_days order by 1 desc limit 1")) {
+            statement.execute("do $$ begin perform archive_choose_unfilled(%s + %s); perform archive_unfilled(); end $$"
+                .formatted(startNs, Retention.DAY_NS));
         }
     }
 

@@ -26,7 +26,7 @@ import static io.bourse.persistence.jooq.Tables.BALANCES;
 import static io.bourse.persistence.jooq.Tables.FUTURES_ENTRIES;
 import static io.bourse.persistence.jooq.Tables.FUTURES_WALLETS;
 import static io.bourse.persistence.jooq.Tables.MONTHS;
-import static io.bourse.persistence.jooq.Tables.ORDERS;
+import static io.bourse.persistence.jooq.Tables.UNSEALED_ORDERS;
 import static io.bourse.persistence.jooq.Tables.POSITIONS;
 import static io.bourse.persistence.jooq.Tables.TRADES;
 import static io.bourse.persistence.jooq.Tables.WALLET_STATEMENTS;
@@ -111,11 +111,11 @@ public record StoredState(
                 .where(BALANCES.AVAILABLE.ne(0L).or(BALANCES.LOCKED.ne(0L)))
                 .orderBy(BALANCES.ACCOUNT_ID, BALANCES.ASSET_ID));
             final Columns openOrders = Columns.read(dsl
-                .select(ORDERS.ORDER_ID, ORDERS.ACCOUNT_ID, ORDERS.INSTRUMENT_ID, ORDERS.PRICE_TICKS, ORDERS.QUANTITY_LOTS,
-                    ORDERS.EXECUTED_LOTS)
-                .from(ORDERS)
-                .where(ORDERS.STATUS.in(NEW, PARTIALLY_FILLED))
-                .orderBy(ORDERS.ORDER_ID));
+                .select(UNSEALED_ORDERS.ORDER_ID, UNSEALED_ORDERS.ACCOUNT_ID, UNSEALED_ORDERS.INSTRUMENT_ID,
+                    UNSEALED_ORDERS.PRICE_TICKS, UNSEALED_ORDERS.QUANTITY_LOTS, UNSEALED_ORDERS.EXECUTED_LOTS)
+                .from(UNSEALED_ORDERS)
+                .where(UNSEALED_ORDERS.STATUS.in(NEW, PARTIALLY_FILLED))
+                .orderBy(UNSEALED_ORDERS.ORDER_ID));
             final Map<Integer, Trades> trades = new HashMap<>();
             for (final Record3<Integer, Integer, Long> row : dsl
                 .select(TRADES.INSTRUMENT_ID, DSL.count(), DSL.max(TRADES.TRADE_ID))

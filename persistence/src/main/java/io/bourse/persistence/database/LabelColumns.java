@@ -1,10 +1,10 @@
 package io.bourse.persistence.database;
 
-import io.bourse.persistence.jooq.tables.records.OrdersRecord;
+import io.bourse.persistence.jooq.tables.records.OrderRowsRecord;
 import io.bourse.wire.OrderLabel;
 import org.jooq.TableField;
 
-import static io.bourse.persistence.jooq.Tables.ORDERS;
+import static io.bourse.persistence.jooq.Tables.ORDER_ROWS;
 
 /** The columns of {@code orders} that hold labels. Null is none. */
 public final class LabelColumns {
@@ -12,10 +12,10 @@ public final class LabelColumns {
     }
 
     /** The column of a label. */
-    public static TableField<OrdersRecord, Long> of(final OrderLabel label) {
+    public static TableField<OrderRowsRecord, Long> of(final OrderLabel label) {
         return switch (label) {
-            case STRATEGY_ID -> ORDERS.STRATEGY_ID;
-            case STRATEGY_TYPE -> ORDERS.STRATEGY_TYPE;
+            case STRATEGY_ID -> ORDER_ROWS.STRATEGY_ID;
+            case STRATEGY_TYPE -> ORDER_ROWS.STRATEGY_TYPE;
         };
     }
 }

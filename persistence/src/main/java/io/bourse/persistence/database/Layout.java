@@ -6,13 +6,15 @@ import java.util.List;
 public final class Layout {
     /** Tables derived from the engine's events, each after the tables that it references. */
     public static final List<String> TABLES = List.of(
-        "months", "archived_trades", "archived_ledger", "definition_history", "order_amendments",
+        "months", "archived_trades", "archived_ledger", "definition_history", "amendment_rows", "amendment_blocks",
         "assets", "instruments", "accounts", "blocked_sessions", "fee_rates",
-        "order_lists", "orders", "trades", "prevented_matches", "ledger_singles", "ledger_runs", "balances", "transfers",
+        "order_lists", "order_rows", "order_blocks", "order_keys", "open_blocks", "open_blocks_owner",
+        "trades", "prevented_matches", "ledger_singles", "ledger_runs", "ledger_blocks", "balances", "transfers",
         "stored_klines", "open_minutes", "market_days",
         "futures_wallets", "positions", "futures_entries", "funding_rounds", "mark_candles");
-    /** The views of the ledger and the candles. How each is divided into its two tables depends on the batches. */
-    public static final List<String> VIEWS = List.of("ledger_entries", "klines");
+    /** The views that join tables whose division depends on the batches, each after the views that it reads. */
+    public static final List<String> VIEWS = List.of("all_order_blocks", "all_ledger_blocks", "all_amendment_blocks",
+        "unsealed_orders", "orders", "order_amendments", "ledger_entries", "klines");
     /** The table of {@link CheckpointTable}. */
     public static final String CHECKPOINT = "consumer_checkpoint";
     /** Key of the advisory lock that the writing instance holds. Other locks follow it. */
@@ -31,7 +33,9 @@ public final class Layout {
     /** What to read for the contents of a table: the table, or its view. */
     public static String contentsOf(final String table) {
         return switch (table) {
-            case "ledger_singles", "ledger_runs" -> "ledger_entries";
+            case "order_rows", "order_blocks", "order_keys", "open_blocks", "open_blocks_owner" -> "orders";
+            case "amendment_rows", "amendment_blocks" -> "order_amendments";
+            case "ledger_singles", "ledger_runs", "ledger_blocks" -> "ledger_entries";
             case "stored_klines", "open_minutes" -> "klines";
             default -> table;
         };

@@ -16,7 +16,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 
-import static io.bourse.persistence.jooq.Tables.OPEN_MINUTES;
+import static io.bourse.persistence.jooq.Tables.DATABASE_SIZES;
 
 /** Migrates the tables of a database to the version of this program. */
 public final class Migrations {
@@ -48,7 +48,7 @@ public final class Migrations {
     public static Connection openMigrated(final Postgres postgres, final String applicationName) throws SQLException {
         final Connection connection = postgres.open(applicationName);
         try {
-            if (!SignUps.hasColumn(Postgres.dsl(connection), OPEN_MINUTES.START_MS)) {
+            if (!SignUps.hasColumn(Postgres.dsl(connection), DATABASE_SIZES.BYTES)) {
                 run(postgres);
             }
             return connection;
@@ -94,7 +94,8 @@ public final class Migrations {
         all.addAll(Postgres.texts(statement, role.formatted("reader")));
         final List<String> history = new ArrayList<>(Layout.TABLES);
         history.addAll(Layout.VIEWS);
-        history.addAll(List.of(Layout.CHECKPOINT, "imported_klines", "flyway_schema_history"));
+        history.addAll(List.of(Layout.CHECKPOINT, "imported_klines", "archived_days", "archived_order_keys", "database_sizes",
+            "flyway_schema_history"));
         history.addAll(Postgres.texts(statement,
             "select quote_ident(viewname) from pg_views where schemaname = 'public' and viewname like '%_view'"));
         for (final String grantee : all) {

@@ -5,7 +5,7 @@ import io.bourse.persistence.database.LabelColumns;
 import io.bourse.persistence.jooq.Routines;
 import io.bourse.persistence.jooq.enums.CloseReason;
 import io.bourse.persistence.jooq.tables.records.OrderListsRecord;
-import io.bourse.persistence.jooq.tables.records.OrdersRecord;
+import io.bourse.persistence.jooq.tables.records.OrderRowsRecord;
 import io.bourse.persistence.query.History.OrderListRow;
 import io.bourse.persistence.query.History.OrderRow;
 import io.bourse.persistence.query.History.OrderTerms;
@@ -16,6 +16,7 @@ import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.Record2;
+import org.jooq.SortField;
 import org.jooq.impl.DSL;
 
 import java.util.Collection;
@@ -26,8 +27,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
-import static io.bourse.persistence.jooq.Tables.ORDERS;
+import static io.bourse.persistence.jooq.Tables.FIND_ORDER;
 import static io.bourse.persistence.jooq.Tables.ORDER_LISTS;
+import static io.bourse.persistence.jooq.Tables.ORDER_ROWS;
+import static io.bourse.persistence.jooq.Tables.PACKED_ORDERS;
 import static io.bourse.persistence.jooq.Tables.PREVENTED_MATCHES;
 import static io.bourse.persistence.jooq.Tables.TRADES;
 import static io.bourse.persistence.query.History.bounded;
@@ -54,26 +57,30 @@ public final class OrderHistory implements StoredOrders {
 
     @Override
     public Optional<OrderRow> find(final long accountId, final long orderId, final String clientOrderId) {
-        if (orderId == 0 && (clientOrderId == null || clientOrderId.isEmpty() || clientOrderId.indexOf(0) >= 0)) {
+        if (!canExist(orderId, clientOrderId)) {
             return Optional.empty();
         }
-        return dsl.selectFrom(ORDERS)
-            .where(ORDERS.ORDER_ID.eq(orderId != 0 ? DSL.val(orderId) : DSL.greatest(
-                newestId(accountId, ORDERS.CLIENT_ORDER_ID.eq(clientOrderId)),
-                newestId(accountId, ORDERS.LATER_CLIENT_ORDER_ID.eq(clientOrderId)))))
-            .and(ORDERS.ACCOUNT_ID.eq(accountId))
-            .fetchOptional(OrderHistory::orderRow);
+        return stored(accountId, orderId != 0 ? DSL.val(orderId) : Routines.orderIdOf(accountId, clientOrderId))
+            .map(OrderHistory::orderRow);
     }
 
-    private static Field<Long> newestId(final long accountId, final Condition wanted) {
-        return DSL.field(DSL.select(DSL.max(ORDERS.ORDER_ID)).from(ORDERS).where(wanted).and(ORDERS.ACCOUNT_ID.eq(accountId)));
+    @Override
+    public boolean isArchived(final long accountId, final long orderId, final String clientOrderId) {
+        return canExist(orderId, clientOrderId) &&
+            Routines.isOrderArchived(dsl.configuration(), accountId, orderId, orderId == 0 ? clientOrderId : "");
+    }
+
+    private static boolean canExist(final long orderId, final String clientOrderId) {
+        return orderId != 0 || clientOrderId != null && !clientOrderId.isEmpty() && clientOrderId.indexOf(0) < 0;
+    }
+
+    private Optional<OrderRowsRecord> stored(final long accountId, final Field<Long> orderId) {
+        return dsl.selectFrom(FIND_ORDER.call(DSL.val(accountId), orderId)).coerce(ORDER_ROWS).fetchOptional();
     }
 
     /** Reads how an order was entered. All events of a command have its timestamp. */
     public Entry entry(final OrderRow order) {
-        final Record2<Long, Long> terms = dsl.select(DSL.coalesce(ORDERS.ENTRY_PRICE_TICKS, ORDERS.PRICE_TICKS),
-            DSL.coalesce(ORDERS.ENTRY_QUANTITY_LOTS, ORDERS.QUANTITY_LOTS))
-            .from(ORDERS).where(ORDERS.ORDER_ID.eq(order.orderId())).fetchSingle();
+        final OrderRowsRecord row = stored(order.accountId(), DSL.val(order.orderId())).orElseThrow();
         final Record2<Long, Long> executed = dsl.select(sum(TRADES.QUANTITY_LOTS), sum(TRADES.QUOTE_AMOUNT)).from(TRADES)
             .where(TRADES.TAKER_ORDER_ID.eq(order.orderId())).and(TRADES.TIMESTAMP_NS.eq(order.timestampNs())).fetchSingle();
         final long preventedLots = order.terms().preventedLots() == 0 ? 0 :
@@ -82,16 +89,25 @@ public final class OrderHistory implements StoredOrders {
                 .and(PREVENTED_MATCHES.INSTRUMENT_ID.eq(order.instrumentId()))
                 .and(PREVENTED_MATCHES.TAKER_ORDER_ID.eq(order.orderId()))
                 .and(PREVENTED_MATCHES.TIMESTAMP_NS.eq(order.timestampNs())).fetchSingle().value1();
-        return new Entry(order, terms.value1(), terms.value2(), executed.value1(), executed.value2(), preventedLots);
+        return new Entry(order, Objects.requireNonNullElse(row.getEntryPriceTicks(), row.getPriceTicks()),
+            Objects.requireNonNullElse(row.getEntryQuantityLots(), row.getQuantityLots()),
+            executed.value1(), executed.value2(), preventedLots);
     }
 
     /** Whether an order was entered in place of the one with this id or, if {@code orderId} is 0, this client order id. */
     public boolean hasReplaced(final OrderRow order, final long orderId, final String clientOrderId) {
-        return dsl.fetchExists(ORDERS,
-            orderId != 0 ? ORDERS.ORDER_ID.eq(orderId)
-                : ORDERS.CLIENT_ORDER_ID.eq(clientOrderId).or(ORDERS.LATER_CLIENT_ORDER_ID.eq(clientOrderId)),
-            ORDERS.ACCOUNT_ID.eq(order.accountId()), ORDERS.CLOSE_REASON.eq(CloseReason.REPLACED),
-            ORDERS.UPDATED_NS.eq(order.timestampNs()));
+        final Field<Long> originalId =
+            orderId != 0 ? DSL.val(orderId) : Routines.packedOrderId(order.accountId(), clientOrderId, order.orderId());
+        final Optional<OrderRowsRecord> original = stored(order.accountId(), originalId)
+            .filter(row -> row.getCloseReason() == CloseReason.REPLACED)
+            .filter(row -> row.getUpdatedNs() == order.timestampNs());
+        if (original.isPresent()) {
+            return true;
+        }
+        return orderId == 0 && dsl.fetchExists(ORDER_ROWS,
+            ORDER_ROWS.CLIENT_ORDER_ID.eq(clientOrderId).or(ORDER_ROWS.LATER_CLIENT_ORDER_ID.eq(clientOrderId)),
+            ORDER_ROWS.ACCOUNT_ID.eq(order.accountId()), ORDER_ROWS.CLOSE_REASON.eq(CloseReason.REPLACED),
+            ORDER_ROWS.UPDATED_NS.eq(order.timestampNs()));
     }
 
     private static Field<Long> sum(final Field<Long> field) {
@@ -107,13 +123,7 @@ public final class OrderHistory implements StoredOrders {
      */
     public List<OrderRow> newest(
         final long accountId, final int instrumentId, final long beforeOrderId, final int limit) {
-        return dsl.selectFrom(ORDERS)
-            .where(ORDERS.ACCOUNT_ID.eq(accountId))
-            .and(instrumentId == 0 ? DSL.noCondition() : ORDERS.INSTRUMENT_ID.eq(instrumentId))
-            .and(ORDERS.ORDER_ID.lt(beforeOrderId))
-            .orderBy(ORDERS.ORDER_ID.desc())
-            .limit(bounded(limit))
-            .fetch(OrderHistory::orderRow);
+        return page(accountId, instrumentId, 0, beforeOrderId, false, bounded(limit), false);
     }
 
     /**
@@ -134,18 +144,28 @@ public final class OrderHistory implements StoredOrders {
     public List<OrderRow> inOrder(
         final long accountId, final int instrumentId, final long fromOrderId, final long fromNs, final long toNs,
         final boolean isOldest, final int limit, final boolean onlyStops) {
-        final long fromId = fromNs <= 0 ? fromOrderId : Math.max(fromOrderId, firstOrderId(fromNs));
-        final long behindId = toNs == Long.MAX_VALUE ? Long.MAX_VALUE : firstOrderId(toNs + 1);
-        final List<OrderRow> rows = dsl.selectFrom(ORDERS)
-            .where(ORDERS.ACCOUNT_ID.eq(accountId))
-            .and(ORDERS.INSTRUMENT_ID.eq(instrumentId))
-            .and(ORDERS.ORDER_ID.ge(fromId))
-            .and(ORDERS.ORDER_ID.lt(behindId))
-            .and(onlyStops ? ORDERS.STOP_PRICE_TICKS.ne(0L) : DSL.noCondition())
-            .orderBy(isOldest ? ORDERS.ORDER_ID.asc() : ORDERS.ORDER_ID.desc())
-            .limit(bounded(limit))
-            .fetch(OrderHistory::orderRow);
+        final long fromId = fromNs <= 0 ? fromOrderId : Math.max(fromOrderId, firstOrderId(accountId, fromNs));
+        final long behindId = toNs == Long.MAX_VALUE ? Long.MAX_VALUE : firstOrderId(accountId, toNs + 1);
+        final List<OrderRow> rows = page(accountId, instrumentId, fromId, behindId, isOldest, bounded(limit), onlyStops);
         return isOldest ? rows : rows.reversed();
+    }
+
+    /** Reads rows and blocks in one statement, because an order can move from a block to a row. No block has a stop. */
+    private List<OrderRow> page(
+        final long accountId, final int instrumentId, final long fromId, final long behindId, final boolean isOldest,
+        final int limit, final boolean onlyStops) {
+        final SortField<Long> order = isOldest ? ORDER_ROWS.ORDER_ID.asc() : ORDER_ROWS.ORDER_ID.desc();
+        return dsl.select(DSL.asterisk()).from(ORDER_ROWS)
+            .where(ORDER_ROWS.ACCOUNT_ID.eq(accountId))
+            .and(instrumentId == 0 ? DSL.noCondition() : ORDER_ROWS.INSTRUMENT_ID.eq(instrumentId))
+            .and(ORDER_ROWS.ORDER_ID.ge(fromId))
+            .and(ORDER_ROWS.ORDER_ID.lt(behindId))
+            .and(onlyStops ? ORDER_ROWS.STOP_PRICE_TICKS.ne(0L) : DSL.noCondition())
+            .orderBy(order).limit(limit)
+            .unionAll(DSL.select(DSL.asterisk())
+                .from(PACKED_ORDERS.call(accountId, instrumentId, fromId, behindId, isOldest, onlyStops ? 0 : limit)))
+            .orderBy(order).limit(limit)
+            .coerce(ORDER_ROWS).fetch(OrderHistory::orderRow);
     }
 
     @Override
@@ -186,22 +206,22 @@ public final class OrderHistory implements StoredOrders {
         // Order ids follow the id of their list; the orders were entered from last to first.
         final Long[] orderIds = lists.stream().map(OrderListsRecord::getOrderListId)
             .flatMap(id -> LongStream.range(id, id + ORDERS_OF_LIST_MAX).boxed()).toArray(Long[]::new);
-        final Map<Long, List<OrderRow>> orders = dsl.selectFrom(ORDERS)
-            .where(ORDERS.ORDER_ID.eq(DSL.any(orderIds)))
-            .and(ORDERS.ORDER_LIST_ID.isNotNull())
-            .orderBy(ORDERS.ORDER_ID.desc())
+        final Map<Long, List<OrderRow>> orders = dsl.selectFrom(ORDER_ROWS)
+            .where(ORDER_ROWS.ORDER_ID.eq(DSL.any(orderIds)))
+            .and(ORDER_ROWS.ORDER_LIST_ID.isNotNull())
+            .orderBy(ORDER_ROWS.ORDER_ID.desc())
             .fetch(OrderHistory::orderRow).stream().collect(Collectors.groupingBy(order -> order.terms().orderListId()));
         return lists.stream().map(list -> new OrderListRow(list.getOrderListId(), list.getInstrumentId(),
             list.getListType().getLiteral(), Objects.toString(list.getClientListId(), ""), list.getTimestampNs(),
             orders.getOrDefault(list.getOrderListId(), List.of()))).toList();
     }
 
-    /** The id from which on orders were entered at or after a time. No order needs to have it. */
-    public long firstOrderId(final long fromNs) {
-        return Routines.firstOrderId(dsl.configuration(), fromNs);
+    /** The id from which on the orders of an account were entered at or after a time. No order needs to have it. */
+    public long firstOrderId(final long accountId, final long fromNs) {
+        return Routines.firstOrderIdOf(dsl.configuration(), accountId, fromNs);
     }
 
-    private static OrderRow orderRow(final OrdersRecord row) {
+    private static OrderRow orderRow(final OrderRowsRecord row) {
         final String clientOrderId = row.getLaterClientOrderId() == null ? row.getClientOrderId() : row.getLaterClientOrderId();
         return new OrderRow(
             row.getOrderId(), Objects.toString(clientOrderId, ""), row.getAccountId(), row.getInstrumentId(),

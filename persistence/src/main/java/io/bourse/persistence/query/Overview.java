@@ -5,6 +5,7 @@ import io.bourse.accounts.data.Row;
 import io.bourse.client.Asset;
 import io.bourse.persistence.database.AccountTable;
 import io.bourse.persistence.database.Postgres;
+import io.bourse.persistence.jooq.Routines;
 import io.bourse.persistence.jooq.enums.TransferKind;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
@@ -37,7 +38,6 @@ import static io.bourse.persistence.jooq.Tables.DEPOSIT_ADDRESSES;
 import static io.bourse.persistence.jooq.Tables.FEE_RATES;
 import static io.bourse.persistence.jooq.Tables.INSTRUMENTS;
 import static io.bourse.persistence.jooq.Tables.MAILBOXES;
-import static io.bourse.persistence.jooq.Tables.ORDERS;
 import static io.bourse.persistence.jooq.Tables.PAYOUTS;
 import static io.bourse.persistence.jooq.Tables.SESSIONS;
 import static io.bourse.persistence.jooq.Tables.TRANSFERS;
@@ -175,7 +175,7 @@ public final class Overview implements AutoCloseable {
 
     /** The account of an order. */
     public Optional<Long> accountOfOrder(final long orderId) {
-        return dsl.select(ORDERS.ACCOUNT_ID).from(ORDERS).where(ORDERS.ORDER_ID.eq(orderId)).fetchOptional(ORDERS.ACCOUNT_ID);
+        return Optional.ofNullable(Routines.accountOfOrder(dsl.configuration(), orderId));
     }
 
     /** The newest deposits of all users that were credited, from a network or by an operator. */
@@ -252,7 +252,8 @@ public final class Overview implements AutoCloseable {
             owners(PAYOUTS.ACCOUNT_ID, PAYOUTS.TRANSACTION_ID.in(search, lower))));
         if (search.matches("[0-9]{1,18}")) {
             found.add(owners(USERS.ACCOUNT_ID, USERS.ACCOUNT_ID.eq(Long.parseLong(search)).and(HAS_ACCOUNT)));
-            found.add(owners(ORDERS.ACCOUNT_ID, ORDERS.ORDER_ID.eq(Long.parseLong(search))));
+            found.add(owners(ACCOUNTS.ACCOUNT_ID,
+                ACCOUNTS.ACCOUNT_ID.eq(DSL.select(Routines.accountOfOrder(Long.parseLong(search))))));
         }
         if (search.matches("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}")) {
             found.add(DSL.select(DSL.val(UUID.fromString(search))));

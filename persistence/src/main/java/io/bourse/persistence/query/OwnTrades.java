@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-import static io.bourse.persistence.jooq.Tables.ORDERS;
+import static io.bourse.persistence.jooq.Tables.ORDER_ROWS;
 import static io.bourse.persistence.jooq.Tables.TRADES;
 
 /** Trades of one account in one instrument, with its fees. A trade of an account with itself has two rows. */
@@ -43,8 +43,8 @@ final class OwnTrades {
         long fromNs = query.fromNs();
         long toNs = query.toNs();
         if (query.orderId() != 0) {
-            final Record2<Long, Long> life = dsl.select(ORDERS.TIMESTAMP_NS, ORDERS.UPDATED_NS).from(ORDERS)
-                .where(ORDERS.ORDER_ID.eq(query.orderId())).fetchOne();
+            final Record2<Long, Long> life = dsl.select(ORDER_ROWS.TIMESTAMP_NS, ORDER_ROWS.UPDATED_NS).from(ORDER_ROWS)
+                .where(ORDER_ROWS.ORDER_ID.eq(query.orderId())).fetchOne();
             if (life == null) {
                 return new Ids(0, 0);
             }
@@ -63,11 +63,11 @@ final class OwnTrades {
         final Field<Long> orderId = isMaker ? TRADES.MAKER_ORDER_ID : TRADES.TAKER_ORDER_ID;
         // Of trades only columns of the index, to allow an index-only scan.
         return dsl
-            .select(TRADES.TRADE_ID, orderId, ORDERS.ORDER_LIST_ID, TRADES.TAKER_SIDE, TRADES.PRICE_TICKS, TRADES.QUANTITY_LOTS,
+            .select(TRADES.TRADE_ID, orderId, ORDER_ROWS.ORDER_LIST_ID, TRADES.TAKER_SIDE, TRADES.PRICE_TICKS, TRADES.QUANTITY_LOTS,
                 TRADES.QUOTE_AMOUNT, isMaker ? TRADES.MAKER_FEE : TRADES.TAKER_FEE,
                 isMaker ? TRADES.MAKER_FEE_ASSET_ID : TRADES.TAKER_FEE_ASSET_ID, TRADES.TIMESTAMP_NS)
             .from(TRADES)
-            .leftJoin(ORDERS).on(ORDERS.ORDER_ID.eq(orderId)).and(ORDERS.ORDER_LIST_ID.isNotNull())
+            .leftJoin(ORDER_ROWS).on(ORDER_ROWS.ORDER_ID.eq(orderId)).and(ORDER_ROWS.ORDER_LIST_ID.isNotNull())
             .where(account)
             .and(query.orderId() == 0 ? DSL.noCondition() : orderId.eq(query.orderId()))
             .and(TRADES.INSTRUMENT_ID.eq(query.instrumentId()))

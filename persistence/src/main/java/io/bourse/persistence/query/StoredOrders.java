@@ -18,6 +18,9 @@ public interface StoredOrders {
     /** Finds an order of an account by id or, if {@code orderId} is 0, the newest whose first or last client id it is. */
     Optional<OrderRow> find(long accountId, long orderId, String clientOrderId);
 
+    /** Whether such an order was accepted, and an operator has moved it out of the database since. */
+    boolean isArchived(long accountId, long orderId, String clientOrderId);
+
     /** Finds an order list of an account by id or, if {@code orderListId} is 0, the newest list with the client list id. */
     Optional<OrderListRow> list(long accountId, long orderListId, String clientListId);
 

@@ -3,6 +3,7 @@ package io.bourse.persistence.write;
 import org.agrona.ExpandableArrayBuffer;
 import org.jooq.EnumType;
 import org.jooq.JSONB;
+import org.jooq.Table;
 import org.jooq.TableField;
 import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyIn;
@@ -16,18 +17,14 @@ import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 
 /**
  * Rows to append to a table, encoded in PostgreSQL's binary COPY format, which is the cheapest way to insert them. The
  * buffer is reused from batch to batch, so adding rows hardly allocates.
  */
 public final class CopyRows {
-    /** Object id of the type of an array's elements, like the next two. */
-    static final int BIGINT = 20;
-    static final int INTEGER = 23;
-    static final int TEXT = 25;
-
+    /** Object id of the type text. */
+    private static final int TEXT = 25;
     private static final byte[] SIGNATURE = "PGCOPY\n\377\r\n\0".getBytes(StandardCharsets.ISO_8859_1);
     private static final int HEADER_LENGTH = SIGNATURE.length + 8;
     private static final int NULL_LENGTH = -1;
@@ -53,6 +50,11 @@ public final class CopyRows {
         columnCount = (short) columns.length;
         buffer.putBytes(0, SIGNATURE);
         buffer.putLong(SIGNATURE.length, 0);
+    }
+
+    /** Rows with all columns of a table. */
+    static CopyRows of(final Table<?> table) {
+        return new CopyRows(table.fieldStream().toArray(TableField<?, ?>[]::new));
     }
 
     public int rowCount() {
@@ -82,7 +84,7 @@ public final class CopyRows {
                 case final Integer number -> putInt(number);
                 case final Boolean flag -> putBoolean(flag);
                 case final String text -> putText(text);
-                case final String[] texts -> putArray(TEXT, List.of(texts), this::putText);
+                case final String[] texts -> putTexts(List.of(texts));
                 case final byte[] bytes -> putBytes(bytes);
                 case final UUID id -> putUuid(id.getMostSignificantBits(), id.getLeastSignificantBits());
                 case final OffsetDateTime time -> putLong(TimeUnit.MICROSECONDS.convert(POSTGRES_EPOCH.until(time.toInstant())));
@@ -144,17 +146,15 @@ public final class CopyRows {
         return this;
     }
 
-    /** Adds an array. {@code element} adds the value for each item, which must not be null. */
-    <T> CopyRows putArray(final int elementType, final List<T> items, final Consumer<T> element) {
+    private void putTexts(final List<String> items) {
         final int begin = length;
         // The length, which is set below; one dimension; no nulls; the type; the size; the first index.
-        for (final int word : new int[] {0, 1, 0, elementType, items.size(), 1}) {
+        for (final int word : new int[] {0, 1, 0, TEXT, items.size(), 1}) {
             buffer.putInt(length, word, ByteOrder.BIG_ENDIAN);
             length += Integer.BYTES;
         }
-        items.forEach(element);
+        items.forEach(this::putText);
         buffer.putInt(begin, length - begin - Integer.BYTES, ByteOrder.BIG_ENDIAN);
-        return this;
     }
 
     /** Writes the rows in the current transaction of the connection. */

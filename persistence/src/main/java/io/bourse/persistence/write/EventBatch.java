@@ -226,15 +226,21 @@ final class EventBatch implements RecordHandler {
     }
 
     /** Writes the rows in the current transaction of the connection. */
-    void write(final Connection connection, final DSLContext dsl) throws SQLException {
+    void write(final Connection connection, final DSLContext dsl, final BlockStore blocks) throws SQLException {
+        if (size == 0) {
+            return;
+        }
         months.write(connection, dsl);
         tradingAccounts.write(connection);
         references.write(dsl);
         transfers.write(connection);
+        blocks.begin(dsl);
+        balances.write(dsl, blocks.ledger());
+        orders.addTo(blocks);
+        blocks.write(connection);
         orders.write(connection, dsl);
         trades.write(connection, dsl);
         preventedMatches.write(connection);
-        balances.write(connection, dsl);
         accounts.write(dsl);
         futures.write(connection);
     }

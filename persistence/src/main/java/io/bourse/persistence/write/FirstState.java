@@ -52,7 +52,7 @@ import static io.bourse.persistence.jooq.Tables.FEE_RATES;
 import static io.bourse.persistence.jooq.Tables.FUTURES_WALLETS;
 import static io.bourse.persistence.jooq.Tables.INSTRUMENTS;
 import static io.bourse.persistence.jooq.Tables.MONTHS;
-import static io.bourse.persistence.jooq.Tables.ORDERS;
+import static io.bourse.persistence.jooq.Tables.ORDER_ROWS;
 import static io.bourse.persistence.jooq.Tables.ORDER_LISTS;
 import static io.bourse.persistence.jooq.Tables.POSITIONS;
 import static io.bourse.persistence.jooq.Tables.TRANSFERS;
@@ -209,7 +209,7 @@ public final class FirstState {
         final List<Object> labels = new ArrayList<>();
         OrderLabel.read(label -> Objects.requireNonNullElse(it.find("label", label.ordinal()), 0L))
             .forEach((label, value) -> labels.addAll(List.of(LabelColumns.of(label).getName(), value)));
-        add(ORDERS, it,
+        add(ORDER_ROWS, it,
             Stream.concat(labels.stream(), Stream.<Object>of("client_order_id", clientOrderId.isEmpty() ? null : clientOrderId,
             "side", Side.get((short) it.get("side")).name(),
             "order_type", OrderTypes.withLimit(OrderType.get((short) it.get("orderType")), it.get("priceTicks")).name(),

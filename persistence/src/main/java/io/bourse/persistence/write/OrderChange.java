@@ -6,9 +6,10 @@ import io.bourse.schema.OrderType;
 import io.bourse.wire.OrderLabel;
 
 import java.util.Map;
+import java.util.Objects;
 
 /** Changes of one order in a batch. For an order from an earlier batch, amounts are increments. */
-final class OrderChange {
+final class OrderChange implements BlockEncoder.Packable {
     final long orderId;
     boolean began;
     long accountId;
@@ -54,5 +55,43 @@ final class OrderChange {
 
     OrderChange(final long orderId) {
         this.orderId = orderId;
+    }
+
+    boolean isOpen() {
+        return status == OrderStatus.NEW || status == OrderStatus.PARTIALLY_FILLED;
+    }
+
+    /** Whether {@link #putFields} has all that there is to store of this whole order. */
+    boolean fitsInBlock() {
+        final long absentTerms =
+            executedLots | preventedLots | quoteAmount | stopPriceTicks | trailingDeltaBasisPoints | triggeredNs | orderListId;
+        final boolean isNameAWord = clientOrderId == null || clientOrderId.indexOf(BlockEncoder.WORD_SEPARATOR) < 0;
+        return absentTerms == 0 && labels.isEmpty() && isNameAWord;
+    }
+
+    /** Does to an order in a block what the SQL function {@code change_orders} does to a row. */
+    void apply(final OrderChange later) {
+        if (!isOpen()) {
+            throw new InconsistentEventsException("orderId=" + orderId + " is changed after its end");
+        }
+        executedLots += later.executedLots;
+        executedQuote += later.executedQuote;
+        preventedLots += later.preventedLots;
+        priceTicks = Objects.requireNonNullElse(later.priceTicks, priceTicks);
+        quantityLots = Objects.requireNonNullElse(later.quantityLots, quantityLots);
+        stopPriceTicks = Objects.requireNonNullElse(later.stopPriceTicks, stopPriceTicks);
+        triggeredNs = Objects.requireNonNullElse(later.triggeredNs, triggeredNs);
+        status = later.done ? OrderStatus.FILLED : Objects.requireNonNullElse(later.status, status);
+        reason = later.reason;
+        updatedNs = later.updatedNs;
+    }
+
+    /** The market is a word, so that a query can skip the blocks without it. */
+    @Override
+    public void putFields(final BlockEncoder encoder) {
+        encoder.put(orderId).put(timestampNs).putWord(instrumentId).putWord(clientOrderId).putWord(side).putWord(orderType)
+            .putWord(timeInForce).put(priceTicks).put(quantityLots).putWord(status).putWord(reason).put(updatedNs)
+            .put(displayLots).put(expireTimeNs).putWord(selfTradePrevention).put(sessionId).put(cancelOnDisconnect ? 1 : 0)
+            .put(entryPriceTicks).put(entryQuantityLots).put(flags);
     }
 }

@@ -30,32 +30,30 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 
-import static io.bourse.persistence.jooq.Tables.ORDER_AMENDMENTS;
 import static io.bourse.persistence.jooq.Tables.ORDER_LISTS;
 
 /**
- * Order changes of a batch of events: a new row with the latest state for each order accepted in the batch, and one
+ * Order changes of a batch of events: the latest state of each order accepted in the batch, and one
  * update for each older order.
  */
 final class OrderChanges {
     private final Long2ObjectHashMap<OrderChange> changeByOrderId = new Long2ObjectHashMap<>();
     private final List<OrderChange> changes = new ArrayList<>();
-    private final OrderRows newRows = new OrderRows();
-    private final CopyRows amendments = new CopyRows(ORDER_AMENDMENTS.ORDER_ID, ORDER_AMENDMENTS.EVENT_SEQUENCE,
-        ORDER_AMENDMENTS.PRICE_TICKS, ORDER_AMENDMENTS.QUANTITY_LOTS, ORDER_AMENDMENTS.TIMESTAMP_NS);
+    private final List<OrderChange> rowChanges = new ArrayList<>();
+    private final Long2ObjectHashMap<List<Amendment>> amendmentsByAccount = new Long2ObjectHashMap<>();
     private final CopyRows lists = new CopyRows(ORDER_LISTS.ORDER_LIST_ID, ORDER_LISTS.ACCOUNT_ID, ORDER_LISTS.INSTRUMENT_ID,
         ORDER_LISTS.CLIENT_LIST_ID, ORDER_LISTS.LIST_TYPE, ORDER_LISTS.TIMESTAMP_NS);
     private final Map<Long, String> newNames = new TreeMap<>();
-    private int oldCount;
 
     void clear() {
         changeByOrderId.clear();
         changes.clear();
-        amendments.clear();
+        amendmentsByAccount.clear();
         lists.clear();
         newNames.clear();
-        oldCount = 0;
+        rowChanges.clear();
     }
 
     void onPlaced(final OrderRecordDecoder order, final long timestampNs) {
@@ -134,8 +132,8 @@ final class OrderChanges {
     }
 
     void onAmended(final OrderAmendedDecoder event, final long timestampNs) {
-        amendments.row().putLong(event.orderId()).putLong(event.header().eventSequence()).putLong(event.priceTicks())
-            .putLong(event.quantityLots()).putLong(timestampNs);
+        amendmentsByAccount.computeIfAbsent(event.accountId(), _ -> new ArrayList<>()).add(new Amendment(
+            event.orderId(), event.header().eventSequence(), event.priceTicks(), event.quantityLots(), timestampNs));
         final OrderChange change = change(event.orderId());
         change.priceTicks = event.priceTicks();
         change.quantityLots = event.quantityLots();
@@ -182,18 +180,28 @@ final class OrderChanges {
         }
     }
 
-    void write(final Connection connection, final DSLContext dsl) throws SQLException {
+    void addTo(final BlockStore blocks) {
         changes.sort(Comparator.comparingLong(change -> change.orderId));
-        newRows.clear();
+        newNames.keySet().forEach(blocks.orders()::moveToRow);
         for (final OrderChange change : changes) {
             if (change.began) {
-                newRows.add(change);
+                blocks.orders().add(change);
+                if (newNames.containsKey(change.orderId)) {
+                    blocks.orders().moveToRow(change.orderId);
+                }
+            } else if (blocks.orders().contains(change.orderId)) {
+                blocks.orders().change(change);
+            } else {
+                rowChanges.add(change);
             }
         }
-        newRows.write(connection);
-        amendments.write(connection);
+        amendmentsByAccount.forEach((account, added) -> blocks.amendments().add(new EntryBlocks.Series(account, 0), added));
+    }
+
+    /** Writes what the blocks have not taken. They must be written first. */
+    void write(final Connection connection, final DSLContext dsl) throws SQLException {
         lists.write(connection);
-        if (oldCount > 0) {
+        if (!rowChanges.isEmpty()) {
             writeOld(dsl);
         }
         if (!newNames.isEmpty()) {
@@ -233,49 +241,25 @@ final class OrderChanges {
             change = new OrderChange(orderId);
             changeByOrderId.put(orderId, change);
             changes.add(change);
-            oldCount++;
         }
         return change;
     }
 
     private void writeOld(final DSLContext dsl) {
-        final Long[] orderIds = new Long[oldCount];
-        final Long[] executedLots = new Long[oldCount];
-        final Long[] executedQuotes = new Long[oldCount];
-        final Long[] preventedLots = new Long[oldCount];
-        final Long[] priceTicks = new Long[oldCount];
-        final Long[] quantityLots = new Long[oldCount];
-        final Long[] stopPriceTicks = new Long[oldCount];
-        final Long[] triggeredNs = new Long[oldCount];
-        final OrderStatus[] statuses = new OrderStatus[oldCount];
-        final Boolean[] done = new Boolean[oldCount];
-        final CloseReason[] reasons = new CloseReason[oldCount];
-        final Long[] updatedNs = new Long[oldCount];
-        int i = 0;
-        for (final OrderChange change : changes) {
-            if (!change.began) {
-                orderIds[i] = change.orderId;
-                executedLots[i] = change.executedLots;
-                executedQuotes[i] = change.executedQuote;
-                preventedLots[i] = change.preventedLots;
-                priceTicks[i] = change.priceTicks;
-                quantityLots[i] = change.quantityLots;
-                stopPriceTicks[i] = change.stopPriceTicks;
-                triggeredNs[i] = change.triggeredNs;
-                statuses[i] = change.status;
-                done[i] = change.done;
-                reasons[i] = change.reason;
-                updatedNs[i] = change.updatedNs;
-                i++;
-            }
-        }
-        final long found = Routines.changeOrders(
-            dsl.configuration(), orderIds, executedLots, executedQuotes, preventedLots, priceTicks, quantityLots,
-            stopPriceTicks, triggeredNs, statuses, done, reasons, updatedNs);
-        if (found != oldCount) {
+        final long found = Routines.changeOrders(dsl.configuration(), numbers(it -> it.orderId), numbers(it -> it.executedLots),
+            numbers(it -> it.executedQuote), numbers(it -> it.preventedLots), numbers(it -> it.priceTicks),
+            numbers(it -> it.quantityLots), numbers(it -> it.stopPriceTicks), numbers(it -> it.triggeredNs),
+            rowChanges.stream().map(it -> it.status).toArray(OrderStatus[]::new),
+            rowChanges.stream().map(it -> it.done).toArray(Boolean[]::new),
+            rowChanges.stream().map(it -> it.reason).toArray(CloseReason[]::new), numbers(it -> it.updatedNs));
+        if (found != rowChanges.size()) {
             throw new InconsistentEventsException(
-                "of " + oldCount + " orders that events change, only " + found + " are open in the database");
+                "of " + rowChanges.size() + " orders that events change, only " + found + " are open in the database");
         }
+    }
+
+    private Long[] numbers(final Function<OrderChange, Long> field) {
+        return rowChanges.stream().map(field).toArray(Long[]::new);
     }
 
     private static String text(final Packed4Decoder packed) {

@@ -9,6 +9,7 @@ import io.bourse.client.RecordHandler;
 import io.bourse.client.WritePacer;
 import io.bourse.persistence.database.CheckpointTable;
 import io.bourse.persistence.database.Postgres;
+import io.bourse.persistence.jooq.Routines;
 import io.bourse.schema.OrderRecordDecoder;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -63,6 +64,7 @@ public final class PersistenceAgent implements Agent {
     /** Maximum time to wait for a running write when the agent stops; then the connection is closed. */
     static final long LAST_WRITE_NS_MAX = TimeUnit.SECONDS.toNanos(2);
 
+    private static final long SIZE_INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
     /** Makes the server end the session, and so release the lock, when this host has been silent for 3 s. */
     private static final String RELEASE_SOON = "set tcp_keepalives_idle = 1; set tcp_keepalives_interval = 1;" +
         " set tcp_keepalives_count = 2; set tcp_user_timeout = 3000";
@@ -96,11 +98,13 @@ public final class PersistenceAgent implements Agent {
     private String announced = "";
     private Connection connection;
     private DSLContext dsl;
+    private BlockStore blocks;
     private EventSource source;
     private long retryAtNs;
     private long retryPauseNs = RETRY_NS_MIN;
     private long batchBeganNs;
     private long writeBeganNs;
+    private long sizeDueNs;
     /** Batches that start before this event contain one command each, to find the command that PostgreSQL rejects. */
     private long carefulThroughSequence;
 
@@ -121,6 +125,7 @@ public final class PersistenceAgent implements Agent {
         pacer = new WritePacer(COMMIT_INTERVALS_MAX * commitIntervalNs);
         retryAtNs = clock.nanoTime();
         writeBeganNs = retryAtNs;
+        sizeDueNs = retryAtNs;
     }
 
     /** Whether the events up to this one are committed, and no write is running. For the thread of the agent. */
@@ -195,6 +200,7 @@ public final class PersistenceAgent implements Agent {
         }
         final EventCheckpoint checkpoint = CheckpointTable.read(dsl);
         custody.load(dsl);
+        blocks = new BlockStore();
         connection.setAutoCommit(false);
         batch.begin(checkpoint);
         source = opener.open(checkpoint, new RecordHandler() {
@@ -281,13 +287,21 @@ public final class PersistenceAgent implements Agent {
         write = writer.submit(() -> {
             final boolean isMoved = CheckpointTable.move(dsl, full.from(), full.to(), full.completeUntilNs());
             if (isMoved) {
-                full.write(connection, dsl);
+                full.write(connection, dsl, blocks);
+                noteSize(nowNs);
                 connection.commit();
             }
             return isMoved;
         });
         changeBatches();
         batch.begin(full.to());
+    }
+
+    private void noteSize(final long nowNs) {
+        if (nowNs - sizeDueNs >= 0) {
+            sizeDueNs = nowNs + SIZE_INTERVAL_NS;
+            CommandTelemetry.databaseSize(Routines.noteDatabaseSize(dsl.configuration()));
+        }
     }
 
     private void endWrite() throws SQLException {

@@ -144,7 +144,7 @@ class LongHistoryTest {
         final Path export = folder.resolve("export.zip");
         DatabaseExport.write(database, export);
         final byte[] damaged = Files.readAllBytes(export);
-        final int orders = new String(damaged, StandardCharsets.ISO_8859_1).indexOf("orders.csv");
+        final int orders = new String(damaged, StandardCharsets.ISO_8859_1).indexOf("order_rows.csv");
         Arrays.fill(damaged, orders + 20, orders + 120, (byte) 1);
         final Postgres restored = TestPostgres.shared().newEmptyDatabase();
 
@@ -272,7 +272,7 @@ class LongHistoryTest {
         assertEquals(0, count(gateway, "select count(*) from audit_log"));
         assertTrue(count(reader, "select count(*) from trades_view") > 0);
         Map.of("update balances set locked = 0", gateway, "delete from trades_2030_04", gateway, "drop table audit_log", gateway,
-            "select archive_month(0)", gateway, "table api_keys", reader, "delete from orders", reader,
+            "select archive_month(0)", gateway, "table api_keys", reader, "delete from order_rows", reader,
             "set bourse.projection = on; delete from api_keys", gateway).forEach((sql, role) ->
             assertEquals("42501", assertThrows(SQLException.class, () -> TestPostgres.execute(role, sql)).getSQLState(), sql));
     }

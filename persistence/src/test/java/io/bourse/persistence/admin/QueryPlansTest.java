@@ -109,7 +109,7 @@ class QueryPlansTest {
     @Test
     void shouldFindWhatTheApisAskForWithoutReadingThroughALargeTable() throws Exception {
         assertTrue(largeTables.containsAll(
-            Set.of("orders", "trades_2025_02", "ledger_singles_2025_02", "klines_1s", "klines_1m")),
+            Set.of("order_rows", "trades_2025_02", "ledger_singles_2025_02", "klines_1s", "klines_1m")),
             largeTables::toString);
         try (History history = new History(database, InstantSource.system())) {
             final Map<String, Runnable> queries = HistoryQueries.of(history, PAST, new Random(Seeds.seed()));

@@ -27,7 +27,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class RebuildTest {
     /** Tables that are not derived from events. */
     private static final List<String> NOT_OF_EVENTS =
-        List.of("consumer_checkpoint", "flyway_schema_history", "imported_klines");
+        List.of("consumer_checkpoint", "flyway_schema_history", "imported_klines",
+            "archived_days", "archived_order_keys", "database_sizes");
     private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(2);
 
     private final EventLog log = new EventLog();
@@ -60,11 +61,11 @@ class RebuildTest {
     @Test
     void shouldPutBackWhatIsMissingOrWrongRowForRow() throws Exception {
         final String before = digest();
-        TestPostgres.execute(database, "delete from trades where trade_id % 7 = 0; update orders set executed_lots = 0" +
+        TestPostgres.execute(database, "delete from trades where trade_id % 7 = 0; update order_rows set executed_lots = 0" +
             " where order_id = (select min(taker_order_id) from trades);" +
             " update balances set available = available + 1 where account_id = -1;" +
             " delete from stored_klines where bar_interval = '1h'; delete from ledger_singles where account_id = 2;" +
-            " delete from ledger_runs where account_id = 2");
+            " delete from ledger_blocks where account_id = 2");
         final List<Rebuild.Result> found = rebuild(false);
         assertEquals(List.of("orders", "trades", "ledger_entries", "balances", "klines"),
             found.stream().filter(result -> result.differentCount() > 0).map(Rebuild.Result::table).toList());

@@ -77,7 +77,7 @@ final class BulkWritesTest {
         try (Connection connection = database.open("test")) {
             connection.setAutoCommit(false);
             IntStream.range(2, 20).forEach(this::addCustomer);
-            nextBatch().write(connection, Postgres.dsl(connection));
+            nextBatch().write(connection, Postgres.dsl(connection), new BlockStore());
 
             assertEquals(List.of(), Postgres.dsl(connection).fetchValues("select relname from pg_stat_xact_user_tables" +
                 " where seq_scan > 0 and relname in ('accounts', 'transfers', 'users', 'audit_log', 'positions')"));
@@ -153,7 +153,7 @@ final class BulkWritesTest {
     private void writeBatch() throws SQLException {
         try (Connection connection = database.open("test")) {
             connection.setAutoCommit(false);
-            nextBatch().write(connection, Postgres.dsl(connection));
+            nextBatch().write(connection, Postgres.dsl(connection), new BlockStore());
             connection.commit();
         }
     }

@@ -151,7 +151,8 @@ class EventBatchTest {
 
         AgentSteps.apply(database, log);
 
-        assertRow("2,2", "select count(*) || ',' || (select count(*) from ledger_singles where account_id = 1) from ledger_runs");
+        assertRow("1", "select count(*) from all_ledger_blocks");
+        assertRow("0", "select count(*) from ledger_singles where account_id = 1");
         assertRow("42,42,DEPOSIT,59,41", "select concat_ws(',', count(*), count(distinct event_sequence), min(cause::text)," +
             " sum(available_delta), max(locked)) from ledger_entries where account_id = 1");
         assertRow("42", "select count(*) from ledger_view where account_id = 1");

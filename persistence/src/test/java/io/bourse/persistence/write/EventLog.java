@@ -7,6 +7,7 @@ import io.bourse.client.EventHandler;
 import io.bourse.client.EventSource;
 import io.bourse.schema.AccountChangedEncoder;
 import io.bourse.schema.AccountCreatedEncoder;
+import io.bourse.schema.AmendAndRenameOrderDecoder;
 import io.bourse.schema.AssetDefinedEncoder;
 import io.bourse.schema.BalanceCause;
 import io.bourse.schema.BalanceChangedEncoder;
@@ -63,6 +64,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Consumer;
 
 /** An in-memory event stream in the recorded frame format. Tests append events and read from any checkpoint. */
 public final class EventLog {
@@ -192,13 +194,18 @@ public final class EventLog {
     public EventLog accepted(
         final long orderId, final long accountId, final String clientOrderId, final int instrumentId, final Side side,
         final long priceTicks, final long quantityLots, final long quoteAmount, final TimeInForce timeInForce) {
+        return accepted(orderId, accountId, clientOrderId, event -> event.priceTicks(priceTicks).quantityLots(quantityLots)
+            .quoteAmount(quoteAmount).instrumentId(instrumentId).side(side).timeInForce(timeInForce)
+            .orderType(quoteAmount == 0 ? OrderType.LIMIT : OrderType.MARKET).selfTradePrevention(SelfTradePrevention.NONE));
+    }
+
+    EventLog accepted(
+        final long orderId, final long accountId, final String clientOrderId, final Consumer<OrderAcceptedEncoder> terms) {
         final OrderAcceptedEncoder event = new OrderAcceptedEncoder();
         fill(event.wrapAndApplyHeader(cleared(), 0, header).header());
         event.orderId(orderId).accountId(accountId);
         pack(event.clientOrderId(), clientOrderId);
-        event.priceTicks(priceTicks).quantityLots(quantityLots).quoteAmount(quoteAmount).instrumentId(instrumentId)
-            .side(side).orderType(quoteAmount == 0 ? OrderType.LIMIT : OrderType.MARKET).timeInForce(timeInForce)
-            .selfTradePrevention(SelfTradePrevention.NONE);
+        terms.accept(event);
         return end(false);
     }
 
@@ -344,10 +351,16 @@ public final class EventLog {
     EventLog balance(
         final long accountId, final int assetId, final long available, final long locked, final long availableDelta,
         final long lockedDelta, final BalanceCause cause) {
+        return balance(accountId, assetId, available, locked, availableDelta, lockedDelta, cause, 9, 0);
+    }
+
+    EventLog balance(
+        final long accountId, final int assetId, final long available, final long locked, final long availableDelta,
+        final long lockedDelta, final BalanceCause cause, final long referenceId, final int instrumentId) {
         final BalanceChangedEncoder event = new BalanceChangedEncoder();
         fill(event.wrapAndApplyHeader(cleared(), 0, header).header());
         event.accountId(accountId).available(available).locked(locked).availableDelta(availableDelta)
-            .lockedDelta(lockedDelta).referenceId(9).assetId(assetId).instrumentId(0).cause(cause);
+            .lockedDelta(lockedDelta).referenceId(referenceId).assetId(assetId).instrumentId(instrumentId).cause(cause);
         return end(false);
     }
 
@@ -384,12 +397,17 @@ public final class EventLog {
 
     /** Ends a command that was not about an order. */
     public EventLog result() {
-        return result(0, 0, OrderStatus.NULL_VAL);
+        return result(0, 0, OrderStatus.NULL_VAL, "");
     }
 
     /** Ends a NewOrder. */
     public EventLog orderResult(final long orderId, final OrderStatus status) {
-        return result(orderId, NewOrderDecoder.TEMPLATE_ID, status);
+        return result(orderId, NewOrderDecoder.TEMPLATE_ID, status, "");
+    }
+
+    /** Ends an amend that has given the order another client order id. */
+    EventLog renamed(final long orderId, final String name) {
+        return result(orderId, AmendAndRenameOrderDecoder.TEMPLATE_ID, OrderStatus.NEW, name);
     }
 
     /** Appends an event with an unknown template id. */
@@ -415,10 +433,10 @@ public final class EventLog {
         return new Reader(from.eventSequence(), handler);
     }
 
-    private EventLog result(final long subjectId, final int commandTemplateId, final OrderStatus status) {
+    private EventLog result(final long subjectId, final int commandTemplateId, final OrderStatus status, final String name) {
         final CommandResultEncoder event = new CommandResultEncoder();
         fill(event.wrapAndApplyHeader(cleared(), 0, header).header());
-        pack(event.clientOrderId(), "");
+        pack(event.clientOrderId(), name);
         event.correlationId(1).inSequence(1).accountId(1).subjectId(subjectId).executedLots(0).executedQuote(0)
             .remainingLots(0).available(0).locked(0).gatewayId(1).clientSessionId(1).count(0)
             .commandTemplateId(commandTemplateId).resultCode(ResultCode.OK).orderStatus(status);

@@ -209,7 +209,7 @@ class PersistenceAgentTest {
                 source.poll(1);
             } while (batch.size() < 500 || !batch.endsCommand());
             assertTrue(CheckpointTable.move(Postgres.dsl(connection), batch.from(), batch.to(), 0));
-            batch.write(connection, Postgres.dsl(connection));
+            batch.write(connection, Postgres.dsl(connection), new BlockStore());
             connection.commit();
         }
 

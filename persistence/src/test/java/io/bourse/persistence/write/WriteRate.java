@@ -22,7 +22,7 @@ import java.util.Locale;
 /** Measures how fast events become committed rows. The baseline is a plain COPY of the same rows in the same run. */
 final class WriteRate {
     private static final List<String> TABLES =
-        List.of("orders", "trades", "ledger_singles", "ledger_runs", "balances", "klines_1s",
+        List.of("order_rows", "order_blocks", "order_keys", "trades", "ledger_singles", "ledger_blocks", "balances", "klines_1s",
         "klines_1m", "klines_minutes", "klines_hours", "klines_days");
     private static final int BATCH_EVENTS = 32_768;
     private static final long COMMIT_INTERVAL_NS = 20_000_000;

@@ -61,6 +61,13 @@ public final class OrderStore implements StoredOrders {
             .filter(row -> clientOrderId.equals(row.clientOrderId()) || clientOrderId.equals(order.subject())));
     }
 
+    /** Archiving keeps at least a whole day, which is longer than any simulated client asks for an order. */
+    @Override
+    public boolean isArchived(final long accountId, final long orderId, final String clientOrderId) {
+        call();
+        return false;
+    }
+
     @Override
     public Optional<OrderListRow> list(final long accountId, final long orderListId, final String clientListId) {
         return lists(accountId, list -> orderListId == 0 ? list.clientListId().equals(clientListId)

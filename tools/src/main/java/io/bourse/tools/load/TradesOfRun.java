@@ -19,8 +19,8 @@ final class TradesOfRun {
     private static final String TRADES = """
         select t.trade_id, t.price_ticks, t.quantity_lots, m.client_order_id, k.client_order_id
         from trades t
-        join orders m on m.order_id = t.maker_order_id
-        join orders k on k.order_id = t.taker_order_id
+        join order_rows m on m.order_id = t.maker_order_id
+        join order_rows k on k.order_id = t.taker_order_id
         where t.instrument_id = ? and t.event_sequence > ? and t.event_sequence <= ?
         order by t.trade_id""";
 
