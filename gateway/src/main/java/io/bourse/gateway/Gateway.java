@@ -77,8 +77,8 @@ import java.util.stream.IntStream;
 /** A gateway: serves REST, WebSocket, FIX, the binary protocol and the web page from the cluster, Redis and PostgreSQL. */
 public final class Gateway implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Gateway.class);
-    /** Half of the processors, from 2 to 8. The others run request handlers, the cluster agent and the media driver. */
-    private static final int EVENT_LOOPS = Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 2, 8);
+    /** A host for so few event loops has no cores to spare, and passing requests between threads would only cost time. */
+    private static final int SMALL_HOST_LOOPS_MAX = 2;
     private static final long STOP_MS = 1_000;
 
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
@@ -199,12 +199,13 @@ public final class Gateway implements AutoCloseable {
             open(AeronConnection.connect(options.aeronDir(), options.endpoints(), new Waiting(cores.at(0), 0)));
         aeron.onLost(onLost);
         final AeronTransport transport = new AeronTransport(aeron, options.endpoints(), key);
-        if (cores.count() == 0 && aeron.ownDriver().isPresent() && ClusterLoop.isAvailable()) {
+        final boolean wantsOneThread = cores.count() == 0 && options.eventLoops() <= SMALL_HOST_LOOPS_MAX;
+        if (wantsOneThread && aeron.ownDriver().isPresent() && ClusterLoop.isAvailable()) {
             clusterLoop = open(new ClusterLoop());
             transport.shareThread(clusterLoop);
         }
         return new Backends(transport,
-            () -> EventLoops.create(EVENT_LOOPS, "gateway-http"), freshness, reader, history.orders(), history,
+            () -> EventLoops.create(options.eventLoops(), "gateway-http"), freshness, reader, history.orders(), history,
             open(new Overview(postgres)), new EarlierAccounts(postgres), files(options));
     }
 

@@ -28,6 +28,7 @@ public final class GatewayOptions extends ClientOptions {
     private static final int ORDERS_PER_10_SECONDS = 1_000;
     private static final int DEMO_SIGN_UPS = 10_000;
     private static final int CORES_MAX = 10;
+    private static final int EVENT_LOOPS_MAX = 64;
     private static final int ADDRESS_DELAY_HOURS_MAX = 1_000;
 
     @Option(names = "--gateway-id", defaultValue = "1", paramLabel = "N",
@@ -69,6 +70,11 @@ public final class GatewayOptions extends ClientOptions {
         description = "Requests that one connection of the binary protocol may send; the limit for cancels is twice that. Also " +
             "limits the messages read from a FIX connection. Default: ${DEFAULT-VALUE}")
     private int binaryRequestsPerSecond;
+
+    @Option(names = "--event-loops", paramLabel = "N",
+        description = "Threads that serve connections, 1 to " + EVENT_LOOPS_MAX + ". With one or two, the binary protocol " +
+            "stays on the thread that talks to the cluster. Default: half of the processors, from 2 to 8.")
+    private int eventLoops = Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 2, 8);
 
     @Option(names = "--cores", split = ",", paramLabel = "CORE",
         description = "Up to ten cores, on which the media driver, the cluster agent and event loops of the binary protocol " +
@@ -190,6 +196,10 @@ public final class GatewayOptions extends ClientOptions {
         return read(new GatewayOptions(), arguments);
     }
 
+    int eventLoops() {
+        return eventLoops;
+    }
+
     @Override
     protected void validate() {
         requireRange("--gateway-id", gatewayId, 1, Integer.MAX_VALUE, "");
@@ -200,6 +210,7 @@ public final class GatewayOptions extends ClientOptions {
         }
         requireRange("--binary-port", binaryPort, -1, 65_535, "");
         requireRange("--fix-port", fixPort, -1, 65_535, "");
+        requireRange("--event-loops", eventLoops, 1, EVENT_LOOPS_MAX, "");
         DedicatedCores.validate(cores, CORES_MAX);
         requireRange("--binary-requests-per-second", binaryRequestsPerSecond, 1, 1_000_000, "");
         if (Integer.bitCount(reportMegabytes) != 1 || reportMegabytes < 1 || reportMegabytes > 1_024) {
