@@ -17,7 +17,9 @@ import io.bourse.tools.load.LoadClient;
 import io.bourse.tools.load.LoadException;
 import io.bourse.tools.load.LoadGenerator;
 import io.bourse.tools.load.LoadMarket;
+import io.bourse.tools.load.MakerMix;
 import io.bourse.tools.load.OrderMix;
+import io.bourse.tools.load.RequestMix;
 import io.bourse.tools.load.RestLoadClient;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -75,7 +77,8 @@ final class ClusterCommand implements Callable<Integer> {
     private String durability;
 
     @Option(names = "--subjects", split = ",", paramLabel = "NAME", defaultValue = "echo,members,everything,binary,pipelined",
-        description = "What to measure; there are also live, wide, spinning_echo and spinning. Default: ${DEFAULT-VALUE}")
+        description = "What to measure; there are also live, wide, passive, makers, loops, release, spinning_echo and " +
+            "spinning. Default: ${DEFAULT-VALUE}")
     private List<ClusterSubject> subjects;
 
     @Option(names = "--json", description = "Print one JSON object on standard output, progress on standard error.")
@@ -87,6 +90,10 @@ final class ClusterCommand implements Callable<Integer> {
     @Option(names = "--no-cache", description = "Run without the startup cache, like the first start after a build.")
     private boolean isUncached;
 
+    @Option(names = "--release", paramLabel = "DIR",
+        description = "A built source tree for the subject release. No subject then uses the startup cache.")
+    private Path release;
+
     @Spec
     private CommandLine.Model.CommandSpec spec;
 
@@ -96,7 +103,10 @@ final class ClusterCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         final PrintWriter out = spec.commandLine().getOut();
         final PrintWriter progress = isJson ? spec.commandLine().getErr() : out;
-        if (!isUncached) {
+        if (subjects.contains(ClusterSubject.RELEASE) != (release != null)) {
+            throw new BenchException("the subject release and the option --release need each other");
+        }
+        if (!isUncached && release == null) {
             progress.println("making the startup cache");
             final Path cache = Files.createTempFile("bourse-bench-", ".aot");
             cache.toFile().deleteOnExit();
@@ -125,7 +135,7 @@ final class ClusterCommand implements Callable<Integer> {
     }
 
     private ClusterMeasurement measure(final ClusterSubject subject) throws IOException, InterruptedException {
-        try (ClusterProcesses processes = ClusterProcesses.start(subject, durability, jvmOptions);
+        try (ClusterProcesses processes = ClusterProcesses.start(subject, durability, jvmOptions, release);
             AeronConnection aeron = AeronConnection.connect(null, processes.endpoints())) {
             final ClusterKey key = ClusterKey.readOrCreate(processes.keyFile());
             final Market market = subject.isEcho() ? new Market(new int[0], new long[subject.accountCount()]) :
@@ -136,11 +146,11 @@ final class ClusterCommand implements Callable<Integer> {
                 subject.isBinary() ? new BinaryLoadClient(traded, traded.newUsers(subject.accountCount())) :
                 new ClusterLoadClient(aeron, processes.endpoints(), LOAD_GATEWAY_ID,
                     key.principal("gw-" + LOAD_GATEWAY_ID), market.instrumentIds(), market.accountIds())) {
-                measurement = measure(subject, processes, new LoadGenerator(client, mix(subject.accountCount())));
+                measurement = measure(subject, processes, new LoadGenerator(client, mix(subject, subject.accountCount())));
             }
             if (subject == ClusterSubject.BINARY) {
                 try (LoadClient rest = new RestLoadClient(traded, traded.newUsers(REST_ACCOUNTS), REST_ACCOUNTS, true)) {
-                    measurement.signedRest(new LoadGenerator(rest, mix(REST_ACCOUNTS)),
+                    measurement.signedRest(new LoadGenerator(rest, mix(subject, REST_ACCOUNTS)),
                         TimeUnit.SECONDS.toNanos(Math.min(warmUpSeconds, REST_WARM_UP_SECONDS)));
                 }
             }
@@ -163,8 +173,11 @@ final class ClusterCommand implements Callable<Integer> {
         return measurement;
     }
 
-    private static OrderMix mix(final int accountCount) {
-        return new OrderMix(50, 10, accountCount, MIDDLE_TICKS, 1, accountCount);
+    private static RequestMix mix(final ClusterSubject subject, final int accountCount) {
+        if (subject == ClusterSubject.MAKERS) {
+            return new MakerMix(accountCount, MIDDLE_TICKS, 1, accountCount);
+        }
+        return new OrderMix(50, subject == ClusterSubject.PASSIVE ? 1 : 10, accountCount, MIDDLE_TICKS, 1, accountCount);
     }
 
     private static Market openMarkets(

@@ -3,6 +3,7 @@ package io.bourse.benchmarks;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.bourse.benchmarks.ProcessorTime.PerMessage;
 import io.bourse.client.rest.RestClient;
+import io.bourse.tools.load.ExchangeAddress;
 import io.bourse.tools.load.LoadGenerator;
 import io.bourse.tools.load.LoadResult;
 import org.HdrHistogram.Histogram;
@@ -77,12 +78,17 @@ final class ClusterMeasurement {
 
     void highest(final ClusterProcesses processes) throws IOException {
         settleDisk();
+        final long bytesBefore = subject.hasPersistence() ? ExchangeAddress.of(processes.data()).databaseBytes() : 0;
         final Map<String, ProcessorTime> before = processes.processorTimes();
         final LoadResult result = load.withWindow(window, durationNs);
         final long endNs = System.nanoTime();
         awaitStored();
         figures.put(Figure.STORED_RATE, result.answered() / (result.seconds() + (System.nanoTime() - endNs) / 1e9));
         processes.processorTimes().forEach((role, time) -> cpuByRole.put(role, time.since(before.get(role), result.answered())));
+        if (subject.hasPersistence()) {
+            final double addedBytes = ExchangeAddress.of(processes.data()).databaseBytes() - bytesBefore;
+            figures.put(Figure.STORED_BYTES, addedBytes / result.answered());
+        }
         final double cpuUs = cpuByRole.values().stream().mapToDouble(PerMessage::totalUs).sum();
         figures.put(Figure.CPU_WITH_LOAD, cpuUs);
         figures.put(Figure.CPU, cpuUs - cpuByRole.get(ClusterProcesses.LOAD_GENERATOR).totalUs());

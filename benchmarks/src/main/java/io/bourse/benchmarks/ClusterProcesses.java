@@ -36,13 +36,15 @@ final class ClusterProcesses implements AutoCloseable {
     private final String durability;
     private final Path folder;
     private final List<String> jvmOptions;
+    private final Path release;
 
     private ClusterProcesses(final ClusterSubject subject, final String durability, final Path folder,
-        final List<String> jvmOptions) {
+        final List<String> jvmOptions, final Path release) {
         this.subject = subject;
         this.durability = durability;
         this.folder = folder;
         this.jvmOptions = jvmOptions;
+        this.release = release;
     }
 
     /**
@@ -50,10 +52,10 @@ final class ClusterProcesses implements AutoCloseable {
      *
      * @throws BenchException if a process does not start
      */
-    static ClusterProcesses start(final ClusterSubject subject, final String durability, final List<String> jvmOptions)
-        throws IOException {
+    static ClusterProcesses start(final ClusterSubject subject, final String durability, final List<String> jvmOptions,
+        final Path release) throws IOException {
         final ClusterProcesses started = new ClusterProcesses(subject, durability, Files.createTempDirectory("bourse-bench-"),
-            jvmOptions);
+            jvmOptions, release);
         Runtime.getRuntime().addShutdownHook(started.stopAtExit);
         try {
             started.start();
@@ -120,10 +122,14 @@ final class ClusterProcesses implements AutoCloseable {
                 Integer.toString(HTTP_PORT), "--cluster-port-base", Integer.toString(PORT_BASE), "--durability", durability,
                 "--members", Integer.toString(subject.memberCount()));
             if (subject.isSpinning()) {
-                restartSpinning("member-0", 0);
+                restartWith("member-0", "--cores=0");
                 if (Runtime.getRuntime().availableProcessors() >= CORES_FOR_SPINNING_GATEWAY) {
-                    restartSpinning("gateway", 1);
+                    restartWith("gateway", "--cores=1");
                 }
+                cluster("up");
+            }
+            if (subject == ClusterSubject.LOOPS) {
+                restartWith("gateway", "--event-loops=4");
                 cluster("up");
             }
             readPidFiles();
@@ -146,9 +152,9 @@ final class ClusterProcesses implements AutoCloseable {
         }
     }
 
-    private void restartSpinning(final String role, final int core) throws IOException {
+    private void restartWith(final String role, final String option) throws IOException {
         cluster("kill", role);
-        Files.writeString(data().resolve("conf/" + role + ".conf"), "--cores=" + core + "\n", StandardOpenOption.APPEND);
+        Files.writeString(data().resolve("conf/" + role + ".conf"), option + "\n", StandardOpenOption.APPEND);
         cluster("start", role);
     }
 
@@ -186,6 +192,10 @@ final class ClusterProcesses implements AutoCloseable {
         final List<String> command = JvmCommand.common();
         command.addAll(jvmOptions);
         command.addAll(JvmCommand.member("3g"));
+        if (subject == ClusterSubject.RELEASE) {
+            // The last class path counts. The other build then starts its roles with its own options.
+            command.addAll(List.of("-cp", "%1$s/deploy/target/*:%1$s/deploy/target/lib/*".formatted(release.toAbsolutePath())));
+        }
         command.add(mainClass);
         command.addAll(arguments);
         try {

@@ -35,11 +35,11 @@ final class ClusterReport {
             row(out, figure.title, run -> run.figures().get(figure),
                 run -> figure.isCompared ? run.figures().get(compared) : null);
         }
-        out.printf("%n%-15s%-17s%14s  %-18s%14s%24s%n", "subject", "role", "us per message", "busiest thread", "us per message",
-            "calculated ceiling, /s");
+        out.printf("%n%-15s%-17s%14s%15s  %-18s%14s%24s%n", "subject", "role", "us per message", "to the load's",
+            "busiest thread", "us per message", "calculated ceiling, /s");
         runs.keySet().forEach(subject -> roles(subject).forEach((role, cpu) ->
-            out.printf(Locale.ROOT, "%-15s%-17s%14.1f  %-18s%14.1f%,24.0f%n", subject.text(), role, cpu.totalUs(),
-                cpu.busiestThread(), cpu.busiestUs(), 1e6 / cpu.busiestUs())));
+            out.printf(Locale.ROOT, "%-15s%-17s%14.1f%15.2f  %-18s%14.1f%,24.0f%n", subject.text(), role, cpu.totalUs(),
+                relativeCpu(subject, role), cpu.busiestThread(), cpu.busiestUs(), 1e6 / cpu.busiestUs())));
     }
 
     /** Draws the latencies of all runs of each subject. */
@@ -63,8 +63,16 @@ final class ClusterReport {
                 }
             }
             figures.set("cpuPerMessageByRole", new ObjectMapper().valueToTree(roles(subject)));
+            final ObjectNode relative = figures.putObject("cpuToLoadGeneratorByRole");
+            roles(subject).keySet().forEach(role -> relative.put(role, relativeCpu(subject, role)));
         }
         return report;
+    }
+
+    /** A role's processor time relative to the load generator's in the same window, which removes the speed of the host. */
+    private double relativeCpu(final ClusterSubject subject, final String role) {
+        return median(subject,
+            run -> run.cpuByRole().get(role).totalUs() / run.cpuByRole().get(ClusterProcesses.LOAD_GENERATOR).totalUs());
     }
 
     /** For each role that has worked, the run in which its processor time is the median. */

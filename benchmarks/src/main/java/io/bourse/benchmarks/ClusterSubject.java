@@ -1,5 +1,6 @@
 package io.bourse.benchmarks;
 
+import java.util.EnumSet;
 import java.util.Locale;
 
 /** The subjects of {@code ./bourse bench cluster}. Members are separate processes, three unless they spin. */
@@ -16,6 +17,14 @@ enum ClusterSubject {
     BINARY,
     /** Like binary, with the same requests in flight on ten connections instead of 100. */
     PIPELINED,
+    /** Like binary, but one request in 100 takes instead of one in ten. */
+    PASSIVE,
+    /** Like binary, with the amends and quotes of market makers. */
+    MAKERS,
+    /** Like binary, with the four event loops of a gateway on a larger host. */
+    LOOPS,
+    /** Like binary, with the exchange of another build. */
+    RELEASE,
     /** Everything, with 200 markets and 10,000 accounts instead of one and 100. */
     WIDE,
     /** An echo of one member, whose consensus thread spins. */
@@ -38,7 +47,7 @@ enum ClusterSubject {
 
     /** Whether the load goes through the gateway. */
     boolean isBinary() {
-        return this == BINARY || this == PIPELINED || this == SPINNING;
+        return EnumSet.of(BINARY, PIPELINED, PASSIVE, MAKERS, LOOPS, RELEASE, SPINNING).contains(this);
     }
 
     int memberCount() {

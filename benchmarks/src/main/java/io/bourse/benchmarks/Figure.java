@@ -5,6 +5,7 @@ enum Figure {
     WARM_UP("warm-up, s", "warmUpSeconds", false),
     RATE("messages/s", "messagesPerSecond", true),
     STORED_RATE("  until all are stored", "storedPerSecond", true),
+    STORED_BYTES("  bytes stored per message", "storedBytesPerMessage", false),
     REJECTED("  rejected, %", "rejectedPercent", false),
     SUSTAINED_RATE("  sustained", "sustainedPerSecond", true),
     SUSTAINED_LAG("    consumers behind, most ms", "sustainedLagMs", false),

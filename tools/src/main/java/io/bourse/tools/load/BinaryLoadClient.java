@@ -20,6 +20,8 @@ import java.util.stream.Stream;
 public final class BinaryLoadClient extends SocketLoadClient {
     /** Polling interval of idle clients, for heartbeats and reconnects. */
     private static final long QUIET_POLL_NS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final int QUOTE_SET = 1;
+    private static final int FILLS_PER_SECOND_MAX = 100_000;
 
     private final Account[] accounts;
     private final int instrumentId;
@@ -75,12 +77,18 @@ public final class BinaryLoadClient extends SocketLoadClient {
     @Override
     public boolean send(final LoadRequest request, final long requestId) {
         final Account account = accounts[request.account];
-        if (request.orderId == 0) {
-            account.client.newOrder().instrumentId(instrumentId).side(Side.get(request.side.value()))
+        switch (request.kind) {
+            case NEW_ORDER -> account.client.newOrder().instrumentId(instrumentId).side(Side.get(request.side.value()))
                 .timeInForce(request.isImmediate ? TimeInForce.IOC : TimeInForce.GTC)
                 .price(request.priceTicks).quantity(request.quantityLots).clientOrderId(requestId + 1);
-        } else {
-            account.client.cancelOrder().orderId(request.orderId);
+            case CANCEL -> account.client.cancelOrder().orderId(request.orderId);
+            case AMEND -> account.client.amendOrder().orderId(request.orderId).price(request.priceTicks)
+                .quantity(request.quantityLots);
+            case QUOTE -> account.client.massQuote().quoteSetId(QUOTE_SET).quotesCount(1).next().instrumentId(instrumentId)
+                .bidPrice(request.priceTicks).bidQuantity(request.quantityLots)
+                .askPrice(request.askTicks).askQuantity(request.quantityLots);
+            case PROTECTION -> account.client.resetProtection().quoteSetId(QUOTE_SET).windowNs(TimeUnit.SECONDS.toNanos(1))
+                .maxFills(FILLS_PER_SECOND_MAX);
         }
         final long number = account.client.send();
         account.needsPoll = true;

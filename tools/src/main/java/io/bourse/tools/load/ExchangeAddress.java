@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.concurrent.TimeUnit;
 
@@ -33,7 +34,7 @@ public record ExchangeAddress(Path dataFolder, JsonNode json) {
      *
      * @throws LoadException if no exchange is running on the folder
      */
-    static ExchangeAddress of(final Path dataFolder) throws IOException {
+    public static ExchangeAddress of(final Path dataFolder) throws IOException {
         final Path file = dataFolder.resolve(RUN_FILE);
         if (!Files.isReadable(file)) {
             throw new LoadException("no exchange runs on " + dataFolder + " (there is no " + file +
@@ -78,6 +79,17 @@ public record ExchangeAddress(Path dataFolder, JsonNode json) {
 
     String redisUrl() {
         return text("redisUrl");
+    }
+
+    /** The size of the tables and indexes in PostgreSQL, in bytes. */
+    public long databaseBytes() throws IOException {
+        try (Connection connection = connectToPostgres();
+            ResultSet size = connection.createStatement().executeQuery("select pg_database_size(current_database())")) {
+            size.next();
+            return size.getLong(1);
+        } catch (final SQLException e) {
+            throw new LoadException("PostgreSQL does not respond: " + e.getMessage(), e);
+        }
     }
 
     /** Opens a new connection to the PostgreSQL of the exchange. */

@@ -42,8 +42,9 @@ public final class LoadGenerator {
     private final LoadClient.Listener listener = this::onAnswer;
     private final long[] beginNs = new long[IN_FLIGHT_MAX];
     private final int[] accounts = new int[IN_FLIGHT_MAX];
+    private final boolean[] isNewOrder = new boolean[IN_FLIGHT_MAX];
     private final LoadClient client;
-    private final OrderMix mix;
+    private final RequestMix mix;
     private final Observer observer;
     private Histogram latencyNs = new Histogram(LATENCY_NS_MAX, 3);
     private List<Histogram> windowsNs = List.of();
@@ -58,12 +59,12 @@ public final class LoadGenerator {
     private volatile boolean isStopped;
 
     /** Creates a generator. The caller must close the client. */
-    public LoadGenerator(final LoadClient client, final OrderMix mix) {
+    public LoadGenerator(final LoadClient client, final RequestMix mix) {
         this(client, mix, (dueNs, answeredNs, isAccepted, orderId) -> { });
     }
 
     /** Creates a generator with an observer of the answers. */
-    public LoadGenerator(final LoadClient client, final OrderMix mix, final Observer observer) {
+    public LoadGenerator(final LoadClient client, final RequestMix mix, final Observer observer) {
         this.client = client;
         this.mix = mix;
         this.observer = observer;
@@ -156,6 +157,7 @@ public final class LoadGenerator {
             return false;
         }
         accounts[slot] = request.account;
+        isNewOrder[slot] = request.kind == LoadRequest.Kind.NEW_ORDER;
         beginNs[slot] = intendedNs;
         requestId++;
         sent++;
@@ -188,7 +190,7 @@ public final class LoadGenerator {
         answered++;
         accepted += isAccepted ? 1 : 0;
         observer.onAnswer(beginNs[slot], lastAnswerNs, isAccepted, orderId);
-        if (orderId != 0) {
+        if (orderId != 0 && isNewOrder[slot]) {
             mix.onResting(accounts[slot], orderId);
         }
         accounts[slot] = NO_ACCOUNT;

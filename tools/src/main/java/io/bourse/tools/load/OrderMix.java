@@ -8,7 +8,7 @@ import java.util.SplittableRandom;
  * Generates the requests of a load test: resting orders near the best prices, immediate orders that trade with them, and
  * cancels. The same seed and answers produce the same requests.
  */
-public final class OrderMix {
+public final class OrderMix implements RequestMix {
     /** Number of resting orders from which every request is a cancel. Orders that are in flight then still add to it. */
     static final int RESTING_MAX = 10_000;
     /** Maximum distance of resting orders from the mid price, in ticks. */
@@ -53,11 +53,12 @@ public final class OrderMix {
         this.random = new SplittableRandom(seed);
     }
 
-    /** Generates the next request. */
-    void next(final LoadRequest request) {
+    @Override
+    public void next(final LoadRequest request) {
         final int dice = random.nextInt(100);
         if (restingCount > 0 && (dice >= restPercent + takePercent || restingCount >= RESTING_MAX)) {
             final int place = random.nextInt(restingCount);
+            request.kind = LoadRequest.Kind.CANCEL;
             request.orderId = restingIds[place];
             request.account = restingAccounts[place];
             restingCount--;
@@ -65,6 +66,7 @@ public final class OrderMix {
             restingAccounts[place] = restingAccounts[restingCount];
             return;
         }
+        request.kind = LoadRequest.Kind.NEW_ORDER;
         request.orderId = 0;
         request.account = random.nextInt(accounts);
         request.side = random.nextInt(2) == 0 ? Side.BUY : Side.SELL;
@@ -75,8 +77,8 @@ public final class OrderMix {
         request.priceTicks = isBelow ? middleTicks - distance : middleTicks + distance;
     }
 
-    /** Records a resting order, which may be cancelled later. */
-    void onResting(final int account, final long orderId) {
+    @Override
+    public void onResting(final int account, final long orderId) {
         restingIds[restingCount] = orderId;
         restingAccounts[restingCount++] = account;
     }

@@ -6,7 +6,9 @@ import io.bourse.client.Instrument;
 import io.bourse.client.rest.RestClient;
 import org.HdrHistogram.Histogram;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 import java.io.IOException;
 import java.io.PrintStream;
@@ -68,6 +70,13 @@ final class RunCommand extends ExchangeCommand {
         description = "Percentages of resting and marketable orders; the remainder are cancels. Default: ${DEFAULT-VALUE}")
     private Map<String, Integer> mix;
 
+    @Option(names = "--makers", description = "Send the flow of market makers instead of --mix: amends and quotes, and one "
+        + "trade in 100 requests. It needs --protocol binary.")
+    private boolean isMakers;
+
+    @Spec
+    private CommandSpec spec;
+
     @Option(names = "--json", description = "Print one JSON object on standard output.")
     private boolean isJson;
 
@@ -75,8 +84,9 @@ final class RunCommand extends ExchangeCommand {
     void run() throws IOException, InterruptedException {
         requireSane();
         final LoadMarket traded = LoadMarket.of(dataFolder, market);
-        final OrderMix orders = new OrderMix(mix.getOrDefault("rest", 0), mix.getOrDefault("take", 0), accounts,
-            traded.middleTicks(), traded.unitLots(), System.nanoTime());
+        final RequestMix orders = isMakers ? new MakerMix(accounts, traded.middleTicks(), traded.unitLots(), System.nanoTime()) :
+            new OrderMix(mix.getOrDefault("rest", 0), mix.getOrDefault("take", 0), accounts,
+                traded.middleTicks(), traded.unitLots(), System.nanoTime());
         print(switch (protocol) {
             case REST -> measure(new RestLoadClient(traded, traded.newUsers(accounts), CONNECTIONS, isSigned), orders);
             case BINARY -> measure(new BinaryLoadClient(traded, traded.newUsers(accounts)), orders);
@@ -93,12 +103,18 @@ final class RunCommand extends ExchangeCommand {
         if (warmUpSeconds < 0) {
             throw new LoadException("--warm-up must be 0 or more, not " + warmUpSeconds);
         }
+        if (isMakers && protocol != ClientKind.BINARY) {
+            throw new LoadException("--makers needs --protocol binary");
+        }
+        if (isMakers && spec.commandLine().getParseResult().hasMatchedOption("--mix")) {
+            throw new LoadException("--makers has its own mix; leave out --mix");
+        }
         if (!mix.keySet().stream().allMatch(kind -> kind.equals("rest") || kind.equals("take"))) {
             throw new LoadException("--mix accepts rest and take, not " + mix.keySet());
         }
     }
 
-    private LoadResult measureMembers(final ExchangeAddress exchange, final Instrument instrument, final OrderMix orders)
+    private LoadResult measureMembers(final ExchangeAddress exchange, final Instrument instrument, final RequestMix orders)
         throws IOException, InterruptedException {
         final long[] accountIds = exchange.asGateway(GATEWAY_ID,
             requests -> LoadAccounts.open(requests, accounts, instrument.base().assetId(), instrument.quote().assetId()));
@@ -108,7 +124,7 @@ final class RunCommand extends ExchangeCommand {
         }
     }
 
-    private LoadResult measure(final LoadClient client, final OrderMix orders) {
+    private LoadResult measure(final LoadClient client, final RequestMix orders) {
         try (client) {
             final LoadGenerator load = new LoadGenerator(client, orders);
             if (warmUpSeconds > 0) {
