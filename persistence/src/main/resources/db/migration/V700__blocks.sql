@@ -22,8 +22,9 @@ create table open_blocks (like order_blocks, kind block_kind not null, primary k
     with (fillfactor = 40, toast_tuple_target = 8160, vacuum_truncate = false);
 create table open_blocks_owner (token uuid not null);
 
-alter table order_blocks add primary key (first_id);
-create index order_blocks_account on order_blocks (account_id, first_id);
+alter table order_blocks add primary key (account_id, first_id);
+-- If one account has most blocks, the planner would read a B-tree of this column for the pages of all others too.
+create index order_blocks_first on order_blocks using hash (first_id);
 create index order_blocks_time on order_blocks (account_id, timestamp_ns, first_id);
 
 create table order_keys (order_id bigint primary key, distance integer not null, name_key integer);
@@ -68,6 +69,9 @@ end
 $$;
 alter table order_amendments rename to amendment_rows;
 alter table orders rename to order_rows;
+alter index orders_pkey rename to order_rows_pkey;
+-- Most rows are written after their order has ended, and need no room for an update.
+alter table order_rows set (fillfactor = 95);
 comment on table order_rows is 'Orders that have a row each, among them all that have traded. Read orders';
 comment on table amendment_rows is 'Amendments that have a row each. Read order_amendments';
 select update_partitions();
@@ -138,6 +142,7 @@ comment on view order_amendments is 'Price and total quantity of an order after 
 do $$
 declare
     v record;
+    unconverted text[] := '{}';
 begin
     execute format('create or replace view ledger_entries as %s union all
         select e.* from all_ledger_blocks b, unpack_ledger(b.account_id, part, layout, words, records) e',
@@ -151,9 +156,14 @@ begin
             execute format('create or replace view %s %s as %s', v.name,
                 'with (' || array_to_string(v.reloptions, ', ') || ')', v.definition);
         exception when insufficient_privilege or wrong_object_type or grouping_error then
-            raise warning 'Create % again, because it now reads only a part of the orders or amendments', v.name;
+            unconverted := unconverted || v.name::text;
         end;
     end loop;
+    -- Persistence writes only rows of orders and amendments until the owners of these views have created them again.
+    execute format('create function unconverted_views() returns text language sql stable as %L', format($sql$
+        select string_agg(distinct ev_class::regclass::text, ', ') from pg_rewrite r join pg_depend d on d.objid = r.oid
+        where refobjid in ('public.order_rows'::regclass, 'public.amendment_rows'::regclass)
+            and ev_class::regclass::text = any (%L::text[])$sql$, unconverted));
     -- Whoever could read a table can read its view.
     for v in select name, grantee
         from (values ('orders', 'order_rows'::regclass), ('order_amendments', 'amendment_rows')) renamed (name, id)

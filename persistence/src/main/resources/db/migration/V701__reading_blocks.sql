@@ -1,5 +1,6 @@
 -- The queries of the APIs, which unpack only the blocks that they need. They keep their plans, because planning to unpack a block
 -- takes longer than doing it. A plan that is kept must use the indexes, even if it is made while the tables are small.
+-- A comparison of rows leaves the planner only the index that has their order, however skewed the data is.
 
 -- OrderBlocks.nameKey computes the same. Ids from a counter get keys that are close, and so fill the same page of the index.
 create function order_name_key(account bigint, name text) returns integer language sql stable as $$
@@ -7,18 +8,22 @@ create function order_name_key(account bigint, name text) returns integer langua
         # ('x' || lpad(encode(convert_to(right($2, 3), 'UTF8'), 'hex'), 8, '0'))::bit(32)::integer
 $$;
 
-create function find_order(account bigint, id bigint) returns setof order_rows
+create function block_of_order(account bigint, id bigint) returns table (owner_id bigint, layout text, words text, records bytea)
 language plpgsql stable strict rows 1 set plan_cache_mode = force_generic_plan set enable_seqscan = off as $$
-declare
-    b record;
 begin
-    return query select * from (select * from order_rows where order_id = id offset 0) o where account_id = account;
-    if found then
-        return;
-    end if;
-    select * into b from all_order_blocks where account_id = account and first_id <= id order by first_id desc limit 1;
-    if b.last_id >= id then
-        return query select * from unpack_orders(account, b.layout, b.words, b.records) where order_id = id;
+    return query select account, b.layout, b.words, bytes
+    from (select * from all_order_blocks where account_id = account and first_id <= id order by first_id desc limit 1) b,
+        unpack(b.layout, b.words, b.records)
+    where b.last_id >= id and unpack_field(fields, bits, 1) = id limit 1;
+end
+$$;
+comment on function block_of_order is 'The block that has an order, without its other records';
+
+create function find_order(account bigint, id bigint) returns setof order_rows language plpgsql stable strict rows 1 as $$
+begin
+    return query select * from order_rows where order_id = id and account_id = account;
+    if not found then
+        return query select o.* from block_of_order(account, id), unpack_orders(account, layout, words, records) o;
     end if;
 end
 $$;
@@ -36,6 +41,7 @@ language plpgsql stable strict set plan_cache_mode = force_generic_plan set enab
 declare
     wanted_key integer := order_name_key(account, name);
     b record;
+    candidate order_keys;
     id bigint;
     newest bigint;
 begin
@@ -45,10 +51,14 @@ begin
         where client_order_id = name and order_id < before_id;
         exit when newest is not null;
     end loop;
-    for id in select order_id from order_keys
-        where name_key = wanted_key and (name_key, order_id) < (wanted_key, before_id) order by order_id desc loop
+    id := before_id;
+    loop
+        select * into candidate from order_keys where name_key is not null and (name_key, order_id) < (wanted_key, id)
+        order by name_key desc, order_id desc limit 1;
+        exit when candidate.name_key is distinct from wanted_key;
+        id := candidate.order_id;
         if exists (select from order_blocks k, unpack_orders(account, layout, words, records) o
-            where k.first_id = (select id - distance from order_keys where order_id = id) and k.account_id = account
+            where k.first_id = id - candidate.distance and k.account_id = account
                 and o.order_id = id and o.client_order_id = name) then
             return greatest(id, newest);
         end if;
@@ -62,24 +72,30 @@ create function order_id_of(account bigint, name text) returns bigint
 language plpgsql stable strict set plan_cache_mode = force_generic_plan set enable_seqscan = off as $$
 begin
     return greatest(
-        (select max(order_id) from order_rows where client_order_id = name collate "C" and account_id = account),
-        (select max(order_id) from order_rows where later_client_order_id = name collate "C" and account_id = account),
+        (select order_id from (select * from order_rows
+            where client_order_id is not null and (client_order_id, account_id) <= (name, account)
+            order by client_order_id desc, account_id desc, order_id desc limit 1) o
+        where (client_order_id, account_id) = (name, account)),
+        (select order_id from (select * from order_rows
+            where later_client_order_id is not null and (later_client_order_id, account_id) <= (name, account)
+            order by later_client_order_id desc, account_id desc, order_id desc limit 1) o
+        where (later_client_order_id, account_id) = (name, account)),
         packed_order_id(account, name, 9223372036854775807));
 end
 $$;
 comment on function order_id_of is 'The newest order of an account whose first or last client order id this is';
 
-create function packed_orders(
+create function blocks_of_page(
     account bigint, instrument integer, from_id bigint, behind_id bigint, is_oldest boolean, order_count integer)
-returns setof order_rows
-language plpgsql stable rows 100 set plan_cache_mode = force_generic_plan set enable_seqscan = off as $$
+returns table (owner_id bigint, layout text, words text, records bytea)
+language plpgsql stable rows 3 set plan_cache_mode = force_generic_plan set enable_seqscan = off as $$
+#variable_conflict use_column
 declare
     low bigint := coalesce((select first_id from all_order_blocks where account_id = account and first_id <= from_id
         order by first_id desc limit 1), from_id);
     word text := case instrument when 0 then '' else ',' || instrument || ',' end;
     blocks refcursor;
     b record;
-    added integer;
 begin
     if is_oldest then
         open blocks no scroll for select * from all_order_blocks
@@ -91,15 +107,14 @@ begin
     while order_count > 0 loop
         fetch blocks into b;
         exit when not found;
-        return query select * from unpack_orders(account, b.layout, b.words, b.records)
-        where (instrument = 0 or instrument_id = instrument) and order_id >= from_id and order_id < behind_id;
-        get diagnostics added = row_count;
-        order_count := order_count - added;
+        return query select account, b.layout, b.words, b.records;
+        order_count := order_count - (select count(*) from unpack_orders(account, b.layout, b.words, b.records)
+            where (instrument = 0 or instrument_id = instrument) and order_id >= from_id and order_id < behind_id);
     end loop;
     close blocks;
 end
 $$;
-comment on function packed_orders is 'Unpacks the oldest or newest blocks of an account until they have given enough orders';
+comment on function blocks_of_page is 'The oldest or newest blocks of an account that together have enough of the wanted orders';
 
 do $$
 begin

@@ -7,6 +7,7 @@ import io.bourse.persistence.admin.StoredState;
 import io.bourse.persistence.database.Postgres;
 import io.bourse.persistence.query.History;
 import io.bourse.persistence.query.Overview;
+import io.bourse.persistence.write.GeneratedOrders;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import org.agrona.IoUtil;
 import picocli.CommandLine.Command;
@@ -48,6 +49,10 @@ final class HistoryCommand implements Callable<Integer> {
     @Option(names = "--accounts", description = "Default: one for each 1,000 trades.")
     private long accounts;
 
+    @Option(names = "--maker-orders", defaultValue = "100000",
+        description = "Unfilled orders of one market maker, which are stored in blocks. Default: ${DEFAULT-VALUE}.")
+    private long makerOrders;
+
     @Option(names = "--runs", defaultValue = "200",
         description = "Runs of each query in each of " + ROUNDS + " rounds; a tenth as many for bars. Default: ${DEFAULT-VALUE}.")
     private int runs;
@@ -70,6 +75,9 @@ final class HistoryCommand implements Callable<Integer> {
     public Integer call() throws IOException, SQLException {
         if (trades < 1_000 || runs < 10) {
             throw new BenchException("--trades must be 1000 or more, --runs 10 or more");
+        }
+        if (makerOrders < 1_000) {
+            throw new BenchException("--maker-orders must be 1000 or more");
         }
         out = spec.commandLine().getOut();
         beginNs = System.nanoTime();
@@ -113,12 +121,20 @@ final class HistoryCommand implements Callable<Integer> {
         GeneratedHistory.createTables(url, USER, null);
         try (Connection connection = DriverManager.getConnection(url, USER, "");
             Statement statement = connection.createStatement()) {
-            final long there = number(statement, "select coalesce(max(order_id), 0) from orders");
+            final long there = number(statement, "select coalesce(max(trade_id), 0) from trades");
             if (there == 0) {
                 past.fill(connection, this::step);
             } else if (there != trades) {
                 throw new BenchException("the database in " + data + " has " + there + " trades: say --trades " + there +
                     ", or take another folder");
+            }
+            final GeneratedOrders maker = past.maker(makerOrders);
+            final long lastId = number(statement, "select coalesce(max(last_id), 0) from all_order_blocks");
+            if (lastId == 0) {
+                maker.fill(connection, this::step);
+                statement.execute("vacuum analyze");
+            } else if (lastId != maker.firstId() + makerOrders - 1) {
+                throw new BenchException("the database in " + data + " needs --maker-orders " + (lastId + 1 - maker.firstId()));
             }
         }
     }
@@ -147,6 +163,7 @@ final class HistoryCommand implements Callable<Integer> {
             Overview overview = new Overview(Postgres.of(url, USER, null))) {
             final Map<String, Runnable> queries = HistoryQueries.of(history, past, new Random(1));
             queries.putAll(HistoryQueries.ofBackOffice(history, overview, past, new Random(1)));
+            queries.putAll(HistoryQueries.ofMaker(history, past.maker(makerOrders), new Random(1)));
             final Map<String, long[][]> times = new LinkedHashMap<>();
             // Other load on the machine disturbs some rounds and not others. The first round is a warm-up.
             for (int round = -1; round < ROUNDS; round++) {

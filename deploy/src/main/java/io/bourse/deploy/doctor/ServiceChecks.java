@@ -108,6 +108,11 @@ final class ServiceChecks {
         final String growth = Postgres.texts(statement, "select pg_size_pretty(database_growth())").getFirst();
         report.remind("PostgreSQL", "the database has " + size +
             (growth == null ? ", and its growth is known after ten minutes" : ", and grows by " + growth + " a day"));
+        final String views = Postgres.texts(statement, "select unconverted_views()").getFirst();
+        if (views != null) {
+            report.check(false, WARNING, "PostgreSQL", "orders are not packed, because these views would miss them: " + views,
+                "create them again on orders and order_amendments, and restart persistence");
+        }
         if (TradeIndexes.areWide(statement)) {
             report.remind("PostgreSQL", "run bourse rebuild indexes to halve the size of the indexes of trades");
         }

@@ -3,6 +3,7 @@ package io.bourse.persistence.admin;
 import io.bourse.persistence.database.AccountTable;
 import io.bourse.persistence.database.Migrations;
 import io.bourse.persistence.database.Postgres;
+import io.bourse.persistence.write.GeneratedOrders;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -45,6 +46,11 @@ public record GeneratedHistory(long trades, long accounts, int instruments, long
     /** Time of a trade, and of the order with the same number, in ns since 1970. */
     public long timeNs(final long tradeId) {
         return beginNs + tradeId * (YEAR_NS / trades);
+    }
+
+    /** A market maker that enters so many orders after this history. */
+    public GeneratedOrders maker(final long orderCount) {
+        return new GeneratedOrders(accounts, 4 * trades, orderCount, timeNs(trades + 1));
     }
 
     /** Maps a random number from 0 to 1 to an account. Accounts with low ids are more likely. */

@@ -4,12 +4,14 @@ import io.bourse.persistence.database.KlineInterval;
 import io.bourse.persistence.query.History;
 import io.bourse.persistence.query.History.OwnTradesQuery;
 import io.bourse.persistence.query.Overview;
+import io.bourse.persistence.write.GeneratedOrders;
 
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
@@ -81,6 +83,23 @@ public final class HistoryQueries {
             overview.reports().statement(any.account(), fromNs, fromNs + 31 * DAY_NS);
         });
         return pages;
+    }
+
+    /** The queries of a market maker, whose orders and ledger are in blocks. */
+    public static Map<String, Runnable> ofMaker(
+        final History history, final GeneratedOrders maker, final RandomGenerator random) {
+        final long account = maker.accountId();
+        final LongSupplier id = () -> maker.firstId() + random.nextLong(maker.count());
+        final Map<String, Runnable> queries = new LinkedHashMap<>();
+        queries.put("maker: order by id", () -> history.orders().find(account, id.getAsLong(), null).orElseThrow());
+        queries.put("maker: by client order id",
+            () -> history.orders().find(account, 0, "order-" + id.getAsLong()).orElseThrow());
+        queries.put("maker: unknown order", () -> history.orders().find(account, 0, "other-" + id.getAsLong()));
+        queries.put("maker: a page of orders", () -> history.orders().newest(account, 0, id.getAsLong(), PAGE_ROWS));
+        queries.put("maker: orders since a time",
+            () -> history.orders().inOrder(account, 1, 0, maker.timeNs(id.getAsLong()), Long.MAX_VALUE, true, PAGE_ROWS));
+        queries.put("maker: a page of the ledger", () -> history.ledger(account, 1, id.getAsLong(), PAGE_ROWS));
+        return queries;
     }
 
     private void addTrades() {

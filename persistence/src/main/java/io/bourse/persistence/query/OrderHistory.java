@@ -1,25 +1,20 @@
 package io.bourse.persistence.query;
 
 import io.bourse.persistence.database.CheckpointTable;
-import io.bourse.persistence.database.LabelColumns;
 import io.bourse.persistence.jooq.Routines;
 import io.bourse.persistence.jooq.enums.CloseReason;
 import io.bourse.persistence.jooq.tables.records.OrderListsRecord;
-import io.bourse.persistence.jooq.tables.records.OrderRowsRecord;
 import io.bourse.persistence.query.History.OrderListRow;
 import io.bourse.persistence.query.History.OrderRow;
-import io.bourse.persistence.query.History.OrderTerms;
-import io.bourse.schema.OrderStatus;
-import io.bourse.wire.OrderFlag;
-import io.bourse.wire.OrderLabel;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.Record2;
-import org.jooq.SortField;
+import org.jooq.Table;
 import org.jooq.impl.DSL;
 
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -27,10 +22,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
+import static io.bourse.persistence.jooq.Tables.BLOCKS_OF_PAGE;
 import static io.bourse.persistence.jooq.Tables.FIND_ORDER;
 import static io.bourse.persistence.jooq.Tables.ORDER_LISTS;
 import static io.bourse.persistence.jooq.Tables.ORDER_ROWS;
-import static io.bourse.persistence.jooq.Tables.PACKED_ORDERS;
 import static io.bourse.persistence.jooq.Tables.PREVENTED_MATCHES;
 import static io.bourse.persistence.jooq.Tables.TRADES;
 import static io.bourse.persistence.query.History.bounded;
@@ -60,8 +55,7 @@ public final class OrderHistory implements StoredOrders {
         if (!canExist(orderId, clientOrderId)) {
             return Optional.empty();
         }
-        return stored(accountId, orderId != 0 ? DSL.val(orderId) : Routines.orderIdOf(accountId, clientOrderId))
-            .map(OrderHistory::orderRow);
+        return dsl.connectionResult(connection -> OrderRowReader.find(connection, accountId, orderId, clientOrderId));
     }
 
     @Override
@@ -74,13 +68,11 @@ public final class OrderHistory implements StoredOrders {
         return orderId != 0 || clientOrderId != null && !clientOrderId.isEmpty() && clientOrderId.indexOf(0) < 0;
     }
 
-    private Optional<OrderRowsRecord> stored(final long accountId, final Field<Long> orderId) {
-        return dsl.selectFrom(FIND_ORDER.call(DSL.val(accountId), orderId)).coerce(ORDER_ROWS).fetchOptional();
-    }
-
     /** Reads how an order was entered. All events of a command have its timestamp. */
     public Entry entry(final OrderRow order) {
-        final OrderRowsRecord row = stored(order.accountId(), DSL.val(order.orderId())).orElseThrow();
+        final Record2<Long, Long> terms = dsl.select(DSL.coalesce(FIND_ORDER.ENTRY_PRICE_TICKS, FIND_ORDER.PRICE_TICKS),
+            DSL.coalesce(FIND_ORDER.ENTRY_QUANTITY_LOTS, FIND_ORDER.QUANTITY_LOTS))
+            .from(FIND_ORDER.call(order.accountId(), order.orderId())).fetchSingle();
         final Record2<Long, Long> executed = dsl.select(sum(TRADES.QUANTITY_LOTS), sum(TRADES.QUOTE_AMOUNT)).from(TRADES)
             .where(TRADES.TAKER_ORDER_ID.eq(order.orderId())).and(TRADES.TIMESTAMP_NS.eq(order.timestampNs())).fetchSingle();
         final long preventedLots = order.terms().preventedLots() == 0 ? 0 :
@@ -89,18 +81,16 @@ public final class OrderHistory implements StoredOrders {
                 .and(PREVENTED_MATCHES.INSTRUMENT_ID.eq(order.instrumentId()))
                 .and(PREVENTED_MATCHES.TAKER_ORDER_ID.eq(order.orderId()))
                 .and(PREVENTED_MATCHES.TIMESTAMP_NS.eq(order.timestampNs())).fetchSingle().value1();
-        return new Entry(order, Objects.requireNonNullElse(row.getEntryPriceTicks(), row.getPriceTicks()),
-            Objects.requireNonNullElse(row.getEntryQuantityLots(), row.getQuantityLots()),
-            executed.value1(), executed.value2(), preventedLots);
+        return new Entry(order, terms.value1(), terms.value2(), executed.value1(), executed.value2(), preventedLots);
     }
 
     /** Whether an order was entered in place of the one with this id or, if {@code orderId} is 0, this client order id. */
     public boolean hasReplaced(final OrderRow order, final long orderId, final String clientOrderId) {
-        final Field<Long> originalId =
-            orderId != 0 ? DSL.val(orderId) : Routines.packedOrderId(order.accountId(), clientOrderId, order.orderId());
-        final Optional<OrderRowsRecord> original = stored(order.accountId(), originalId)
-            .filter(row -> row.getCloseReason() == CloseReason.REPLACED)
-            .filter(row -> row.getUpdatedNs() == order.timestampNs());
+        final Optional<Long> originalId = orderId != 0 ? Optional.of(orderId) :
+            Optional.ofNullable(Routines.packedOrderId(dsl.configuration(), order.accountId(), clientOrderId, order.orderId()));
+        final Optional<OrderRow> original = originalId.flatMap(id -> find(order.accountId(), id, null))
+            .filter(row -> CloseReason.REPLACED.getLiteral().equals(row.closeReason()))
+            .filter(row -> row.updatedNs() == order.timestampNs());
         if (original.isPresent()) {
             return true;
         }
@@ -154,18 +144,19 @@ public final class OrderHistory implements StoredOrders {
     private List<OrderRow> page(
         final long accountId, final int instrumentId, final long fromId, final long behindId, final boolean isOldest,
         final int limit, final boolean onlyStops) {
-        final SortField<Long> order = isOldest ? ORDER_ROWS.ORDER_ID.asc() : ORDER_ROWS.ORDER_ID.desc();
-        return dsl.select(DSL.asterisk()).from(ORDER_ROWS)
+        final Table<?> rows = DSL.select(DSL.asterisk()).from(ORDER_ROWS)
             .where(ORDER_ROWS.ACCOUNT_ID.eq(accountId))
             .and(instrumentId == 0 ? DSL.noCondition() : ORDER_ROWS.INSTRUMENT_ID.eq(instrumentId))
             .and(ORDER_ROWS.ORDER_ID.ge(fromId))
             .and(ORDER_ROWS.ORDER_ID.lt(behindId))
             .and(onlyStops ? ORDER_ROWS.STOP_PRICE_TICKS.ne(0L) : DSL.noCondition())
-            .orderBy(order).limit(limit)
-            .unionAll(DSL.select(DSL.asterisk())
-                .from(PACKED_ORDERS.call(accountId, instrumentId, fromId, behindId, isOldest, onlyStops ? 0 : limit)))
-            .orderBy(order).limit(limit)
-            .coerce(ORDER_ROWS).fetch(OrderHistory::orderRow);
+            .orderBy(isOldest ? ORDER_ROWS.ORDER_ID.asc() : ORDER_ROWS.ORDER_ID.desc()).limit(limit).asTable("rows");
+        final Table<?> blocks = BLOCKS_OF_PAGE.call(accountId, instrumentId, fromId, behindId, isOldest, onlyStops ? 0 : limit);
+        final Comparator<OrderRow> byId = Comparator.comparingLong(OrderRow::orderId);
+        return OrderRowReader.fetch(dsl.select(DSL.asterisk()).from(rows).fullJoin(blocks).on(DSL.falseCondition())).stream()
+            .filter(order -> order.orderId() >= fromId && order.orderId() < behindId)
+            .filter(order -> instrumentId == 0 || order.instrumentId() == instrumentId)
+            .sorted(isOldest ? byId : byId.reversed()).limit(limit).toList();
     }
 
     @Override
@@ -206,11 +197,11 @@ public final class OrderHistory implements StoredOrders {
         // Order ids follow the id of their list; the orders were entered from last to first.
         final Long[] orderIds = lists.stream().map(OrderListsRecord::getOrderListId)
             .flatMap(id -> LongStream.range(id, id + ORDERS_OF_LIST_MAX).boxed()).toArray(Long[]::new);
-        final Map<Long, List<OrderRow>> orders = dsl.selectFrom(ORDER_ROWS)
+        final Map<Long, List<OrderRow>> orders = OrderRowReader.fetch(dsl.selectFrom(ORDER_ROWS)
             .where(ORDER_ROWS.ORDER_ID.eq(DSL.any(orderIds)))
             .and(ORDER_ROWS.ORDER_LIST_ID.isNotNull())
-            .orderBy(ORDER_ROWS.ORDER_ID.desc())
-            .fetch(OrderHistory::orderRow).stream().collect(Collectors.groupingBy(order -> order.terms().orderListId()));
+            .orderBy(ORDER_ROWS.ORDER_ID.desc()))
+            .stream().collect(Collectors.groupingBy(order -> order.terms().orderListId()));
         return lists.stream().map(list -> new OrderListRow(list.getOrderListId(), list.getInstrumentId(),
             list.getListType().getLiteral(), Objects.toString(list.getClientListId(), ""), list.getTimestampNs(),
             orders.getOrDefault(list.getOrderListId(), List.of()))).toList();
@@ -219,21 +210,5 @@ public final class OrderHistory implements StoredOrders {
     /** The id from which on the orders of an account were entered at or after a time. No order needs to have it. */
     public long firstOrderId(final long accountId, final long fromNs) {
         return Routines.firstOrderIdOf(dsl.configuration(), accountId, fromNs);
-    }
-
-    private static OrderRow orderRow(final OrderRowsRecord row) {
-        final String clientOrderId = row.getLaterClientOrderId() == null ? row.getClientOrderId() : row.getLaterClientOrderId();
-        return new OrderRow(
-            row.getOrderId(), Objects.toString(clientOrderId, ""), row.getAccountId(), row.getInstrumentId(),
-            row.getSide().getLiteral(), row.getOrderType().getLiteral(), row.getTimeInForce().getLiteral(),
-            row.getPriceTicks(), row.getQuantityLots(), row.getQuoteAmount(), row.getExecutedLots(), row.getExecutedQuote(),
-            OrderStatus.valueOf(row.getStatus().getLiteral()),
-            row.getCloseReason() == null ? null : row.getCloseReason().getLiteral(),
-            row.getTimestampNs(), row.getUpdatedNs(),
-            new OrderTerms(row.getStopPriceTicks(), row.getTrailingDeltaBasisPoints(), row.getTriggeredNs(),
-                row.getDisplayLots(), row.getExpireTimeNs(), row.getSelfTradePrevention().getLiteral(),
-                row.getPreventedLots(), row.getOrderListId() == null ? 0 : row.getOrderListId(),
-                OrderLabel.read(label -> Objects.requireNonNullElse(row.get(LabelColumns.of(label)), 0L)),
-                OrderFlag.of(Objects.requireNonNullElse(row.getFlags(), 0L))));
     }
 }

@@ -252,8 +252,8 @@ public final class Overview implements AutoCloseable {
             owners(PAYOUTS.ACCOUNT_ID, PAYOUTS.TRANSACTION_ID.in(search, lower))));
         if (search.matches("[0-9]{1,18}")) {
             found.add(owners(USERS.ACCOUNT_ID, USERS.ACCOUNT_ID.eq(Long.parseLong(search)).and(HAS_ACCOUNT)));
-            found.add(owners(ACCOUNTS.ACCOUNT_ID,
-                ACCOUNTS.ACCOUNT_ID.eq(DSL.select(Routines.accountOfOrder(Long.parseLong(search))))));
+            found.add(DSL.select(ACCOUNTS.EXTERNAL_ID).from(ACCOUNTS)
+                .where(ACCOUNTS.ACCOUNT_ID.eq(DSL.select(Routines.accountOfOrder(Long.parseLong(search))))));
         }
         if (search.matches("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}")) {
             found.add(DSL.select(DSL.val(UUID.fromString(search))));

@@ -13,6 +13,7 @@ final class BlockEncoder {
     private static final int NULL_INDEX = 1;
 
     private final long[][] columns = new long[FIELDS_MAX][PackedBlock.RECORDS_MAX];
+    private final Object[] previousWords = new Object[FIELDS_MAX];
     private final int[] widths = new int[FIELDS_MAX];
     private final Object2IntHashMap<Object> indexByWord = new Object2IntHashMap<>(0);
     private final StringBuilder words = new StringBuilder();
@@ -62,6 +63,10 @@ final class BlockEncoder {
 
     /** Puts null, or a value whose text is not empty and has no {@link #WORD_SEPARATOR}. */
     BlockEncoder putWord(final Object word) {
+        if (recordCount > 0 && word == previousWords[fieldCount]) {
+            return put(columns[fieldCount][recordCount - 1]);
+        }
+        previousWords[fieldCount] = word;
         if (word == null) {
             return put(NULL_INDEX);
         }

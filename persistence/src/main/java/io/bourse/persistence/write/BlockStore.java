@@ -35,10 +35,11 @@ final class BlockStore {
             dsl.select(Routines.claimOpenBlocks(token), Routines.oldestSnapshotAge()).fetchSingle();
         final boolean wasOwner = state.value1();
         if (!wasOwner) {
+            final boolean mayPackOrders = Routines.unconvertedViews(dsl.configuration()) == null;
             open = new OpenBlocks();
-            orders = new RecentOrders(open);
-            ledger = new EntryBlocks(BlockKind.LEDGER, LEDGER_SINGLES, LEDGER_BLOCKS, open);
-            amendments = new EntryBlocks(BlockKind.AMENDMENTS, AMENDMENT_ROWS, AMENDMENT_BLOCKS, open);
+            orders = new RecentOrders(open, mayPackOrders);
+            ledger = new EntryBlocks(BlockKind.LEDGER, LEDGER_SINGLES, LEDGER_BLOCKS, open, true);
+            amendments = new EntryBlocks(BlockKind.AMENDMENTS, AMENDMENT_ROWS, AMENDMENT_BLOCKS, open, mayPackOrders);
         }
         mayStayOpen = state.value2() <= SNAPSHOT_AGE_MAX;
     }

@@ -24,6 +24,7 @@ final class EntryBlocks {
     private final BlockEncoder encoder = new BlockEncoder();
     private final BlockKind kind;
     private final OpenBlocks open;
+    private final boolean mayPack;
     private final CopyRows rows;
     private final CopyRows blocks;
 
@@ -38,15 +39,21 @@ final class EntryBlocks {
         void addTo(CopyRows rows, Series series);
     }
 
-    EntryBlocks(final BlockKind kind, final Table<?> rowTable, final Table<?> blockTable, final OpenBlocks open) {
+    EntryBlocks(
+        final BlockKind kind, final Table<?> rowTable, final Table<?> blockTable, final OpenBlocks open, final boolean mayPack) {
         this.kind = kind;
         this.open = open;
+        this.mayPack = mayPack;
         rows = CopyRows.of(rowTable);
         blocks = CopyRows.of(blockTable);
     }
 
     /** Adds all entries of a series in this batch, oldest first. */
     void add(final Series series, final List<? extends Entry> added) {
+        if (!mayPack) {
+            added.forEach(entry -> entry.addTo(rows, series));
+            return;
+        }
         final boolean isBusy = unsealed.containsKey(series);
         final List<Entry> entries = isBusy ? unsealed.get(series) : new ArrayList<>();
         long monthEndNs = entries.isEmpty() ? 0 : monthEndNs(entries.getFirst());

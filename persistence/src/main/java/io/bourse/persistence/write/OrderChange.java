@@ -57,6 +57,21 @@ final class OrderChange implements BlockEncoder.Packable {
         this.orderId = orderId;
     }
 
+    static OrderChange entered(final long orderId, final long priceTicks, final long quantityLots, final long timestampNs) {
+        final OrderChange change = new OrderChange(orderId);
+        change.began = true;
+        change.priceTicks = priceTicks;
+        change.quantityLots = quantityLots;
+        change.entryPriceTicks = priceTicks;
+        change.entryQuantityLots = quantityLots;
+        change.stopPriceTicks = 0L;
+        change.triggeredNs = 0L;
+        change.status = OrderStatus.NEW;
+        change.timestampNs = timestampNs;
+        change.updatedNs = timestampNs;
+        return change;
+    }
+
     boolean isOpen() {
         return status == OrderStatus.NEW || status == OrderStatus.PARTIALLY_FILLED;
     }

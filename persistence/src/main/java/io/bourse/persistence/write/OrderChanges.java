@@ -99,17 +99,7 @@ final class OrderChanges {
     }
 
     private OrderChange begin(final long orderId, final long priceTicks, final long quantityLots, final long timestampNs) {
-        final OrderChange change = new OrderChange(orderId);
-        change.began = true;
-        change.priceTicks = priceTicks;
-        change.quantityLots = quantityLots;
-        change.entryPriceTicks = priceTicks;
-        change.entryQuantityLots = quantityLots;
-        change.stopPriceTicks = 0L;
-        change.triggeredNs = 0L;
-        change.status = OrderStatus.NEW;
-        change.timestampNs = timestampNs;
-        change.updatedNs = timestampNs;
+        final OrderChange change = OrderChange.entered(orderId, priceTicks, quantityLots, timestampNs);
         if (changeByOrderId.put(change.orderId, change) != null) {
             throw new InconsistentEventsException("orderId=" + change.orderId + " was accepted twice");
         }

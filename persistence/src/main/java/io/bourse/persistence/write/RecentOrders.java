@@ -29,6 +29,7 @@ final class RecentOrders {
     private final OrderRows rows = new OrderRows();
     private final OrderBlocks sealed = new OrderBlocks();
     private final OpenBlocks open;
+    private final boolean mayPack;
 
     /** A row of the open blocks. It is used again after its orders are sealed, because an update needs no vacuum. */
     private static final class Block {
@@ -58,8 +59,9 @@ final class RecentOrders {
         }
     }
 
-    RecentOrders(final OpenBlocks open) {
+    RecentOrders(final OpenBlocks open, final boolean mayPack) {
         this.open = open;
+        this.mayPack = mayPack;
     }
 
     /** Takes a new order, whose id is higher than all before it. */
@@ -67,7 +69,8 @@ final class RecentOrders {
         if (blockByOrderId.containsKey(order.orderId)) {
             throw new InconsistentEventsException("orderId=" + order.orderId + " was accepted twice");
         }
-        if (!order.fitsInBlock()) {
+        final boolean isPacked = mayPack && order.fitsInBlock();
+        if (!isPacked) {
             rows.add(order);
             return;
         }

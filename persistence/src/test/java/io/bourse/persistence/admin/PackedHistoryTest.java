@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 import static io.bourse.persistence.database.TestPostgres.count;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -103,6 +104,7 @@ class PackedHistoryTest {
         TestPostgres.execute(packed, """
             create user analyst; grant select on orders to analyst;
             create view mine as select order_id from orders;
+            create materialized view daily as select count(*) from orders;
             insert into months values (0); select update_partitions();
             insert into orders values (900000, 9, 1, 'old', 'BUY', 'LIMIT', 'GTC', 1, 1, 0, 0, 0, 'CANCELLED', 'REQUESTED', 1, 2);
             insert into order_amendments values (900000, 2, 1, 1, 1);
@@ -116,9 +118,15 @@ class PackedHistoryTest {
         assertEquals(file, count(packed, "select pg_relation_filenode('order_rows')::bigint"));
         assertEquals(before, texts(packed, "orders"));
         try (BatchSteps batches = new BatchSteps(packed, log)) {
-            for (int i = 0; i < 200; i++) {
-                flow.next();
-            }
+            IntStream.range(0, 100).forEach(_ -> flow.next());
+            batches.write();
+            TestPostgres.execute(packed, "refresh materialized view daily");
+            assertEquals(count(packed, "select count(*) from orders"), count(packed, "table daily"));
+            assertEquals("daily", TestPostgres.text(packed, "select unconverted_views()"));
+
+            TestPostgres.execute(packed, "drop materialized view daily");
+            batches.restart();
+            IntStream.range(0, 100).forEach(_ -> flow.next());
             batches.write();
         }
         final long orderCount = count(new Postgres(packed.url(), "analyst", null), "select count(*) from orders");
