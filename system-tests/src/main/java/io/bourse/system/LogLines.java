@@ -55,6 +55,8 @@ final class LogLines {
         new Expected("no session with the cluster .*retrying"),
         // A member is cut off while a consumer uses its archive. The consumer goes to another one.
         new Expected("controlSessionId=.* terminated: failed to (establish initial connection|send response for)", MEMBER_AWAY),
+        // During an election, a reader of events leaves a member again before the replay that it has asked for is connected.
+        new Expected("no connection established for replayChannel=.*replayStreamId=721,", MEMBER_AWAY),
         new Expected("the outcome \\w+ of audit entry \\d+ could not be written: .*ClusterUnavailableException", MEMBER_AWAY),
         // A gateway whose first question meets an election asks again.
         new Expected("the kind of the exchange is not known yet"),
