@@ -36,6 +36,7 @@ public final class PostgresServer implements AutoCloseable {
     /** The same for the role of market-data, which only reads history. */
     public static final String READER_SUFFIX = "_reader";
 
+    private static final int SPARE_HEAP_BYTES = 16 << 20;
     private static final String SUPERUSER = "postgres";
     /** Marks a folder with its own superuser. In older folders it is {@link #USER}, which PostgreSQL refuses to demote. */
     private static final String SEPARATE_SUPERUSER = "separate-superuser";
@@ -246,6 +247,8 @@ public final class PostgresServer implements AutoCloseable {
         // Environment variables of the user, such as PGDATA, must not affect the server.
         builder.environment().keySet().removeIf(name -> name.startsWith("PG"));
         builder.environment().put("LC_ALL", "C");
+        // Otherwise glibc returns the memory of each COPY to the kernel, which has to clear it again for the next one.
+        builder.environment().put("MALLOC_TOP_PAD_", Integer.toString(SPARE_HEAP_BYTES));
         try {
             return builder.start();
         } catch (final IOException e) {
