@@ -4,15 +4,18 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.bourse.client.rest.RestClient;
 import io.bourse.client.rest.RestClient.Answer;
+import io.bourse.gateway.testing.FixClient;
 import io.bourse.gateway.testing.TestExchange;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -26,6 +29,7 @@ import static io.bourse.gateway.testing.TestExchange.ok;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Two gateways with {@code --client-order-ids once}. Each test has a market of its own, with an offer of 5 at 100. */
 @Tag("gate")
@@ -94,6 +98,32 @@ final class SafeRetryTest {
         ok(buyer.delete("/api/v1/orders"));
         assertEquals(answer, ok(post(buyer, "order", order)).json());
         assertEquals(1, orderCount());
+    }
+
+    @Test
+    void shouldNeverCallAnArchivedOrderUnknown(@TempDir final Path store) throws Exception {
+        final String order = "'side':'BUY','price':'1','quantity':'100','time_in_force':'IOC','client_order_id':'gone'";
+        final String orderId = ok(post(buyer, "order", order)).text("order_id");
+        ok(buyer.get("/api/v1/order?client_order_id=gone"));
+
+        // The command would keep the order for a day.
+        exchange.changeRows("do $$ begin perform from consumer_checkpoint for update;" +
+            " perform claim_open_blocks(gen_random_uuid()); perform archive_choose_unfilled(" + Long.MAX_VALUE + ");" +
+            " perform archive_order_keys(); perform archive_unfilled(); end $$");
+
+        assertEquals(410, buyer.get("/api/v1/order?client_order_id=gone").status());
+        assertEquals(410, buyer.get("/api/v1/order?order_id=" + orderId).status());
+        assertEquals(404, buyer.get("/api/v1/order?client_order_id=never").status());
+        assertEquals(404, seller.get("/api/v1/order?order_id=" + orderId).status());
+        assertEquals(410, post(buyer, "order", order).status());
+        final String query = "symbol=" + base + "Q&origClientOrderId=gone&timestamp=" + System.currentTimeMillis();
+        assertEquals(-2026, buyer.send(buyer.request("GET", "/api/v3/order?" + query + "&signature=" +
+            RestClient.sign(buyer.apiSecret(), query), "").header("X-MBX-APIKEY", buyer.apiKey())).json().path("code").asInt());
+        final int fixPort = exchange.gateway(9, "--fix-port", "0", "--event-loops", "4").fixPort();
+        try (FixClient fix = new FixClient(fixPort, buyer, 7, store, FixClient.noReports())) {
+            fix.send("H", "11=gone 54=1 55=" + base + "_Q");
+            assertTrue(FixClient.text(fix.await("372=H 379=gone"), 58).contains("ORDER_ARCHIVED"));
+        }
     }
 
     @Test

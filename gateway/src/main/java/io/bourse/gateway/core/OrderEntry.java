@@ -187,7 +187,7 @@ public final class OrderEntry {
     }
 
     private Optional<Entry> earlier(final long accountId, final OrderForm form) {
-        return orders().find(accountId, 0, form.order().clientOrderId()).map(orders()::entry);
+        return PastOrders.find(orders(), accountId, 0, form.order().clientOrderId()).map(orders()::entry);
     }
 
     /** Compares the terms that are stored as they were sent. The engine calculates pegs, trails and sells by amount. */

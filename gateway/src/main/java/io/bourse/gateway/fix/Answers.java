@@ -158,7 +158,9 @@ final class Answers {
         if (Queries.TYPES.contains(type)) {
             return QueryAnswers.refusal(request, reason);
         }
-        if (reason == MAYBE_ENTERED || FuturesMessages.MARGIN_CHANGE_REQUEST.equals(type)) {
+        // An ExecutionReport would say that the order was rejected.
+        final boolean mayHaveBeenAccepted = reason == MAYBE_ENTERED || reason.code() == TradingCode.ORDER_ARCHIVED;
+        if (mayHaveBeenAccepted || FuturesMessages.MARGIN_CHANGE_REQUEST.equals(type)) {
             return refusal(request.getHeader().getOptionalString(MsgSeqNum.FIELD).orElseThrow(), type,
                 request.getOptionalString(ClOrdID.FIELD).orElse(""), reason);
         }
@@ -356,7 +358,8 @@ final class Answers {
                 INVALID_SELF_TRADE_PREVENTION, INVALID_SETTING, INVALID_SIDE, INVALID_STATE, INVALID_STOP_PRICE, INVALID_TIMEOUT,
                 INVALID_TIME_IN_FORCE, INVALID_TRAILING_DELTA, LIMIT_REACHED, MALFORMED, MAYBE_ENTERED, NOTIONAL_ABOVE_MAXIMUM,
                 NOTIONAL_BELOW_MINIMUM, NOT_ALLOWED_IN_AUCTION, NOT_AUTHORISED, NOT_EXECUTED, NOT_LOWER, NO_REFERENCE_PRICE,
-                ORDER_ALREADY_TRADED, ORDER_NOT_AMENDABLE, OTHER_CLIENT_ORDER_ID, OTHER_STATUS, OVERFLOW, POST_ONLY_WOULD_CROSS,
+                ORDER_ALREADY_TRADED, ORDER_ARCHIVED,
+                ORDER_NOT_AMENDABLE, OTHER_CLIENT_ORDER_ID, OTHER_STATUS, OVERFLOW, POST_ONLY_WOULD_CROSS,
                 PRICE_ABOVE_MAXIMUM, PRICE_OFF_STEP, PRICE_OUTSIDE_BAND, QUANTITY_OFF_STEP, QUOTE_CROSSED, QUOTE_SET_DISABLED,
                 SBE_UNKNOWN, SESSION_BLOCKED, UNFUNDED_REBATE, UNKNOWN_ACCOUNT, UNKNOWN_ASSET, UNKNOWN_SESSION,
                 UNKNOWN_WITHDRAWAL, WOULD_TRIGGER_IMMEDIATELY, WRONG_EXCHANGE_KIND, INVALID_ORDER_FLAGS, NOT_ALLOWED_ON_PERPETUAL,

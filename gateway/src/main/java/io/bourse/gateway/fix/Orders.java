@@ -6,6 +6,7 @@ import io.bourse.client.cluster.ClusterRequests.OpenOrder;
 import io.bourse.client.cluster.ClusterRequests.OrderPage;
 import io.bourse.gateway.core.Catalogue;
 import io.bourse.gateway.core.OpenOrders;
+import io.bourse.gateway.core.PastOrders;
 import io.bourse.gateway.core.ReadYourWrites;
 import io.bourse.gateway.limits.Workers;
 import io.bourse.gateway.request.RequestErrors;
@@ -202,7 +203,7 @@ final class Orders {
             }
             return workers.submit(() -> {
                 ReadYourWrites.await(storedOrders, page.eventSequence());
-                return storedOrders.find(accountId, orderId, clientOrderId);
+                return PastOrders.find(storedOrders, accountId, orderId, clientOrderId);
             }).thenCompose(this::past);
         }, executor);
     }

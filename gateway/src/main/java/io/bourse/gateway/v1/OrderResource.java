@@ -9,6 +9,7 @@ import io.bourse.client.cluster.ReplaceResult;
 import io.bourse.gateway.core.Catalogue;
 import io.bourse.gateway.core.OrderEntry;
 import io.bourse.gateway.core.OrderForm;
+import io.bourse.gateway.core.PastOrders;
 import io.bourse.gateway.core.ReadYourWrites;
 import io.bourse.gateway.http.HttpCall;
 import io.bourse.gateway.http.Route;
@@ -201,8 +202,8 @@ public final class OrderResource {
             return open.apply(page.orders().getFirst());
         }
         ReadYourWrites.await(storedOrders, page.eventSequence());
-        return past.apply(storedOrders
-            .find(accountId, id.orderId(), id.clientOrderId()).orElseThrow(() -> RequestErrors.asOf(OrderId.unknown(), page)));
+        return past.apply(PastOrders.find(storedOrders, accountId, id.orderId(), id.clientOrderId())
+            .orElseThrow(() -> RequestErrors.asOf(OrderId.unknown(), page)));
     }
 
     private static Field[] with(final Field[] fields, final Field... more) {

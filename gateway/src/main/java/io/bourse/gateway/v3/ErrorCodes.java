@@ -88,6 +88,7 @@ final class ErrorCodes {
             case ACCOUNT_BLOCKED -> of(400, -2010, DISABLED);
             case DUPLICATE_CLIENT_ORDER_ID -> of(400, -2010, DUPLICATE);
             case ORDER_ALREADY_TRADED -> of(400, -2011, OrderEndpoints.restricted().getMessage());
+            case ORDER_ARCHIVED -> of(400, -2026, reason);
             case NOT_LOWER -> of(400, -2038, reason);
             case OTHER_CLIENT_ORDER_ID -> of(400, -2039, reason);
             case UNKNOWN_ASSET -> of(400, -4018, reason);

@@ -10,6 +10,7 @@ import io.bourse.gateway.core.Catalogue;
 import io.bourse.gateway.core.OpenOrders;
 import io.bourse.gateway.core.OrderEntry;
 import io.bourse.gateway.core.OrderForm;
+import io.bourse.gateway.core.PastOrders;
 import io.bourse.gateway.core.ReadYourWrites;
 import io.bourse.gateway.http.HttpAnswer;
 import io.bourse.gateway.http.RateLimits;
@@ -346,8 +347,8 @@ public final class OrderEndpoints {
         /** The order from the history, after a query has not found it open. */
         History.OrderRow stored(final StoredOrders storedOrders, final Call call, final OrderPage page) {
             ReadYourWrites.await(storedOrders, page.eventSequence());
-            return storedOrders.find(call.accountId(), orderId, clientOrderId)
-                .or(() -> storedOrders.find(call.accountId(), Spelling.orderId(clientOrderId), "")
+            return PastOrders.find(storedOrders, call.accountId(), orderId, clientOrderId)
+                .or(() -> PastOrders.find(storedOrders, call.accountId(), Spelling.orderId(clientOrderId), "")
                     .filter(found -> found.clientOrderId().isEmpty()))
                 .orElseThrow(() -> RequestErrors.asOf(unknown(), page));
         }
