@@ -85,7 +85,8 @@ class HistorySystemTest {
             exchange.command("rebuild", "postgres", "--check", "--from", backup + "/postgres.zip").ok();
             exchange.command("export", "ledger", "--out", data + ".parquet").ok();
             assertTrue(Files.readString(Path.of(data + ".parquet"), StandardCharsets.ISO_8859_1).endsWith("PAR1"));
-            assertTrue(exchange.command("archive", "--keep-months", "1", "--to", backup).ok().output().contains("0 months"));
+            assertTrue(exchange.command("archive", "--keep-months", "1", "--keep-unfilled-days", "1", "--to", backup).ok()
+                .output().matches("(?s).*0 months.*0 days.*"));
             exchange.operator().get("/api/v1/admin/audit").ok();
             assertEquals(List.of("bourse cluster restore OK", "bourse rebuild OK", "bourse export OK", "bourse archive OK"),
                 exchange.database().texts(

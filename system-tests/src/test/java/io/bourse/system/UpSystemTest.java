@@ -182,6 +182,9 @@ final class UpSystemTest {
             final String load = exchange.command("load", "run", "--protocol", "fix", "--mix", "rest=60", "--rate", "50",
                 "--duration", "2", "--warm-up", "0", "--accounts", "2", "--json").ok().output();
             assertTrue(load.contains("\"accepted\":100"), load);
+            final String makers = exchange.command("load", "run", "--protocol", "binary", "--makers", "--rate", "200",
+                "--duration", "1", "--warm-up", "0", "--accounts", "3", "--json").ok().output();
+            assertTrue(makers.contains("\"accepted\":200"), makers);
         }
     }
 

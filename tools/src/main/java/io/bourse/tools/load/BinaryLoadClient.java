@@ -47,7 +47,9 @@ public final class BinaryLoadClient extends SocketLoadClient {
         public void onRequestDone(final RequestDoneDecoder report, final boolean isOwn) {
             // These accounts have no other sessions, so each report answers one of our requests.
             final boolean isResting = report.status() == OrderStatus.NEW || report.status() == OrderStatus.PARTIALLY_FILLED;
-            listener.onAnswer(requestIds.remove(report.request()), report.code() == 0, isResting ? report.orderId() : 0);
+            // The count of a quote is that of its rejected sides.
+            final boolean isAccepted = report.code() == 0 && report.count() == 0;
+            listener.onAnswer(requestIds.remove(report.request()), isAccepted, isResting ? report.orderId() : 0);
         }
 
         @Override
