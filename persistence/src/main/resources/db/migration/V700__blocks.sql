@@ -130,7 +130,12 @@ comment on view unsealed_orders is 'The orders outside order_blocks, among them 
 create view orders as
 table unsealed_orders
 union all
-select o.* from order_blocks b, unpack_orders(b.account_id, layout, words, records) o, order_keys k
+select k.order_id, o.account_id, instrument_id, client_order_id, side, order_type, time_in_force, price_ticks, quantity_lots,
+    quote_amount, executed_lots, executed_quote, status, close_reason, o.timestamp_ns, updated_ns, stop_price_ticks,
+    trailing_delta_basis_points, triggered_ns, display_lots, expire_time_ns, self_trade_prevention, prevented_lots, session_id,
+    cancel_on_disconnect, order_list_id, entry_price_ticks, entry_quantity_lots, later_client_order_id, strategy_id,
+    strategy_type, flags
+from order_blocks b, unpack_orders(b.account_id, layout, words, records) o, order_keys k
 where k.order_id = o.order_id and k.order_id - k.distance = b.first_id;
 
 create view order_amendments as

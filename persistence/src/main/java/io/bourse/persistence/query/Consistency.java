@@ -20,9 +20,10 @@ import static io.bourse.persistence.jooq.Tables.ASSETS;
 import static io.bourse.persistence.jooq.Tables.BALANCES;
 import static io.bourse.persistence.jooq.Tables.LEDGER_ENTRIES;
 import static io.bourse.persistence.jooq.Tables.MONTHS;
-import static io.bourse.persistence.jooq.Tables.ORDERS;
+import static io.bourse.persistence.jooq.Tables.ORDER_KEYS;
 import static io.bourse.persistence.jooq.Tables.TRADES;
 import static io.bourse.persistence.jooq.Tables.TRANSFERS;
+import static io.bourse.persistence.jooq.Tables.UNSEALED_ORDERS;
 import static org.jooq.impl.DSL.coalesce;
 import static org.jooq.impl.DSL.sum;
 
@@ -71,12 +72,14 @@ public record Consistency(
     /** Reads the totals in the current transaction, whose isolation level must be repeatable read. */
     public static Consistency read(final DSLContext dsl) {
         final Record2<Integer, BigDecimal> orders =
-            dsl.select(DSL.count(), total(ORDERS.EXECUTED_LOTS)).from(ORDERS).fetchSingle();
+            dsl.select(DSL.count(), total(UNSEALED_ORDERS.EXECUTED_LOTS)).from(UNSEALED_ORDERS).fetchSingle();
+        // Sealed orders have not traded, so they need not be unpacked.
+        final long sealedCount = dsl.select(DSL.count().coerce(Long.class)).from(ORDER_KEYS).fetchSingle().value1();
         final Record2<Integer, BigDecimal> trades =
             dsl.select(DSL.count(), total(TRADES.QUANTITY_LOTS)).from(TRADES).fetchSingle();
         final Record2<BigDecimal, Integer> ledger = ledger(dsl);
         return new Consistency(
-            CheckpointTable.eventSequence(dsl), orders.value1(), trades.value1(), ledger.value1().longValueExact(),
+            CheckpointTable.eventSequence(dsl), orders.value1() + sealedCount, trades.value1(), ledger.value1().longValueExact(),
             orders.value2().add(dsl.select(total(MONTHS.ARCHIVED_EXECUTED_LOTS)).from(MONTHS).fetchSingle().value1()),
             trades.value2().add(dsl.select(total(ARCHIVED_TRADES.QUANTITY_LOTS)).from(ARCHIVED_TRADES).fetchSingle().value1()),
             ledger.value2(), assets(dsl));

@@ -61,10 +61,9 @@ final class OwnTrades {
         final History.OwnTradesQuery query, final Ids ids, final boolean isMaker, final int limit) {
         final Condition account = (isMaker ? TRADES.MAKER_ACCOUNT_ID : TRADES.TAKER_ACCOUNT_ID).eq(query.accountId());
         final Field<Long> orderId = isMaker ? TRADES.MAKER_ORDER_ID : TRADES.TAKER_ORDER_ID;
-        // Of trades only columns of the index, to allow an index-only scan.
         return dsl
-            .select(TRADES.TRADE_ID, orderId, ORDER_ROWS.ORDER_LIST_ID, TRADES.TAKER_SIDE, TRADES.PRICE_TICKS, TRADES.QUANTITY_LOTS,
-                TRADES.QUOTE_AMOUNT, isMaker ? TRADES.MAKER_FEE : TRADES.TAKER_FEE,
+            .select(TRADES.TRADE_ID, orderId, ORDER_ROWS.ORDER_LIST_ID, TRADES.TAKER_SIDE, TRADES.PRICE_TICKS,
+                TRADES.QUANTITY_LOTS, TRADES.QUOTE_AMOUNT, isMaker ? TRADES.MAKER_FEE : TRADES.TAKER_FEE,
                 isMaker ? TRADES.MAKER_FEE_ASSET_ID : TRADES.TAKER_FEE_ASSET_ID, TRADES.TIMESTAMP_NS)
             .from(TRADES)
             .leftJoin(ORDER_ROWS).on(ORDER_ROWS.ORDER_ID.eq(orderId)).and(ORDER_ROWS.ORDER_LIST_ID.isNotNull())

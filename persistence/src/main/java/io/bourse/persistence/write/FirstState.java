@@ -52,8 +52,8 @@ import static io.bourse.persistence.jooq.Tables.FEE_RATES;
 import static io.bourse.persistence.jooq.Tables.FUTURES_WALLETS;
 import static io.bourse.persistence.jooq.Tables.INSTRUMENTS;
 import static io.bourse.persistence.jooq.Tables.MONTHS;
-import static io.bourse.persistence.jooq.Tables.ORDER_ROWS;
 import static io.bourse.persistence.jooq.Tables.ORDER_LISTS;
+import static io.bourse.persistence.jooq.Tables.ORDER_ROWS;
 import static io.bourse.persistence.jooq.Tables.POSITIONS;
 import static io.bourse.persistence.jooq.Tables.TRANSFERS;
 

@@ -91,6 +91,7 @@ public final class BinaryLoadClient extends SocketLoadClient {
                 .askPrice(request.askTicks).askQuantity(request.quantityLots);
             case PROTECTION -> account.client.resetProtection().quoteSetId(QUOTE_SET).windowNs(TimeUnit.SECONDS.toNanos(1))
                 .maxFills(FILLS_PER_SECOND_MAX);
+            default -> throw new IllegalArgumentException("unknown request " + request.kind);
         }
         final long number = account.client.send();
         account.needsPoll = true;

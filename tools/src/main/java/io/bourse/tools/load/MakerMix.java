@@ -67,7 +67,7 @@ public final class MakerMix implements RequestMix {
                 maker.orderCount--;
             }
             case AMEND -> request.orderId = maker.restingIds.getLong(random.nextInt(maker.restingIds.size()));
-            case QUOTE -> {
+            default -> {
                 request.priceTicks = restingPrice(Side.BUY);
                 request.askTicks = restingPrice(Side.SELL);
             }
