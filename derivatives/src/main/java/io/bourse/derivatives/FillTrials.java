@@ -1,5 +1,7 @@
 package io.bourse.derivatives;
 
+import io.bourse.engine.CloseReason;
+import io.bourse.engine.book.Side;
 import org.agrona.collections.LongArrayList;
 
 import java.util.ArrayList;
@@ -7,52 +9,133 @@ import java.util.List;
 
 /** Checks fills by booking them, and keeps what is needed to take them back. */
 final class FillTrials {
-    private final List<Position> positions = new ArrayList<>();
+    /** An order is margined at its limit and a position at the mark, so a fill may lack this part of the initial margin. */
+    private static final int SHORTFALL_DIVISOR = 100;
+
+    private final List<Position> changed = new ArrayList<>();
     private final LongArrayList numbers = new LongArrayList();
+    private final Positions positions;
+    private final Fills fills;
+
+    FillTrials(final Positions positions, final Fills fills) {
+        this.positions = positions;
+        this.fills = fills;
+    }
 
     int count() {
-        return positions.size();
+        return changed.size();
     }
 
-    private void book(final Position position, final long lots, final long priceTicks, final long fee) {
-        positions.add(position);
-        numbers.pushLong(position.lots);
-        numbers.pushLong(position.cost);
-        numbers.pushLong(position.margin.balance);
-        numbers.pushLong(position.wallet.balance);
-        numbers.pushLong(position.market.openInterestLots);
-        Fills.apply(position, lots, priceTicks, fee, false);
+    /** Books a fill of signed lots. Returns why its owner may not have it, or null. */
+    CloseReason attempt(final Position position, final long lots, final long priceTicks, final long fee) {
+        save(position);
+        return Fills.closedLots(position, lots) == Math.abs(lots) ? reduce(position, lots, priceTicks, fee) :
+            enlarge(position, lots, priceTicks, fee);
     }
 
-    /** Books a fill of signed lots, and returns whether its owner may have it. */
-    boolean attempt(final Position position, final long lots, final long priceTicks, final long fee) {
-        final Margin margin = position.margin;
-        final boolean reduces = Fills.closedLots(position, lots) == Math.abs(lots);
-        final long equityBefore = reduces ? margin.equity() : 0;
-        final long maintenanceBefore = reduces ? margin.maintenance() : 0;
-        final boolean carriesLoss = !reduces && wouldCarryLoss(position, lots, priceTicks);
-        book(position, lots, priceTicks, fee);
-        final long equity = margin.equity();
-        final long maintenance = margin.maintenance();
-        if (equity < maintenance) {
-            return reduces && equity >= 0 && !Wide.isLess(equity, maintenanceBefore, equityBefore, maintenance);
+    /** The same for an order without a counterparty, with the usual fee. A refused fill is taken back at once. */
+    CloseReason attemptAlone(final Position position, final Side side, final long lots, final long priceTicks) {
+        if (lots == 0) {
+            return null;
         }
-        if (reduces || !position.isIsolated()) {
-            return true;
+        fills.settleFunding(position);
+        final int count = count();
+        final long fee = position.market.usualFee(lots * priceTicks * position.market.unit);
+        final CloseReason refusal = attempt(position, side == Side.BUY ? lots : -lots, priceTicks, fee);
+        if (refusal != null) {
+            undo(count);
         }
-        return !carriesLoss && position.wallet.spare() >= 0;
+        return refusal;
+    }
+
+    /** The same for a trade of an account with itself, which only costs fees. */
+    CloseReason attemptOwn(final Position position, final long fees) {
+        save(position);
+        final Margin payer = Fills.ownFeePayer(position);
+        payer.balance -= fees;
+        return payer.equity() < payer.maintenance() ? CloseReason.INSUFFICIENT_MARGIN : null;
     }
 
     /** Takes back the newest fills until this number is left. */
     void undo(final int count) {
-        while (positions.size() > count) {
-            final Position position = positions.removeLast();
+        while (changed.size() > count) {
+            final Position position = changed.removeLast();
             position.market.openInterestLots = numbers.popLong();
             position.wallet.balance = numbers.popLong();
             position.margin.balance = numbers.popLong();
             position.cost = numbers.popLong();
             position.lots = numbers.popLong();
         }
+    }
+
+    private void save(final Position position) {
+        changed.add(position);
+        numbers.pushLong(position.lots);
+        numbers.pushLong(position.cost);
+        numbers.pushLong(position.margin.balance);
+        numbers.pushLong(position.wallet.balance);
+        numbers.pushLong(position.market.openInterestLots);
+    }
+
+    private static CloseReason reduce(final Position position, final long lots, final long priceTicks, final long fee) {
+        final Margin margin = position.margin;
+        final long equityBefore = margin.equity();
+        final long maintenanceBefore = margin.maintenance();
+        Fills.apply(position, lots, priceTicks, fee, false);
+        final long maintenance = margin.maintenance();
+        final long firmEquity = margin.firmEquity();
+        if (firmEquity >= maintenance) {
+            return null;
+        }
+        final long equity = margin.equity();
+        final long lossTicks = Long.signum(lots) * (priceTicks - position.market.markTicks());
+        final boolean spendsDoubtfulProfit = firmEquity < equity && lossTicks > position.market.slippageTicks();
+        if (spendsDoubtfulProfit) {
+            return CloseReason.INSUFFICIENT_MARGIN;
+        }
+        final boolean isNoLessSafe = equity >= 0 && !Wide.isLess(equity, maintenanceBefore, equityBefore, maintenance);
+        return equity >= maintenance || isNoLessSafe ? null : CloseReason.INSUFFICIENT_MARGIN;
+    }
+
+    private CloseReason enlarge(final Position position, final long lots, final long priceTicks, final long fee) {
+        final boolean carriesLoss = wouldCarryLoss(position, lots, priceTicks);
+        Fills.apply(position, lots, priceTicks, fee, false);
+        if (position.margin.equity() < position.margin.maintenance()) {
+            return CloseReason.INSUFFICIENT_MARGIN;
+        }
+        final boolean lacksOwnMargin = position.isIsolated() && (carriesLoss || position.wallet.spare() < 0);
+        if (lacksOwnMargin) {
+            return CloseReason.INSUFFICIENT_MARGIN;
+        }
+        return position.market.isGuarded() ? checkEnlarged(position) : null;
+    }
+
+    /** The check at entry is not enough: limits can be far from the mark, and prices and terms change while an order rests. */
+    private CloseReason checkEnlarged(final Position position) {
+        final Market market = position.market;
+        if (market.isReduceOnly || position.lacksIsolation()) {
+            return CloseReason.POSITION_LIMIT;
+        }
+        if (position.account().isBlocked()) {
+            return CloseReason.KILL_SWITCH;
+        }
+        final long notional = position.notional();
+        if (!market.terms.allows(notional, position.leverage)) {
+            return CloseReason.POSITION_LIMIT;
+        }
+        if (!positions.fitsFamily(position.account(), market, notional)) {
+            return CloseReason.POSITION_LIMIT;
+        }
+        final long ownMargin = position.positionMargin();
+        final long surplus = position.margin.firmEquity() - position.margin.positionMargin();
+        if (market.prices.isStale) {
+            // Nobody knows the price, so the position gets no leverage.
+            return surplus + ownMargin < notional ? CloseReason.STALE_INDEX : null;
+        }
+        // An isolated position has just received the initial margin of its new lots.
+        final boolean isCovered = position.isIsolated() || surplus + market.usualFee(notional) +
+            ownMargin / SHORTFALL_DIVISOR >= 0;
+        return isCovered ? null : CloseReason.INSUFFICIENT_MARGIN;
     }
 
     /** Whether a fill through zero would lose more than the margin has, so that new money had to pay for the old position. */

@@ -29,6 +29,18 @@ final class Fills {
         }
     }
 
+    /** Books one side of a trade of an account with itself. It costs its fee, but realises no profit and frees no margin. */
+    void executeOwn(final Position position, final long orderId, final long lots, final long priceTicks, final long fee) {
+        final Margin payer = ownFeePayer(position);
+        payer.balance -= fee;
+        journal.onFill(PositionChange.Cause.TRADE, position, orderId, lots, priceTicks, 0, fee);
+        watch.onChanged(payer);
+    }
+
+    static Margin ownFeePayer(final Position position) {
+        return position.lots == 0 ? position.wallet : position.margin;
+    }
+
     /** Pays the last funding round, unless the position has done so. */
     void settleFunding(final Position position) {
         final long owed = position.owedFunding();
@@ -71,7 +83,7 @@ final class Fills {
         final long signedLots = Long.signum(position.lots) * lots;
         final long removedCost = Wide.ceil(position.cost, lots, held);
         final long profit = signedLots * priceTicks * position.market.unit - removedCost;
-        if (sharesMoney(position) && (lots == held || !keepsMargin)) {
+        if (sharesMoney(position) && (lots == held || !keepsMargin && !position.margin.isDistressed())) {
             moveToIsolated(position, -Math.max(0, Wide.floor(position.margin.balance, lots, held) + profit - fee));
         }
         position.margin.balance += profit - fee;
@@ -83,8 +95,10 @@ final class Fills {
     private static void open(final Position position, final long lots, final long priceTicks, final long fee) {
         final long value = lots * priceTicks * position.market.unit;
         if (sharesMoney(position)) {
-            moveToIsolated(position, Math.ceilDiv(Math.abs(value), position.leverage) + position.openLoss(lots, priceTicks) +
-                fee);
+            // A sale below the mark opens a short that is larger than its price says.
+            final long notional = Math.abs(value) +
+                (lots < 0 && position.market.isGuarded() ? position.openLoss(lots, priceTicks) : 0);
+            moveToIsolated(position, Math.ceilDiv(notional, position.leverage) + position.openLoss(lots, priceTicks) + fee);
         }
         position.margin.balance -= fee;
         position.cost += value;

@@ -1,9 +1,7 @@
 package io.bourse.derivatives;
 
-import io.bourse.engine.book.OrderBook;
 import io.bourse.engine.book.Side;
 
-import java.math.BigInteger;
 import java.util.concurrent.TimeUnit;
 
 /** The premium samples and the funding rounds of a market. */
@@ -17,7 +15,6 @@ final class Funding {
     private static final int STANDARD_HOURS = 8;
     /** The cap is 0.75 times the first maintenance rate. */
     private static final int CAP_PER_PPM = 75;
-    private static final int IMPACT_LEVELS_MAX = 100;
     private static final long SAMPLE_NS = TimeUnit.SECONDS.toNanos(5);
     /** A round that would be later than this was missed in an outage. */
     private static final long LATE_NS_MAX = TimeUnit.MINUTES.toNanos(5);
@@ -26,6 +23,8 @@ final class Funding {
     int round;
     long rate;
     long markTicks;
+    /** The part of that rate which receivers go without, because the fund was on the paying side. */
+    long unpaidRate;
     /** What the positions have paid for that round, less what they have received. */
     long pool;
     long nextRoundNs;
@@ -45,8 +44,19 @@ final class Funding {
 
     void fix(final Market market) {
         round++;
-        rate = nextRate(market.terms);
+        rate = nextRate(market, nextRoundNs);
         markTicks = market.markTicks();
+        final boolean isFundExempt = market.isGuarded() && Long.signum(market.fund.lots) * rate > 0;
+        unpaidRate = isFundExempt ? Long.signum(rate) * Wide.ceil(Math.abs(rate), Math.abs(market.fund.lots),
+            market.openInterestLots) : 0;
+    }
+
+    /** The fund has not chosen its position, and traders can set the rate of a thin market. So the fund never pays. */
+    long rateOf(final Position position) {
+        if (Long.signum(position.lots) != Long.signum(rate)) {
+            return rate - unpaidRate;
+        }
+        return position.isFund() && unpaidRate != 0 ? 0 : rate;
     }
 
     void restart(final Terms terms, final long nowNs) {
@@ -61,8 +71,18 @@ final class Funding {
         return Wide.nearest(indexTicks, rate * leftMs, RATE_SCALE * TimeUnit.NANOSECONDS.toMillis(intervalNs(terms)));
     }
 
-    /** The rate of the next round, if no more samples came. */
-    long nextRate(final Terms terms) {
+    /** The rate of the next round, if the market stays open at its mean premium. As at Vega, only open time is charged. */
+    long nextRate(final Market market, final long nowNs) {
+        final long fullRate = fullRate(market.terms);
+        if (!market.isGuarded()) {
+            return fullRate;
+        }
+        final long fullCount = intervalNs(market.terms) / SAMPLE_NS;
+        final long comingCount = Math.ceilDiv(Math.max(0, nextRoundNs - nowNs), SAMPLE_NS);
+        return fullRate * Math.min(fullCount, sampleCount + comingCount) / fullCount;
+    }
+
+    private long fullRate(final Terms terms) {
         if (sampleCount == 0) {
             return 0;
         }
@@ -78,37 +98,13 @@ final class Funding {
         return (long) CAP_PER_PPM * terms.bracket(0).maintenancePpm();
     }
 
-    void sampleIfDue(final Market market, final OrderBook book, final long nowNs) {
+    void sampleIfDue(final Market market, final ImpactPrices impact, final long nowNs) {
         if (nowNs >= nextSampleNs) {
             nextSampleNs = (nowNs / SAMPLE_NS + 1) * SAMPLE_NS;
-            premium = Math.max(0, impact(market, book, Side.BUY)) + Math.min(0, impact(market, book, Side.SELL));
+            premium = Math.max(0, impact.premium(market, Side.BUY)) + Math.min(0, impact.premium(market, Side.SELL));
             sampleCount++;
             weightedSum += sampleCount * premium;
         }
-    }
-
-    /** By which part the impact price of a side is above the index, up to 100 %. It allocates, once in five seconds. */
-    private static long impact(final Market market, final OrderBook book, final Side side) {
-        final long amount = market.terms.get(Term.IMPACT_AMOUNT);
-        long left = amount;
-        long lots = 0;
-        int level = book.best(side);
-        for (int i = 0; i < IMPACT_LEVELS_MAX && level != OrderBook.NONE; i++) {
-            final long perLot = book.priceTicks(level) * market.unit;
-            if (book.totalLots(level) >= Math.ceilDiv(left, perLot)) {
-                final BigInteger atImpact = big(amount).multiply(big(book.priceTicks(level)));
-                final BigInteger atIndex = big(lots).multiply(big(perLot)).add(big(left)).multiply(big(market.prices.indexTicks));
-                return atImpact.subtract(atIndex).min(atIndex).multiply(big(PREMIUM_SCALE)).divide(atIndex).longValueExact();
-            }
-            lots += book.totalLots(level);
-            left -= book.totalLots(level) * perLot;
-            level = book.next(level);
-        }
-        return 0;
-    }
-
-    private static BigInteger big(final long value) {
-        return BigInteger.valueOf(value);
     }
 
     private static long intervalNs(final Terms terms) {

@@ -1,7 +1,7 @@
 package io.bourse.derivatives;
 
 import io.bourse.engine.MarginOperations;
-import io.bourse.engine.Trade;
+import io.bourse.engine.book.OrderBook;
 
 /**
  * Closes unsafe positions through the book, the insurance fund and deleveraging, in that order. Each step starts from the state
@@ -11,25 +11,22 @@ final class Liquidations {
     /** The cost of a step in units of due work, of which one is about the cost of a trade. */
     private static final int STEP_COST = 4;
 
-    /** The bankruptcy price of the position of the current step. */
-    private long bankruptcyTicks;
-    private int cost;
     private final MarginOperations engine;
-    private final Fills fills;
+    private final ForcedFills forced;
+    private final Deleveraging deleveraging;
 
-    Liquidations(final MarginOperations engine, final Fills fills) {
+    Liquidations(final MarginOperations engine, final ForcedFills forced) {
         this.engine = engine;
-        this.fills = fills;
+        this.forced = forced;
+        deleveraging = new Deleveraging(engine, forced);
     }
 
     /** The position to liquidate next; null if the margin must wait for fresh prices or an open market. */
     static Position candidate(final Margin margin) {
-        if (margin.hasStalePrices()) {
-            return null;
-        }
         Position largest = null;
         for (Position it = margin.first(); it != null; it = margin.after(it)) {
-            if (it.market.isTrading() && (largest == null || it.maintenance() > largest.maintenance())) {
+            final boolean mustWait = it.market.isGuarded() ? it.market.awaitsFirstIndex() : margin.hasStalePrices();
+            if (it.market.isLive() && !mustWait && (largest == null || it.maintenance() > largest.maintenance())) {
                 largest = it;
             }
         }
@@ -37,136 +34,95 @@ final class Liquidations {
     }
 
     /** Takes one step for a queued margin, and returns its cost. */
-    int step(final Margin margin, final int budget) {
-        cost = STEP_COST;
+    int step(final Margin margin, final int budget, final long nowNs) {
+        forced.cost = STEP_COST;
         final Position position = margin.isUnsafe() ? candidate(margin) : null;
-        if (position != null) {
-            for (Position it = margin.trader.firstPosition; it != null; it = it.next) {
-                if (it == position || it.wallet == margin) {
-                    cancelOrders(it);
-                }
-            }
-            bankruptcyTicks = position.bankruptcyTicks();
-            liquidate(position, budget);
+        if (position == null) {
+            return forced.cost;
         }
-        return cost;
+        for (Position it = margin.trader.firstPosition; it != null; it = it.next) {
+            if (it == position || it.wallet == margin) {
+                forced.cancelOrders(it);
+            }
+        }
+        if (position.market.isGuarded()) {
+            liquidatePaced(position, budget, nowNs);
+        } else {
+            liquidateAsRelease010(position, budget);
+        }
+        return forced.cost;
     }
 
-    /** Books a fill of a liquidation order, whose fee goes to the fund. */
-    void onFill(final Position position, final Trade trade, final long lots) {
+    /** A solvent margin loses only the excess of a bracket, and a limited amount in each second. */
+    private void liquidatePaced(final Position position, final int budget, final long nowNs) {
         final Market market = position.market;
-        final long gain = Math.abs(trade.priceTicks - bankruptcyTicks) * trade.lots * market.unit;
-        final long fee = Math.min(gain, Wide.ceil(trade.quoteAmount, market.terms.get(Term.LIQUIDATION_FEE_PPM), Wide.PPM));
-        fills.execute(PositionChange.Cause.LIQUIDATION, position, trade.taker.orderId(), lots, trade.priceTicks, fee);
-        fills.pay(PositionChange.Cause.INSURANCE, market.fund, fee);
-        cost++;
-    }
-
-    /** Offers a part of the fund's position near the mark, but never at a price that would leave the fund in deficit. */
-    void sellFromFund(final Market market) {
-        final Position fund = market.fund;
-        if (candidate(fund.margin) == null || fund.margin.isUnsafe()) {
+        position.margin.beginDistress();
+        final Distress distress = position.margin.distress;
+        distress.onStep(nowNs);
+        final long lotValue = market.markTicks() * market.unit;
+        final long heldLots = Math.abs(position.lots);
+        final long pacedLots = Math.ceilDiv(market.safeguards.get(Safeguard.LIQUIDATION_STEP_AMOUNT) - distress.closedAmount,
+            lotValue);
+        final long lots = position.margin.equity() < 0 ? heldLots : Math.min(position.excessLots(), pacedLots);
+        if (lots <= 0) {
+            distress.isWaiting = true;
             return;
         }
-        final Terms terms = market.terms;
-        final long held = Math.abs(fund.lots);
-        final long part = held <= terms.get(Term.FUND_SALE_ALL_LOTS) ? held : Wide.ceil(held, terms.get(Term.FUND_SALE_PPM),
-            Wide.PPM);
-        final long distance = market.markTicks() * terms.get(Term.FUND_SALE_BASIS_POINTS) / Wide.BASIS_POINTS;
-        bankruptcyTicks = fund.bankruptcyTicks();
-        offer(fund, market.markTicks() - Long.signum(fund.lots) * distance, Math.min(part, terms.get(Term.FUND_SALE_MAX_LOTS)));
+        final boolean mayWait = nowNs - distress.firstStepNs < market.safeguards.durationNs(Safeguard.LIQUIDATION_WAIT_MS);
+        close(position, lots, mayWait, budget);
+        distress.closedAmount += (heldLots - Math.abs(position.lots)) * lotValue;
     }
 
-    /** Moves a whole position to the fund. */
-    void handToFund(final PositionChange.Cause cause, final Position position, final long priceTicks) {
-        final long lots = position.lots;
-        fills.execute(cause, position, 0, -lots, priceTicks, 0);
-        fills.execute(PositionChange.Cause.INSURANCE, position.market.fund, 0, lots, priceTicks, 0);
+    /** Takes the first way that is open, from the best for the customers to the worst. */
+    private void close(final Position position, final long lots, final boolean mayWait, final int budget) {
+        final Market market = position.market;
+        final long markTicks = market.markTicks();
+        final long bankruptcyTicks = position.bankruptcyTicks();
+        final long guaranteedTicks = position.better(bankruptcyTicks, position.worseBy(markTicks, market.slippageTicks()));
+        final long takeoverTicks = position.better(bankruptcyTicks, position.worseBy(markTicks, market.discountTicks()));
+        // The fund can pay the difference between the guaranteed price and this one.
+        final long insuredTicks = position.worseBy(guaranteedTicks,
+            Math.max(0, market.fund.margin.equity()) / (lots * market.unit));
+        final long saleTicks = position.better(insuredTicks,
+            InsuranceFund.worstTicks(position, Math.abs(markTicks - takeoverTicks)));
+        final boolean isSolvent = position.margin.equity() >= 0;
+        final boolean isAffordable = InsuranceFund.affords(position, lots, takeoverTicks);
+        final long roomLots = InsuranceFund.roomLots(position);
+        forced.prepare(bankruptcyTicks, guaranteedTicks);
+        if (meetsOrder(position, guaranteedTicks)) {
+            forced.offer(position, guaranteedTicks, lots);
+        } else if (isSolvent && mayWait) {
+            position.margin.distress.isWaiting = true;
+        } else if (isAffordable && roomLots > 0) {
+            forced.hand(position, market.fund, Math.min(lots, roomLots), takeoverTicks);
+        } else if (meetsOrder(position, saleTicks)) {
+            forced.offer(position, saleTicks, lots);
+        } else if (isAffordable && mayWait) {
+            position.margin.distress.isWaiting = true;
+        } else {
+            deleveraging.step(position, lots, isSolvent ? takeoverTicks : position.better(markTicks, insuredTicks), budget);
+        }
     }
 
-    private void liquidate(final Position position, final int budget) {
-        final long lots = lotsToLowerBracket(position);
-        final long worstTicks = engine.rangeEnd(position.market.instrument, position.closingSide());
-        final long tradedLots = position.margin.equity() > 0 ? offer(position, worstTicks, lots) : 0;
+    private static boolean meetsOrder(final Position position, final long limitTicks) {
+        return position.market.book().firstWithin(position.closingSide().opposite(), limitTicks) != OrderBook.NONE;
+    }
+
+    private void liquidateAsRelease010(final Position position, final int budget) {
+        final long bankruptcyTicks = position.bankruptcyTicks();
+        final long lots = position.excessLots();
+        final long limitTicks = position.better(bankruptcyTicks,
+            engine.rangeEnd(position.market.instrument, position.closingSide()));
+        forced.prepare(bankruptcyTicks, bankruptcyTicks);
+        final long tradedLots = position.margin.equity() > 0 ? forced.offer(position, limitTicks, lots) : 0;
         if (tradedLots == lots || !position.margin.isUnsafe()) {
             return;
         }
-        if (!position.isFund() && fitsFund(position)) {
-            handToFund(PositionChange.Cause.TAKEOVER, position, bankruptcyTicks);
+        final long heldLots = Math.abs(position.lots);
+        if (heldLots <= InsuranceFund.roomLots(position) && InsuranceFund.affords(position, heldLots, bankruptcyTicks)) {
+            forced.hand(position, position.market.fund, heldLots, bankruptcyTicks);
         } else if (tradedLots == 0) {
-            deleverage(position, budget);
-        }
-    }
-
-    private long offer(final Position position, final long worstTicks, final long lots) {
-        final long limitTicks = position.lots > 0 ? Math.max(worstTicks, bankruptcyTicks) : Math.min(worstTicks, bankruptcyTicks);
-        return engine.force(position.account(), position.market.instrument, position.closingSide(), limitTicks, lots);
-    }
-
-    private static long lotsToLowerBracket(final Position position) {
-        final Market market = position.market;
-        final long floor = market.terms.bracket(market.terms.bracketOf(position.notional())).floor();
-        return Math.abs(position.lots) - Math.max(0, floor - 1) / (market.markTicks() * market.unit);
-    }
-
-    private boolean fitsFund(final Position position) {
-        final Position fund = position.market.fund;
-        final long lotsMax = Math.max(Math.abs(fund.lots), position.market.terms.get(Term.FUND_MAX_LOTS));
-        return Math.abs(fund.lots + position.lots) <= lotsMax && equityAfter(fund, position.lots) >= 0;
-    }
-
-    /** The equity behind a position after it has taken signed lots at the bankruptcy price. */
-    private long equityAfter(final Position position, final long lots) {
-        return position.margin.equity() + lots * (position.market.markTicks() - bankruptcyTicks) * position.market.unit;
-    }
-
-    private void deleverage(final Position bankrupt, final int budget) {
-        final Market market = bankrupt.market;
-        final Ranking ranking = bankrupt.lots > 0 ? market.shorts : market.longs;
-        if (ranking.unvisitedCount > 0) {
-            rank(ranking, bankrupt, budget);
-        } else if (ranking.candidates.size() > 0) {
-            closeAgainstFirst(ranking, bankrupt);
-        } else if (ranking.builtFor != bankrupt.account().accountId()) {
-            ranking.builtFor = bankrupt.account().accountId();
-            ranking.unvisitedCount = market.holders.size();
-        } else {
-            ranking.clear();
-            if (!bankrupt.isFund()) {
-                handToFund(PositionChange.Cause.TAKEOVER, bankrupt, bankruptcyTicks);
-            }
-            market.awaitsOperator = true;
-            engine.halt(market.instrument);
-        }
-    }
-
-    private void rank(final Ranking ranking, final Position bankrupt, final int budget) {
-        do {
-            ranking.unvisitedCount--;
-            final Position holder = bankrupt.market.holders.get(ranking.unvisitedCount);
-            if (holder.closingSide() != bankrupt.closingSide()) {
-                ranking.add(holder, Ranking.score(holder));
-            }
-            cost += 2;
-        } while (ranking.unvisitedCount > 0 && cost < budget);
-    }
-
-    private void closeAgainstFirst(final Ranking ranking, final Position bankrupt) {
-        final Position holder = ranking.candidates.first();
-        final long lots = Long.signum(bankrupt.lots) * Math.min(Math.abs(bankrupt.lots), Math.abs(holder.lots));
-        if (Math.min(holder.margin.equity(), equityAfter(holder, lots)) < 0) {
-            ranking.candidates.remove(holder.rankEntry);
-            return;
-        }
-        ranking.builtFor = 0;
-        cancelOrders(holder);
-        fills.execute(PositionChange.Cause.TAKEOVER, bankrupt, 0, -lots, bankruptcyTicks, 0);
-        fills.execute(PositionChange.Cause.DELEVERAGING, holder, 0, lots, bankruptcyTicks, 0);
-    }
-
-    private void cancelOrders(final Position position) {
-        if (position.orderCount > 0) {
-            cost += engine.cancelAll(position.account(), position.market.instrument);
+            deleveraging.step(position, heldLots, bankruptcyTicks, budget);
         }
     }
 }

@@ -20,6 +20,8 @@ final class Margin {
     boolean isChanged;
     /** Its place in one of the heaps of {@link Watch}; null until it needs one. */
     IndexedHeap.Entry<Margin> entry;
+    /** It is null until the margin is unsafe for the first time. */
+    Distress distress;
 
     Margin(final Trader trader, final int assetId, final Position isolated) {
         this.trader = trader;
@@ -64,6 +66,50 @@ final class Margin {
         return first() != null && equity() < (isFund() ? 0 : maintenance());
     }
 
+    boolean isDistressed() {
+        return distress != null && distress.isActive;
+    }
+
+    /** Notes that it is unsafe, unless that is known. */
+    void beginDistress() {
+        if (isDistressed()) {
+            return;
+        }
+        if (distress == null) {
+            distress = new Distress();
+        }
+        distress.begin();
+        for (Position it = first(); it != null; it = after(it)) {
+            it.safeTicks = it.market.prices.formerMarkTicks;
+        }
+    }
+
+    long recentLoss() {
+        long sum = 0;
+        for (Position it = first(); it != null; it = after(it)) {
+            sum += it.recentLoss();
+        }
+        return sum;
+    }
+
+    /** The equity that can back new risk. */
+    long firmEquity() {
+        long equity = balance;
+        for (Position it = first(); it != null; it = after(it)) {
+            equity += it.profit() - it.owedFunding() - (it.market.isGuarded() ? it.doubtful() : 0);
+        }
+        return equity;
+    }
+
+    /** The initial margin of its positions, without their orders. */
+    long positionMargin() {
+        long sum = 0;
+        for (Position it = first(); it != null; it = after(it)) {
+            sum += it.positionMargin();
+        }
+        return sum;
+    }
+
     boolean hasStalePrices() {
         for (Position it = first(); it != null; it = after(it)) {
             if (it.market.prices.isStale) {
@@ -75,7 +121,7 @@ final class Margin {
 
     /** What new orders can use of a futures wallet. */
     long available() {
-        long available = equity();
+        long available = firmEquity();
         for (Position it = trader.firstPosition; it != null; it = it.next) {
             available -= it.wallet == this ? it.required(it.exposure(), it.leverage) : 0;
         }
@@ -86,7 +132,8 @@ final class Margin {
     long spare() {
         long spare = balance;
         for (Position it = first(); it != null; it = after(it)) {
-            spare += Math.min(0, it.profit()) - it.owedFunding() - Math.max(it.positionMargin(), it.maintenance());
+            spare += Math.min(0, it.profit() - it.settlementLoss()) - it.owedFunding();
+            spare -= Math.max(it.positionMargin(), it.maintenance());
         }
         return spare;
     }

@@ -17,13 +17,17 @@ final class MarginCommands {
     private final Fills fills;
     private final Watch watch;
     private final Journal journal;
+    private final Deficits deficits;
 
-    MarginCommands(final Engine engine, final Positions positions, final Fills fills, final Watch watch, final Journal journal) {
+    MarginCommands(
+        final Engine engine, final Positions positions, final Fills fills, final Watch watch, final Journal journal,
+        final Deficits deficits) {
         this.engine = engine;
         this.positions = positions;
         this.fills = fills;
         this.watch = watch;
         this.journal = journal;
+        this.deficits = deficits;
     }
 
     RejectReason transfer(final Funds funds, final Account account, final int assetId, final long amount, final UUID id) {
@@ -38,11 +42,15 @@ final class MarginCommands {
         if (refusal != null) {
             return refusal;
         }
-        final RejectReason reason = move(funds, account.accountId(), assetId, amount, id);
+        final long cover = deficits.cover(assetId);
+        final RejectReason reason = amount < 0 ? move(funds, account.accountId(), assetId, amount, id) :
+            funds.pledge(account.accountId(), positions.clearingAccount.accountId(), assetId, amount, id.getMostSignificantBits(),
+                id.getLeastSignificantBits());
         if (reason == null) {
             final Margin wallet = positions.openWallet(account, assetId);
             wallet.balance += amount;
             journal.onTransfer(wallet, amount);
+            deficits.shared(assetId).forEach(market -> levy(wallet, market, Deficits.levy(market, -amount, cover)));
             watch.review(wallet);
         }
         return reason;
@@ -53,13 +61,13 @@ final class MarginCommands {
         if (isRepeat(funds, ownerId, id)) {
             return move(funds, accountId, market.assetId(), amount, id);
         }
-        final RejectReason refusal = amount < 0 ? checkRemoval(market.fund.margin, -amount) : checkIn(market.assetId(), amount);
+        final RejectReason refusal = amount < 0 ? checkPayout(market, -amount) : checkIn(market.assetId(), amount);
         if (refusal != null) {
             return refusal;
         }
         final RejectReason reason = move(funds, accountId, market.assetId(), amount, id);
         if (reason == null) {
-            fills.pay(PositionChange.Cause.TRANSFER, market.fund, amount);
+            credit(PositionChange.Cause.TRANSFER, market, amount);
         }
         return reason;
     }
@@ -72,7 +80,7 @@ final class MarginCommands {
         if (!position.isIsolated() || position.lots == 0) {
             return RejectReason.NO_ISOLATED_POSITION;
         }
-        final RejectReason reason = checkRemoval(amount > 0 ? position.wallet : position.margin, Math.abs(amount));
+        final RejectReason reason = amount > 0 ? checkAddition(position, amount) : checkRemoval(position.margin, -amount);
         if (reason == null) {
             Fills.moveToIsolated(position, amount);
             journal.onChange(PositionChange.Cause.ISOLATED_MARGIN, position, 0);
@@ -103,7 +111,45 @@ final class MarginCommands {
         if (position.isActive() && isIsolated != position.isIsolated()) {
             return RejectReason.POSITION_NOT_EMPTY;
         }
+        if (!isIsolated && market.safeguards.get(Safeguard.ISOLATED_ONLY) != 0) {
+            return RejectReason.NOT_ALLOWED_ON_PERPETUAL;
+        }
         return configure(account, position, position.leverage, isIsolated);
+    }
+
+    RejectReason limitCustomer(final Account account, final Market market, final long notionalMax) {
+        if (account == null || account == positions.clearingAccount) {
+            return RejectReason.UNKNOWN_ACCOUNT;
+        }
+        if (market.isDelisted()) {
+            return RejectReason.INVALID_STATE;
+        }
+        if (notionalMax < 0) {
+            return RejectReason.INVALID_AMOUNT;
+        }
+        final long masterId = account.master().accountId();
+        final RejectReason full = positions.checkRoom(masterId, positions.peek(masterId, market), false);
+        if (full == null) {
+            final Position position = positions.open(account.master(), market);
+            position.notionalMax = notionalMax;
+            journal.onChange(PositionChange.Cause.SETTINGS, position, 0);
+            watch.touch(position.wallet.trader);
+        }
+        return full;
+    }
+
+    private void levy(final Margin wallet, final Market market, final long amount) {
+        if (amount > 0) {
+            wallet.balance -= amount;
+            journal.onChange(PositionChange.Cause.INSURANCE, positions.open(wallet.trader.account, market), -amount);
+            watch.touch(wallet.trader);
+            credit(PositionChange.Cause.INSURANCE, market, amount);
+        }
+    }
+
+    private void credit(final PositionChange.Cause cause, final Market market, final long amount) {
+        fills.pay(cause, market.fund, amount);
+        market.sharesDeficit &= market.isInDeficit();
     }
 
     private RejectReason configure(final Account account, final Position present, final int leverage, final boolean isIsolated) {
@@ -136,7 +182,7 @@ final class MarginCommands {
     }
 
     private RejectReason checkOut(final Margin wallet, final long amount) {
-        if (positions.markets.stream().anyMatch(market -> market.assetId() == wallet.assetId && market.isInDeficit())) {
+        if (deficits.awaitsOperator(wallet.assetId) || deficits.awaitsLiquidation(wallet.assetId)) {
             return RejectReason.FUND_IN_DEFICIT;
         }
         for (Position it = wallet.trader.firstPosition; it != null; it = it.next) {
@@ -144,7 +190,20 @@ final class MarginCommands {
                 return RejectReason.STALE_INDEX;
             }
         }
-        return checkRemoval(wallet, amount);
+        return amount > deficits.withdrawable(wallet) ? RejectReason.INSUFFICIENT_MARGIN : null;
+    }
+
+    private RejectReason checkPayout(final Market market, final long amount) {
+        return deficits.awaitsLiquidation(market.assetId()) ? RejectReason.FUND_IN_DEFICIT :
+            checkRemoval(market.fund.margin, amount);
+    }
+
+    /** The money stays in the futures account, so stale prices of its other positions are no obstacle. */
+    private static RejectReason checkAddition(final Position position, final long amount) {
+        if (!position.market.isGuarded()) {
+            return checkRemoval(position.wallet, amount);
+        }
+        return amount > position.wallet.withdrawable() ? RejectReason.INSUFFICIENT_MARGIN : null;
     }
 
     private static RejectReason checkRemoval(final Margin margin, final long amount) {

@@ -10,12 +10,11 @@ import java.util.concurrent.TimeUnit;
 final class MarkPrice {
     static final int BASIS_SAMPLES = 30;
     static final int SETTLEMENT_MINUTES = 30;
-    static final long FRESH_NS = TimeUnit.SECONDS.toNanos(10);
-    /** A source is an outlier if it is further from the median than the median divided by this. */
-    private static final int OUTLIER_DIVISOR = 20;
+    /** Sources report at different moments, so the last index stands this long before a dispute makes it stale. */
+    private static final long DISPUTE_NS = TimeUnit.SECONDS.toNanos(3);
 
-    final long[] sourceTicks = new long[Terms.SOURCES_MAX];
-    final long[] sourceTimesNs = new long[Terms.SOURCES_MAX];
+    final IndexSources sources = new IndexSources();
+    final RecentIndex recent = new RecentIndex();
     /** Twice the distance of the middle price from the index, in a ring. */
     final long[] doubledBases = new long[BASIS_SAMPLES];
     /** The sum and the number of the index prices of each minute, in a ring. */
@@ -28,13 +27,20 @@ final class MarkPrice {
     /** Since when enough sources have been fresh; 0 while they are not. */
     long freshSinceNs;
     boolean isStale = true;
-
-    private final long[] sorted = new long[Terms.SOURCES_MAX];
+    /** When the index was last calculated, and the mark price before the present second. Both are 0 under the rules of 0.10. */
+    long indexNs;
+    long formerMarkTicks;
 
     /** Calculates the prices of a new second, unless they are stale. */
     void update(final Market market, final OrderBook book, final long nowNs) {
-        final long index = index(market.terms, nowNs);
-        if (index == 0) {
+        final long index = sources.index(market, nowNs);
+        if (market.isGuarded()) {
+            formerMarkTicks = markTicks;
+        }
+        if (index == IndexSources.DISPUTED && nowNs - indexNs <= DISPUTE_NS) {
+            return;
+        }
+        if (index == IndexSources.DISPUTED || index == IndexSources.TOO_FEW) {
             isStale = true;
             freshSinceNs = 0;
             basisCount = 0;
@@ -48,13 +54,31 @@ final class MarkPrice {
         if (!isStale) {
             indexTicks = index;
             sampleBasis(book);
-            sampleIndex(TimeUnit.NANOSECONDS.toMinutes(nowNs));
+            remember(market, nowNs);
             markTicks = mark(market, nowNs);
         }
     }
 
-    /** Fixes the mark for ever at the mean index of the last 30 minutes. Without one, the last mark stays. */
-    void settle(final long nowNs) {
+    /** Fixes the mark for ever. */
+    void settle(final Market market, final long nowNs) {
+        if (market.isGuarded()) {
+            formerMarkTicks = markTicks;
+        }
+        markTicks = settlementTicks(market, nowNs);
+        isStale = false;
+    }
+
+    /**
+     * The approved price, or else the mean index of the last 30 minutes. Only the time counts in which nobody could open a
+     * position, because a known mean would be a sure profit. Without such a time it is the last index.
+     */
+    long settlementTicks(final Market market, final long nowNs) {
+        if (market.approvedTicks != 0) {
+            return market.approvedTicks;
+        }
+        if (market.isGuarded() && !market.isReduceOnly) {
+            return indexTicks;
+        }
         long sum = 0;
         long count = 0;
         for (int i = 0; i < SETTLEMENT_MINUTES; i++) {
@@ -63,39 +87,23 @@ final class MarkPrice {
                 count += minuteCounts[i];
             }
         }
-        markTicks = count == 0 ? markTicks : Wide.nearest(sum, 1, count);
-        isStale = false;
+        if (count == 0) {
+            return market.isGuarded() ? indexTicks : markTicks;
+        }
+        return Wide.nearest(sum, 1, count);
     }
 
-    /** Returns 0 if too few sources are fresh. */
-    private long index(final Terms terms, final long nowNs) {
-        int count = 0;
-        for (int source = 0; source < Terms.SOURCES_MAX; source++) {
-            if (isFresh(terms, source, nowNs)) {
-                sorted[count++] = sourceTicks[source];
-            }
-        }
-        if (count < terms.get(Term.SOURCES_MIN)) {
-            return 0;
-        }
-        Arrays.sort(sorted, 0, count);
-        final long doubledMedian = sorted[(count - 1) / 2] + sorted[count / 2];
-        long sum = 0;
-        long weight = 0;
-        int outlierCount = count;
-        for (int source = 0; source < Terms.SOURCES_MAX; source++) {
-            final boolean isNear = Math.abs(2 * sourceTicks[source] - doubledMedian) * OUTLIER_DIVISOR <= doubledMedian;
-            if (isNear && isFresh(terms, source, nowNs)) {
-                sum += sourceTicks[source] * terms.weight(source);
-                weight += terms.weight(source);
-                outlierCount--;
-            }
-        }
-        return outlierCount > 1 ? Wide.nearest(doubledMedian, 1, 2) : Wide.nearest(sum, 1, weight);
+    void restartMean() {
+        Arrays.fill(minuteSums, 0);
+        Arrays.fill(minuteCounts, 0);
     }
 
-    private boolean isFresh(final Terms terms, final int source, final long nowNs) {
-        return terms.weight(source) > 0 && sourceTicks[source] > 0 && nowNs - sourceTimesNs[source] <= FRESH_NS;
+    private void remember(final Market market, final long nowNs) {
+        sampleIndex(TimeUnit.NANOSECONDS.toMinutes(nowNs));
+        if (market.isGuarded()) {
+            indexNs = nowNs;
+            recent.add(indexTicks, nowNs);
+        }
     }
 
     private long mark(final Market market, final long nowNs) {

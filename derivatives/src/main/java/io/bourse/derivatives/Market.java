@@ -2,9 +2,13 @@ package io.bourse.derivatives;
 
 import io.bourse.engine.Instrument;
 import io.bourse.engine.InstrumentState;
+import io.bourse.engine.MarginOperations;
+import io.bourse.engine.RuleLevel;
+import io.bourse.engine.book.OrderBook;
 import io.bourse.engine.collection.IndexedHeap;
 
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /** A perpetual: its instrument, prices, funding, insurance fund and holders. */
 final class Market {
@@ -24,6 +28,9 @@ final class Market {
     final Ranking longs = new Ranking();
     final Ranking shorts = new Ranking();
     Terms terms;
+    Safeguards safeguards;
+    /** The change that waits for its time, or null. */
+    Announcement announced;
     /** The insurance fund, which is an isolated position of the clearing account. */
     Position fund;
     long openInterestLots;
@@ -34,12 +41,90 @@ final class Market {
     boolean isSaleDue;
     /** Whether it was halted because nobody could take a bankrupt position. */
     boolean awaitsOperator;
+    /** Whether transfers out of its asset each pay a part of its deficit. */
+    boolean sharesDeficit;
+    /** When its reopening ends and liquidations begin; 0 if it is not reopening. */
+    long reopenedNs;
+    /** Whether no position may grow, and whether the operator has ordered that apart from a delisting. */
+    boolean isReduceOnly;
+    boolean isRestricted;
+    /** The time of its scheduled delisting, and the price that the operators have chosen for it. Each is 0 without one. */
+    long delistingNs;
+    long approvedTicks;
+    /** The price at which it would be settled now; 0 unless it is reduce-only. */
+    long expectedTicks;
 
-    Market(final Instrument instrument, final Terms terms) {
+    private final MarginOperations engine;
+
+    Market(final MarginOperations engine, final Instrument instrument, final Terms terms, final Safeguards safeguards) {
+        this.engine = engine;
         this.instrument = instrument;
-        this.terms = terms;
+        configure(terms, safeguards);
         instrumentId = instrument.instrumentId();
         unit = instrument.quoteUnitsPerTickLot();
+    }
+
+    /** Whether the rules of 0.11 are in force. Under earlier ones, none of the state that came with them may change. */
+    boolean isGuarded() {
+        return engine.since(RuleLevel.V0_11);
+    }
+
+    void configure(final Terms newTerms, final Safeguards newSafeguards) {
+        terms = newTerms;
+        safeguards = isGuarded() ? newSafeguards : Safeguards.inherited(newTerms);
+    }
+
+    OrderBook book() {
+        return engine.book(instrument);
+    }
+
+    /** Whether its positions can be liquidated now. */
+    boolean isLive() {
+        return isTrading() && !prices.isStale && reopenedNs == 0;
+    }
+
+    /** Whether it has not had an index under the rules of 0.11 yet. */
+    boolean awaitsFirstIndex() {
+        return prices.indexNs == 0;
+    }
+
+    /** Gives makers time to quote, and holders time to act, before anybody is liquidated. */
+    void reopen(final long nowNs) {
+        final long durationNs = safeguards.durationNs(Safeguard.REOPEN_MS);
+        reopenedNs = isGuarded() && openInterestLots > 0 && durationNs > 0 ? nowNs + durationNs : 0;
+    }
+
+    /** Stops on the mark price wait for the first half of a reopening, so they come after quotes and before liquidations. */
+    boolean triggersStops(final long nowNs) {
+        return nowNs >= reopenedNs - safeguards.durationNs(Safeguard.REOPEN_MS) / 2;
+    }
+
+    /** Applies the operator's restriction and the approach of a delisting. */
+    void updateRestriction(final long nowNs) {
+        final boolean isAveraging = delistingNs != 0 &&
+            nowNs >= delistingNs - TimeUnit.MINUTES.toNanos(MarkPrice.SETTLEMENT_MINUTES);
+        final boolean wasReduceOnly = isReduceOnly;
+        isReduceOnly = isRestricted || isAveraging || approvedTicks != 0;
+        if (isReduceOnly && !wasReduceOnly) {
+            prices.restartMean();
+        }
+        expectedTicks = isReduceOnly ? prices.settlementTicks(this, nowNs) : 0;
+    }
+
+    /** The discount at which the fund loses nothing on a takeover, wherever traders move the mark within its clamp. */
+    long discountTicks() {
+        final long clampTicks = prices.indexTicks * terms.get(Term.MARK_CLAMP_BASIS_POINTS) / Wide.BASIS_POINTS;
+        return 2 * clampTicks + (prices.indexTicks + clampTicks) * terms.get(Term.FUND_SALE_BASIS_POINTS) / Wide.BASIS_POINTS;
+    }
+
+    /** The higher of the two standard trading fees on an amount. */
+    long usualFee(final long amount) {
+        return Wide.ceil(amount, Math.max(instrument.takerFeePpm(), instrument.makerFeePpm()), Wide.PPM);
+    }
+
+    /** The furthest from the mark that a solvent position is closed. */
+    long slippageTicks() {
+        return Math.max(discountTicks(), safeguards.distanceTicks(Safeguard.SLIPPAGE_BASIS_POINTS, markTicks()));
     }
 
     long markTicks() {

@@ -4,6 +4,7 @@ import io.bourse.engine.Engine;
 import io.bourse.engine.Funds;
 import io.bourse.engine.Instrument;
 import io.bourse.engine.InstrumentDefinition;
+import io.bourse.engine.InstrumentState;
 import io.bourse.engine.Limit;
 import io.bourse.engine.RejectReason;
 
@@ -11,7 +12,7 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The commands of operators and feeders: listing a perpetual, changing its terms, and reporting an index price. */
+/** The commands of operators and feeders: listing a perpetual, changing its terms and state, and reporting an index price. */
 final class MarketCommands {
     /** No symbol of a spot market has a hyphen, so every reader can tell a perpetual by its symbol. */
     private static final Pattern SYMBOL = Pattern.compile("[A-Z0-9_]+-PERP\\x00*");
@@ -29,10 +30,14 @@ final class MarketCommands {
         this.work = work;
     }
 
-    RejectReason list(final Funds funds, final InstrumentDefinition definition, final Terms terms) {
+    RejectReason list(
+        final Funds funds, final InstrumentDefinition definition, final Terms terms, final Safeguards safeguards) {
         final RejectReason invalid = check(definition, terms);
         if (invalid != null) {
             return invalid;
+        }
+        if (!safeguards.areValid()) {
+            return RejectReason.INVALID_SETTING;
         }
         clearing.listedTerms = terms;
         final RejectReason reason = engine.extensions().margins().define(definition, clearing);
@@ -42,13 +47,13 @@ final class MarketCommands {
         if (positions.clearingAccount == null) {
             positions.clearingAccount = funds.createClearingAccount();
         }
-        work.onListed(add(engine.instrument((int) funds.result().subjectId), terms));
+        work.onListed(add(engine.instrument((int) funds.result().subjectId), terms, safeguards));
         return null;
     }
 
     /** Adds a market with an empty fund. */
-    Market add(final Instrument instrument, final Terms terms) {
-        final Market market = new Market(instrument, terms);
+    Market add(final Instrument instrument, final Terms terms, final Safeguards safeguards) {
+        final Market market = new Market(engine.extensions().margins(), instrument, terms, safeguards);
         engine.extensions().setClearing(instrument, clearing);
         positions.add(market);
         market.fund = positions.open(positions.clearingAccount, market);
@@ -56,7 +61,9 @@ final class MarketCommands {
         return market;
     }
 
-    RejectReason setTerms(final Market market, final Terms terms) {
+    /** Each change replaces the announced one. */
+    RejectReason change(final Market market, final Announcement change) {
+        final Terms terms = change.terms();
         if (market.isDelisted()) {
             return RejectReason.INVALID_STATE;
         }
@@ -67,15 +74,64 @@ final class MarketCommands {
         if (!Terms.fits(terms.get(Term.OPEN_INTEREST_MAX_LOTS), market.instrument.maxPriceTicks(), market.unit)) {
             return RejectReason.OVERFLOW;
         }
-        if (terms.get(Term.FUNDING_HOURS) != market.terms.get(Term.FUNDING_HOURS)) {
-            market.funding.restart(terms, engine.timestampNs());
+        if (!change.safeguards().areValid()) {
+            return RejectReason.INVALID_SETTING;
         }
-        market.terms = terms;
-        work.beginSweep(market);
+        market.announced = change;
+        work.applyAnnouncedIfDue(market);
         return null;
     }
 
-    RejectReason observe(final Market market, final int source, final long priceTicks, final long timeNs) {
+    RejectReason restrict(final Market market, final boolean isReduceOnly) {
+        if (market.isDelisted()) {
+            return RejectReason.INVALID_STATE;
+        }
+        if (!isReduceOnly && market.isReduceOnly && market.delistingNs != 0) {
+            return RejectReason.INVALID_STATE;
+        }
+        market.isRestricted = isReduceOnly;
+        market.updateRestriction(engine.timestampNs());
+        return null;
+    }
+
+    RejectReason scheduleDelisting(final Market market, final long timeNs, final long priceTicks) {
+        if (market.isDelisted()) {
+            return RejectReason.INVALID_STATE;
+        }
+        if (timeNs != 0 && timeNs <= engine.timestampNs()) {
+            return RejectReason.INVALID_EXPIRY;
+        }
+        if (timeNs == 0 ? priceTicks != 0 : priceTicks < 0) {
+            return RejectReason.INVALID_PRICE;
+        }
+        if (priceTicks > market.instrument.maxPriceTicks()) {
+            return RejectReason.PRICE_ABOVE_MAXIMUM;
+        }
+        market.delistingNs = timeNs;
+        market.approvedTicks = priceTicks;
+        market.updateRestriction(engine.timestampNs());
+        return null;
+    }
+
+    /** Only the deficit of a settled market is a fixed amount. */
+    RejectReason shareDeficit(final Market market) {
+        final boolean isSettled = market.isDelisted() && market.holders.isEmpty() && market.funding.pool == 0;
+        if (!isSettled || !market.isInDeficit()) {
+            return RejectReason.INVALID_STATE;
+        }
+        market.sharesDeficit = true;
+        return null;
+    }
+
+    void haltAll() {
+        for (final Market market : positions.markets) {
+            if (market.isTrading() || market.instrument.state() == InstrumentState.AUCTION) {
+                engine.extensions().margins().halt(market.instrument);
+            }
+        }
+    }
+
+    RejectReason observe(final Market market, final int source, final long keyId, final long priceTicks, final long timeNs) {
         if (market.isDelisted()) {
             return RejectReason.INVALID_STATE;
         }
@@ -85,17 +141,21 @@ final class MarketCommands {
         if (market.terms.weight(source) == 0) {
             return RejectReason.INVALID_SETTING;
         }
+        final long boundKeyId = market.safeguards.keyId(source);
+        if (boundKeyId != Safeguards.ANY_KEY && boundKeyId != keyId) {
+            return RejectReason.NOT_AUTHORISED;
+        }
         if (priceTicks <= 0) {
             return RejectReason.INVALID_PRICE;
         }
         if (priceTicks > market.instrument.maxPriceTicks()) {
             return RejectReason.PRICE_ABOVE_MAXIMUM;
         }
-        if (timeNs <= market.prices.sourceTimesNs[source] || timeNs > engine.timestampNs()) {
+        if (timeNs <= market.prices.sources.timesNs[source] || timeNs > engine.timestampNs()) {
             return RejectReason.INVALID_PRICE_TIME;
         }
-        market.prices.sourceTicks[source] = priceTicks;
-        market.prices.sourceTimesNs[source] = timeNs;
+        market.prices.sources.ticks[source] = priceTicks;
+        market.prices.sources.timesNs[source] = timeNs;
         return null;
     }
 

@@ -1,9 +1,11 @@
 package io.bourse.derivatives;
 
+import io.bourse.engine.Account;
 import io.bourse.engine.Order;
 import io.bourse.engine.OrderFlags;
 import io.bourse.engine.OrderIntent;
 import io.bourse.engine.RejectReason;
+import io.bourse.engine.book.OrderBook;
 import io.bourse.engine.book.Side;
 
 /** Decides whether an order may enter the market of a perpetual. It changes nothing. */
@@ -29,7 +31,8 @@ final class OrderChecks {
         }
         final Market market = positions.market(it.instrument.instrumentId());
         final Position position = positions.peek(it.account.accountId(), market);
-        if (watch.isLiquidating(position)) {
+        final boolean onlyCloses = market.isGuarded() && it.lots <= position.closableLots(it.side);
+        if (isInLiquidation(position, it, onlyCloses)) {
             return RejectReason.IN_LIQUIDATION;
         }
         final RejectReason full = positions.checkRoom(it.account.accountId(), position, true);
@@ -39,27 +42,70 @@ final class OrderChecks {
         if (OrderFlags.onlyReduces(it.flags)) {
             return reducing.allows(position, it) ? null : RejectReason.REDUCE_ONLY_REJECTED;
         }
+        final boolean isTriggered = it.original != null && !it.isExact && !it.isWaiting;
+        if (onlyCloses && isTriggered) {
+            return null;
+        }
         if (market.prices.isStale) {
             return RejectReason.STALE_INDEX;
+        }
+        if (market.isReduceOnly && !onlyCloses) {
+            return RejectReason.INSTRUMENT_NOT_TRADING;
+        }
+        if (position.lacksIsolation() && !onlyCloses) {
+            return RejectReason.NOT_ALLOWED_ON_PERPETUAL;
         }
         return it.isWaiting ? null : checkExposure(position, it);
     }
 
-    private static RejectReason checkExposure(final Position position, final OrderIntent it) {
+    /** The owner of an unsafe margin may still close lots, as long as there is equity to save. */
+    private boolean isInLiquidation(final Position position, final OrderIntent it, final boolean onlyCloses) {
+        if (!position.market.isGuarded()) {
+            return watch.isLiquidating(position);
+        }
+        if (OrderFlags.onlyReduces(it.flags)) {
+            return false;
+        }
+        final boolean isUnsafe = position.margin.isDistressed() || position.wallet.isDistressed();
+        return isUnsafe && !(onlyCloses && position.margin.equity() >= 0);
+    }
+
+    private RejectReason checkExposure(final Position position, final OrderIntent it) {
+        final Market market = position.market;
+        final long priceTicks = it.isMarket && market.isGuarded() ? expectedTicks(market, it) : it.priceTicks;
         final long freed = it.original != null && counts(it.original) ? it.original.priceTicks() * it.original.remainingLots() :
             0;
-        final long added = (it.priceTicks * it.lots - freed) * position.market.unit;
+        final long added = (priceTicks * it.lots - freed) * market.unit;
         final boolean buys = it.side == Side.BUY;
         final long before = position.exposure();
         final long after = position.exposure(position.bids + (buys ? added : 0), position.asks + (buys ? 0 : added));
+        final long openLoss = position.openLoss(buys ? it.lots : -it.lots, priceTicks);
         if (after <= before) {
-            return null;
+            // Orders on the other side cover its margin, but not its loss.
+            final boolean opensAtLoss = openLoss > 0 && market.isGuarded() && position.closableLots(it.side) == 0;
+            return opensAtLoss ? checkAvailable(position, openLoss) : null;
         }
-        if (!position.market.terms.allows(after, position.leverage)) {
+        if (!market.terms.allows(after, position.leverage)) {
+            return RejectReason.POSITION_ABOVE_BRACKET;
+        }
+        if (hasFurtherCaps(position, it.account) && !positions.fitsFamily(it.account, market, after)) {
             return RejectReason.POSITION_ABOVE_BRACKET;
         }
         final long rise = Math.ceilDiv(after, position.leverage) - Math.ceilDiv(before, position.leverage);
-        final long needed = rise + position.openLoss(buys ? it.lots : -it.lots, it.priceTicks);
+        return checkAvailable(position, rise + openLoss);
+    }
+
+    private static boolean hasFurtherCaps(final Position position, final Account account) {
+        return position.notionalMax != 0 || account.master().nextOfFamily() != null && position.market.isGuarded();
+    }
+
+    private static RejectReason checkAvailable(final Position position, final long needed) {
         return position.wallet.available() < needed ? RejectReason.INSUFFICIENT_MARGIN : null;
+    }
+
+    /** A market order is valued at the best opposite price. The check of each fill ends it if later ones cost too much. */
+    private static long expectedTicks(final Market market, final OrderIntent it) {
+        final boolean meetsOrder = market.book().firstWithin(it.side.opposite(), it.priceTicks) != OrderBook.NONE;
+        return meetsOrder ? market.book().bestPriceTicks(it.side.opposite()) : market.markTicks();
     }
 }

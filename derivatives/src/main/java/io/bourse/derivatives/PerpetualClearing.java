@@ -1,6 +1,7 @@
 package io.bourse.derivatives;
 
 import io.bourse.engine.Account;
+import io.bourse.engine.CloseReason;
 import io.bourse.engine.Engine;
 import io.bourse.engine.Instrument;
 import io.bourse.engine.Margining;
@@ -13,26 +14,29 @@ import io.bourse.engine.book.Side;
 
 /** Connects matching to positions. The reservation of an order is its open value, for which no money is locked. */
 final class PerpetualClearing implements Margining {
-    private final FillTrials trials = new FillTrials();
     /** The terms of the market that is being listed. */
     Terms listedTerms;
+    /** Why the last trial was refused. */
+    private CloseReason refusal;
+    private final FillTrials trials;
     private final Engine engine;
     private final Positions positions;
     private final OrderChecks checks;
     private final Fills fills;
     private final Watch watch;
-    private final Liquidations liquidations;
+    private final ForcedFills forced;
     private final PerpetualWork work;
 
     PerpetualClearing(
         final Engine engine, final Positions positions, final OrderChecks checks, final Fills fills, final Watch watch,
-        final Liquidations liquidations, final PerpetualWork work) {
+        final FillTrials trials, final ForcedFills forced, final PerpetualWork work) {
         this.engine = engine;
         this.positions = positions;
         this.checks = checks;
         this.fills = fills;
         this.watch = watch;
-        this.liquidations = liquidations;
+        this.trials = trials;
+        this.forced = forced;
         this.work = work;
     }
 
@@ -51,6 +55,9 @@ final class PerpetualClearing implements Margining {
     public void reserve(final Order order, final long amount) {
         if (amount != 0 && OrderChecks.counts(order)) {
             addOpenValue(order, amount);
+        } else if (OrderFlags.onlyReduces(order.flags()) && positions.market(order.instrumentId()).isGuarded()) {
+            // A new or amended order may displace those that are further away.
+            watch.touch(position(order).wallet.trader);
         }
     }
 
@@ -70,14 +77,7 @@ final class PerpetualClearing implements Margining {
         release(trade.taker, trade.takerReserved);
         final Position taker = position(trade.taker);
         final Market market = taker.market;
-        final long lots = takerLots(trade);
-        fills.execute(PositionChange.Cause.TRADE, position(trade.maker), trade.maker.orderId(), -lots, trade.priceTicks,
-            trade.makerFee);
-        if (isForced(trade.taker) && !taker.isFund()) {
-            liquidations.onFill(taker, trade, lots);
-        } else {
-            fills.execute(PositionChange.Cause.TRADE, taker, trade.taker.orderId(), lots, trade.priceTicks, trade.takerFee);
-        }
+        book(trade, position(trade.maker), taker);
         // The clearing account can lack the fees only while there is a deficit, which they then help to cover.
         final long fees = trade.makerFee + trade.takerFee;
         final long collected = Math.min(fees, engine.available(positions.clearingAccount.accountId(), market.assetId()));
@@ -108,6 +108,36 @@ final class PerpetualClearing implements Margining {
     }
 
     @Override
+    public CloseReason refusal(final Margining.Verdict verdict) {
+        return verdict == Margining.Verdict.OPEN_INTEREST_FULL ? CloseReason.POSITION_LIMIT : refusal;
+    }
+
+    @Override
+    public CloseReason tryOrder(final Order order, final long priceTicks, final long lots) {
+        return trials.attemptAlone(position(order), order.side(), lots, priceTicks);
+    }
+
+    /** A fill that is better than the bankruptcy price by its fee, and by a tick for rounding, leaves a margin no less safe. */
+    @Override
+    public long affordableTicks(final Order order, final long limitTicks) {
+        final Position position = position(order);
+        final Market market = position.market;
+        final long bankruptcyTicks = position.bankruptcyTicks();
+        final long feeTicks = market.usualFee(Math.max(bankruptcyTicks, market.markTicks()));
+        final long ticks = position.better(limitTicks, position.worseBy(bankruptcyTicks, -feeTicks - 1));
+        final boolean hasDoubtfulProfit = position.margin.firmEquity() < position.margin.equity();
+        return hasDoubtfulProfit ? position.better(ticks, position.worseBy(market.markTicks(), market.slippageTicks())) : ticks;
+    }
+
+    @Override
+    public void onStopRests(final Order order) {
+        if ((order.flags() & OrderFlags.CLOSE_POSITION) != 0) {
+            position(order).addReducingOrder(order.orderId());
+        }
+        work.stops.add(order.orderId(), order.priceTicks(), PerpetualWork.tickAfter(engine.timestampNs()));
+    }
+
+    @Override
     public void undoFills() {
         trials.undo(0);
     }
@@ -125,7 +155,7 @@ final class PerpetualClearing implements Margining {
     public void onClosed(final Order order) {
         final Position position = position(order);
         position.orderCount--;
-        if (ReducingOrders.isListed(order)) {
+        if (OrderFlags.onlyReduces(order.flags()) && position.reducingOrderCount() > 0) {
             position.reducingOrderIds.removeLong(order.orderId());
         }
         if (!position.isActive()) {
@@ -152,7 +182,10 @@ final class PerpetualClearing implements Margining {
         final Market market = positions.market(instrument.instrumentId());
         final long heldLotsMax = market == null ? listedTerms.get(Term.OPEN_INTEREST_MAX_LOTS) :
             Math.max(market.terms.get(Term.OPEN_INTEREST_MAX_LOTS), market.openInterestLots);
-        return Terms.fits(Math.max(heldLotsMax, maxQuantityLots), maxPriceTicks, instrument.quoteUnitsPerTickLot());
+        final long announcedLots = market == null || market.announced == null ? 0 : market.announced.terms()
+            .get(Term.OPEN_INTEREST_MAX_LOTS);
+        return Terms.fits(Math.max(Math.max(heldLotsMax, announcedLots), maxQuantityLots), maxPriceTicks,
+            instrument.quoteUnitsPerTickLot());
     }
 
     @Override
@@ -171,21 +204,44 @@ final class PerpetualClearing implements Margining {
             positions.markets.stream().noneMatch(other -> other != market && other.assetId() == market.assetId());
     }
 
+    private void book(final Trade trade, final Position maker, final Position taker) {
+        final long lots = takerLots(trade);
+        if (isOwn(maker, taker)) {
+            fills.executeOwn(maker, trade.maker.orderId(), -lots, trade.priceTicks, trade.makerFee);
+            fills.executeOwn(taker, trade.taker.orderId(), lots, trade.priceTicks, trade.takerFee);
+            return;
+        }
+        fills.execute(PositionChange.Cause.TRADE, maker, trade.maker.orderId(), -lots, trade.priceTicks, trade.makerFee);
+        if (isForced(trade.taker) && !taker.isFund()) {
+            forced.onFill(taker, trade);
+        } else {
+            fills.execute(PositionChange.Cause.TRADE, taker, trade.taker.orderId(), lots, trade.priceTicks, trade.takerFee);
+        }
+    }
+
+    private static boolean isOwn(final Position maker, final Position taker) {
+        return maker == taker && maker.market.isGuarded();
+    }
+
     private Margining.Verdict verdict(final Trade trade, final Position maker, final Position taker) {
         // Both settle before their first trial, so that no trial takes a payment back.
         fills.settleFunding(maker);
         fills.settleFunding(taker);
+        if (isOwn(maker, taker)) {
+            refusal = trials.attemptOwn(maker, trade.makerFee + trade.takerFee);
+            return refusal == null ? Margining.Verdict.PASSED : Margining.Verdict.MAKER_LACKS_MARGIN;
+        }
         final Market market = maker.market;
         final long allowedLots = Math.max(market.openInterestLots, market.terms.get(Term.OPEN_INTEREST_MAX_LOTS));
-        final boolean makerMay = trials.attempt(maker, -takerLots(trade), trade.priceTicks, trade.makerFee);
-        if (!makerMay) {
+        refusal = trials.attempt(maker, -takerLots(trade), trade.priceTicks, trade.makerFee);
+        if (refusal != null) {
             return Margining.Verdict.MAKER_LACKS_MARGIN;
         }
         if (isForced(trade.taker)) {
             return Margining.Verdict.PASSED;
         }
-        final boolean takerMay = trials.attempt(taker, takerLots(trade), trade.priceTicks, trade.takerFee);
-        if (!takerMay) {
+        refusal = trials.attempt(taker, takerLots(trade), trade.priceTicks, trade.takerFee);
+        if (refusal != null) {
             return Margining.Verdict.TAKER_LACKS_MARGIN;
         }
         return market.openInterestLots > allowedLots ? Margining.Verdict.OPEN_INTEREST_FULL : Margining.Verdict.PASSED;

@@ -5,6 +5,7 @@ import io.bourse.engine.Engine;
 import io.bourse.engine.Instrument;
 import io.bourse.engine.RecordKind;
 import io.bourse.engine.RecordReader;
+import io.bourse.engine.RuleLevel;
 import io.bourse.engine.StatePart;
 import io.bourse.engine.StateVisitor;
 import io.bourse.engine.collection.IndexedHeap;
@@ -21,6 +22,7 @@ final class PerpetualRecords implements StatePart {
     private static final long ABSENT = Long.MIN_VALUE;
     private static final Type[] TYPES = Type.values();
     private static final Term[] TERMS = Term.values();
+    private static final Safeguard[] SAFEGUARDS = Safeguard.values();
 
     /** Exactly one of the two is set while a record is written or read. */
     private StateVisitor out;
@@ -41,7 +43,7 @@ final class PerpetualRecords implements StatePart {
         this.work = work;
     }
 
-    private enum Type { CLEARING, TERMS, MARKET, WALLET, POSITION }
+    private enum Type { CLEARING, TERMS, MARKET, WALLET, POSITION, STOP }
 
     @Override
     public void write(final RecordKind kind, final StateVisitor visitor) {
@@ -56,6 +58,11 @@ final class PerpetualRecords implements StatePart {
         }
         for (final Trader trader : positions.sortedTraders()) {
             writeTrader(trader);
+        }
+        for (final RestingStops.Stop stop : work.stops.sorted()) {
+            begin(Type.STOP, "orderId", stop.orderId);
+            out.field("priceTicks", stop.priceTicks);
+            out.field("dueNs", stop.entry.key());
         }
         out = null;
     }
@@ -76,6 +83,14 @@ final class PerpetualRecords implements StatePart {
     private void writeMarket(final Market market) {
         begin(Type.TERMS, "instrumentId", market.instrumentId);
         writeTerms(market.terms);
+        if (isGuarded()) {
+            writeSafeguards(market.safeguards);
+        }
+        if (market.announced != null) {
+            writeTerms(market.announced.terms());
+            writeSafeguards(market.announced.safeguards());
+            out.field("effectiveNs", market.announced.effectiveNs());
+        }
         begin(Type.MARKET, "instrumentId", market.instrumentId);
         market(market);
     }
@@ -90,7 +105,8 @@ final class PerpetualRecords implements StatePart {
                 positions.clearingAccount = in.nextAccount();
                 work();
             }
-            case TERMS -> readTerms();
+            case TERMS -> readMarket();
+            case STOP -> work.stops.add(in.next(), in.next(), in.next());
             case MARKET -> market(nextMarket());
             case WALLET -> margin(positions.openWallet(in.nextAccount(), in.nextInt()));
             default -> position(positions.open(in.nextAccount(), nextMarket()));
@@ -120,7 +136,7 @@ final class PerpetualRecords implements StatePart {
 
     @Override
     public long recordCount() {
-        return 2L * positions.markets.size() + positions.size();
+        return 2L * positions.markets.size() + positions.size() + work.stops.size();
     }
 
     @Override
@@ -162,16 +178,42 @@ final class PerpetualRecords implements StatePart {
         }
     }
 
-    private void readTerms() {
+    private void writeSafeguards(final Safeguards safeguards) {
+        for (final Safeguard safeguard : SAFEGUARDS) {
+            out.field("safeguard", safeguards.get(safeguard));
+        }
+        for (int source = 0; source < Terms.SOURCES_MAX; source++) {
+            out.field("keyId", safeguards.keyId(source));
+        }
+    }
+
+    private void readMarket() {
         final Instrument instrument = engine.instrument(in.nextInt());
         require(instrument != null, "an instrument is not known");
+        final Terms terms = readTerms();
+        final Market market = markets.add(instrument, terms, Safeguards.inherited(terms));
+        if (isGuarded()) {
+            market.safeguards = readSafeguards();
+        }
+        if (in.remainingFields() > 0) {
+            market.announced = new Announcement(readTerms(), readSafeguards(), in.next());
+        }
+    }
+
+    private Safeguards readSafeguards() {
+        final Safeguards safeguards = new Safeguards(safeguard -> in.next(), source -> in.next());
+        require(safeguards.areValid(), "the safeguards of a market are not possible");
+        return safeguards;
+    }
+
+    private Terms readTerms() {
         final List<Terms.Bracket> brackets = new ArrayList<>();
         for (int left = in.nextInt(); left > 0; left--) {
             brackets.add(new Terms.Bracket(in.next(), in.nextInt(), in.nextInt()));
         }
         final Terms terms = new Terms(term -> in.next(), source -> in.nextInt(), brackets);
         require(terms.check() == null, "the terms of a market are not possible");
-        markets.add(instrument, terms);
+        return terms;
     }
 
     private void market(final Market it) {
@@ -183,6 +225,31 @@ final class PerpetualRecords implements StatePart {
         ranking(it.shorts);
         funding(it.funding);
         prices(it.prices);
+        if (isGuarded()) {
+            controls(it);
+            recent(it.prices.recent);
+        }
+    }
+
+    private void controls(final Market it) {
+        it.sharesDeficit = flag("sharesDeficit", it.sharesDeficit);
+        it.reopenedNs = field("reopenedNs", it.reopenedNs);
+        it.isReduceOnly = flag("isReduceOnly", it.isReduceOnly);
+        it.isRestricted = flag("isRestricted", it.isRestricted);
+        it.delistingNs = field("delistingNs", it.delistingNs);
+        it.approvedTicks = field("approvedTicks", it.approvedTicks);
+        it.expectedTicks = field("expectedTicks", it.expectedTicks);
+        it.funding.unpaidRate = field("unpaidRate", it.funding.unpaidRate);
+        it.prices.indexNs = field("indexNs", it.prices.indexNs);
+        it.prices.formerMarkTicks = field("formerMarkTicks", it.prices.formerMarkTicks);
+    }
+
+    private void recent(final RecentIndex it) {
+        it.period = field("period", it.period);
+        it.highTicks = field("highTicks", it.highTicks);
+        it.lowTicks = field("lowTicks", it.lowTicks);
+        it.formerHighTicks = field("formerHighTicks", it.formerHighTicks);
+        it.formerLowTicks = field("formerLowTicks", it.formerLowTicks);
     }
 
     private void ranking(final Ranking ranking) {
@@ -208,8 +275,8 @@ final class PerpetualRecords implements StatePart {
         it.isStale = flag("isStale", it.isStale);
         it.freshSinceNs = field("freshSinceNs", it.freshSinceNs);
         it.basisCount = field("basisCount", it.basisCount);
-        fields("sourceTicks", it.sourceTicks);
-        fields("sourceTimeNs", it.sourceTimesNs);
+        fields("sourceTicks", it.sources.ticks);
+        fields("sourceTimeNs", it.sources.timesNs);
         fields("doubledBasis", it.doubledBases);
         fields("minute", it.minutes);
         fields("minuteSum", it.minuteSums);
@@ -222,6 +289,22 @@ final class PerpetualRecords implements StatePart {
         place("isQueued", it, watch.queue);
         place("isPaused", it, watch.paused);
         place("isRetried", it, watch.retried);
+        if (isGuarded()) {
+            distress(it);
+        }
+    }
+
+    private void distress(final Margin margin) {
+        final boolean isDistressed = flag("isDistressed", margin.isDistressed());
+        if (isDistressed) {
+            margin.beginDistress();
+            final Distress it = margin.distress;
+            watch.setBankrupt(margin, flag("isBankrupt", it.isBankrupt));
+            it.firstStepNs = field("firstStepNs", it.firstStepNs);
+            it.secondEndNs = field("secondEndNs", it.secondEndNs);
+            it.closedAmount = field("closedAmount", it.closedAmount);
+            it.isWaiting = flag("isWaiting", it.isWaiting);
+        }
     }
 
     private void place(final String name, final Margin margin, final IndexedHeap<Margin> heap) {
@@ -245,6 +328,10 @@ final class PerpetualRecords implements StatePart {
         }
         if (isIsolated) {
             margin(it.margin);
+        }
+        if (isGuarded()) {
+            it.safeTicks = field("safeTicks", it.safeTicks);
+            it.notionalMax = field("notionalMax", it.notionalMax);
         }
         if (it.lots != 0 && !it.isFund()) {
             holder(it);
@@ -308,6 +395,10 @@ final class PerpetualRecords implements StatePart {
         for (int i = 0; i < values.length; i++) {
             values[i] = field(name, values[i]);
         }
+    }
+
+    private boolean isGuarded() {
+        return in == null ? engine.extensions().margins().since(RuleLevel.V0_11) : in.since(RuleLevel.V0_11);
     }
 
     private Market nextMarket() {

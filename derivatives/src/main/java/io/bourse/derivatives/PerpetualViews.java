@@ -1,6 +1,9 @@
 package io.bourse.derivatives;
 
+import io.bourse.engine.Engine;
+
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
@@ -11,10 +14,14 @@ public final class PerpetualViews {
     private static final int QUANTILES = 5;
     private static final int QUANTILE_SAMPLES = 50;
 
+    private final Engine engine;
+    private final Deficits deficits;
     private final Positions positions;
     private final Watch watch;
 
-    PerpetualViews(final Positions positions, final Watch watch) {
+    PerpetualViews(final Engine engine, final Positions positions, final Watch watch, final Deficits deficits) {
+        this.engine = engine;
+        this.deficits = deficits;
         this.positions = positions;
         this.watch = watch;
     }
@@ -44,14 +51,14 @@ public final class PerpetualViews {
 
     public Observation observation(final int instrumentId, final int source) {
         final MarkPrice prices = positions.market(instrumentId).prices;
-        return new Observation(prices.sourceTicks[source], prices.sourceTimesNs[source]);
+        return new Observation(prices.sources.ticks[source], prices.sources.timesNs[source]);
     }
 
     /** The futures wallets of an account that hold money, a position or a setting. */
     public List<WalletView> wallets(final long accountId) {
         final Trader trader = positions.trader(accountId);
         return Stream.iterate(trader == null ? null : trader.firstWallet, Objects::nonNull, wallet -> wallet.next)
-            .map(PerpetualViews::wallet).filter(it -> it.balance() != 0 || !it.positions().isEmpty()).toList();
+            .map(this::wallet).filter(it -> it.balance() != 0 || !it.positions().isEmpty()).toList();
     }
 
     /** The wallets of all accounts, including the clearing account. */
@@ -100,17 +107,29 @@ public final class PerpetualViews {
     MarketView market(final Market it) {
         final Funding funding = it.funding;
         final MarketView.Rates rates = new MarketView.Rates(funding.premium / (Funding.PREMIUM_SCALE / Funding.RATE_SCALE),
-            funding.rate, funding.nextRate(it.terms), funding.nextRoundNs, funding.pool);
+            funding.rate, funding.nextRate(it, engine.timestampNs()), funding.nextRoundNs, funding.pool);
         final MarketView.Fund fund = new MarketView.Fund(it.fund.margin.balance, it.fund.lots, it.fund.margin.equity());
+        final MarketView.Controls controls = new MarketView.Controls(it.safeguards, it.announced, it.isReduceOnly, it.reopenedNs,
+            it.delistingNs, it.expectedTicks, it.sharesDeficit);
         return new MarketView(it.instrumentId, it.terms, it.markTicks(), it.prices.indexTicks, it.prices.isStale, rates,
-            it.openInterestLots, it.holders.size(), fund, it.isInDeficit(), unsafeCount());
+            it.openInterestLots, it.holders.size(), fund, it.isInDeficit(), unsafeCount(), controls,
+            it.isGuarded() ? sourcesTicks(it) : List.of());
     }
 
-    private static WalletView wallet(final Margin wallet) {
+    private List<Long> sourcesTicks(final Market market) {
+        final IndexSources sources = market.prices.sources;
+        final List<Long> prices = new ArrayList<>(Terms.SOURCES_MAX);
+        for (int source = 0; source < Terms.SOURCES_MAX; source++) {
+            prices.add(sources.isFresh(market.terms, source, engine.timestampNs()) ? sources.ticks[source] : 0);
+        }
+        return prices;
+    }
+
+    private WalletView wallet(final Margin wallet) {
         final List<WalletView.Holding> holdings = Stream.iterate(wallet.trader.firstPosition, Objects::nonNull, it -> it.next)
             .filter(it -> it.wallet == wallet).map(PerpetualViews::holding).toList();
         return new WalletView(wallet.trader.account.accountId(), wallet.assetId, wallet.balance, wallet.equity(),
-            wallet.available(), wallet.withdrawable(), holdings);
+            wallet.available(), deficits.withdrawable(wallet), holdings);
     }
 
     private static WalletView.Holding holding(final Position it) {

@@ -3,18 +3,18 @@ package io.bourse.derivatives;
 import io.bourse.engine.DueTask;
 import io.bourse.engine.Engine;
 import io.bourse.engine.MarginOperations;
-import io.bourse.engine.book.OrderBook;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The due work of perpetuals, in a fixed order: prices, sweeps, wake-ups, sales of the funds and liquidations. A command does as
- * much of it as its budget allows, and timers do the rest.
+ * The due work of perpetuals, in a fixed order: prices, sweeps, wake-ups, resting stops, sales of the funds and liquidations. A
+ * command does as much of it as its budget allows, and timers do the rest.
  */
 final class PerpetualWork implements DueTask {
     private static final long TICK_NS = TimeUnit.SECONDS.toNanos(1);
 
+    final RestingStops stops;
     long nextTickNs = Long.MAX_VALUE;
     /** Whether work may be left, besides the queue of liquidations. */
     boolean isPending;
@@ -25,19 +25,25 @@ final class PerpetualWork implements DueTask {
     private final Fills fills;
     private final Watch watch;
     private final Liquidations liquidations;
+    private final ForcedFills forced;
+    private final ImpactPrices impact;
     private final PerpetualViews views;
     private final PerpetualListener listener;
 
     PerpetualWork(
-        final Engine engine, final Positions positions, final Fills fills, final Watch watch, final Liquidations liquidations,
-        final PerpetualViews views, final PerpetualListener listener) {
+        final Engine engine, final Positions positions, final Fills fills, final Watch watch, final ForcedFills forced,
+        final FillTrials trials, final PerpetualViews views, final PerpetualListener listener) {
         this.engine = engine;
         this.positions = positions;
         this.fills = fills;
         this.watch = watch;
-        this.liquidations = liquidations;
+        this.forced = forced;
         this.views = views;
         this.listener = listener;
+        final MarginOperations margins = engine.extensions().margins();
+        liquidations = new Liquidations(margins, forced);
+        impact = new ImpactPrices(margins, positions, trials);
+        stops = new RestingStops(margins, positions);
     }
 
     @Override
@@ -62,6 +68,10 @@ final class PerpetualWork implements DueTask {
             budget--;
             watch.review(it);
         }
+        for (; budget > 0 && stops.isDue(nowNs); budget--) {
+            stops.visitFirst(nowNs);
+            watch.run();
+        }
         for (int i = 0; i < markets.size(); i++) {
             sell(markets.get(i));
         }
@@ -78,9 +88,13 @@ final class PerpetualWork implements DueTask {
 
     void onStateChanged(final Market market) {
         if (market.isDelisted()) {
-            market.prices.settle(engine.timestampNs());
+            market.prices.settle(market, engine.timestampNs());
+            market.announced = null;
             listener.onMark(views.market(market));
             beginSweep(market);
+        }
+        if (market.isTrading()) {
+            market.reopen(engine.timestampNs());
         }
         if (market.isDelisted() || market.isTrading()) {
             market.awaitsOperator = false;
@@ -89,8 +103,21 @@ final class PerpetualWork implements DueTask {
         }
     }
 
+    void applyAnnouncedIfDue(final Market market) {
+        final Announcement change = market.announced;
+        if (change == null || change.effectiveNs() > engine.timestampNs()) {
+            return;
+        }
+        if (change.terms().get(Term.FUNDING_HOURS) != market.terms.get(Term.FUNDING_HOURS)) {
+            market.funding.restart(change.terms(), engine.timestampNs());
+        }
+        market.announced = null;
+        market.configure(change.terms(), change.safeguards());
+        beginSweep(market);
+    }
+
     /** Visits every holder, to settle its funding, to close it after a delisting, and to renew its wake-up prices. */
-    void beginSweep(final Market market) {
+    private void beginSweep(final Market market) {
         market.sweepCount = market.holders.size();
         resume();
     }
@@ -112,21 +139,45 @@ final class PerpetualWork implements DueTask {
     }
 
     private void tick(final Market market, final long nowNs) {
-        final MarginOperations margins = engine.extensions().margins();
-        final OrderBook book = margins.book(market.instrument);
-        market.prices.update(market, book, nowNs);
-        if (!market.prices.isStale) {
-            margins.setMark(market.instrument, market.markTicks());
-            if (market.isTrading()) {
-                market.funding.sampleIfDue(market, book, nowNs);
-            }
+        updatePrices(market, nowNs);
+        if (market.isLive()) {
+            market.funding.sampleIfDue(market, impact, nowNs);
         }
         if (nowNs >= market.funding.nextRoundNs && market.sweepCount == 0) {
             fixRound(market, nowNs);
         }
         market.isSaleDue = market.fund.lots != 0;
+        applyAnnouncedIfDue(market);
         watch.review(market.fund.margin);
-        listener.onMark(views.market(market));
+        if (isDelistingDue(market, nowNs)) {
+            engine.extensions().margins().delist(market.instrument);
+        } else {
+            listener.onMark(views.market(market));
+        }
+    }
+
+    /** Without an approved price, a delisting waits for a fresh index. */
+    private static boolean isDelistingDue(final Market market, final long nowNs) {
+        return market.delistingNs != 0 && nowNs >= market.delistingNs && (market.approvedTicks != 0 || !market.prices.isStale);
+    }
+
+    private void updatePrices(final Market market, final long nowNs) {
+        final boolean wasInterrupted = market.prices.isStale || market.awaitsFirstIndex();
+        market.prices.update(market, market.book(), nowNs);
+        market.updateRestriction(nowNs);
+        if (market.prices.isStale) {
+            return;
+        }
+        if (wasInterrupted) {
+            market.reopen(nowNs);
+        } else if (nowNs >= market.reopenedNs) {
+            market.reopenedNs = 0;
+        }
+        if (market.triggersStops(nowNs)) {
+            engine.extensions().margins().setMark(market.instrument, market.markTicks());
+        } else {
+            engine.extensions().margins().centre(market.instrument, market.markTicks());
+        }
     }
 
     private void fixRound(final Market market, final long nowNs) {
@@ -146,7 +197,7 @@ final class PerpetualWork implements DueTask {
             final Position position = market.holders.get(market.sweepCount);
             fills.settleFunding(position);
             if (market.isDelisted()) {
-                liquidations.handToFund(PositionChange.Cause.SETTLEMENT, position, market.markTicks());
+                forced.settle(position);
             }
             watch.onChanged(position.margin);
         }
@@ -166,8 +217,9 @@ final class PerpetualWork implements DueTask {
     private void sell(final Market market) {
         if (market.isSaleDue && budget > 0) {
             market.isSaleDue = false;
-            budget--;
-            liquidations.sellFromFund(market);
+            forced.cost = 1;
+            InsuranceFund.sell(market, forced);
+            budget -= forced.cost;
             watch.run();
         }
     }
@@ -175,7 +227,7 @@ final class PerpetualWork implements DueTask {
     private void liquidate() {
         while (budget > 0 && watch.queue.size() > 0) {
             final Margin margin = watch.queue.first();
-            budget -= liquidations.step(margin, budget);
+            budget -= liquidations.step(margin, budget, engine.timestampNs());
             watch.onChanged(margin);
             watch.run();
         }
@@ -185,7 +237,7 @@ final class PerpetualWork implements DueTask {
         }
     }
 
-    private static long tickAfter(final long nowNs) {
+    static long tickAfter(final long nowNs) {
         return (nowNs / TICK_NS + 1) * TICK_NS;
     }
 }

@@ -8,6 +8,7 @@ import io.bourse.engine.Extensions;
 import io.bourse.engine.Funds;
 import io.bourse.engine.InstrumentDefinition;
 import io.bourse.engine.RejectReason;
+import io.bourse.engine.RuleLevel;
 
 import java.util.UUID;
 import java.util.function.BiFunction;
@@ -32,15 +33,17 @@ public final class Perpetuals {
         final Extensions extensions = engine.extensions();
         final Journal journal = new Journal(listener);
         final ReducingOrders reducing = new ReducingOrders(extensions.margins());
-        final Watch watch = new Watch(extensions, positions, reducing, journal);
+        final Watch watch = new Watch(engine, positions, reducing, journal);
         final Fills fills = new Fills(journal, watch);
-        final Liquidations liquidations = new Liquidations(extensions.margins(), fills);
-        views = new PerpetualViews(positions, watch);
-        final PerpetualWork work = new PerpetualWork(engine, positions, fills, watch, liquidations, views, listener);
+        final FillTrials trials = new FillTrials(positions, fills);
+        final ForcedFills forced = new ForcedFills(engine, fills);
+        final Deficits deficits = new Deficits(engine, positions, watch);
+        views = new PerpetualViews(engine, positions, watch, deficits);
+        final PerpetualWork work = new PerpetualWork(engine, positions, fills, watch, forced, trials, views, listener);
         final OrderChecks checks = new OrderChecks(positions, watch, reducing);
-        final PerpetualClearing clearing = new PerpetualClearing(engine, positions, checks, fills, watch, liquidations, work);
+        final PerpetualClearing clearing = new PerpetualClearing(engine, positions, checks, fills, watch, trials, forced, work);
         markets = new MarketCommands(engine, positions, clearing, work);
-        margins = new MarginCommands(engine, positions, fills, watch, journal);
+        margins = new MarginCommands(engine, positions, fills, watch, journal, deficits);
         extensions.addPart(PART_ID, new PerpetualRecords(engine, positions, markets, watch, work));
         extensions.addTask(work);
         extensions.setHoldings(positions::hasHoldings);
@@ -52,19 +55,63 @@ public final class Perpetuals {
 
     /** Lists a perpetual for the operator. Its symbol ends with -PERP, and it needs a price range. The subject is its id. */
     public void list(final CommandHeader header, final InstrumentDefinition definition, final Terms terms) {
-        engine.accounts().compose(header, funds -> header.accountId == 0 ? markets.list(funds, definition, terms) :
+        list(header, definition, terms, Safeguards.standard(terms));
+    }
+
+    /** The same with chosen safeguards, which the rules of 0.10 do not have. */
+    public void list(
+        final CommandHeader header, final InstrumentDefinition definition, final Terms terms, final Safeguards safeguards) {
+        engine.accounts().compose(header, funds -> header.accountId == 0 ? markets.list(funds, definition, terms, safeguards) :
             RejectReason.NOT_AUTHORISED);
     }
 
     /** Replaces the terms of a perpetual for the operator. They apply to open positions at once. */
     public void setTerms(final CommandHeader header, final int instrumentId, final Terms terms) {
-        byOperator(header, instrumentId, (funds, market) -> markets.setTerms(market, terms));
+        byOperator(header, instrumentId, (funds, market) ->
+            markets.change(market, new Announcement(terms, market.safeguards, 0)));
+    }
+
+    /** Replaces the terms and the safeguards at a time, or at once if that has passed. It withdraws an earlier announcement. */
+    public void changeTerms(final CommandHeader header, final int instrumentId, final Announcement change) {
+        control(header, instrumentId, market -> markets.change(market, change));
+    }
+
+    /** Forbids or allows fills that enlarge a position. */
+    public void setReduceOnly(final CommandHeader header, final int instrumentId, final boolean isReduceOnly) {
+        control(header, instrumentId, market -> markets.restrict(market, isReduceOnly));
+    }
+
+    /** Delists a perpetual at a time, at a price or for 0 at the mean index. The time 0 withdraws the delisting. */
+    public void scheduleDelisting(final CommandHeader header, final int instrumentId, final long timeNs, final long priceTicks) {
+        control(header, instrumentId, market -> markets.scheduleDelisting(market, timeNs, priceTicks));
+    }
+
+    /** Lets transfers out go on despite the deficit of a delisted perpetual. Each then pays its part of that deficit. */
+    public void shareDeficit(final CommandHeader header, final int instrumentId) {
+        control(header, instrumentId, markets::shareDeficit);
+    }
+
+    /** Caps the notional that an account and its family hold in a perpetual, in minor units. The value 0 lifts the cap. */
+    public void limitCustomer(final CommandHeader header, final int instrumentId, final long accountId, final long notionalMax) {
+        control(header, instrumentId, market -> margins.limitCustomer(engine.account(accountId), market, notionalMax));
+    }
+
+    /** Halts all perpetuals within the command that ends a restored log, whose positions their owners may have closed since. */
+    public void onRestored() {
+        markets.haltAll();
     }
 
     /** Records what an index source has quoted at a time. The gateway has authorised the feeder, and sends it as the operator. */
     public void observe(
         final CommandHeader header, final int instrumentId, final int source, final long priceTicks, final long timeNs) {
-        byOperator(header, instrumentId, (funds, market) -> markets.observe(market, source, priceTicks, timeNs));
+        observe(header, instrumentId, source, Safeguards.ANY_KEY, priceTicks, timeNs);
+    }
+
+    /** The same with the id of the feeder's key, which a source that is bound to a key needs. */
+    public void observe(
+        final CommandHeader header, final int instrumentId, final int source, final long keyId, final long priceTicks,
+        final long timeNs) {
+        byOperator(header, instrumentId, (funds, market) -> markets.observe(market, source, keyId, priceTicks, timeNs));
     }
 
     /** Pays into a fund from the spot balance of an account, or from the fees for account 0. A negative amount pays out. */
@@ -75,7 +122,7 @@ public final class Perpetuals {
 
     /** Moves money from spot to the futures wallet, or back if the amount is negative. A repeated id has no further effect. */
     public void transfer(final CommandHeader header, final int assetId, final long amount, final UUID id) {
-        byUser(header, (funds, account) -> margins.transfer(funds, account, assetId, amount, id));
+        byUser(header, amount > 0, (funds, account) -> margins.transfer(funds, account, assetId, amount, id));
     }
 
     public void setLeverage(final CommandHeader header, final int instrumentId, final int leverage) {
@@ -88,7 +135,12 @@ public final class Perpetuals {
 
     /** Adds margin to an isolated position, or removes it if the amount is negative. */
     public void adjustMargin(final CommandHeader header, final int instrumentId, final long amount) {
-        inMarket(header, instrumentId, (account, market) -> margins.adjustIsolated(account, market, amount));
+        byUser(header, amount > 0, (funds, account) ->
+            withMarket(instrumentId, market -> margins.adjustIsolated(account, market, amount)));
+    }
+
+    private void control(final CommandHeader header, final int instrumentId, final Function<Market, RejectReason> command) {
+        byOperator(header, instrumentId, (funds, market) -> market.isGuarded() ? command.apply(market) : RejectReason.MALFORMED);
     }
 
     private void byOperator(
@@ -99,16 +151,19 @@ public final class Perpetuals {
 
     private void inMarket(
         final CommandHeader header, final int instrumentId, final BiFunction<Account, Market, RejectReason> command) {
-        byUser(header, (funds, account) -> withMarket(instrumentId, market -> command.apply(account, market)));
+        byUser(header, false, (funds, account) -> withMarket(instrumentId, market -> command.apply(account, market)));
     }
 
-    private void byUser(final CommandHeader header, final BiFunction<Funds, Account, RejectReason> command) {
+    private void byUser(
+        final CommandHeader header, final boolean addsMargin, final BiFunction<Funds, Account, RejectReason> command) {
         engine.accounts().compose(header, funds -> {
             final Account account = engine.account(header.accountId);
             if (account == null || account == positions.clearingAccount) {
                 return RejectReason.UNKNOWN_ACCOUNT;
             }
-            return account.block() == AccountBlock.FROZEN ? RejectReason.ACCOUNT_BLOCKED : command.apply(funds, account);
+            final boolean passesFreeze = addsMargin && engine.extensions().margins().since(RuleLevel.V0_11);
+            return account.block() == AccountBlock.FROZEN && !passesFreeze ? RejectReason.ACCOUNT_BLOCKED :
+                command.apply(funds, account);
         });
     }
 

@@ -25,6 +25,10 @@ final class Position {
     int orderCount;
     int fundedRound;
     int holderIndex;
+    /** While its margin is unsafe, the mark price of the second before it became so. */
+    long safeTicks;
+    /** For a master account, the operator's cap on the notional of its family; 0 for none. */
+    long notionalMax;
     /** The ids of its open reduce-only orders, oldest first; null before the first. */
     LongArrayList reducingOrderIds;
     /** The wake-up price in the direction of its losses. */
@@ -86,13 +90,54 @@ final class Position {
         return value() - cost;
     }
 
+    /** What it would lose against the mark if its reduce-only market were settled now. */
+    long settlementLoss() {
+        return market.expectedTicks == 0 ? 0 : openLoss(-lots, market.expectedTicks);
+    }
+
+    /** The part of its equity that it may never get, since the losers cannot be liquidated or the market is about to close. */
+    long doubtful() {
+        return Math.max(market.isLive() ? 0 : profit(), settlementLoss());
+    }
+
+    /** What it has lost since its unsafe margin was safe. */
+    long recentLoss() {
+        return safeTicks == 0 ? 0 : openLoss(lots, safeTicks);
+    }
+
+    /** Whether it is a cross position in a market that allows only isolated ones. */
+    boolean lacksIsolation() {
+        return market.safeguards.get(Safeguard.ISOLATED_ONLY) != 0 && !isIsolated();
+    }
+
+    /** The price that is a distance worse for closing it than another. */
+    long worseBy(final long priceTicks, final long distanceTicks) {
+        return Math.clamp(priceTicks - Long.signum(lots) * distanceTicks, 1, market.instrument.maxPriceTicks());
+    }
+
+    /** The better of two prices for closing it. */
+    long better(final long oneTicks, final long otherTicks) {
+        return lots > 0 ? Math.max(oneTicks, otherTicks) : Math.min(oneTicks, otherTicks);
+    }
+
+    /** The equity behind it after it has taken signed lots at a price. */
+    long equityAfter(final long signedLots, final long priceTicks) {
+        return margin.equity() + signedLots * (market.markTicks() - priceTicks) * market.unit;
+    }
+
+    /** The lots that it must lose to reach the next lower bracket; all of them in the first. */
+    long excessLots() {
+        final long floor = market.terms.bracket(market.terms.bracketOf(notional())).floor();
+        return Math.abs(lots) - Math.max(0, floor - 1) / (market.markTicks() * market.unit);
+    }
+
     long maintenance() {
         return market.terms.maintenance(notional());
     }
 
     long owedFunding() {
         final Funding funding = market.funding;
-        return fundedRound == funding.round ? 0 : Wide.ceil(lots * funding.markTicks * market.unit, funding.rate,
+        return fundedRound == funding.round ? 0 : Wide.ceil(lots * funding.markTicks * market.unit, funding.rateOf(this),
             Funding.RATE_SCALE);
     }
 
@@ -122,14 +167,17 @@ final class Position {
         return Math.max(0, signedLots * (priceTicks - market.markTicks())) * market.unit;
     }
 
-    /** Its share of the equity of its margin. */
+    /** Its share of the equity of its margin. A deficit goes to the positions that have caused it, and so to their markets. */
     long equityShare() {
-        return Wide.floor(margin.equity(), maintenance(), margin.maintenance());
+        final long equity = margin.equity();
+        final long losses = equity < 0 && margin.isDistressed() ? margin.recentLoss() : 0;
+        final long caused = Math.clamp(-equity, 0, losses);
+        final long ownPart = caused == 0 ? 0 : Wide.ceil(caused, recentLoss(), losses);
+        return Wide.floor(equity + caused, maintenance(), margin.maintenance()) - ownPart;
     }
 
     /** The price at which that share is used up, rounded in favour of its owner. */
     long bankruptcyTicks() {
-        final long distance = Math.floorDiv(equityShare(), Math.abs(lots) * market.unit);
-        return Math.clamp(market.markTicks() - Long.signum(lots) * distance, 1, market.instrument.maxPriceTicks());
+        return worseBy(market.markTicks(), Math.floorDiv(equityShare(), Math.abs(lots) * market.unit));
     }
 }

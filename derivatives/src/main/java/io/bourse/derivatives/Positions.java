@@ -102,6 +102,21 @@ final class Positions {
         return count < SHARED_MAX ? null : RejectReason.LIMIT_REACHED;
     }
 
+    /** Whether the family of an account stays within its caps if that account holds a notional in a market. */
+    boolean fitsFamily(final Account account, final Market market, final long notional) {
+        long cap = market.terms.get(Term.NOTIONAL_MAX);
+        long sum = notional;
+        for (Account member = account.master(); member != null; member = member.nextOfFamily()) {
+            final Trader trader = trader(member.accountId());
+            final Position position = trader == null ? null : trader.position(market);
+            if (position != null) {
+                sum += member == account ? 0 : position.notional();
+                cap = position.notionalMax == 0 ? cap : Math.min(cap, position.notionalMax);
+            }
+        }
+        return sum <= cap;
+    }
+
     Margin openWallet(final Account account, final int assetId) {
         Trader trader = trader(account.accountId());
         if (trader == null) {
@@ -172,7 +187,7 @@ final class Positions {
         if (position.market.isDelisted()) {
             return position.isFund();
         }
-        return position.isIsolated() || position.leverage != position.market.terms.defaultLeverage();
+        return position.isIsolated() || position.leverage != position.market.terms.defaultLeverage() || position.notionalMax != 0;
     }
 
     private void remove(final Position position) {
@@ -206,6 +221,8 @@ final class Positions {
         position.margin = wallet;
         position.leverage = market.terms.defaultLeverage();
         position.fundedRound = market.funding.round;
+        position.safeTicks = 0;
+        position.notionalMax = 0;
         return position;
     }
 }

@@ -28,14 +28,14 @@ final class ReducingOrders {
         if (!replacesOne && position.reducingOrderCount() >= Position.REDUCING_ORDERS_MAX) {
             return false;
         }
-        return it.isWaiting || restingLots(position, it.original) + it.lots <= closableLots;
+        return it.isWaiting || lotsAhead(position, it) + it.lots <= closableLots;
     }
 
     static boolean isListed(final Order order) {
         return (order.flags() & OrderFlags.REDUCE_ONLY) != 0;
     }
 
-    /** Cancels the orders that have nothing left to close, and cuts the newest resting ones until the rest fits. */
+    /** Cancels the orders that have nothing left to close, and cuts the resting ones until the rest fits. */
     void fit(final Position position) {
         for (int i = position.reducingOrderCount() - 1; i >= 0; i--) {
             final Order order = engine.order(position.reducingOrderIds.getLong(i));
@@ -43,22 +43,47 @@ final class ReducingOrders {
                 engine.cut(order, 0);
             }
         }
-        long excessLots = restingLots(position, null) - Math.abs(position.lots);
-        for (int i = position.reducingOrderCount() - 1; excessLots > 0; i--) {
-            final Order order = engine.order(position.reducingOrderIds.getLong(i));
-            if (order.hasWorkingLimit()) {
-                final long lots = Math.min(excessLots, order.remainingLots());
-                excessLots -= lots;
-                engine.cut(order, order.remainingLots() - lots);
-            }
+        long excessLots = restingLots(position) - Math.abs(position.lots);
+        while (excessLots > 0) {
+            final Order order = nextToCut(position);
+            final long lots = Math.min(excessLots, order.remainingLots());
+            excessLots -= lots;
+            engine.cut(order, order.remainingLots() - lots);
         }
     }
 
-    private long restingLots(final Position position, final Order except) {
+    /** The resting order that is furthest from trading, and the newest of several. */
+    private Order nextToCut(final Position position) {
+        Order last = null;
+        for (int i = 0; i < position.reducingOrderCount(); i++) {
+            final Order order = engine.order(position.reducingOrderIds.getLong(i));
+            if (order.hasWorkingLimit() && (last == null || goesBefore(position, last, order.priceTicks()))) {
+                last = order;
+            }
+        }
+        return last;
+    }
+
+    private long lotsAhead(final Position position, final OrderIntent it) {
         long lots = 0;
         for (int i = 0; i < position.reducingOrderCount(); i++) {
             final Order order = engine.order(position.reducingOrderIds.getLong(i));
-            lots += order != except && order.hasWorkingLimit() ? order.remainingLots() : 0;
+            final boolean isAhead = order != it.original && order.hasWorkingLimit() && goesBefore(position, order, it.priceTicks);
+            lots += isAhead ? order.remainingLots() : 0;
+        }
+        return lots;
+    }
+
+    /** Whether an order keeps its lots against a newer one at a price. As at Binance, the price that trades first wins. */
+    private static boolean goesBefore(final Position position, final Order order, final long priceTicks) {
+        return !position.market.isGuarded() || position.better(order.priceTicks(), priceTicks) == priceTicks;
+    }
+
+    private long restingLots(final Position position) {
+        long lots = 0;
+        for (int i = 0; i < position.reducingOrderCount(); i++) {
+            final Order order = engine.order(position.reducingOrderIds.getLong(i));
+            lots += order.hasWorkingLimit() ? order.remainingLots() : 0;
         }
         return lots;
     }

@@ -1,7 +1,8 @@
 package io.bourse.derivatives;
 
-import io.bourse.engine.Extensions;
+import io.bourse.engine.Engine;
 import io.bourse.engine.collection.IndexedHeap;
+import org.agrona.collections.Int2IntCounterMap;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -19,19 +20,21 @@ final class Watch implements Runnable {
 
     /** The margins that have had a margin call and are still safe, lowest ratio first. They are only displayed. */
     final IndexedHeap<Margin> called = new IndexedHeap<>();
-    /** The unsafe margins by account: those to liquidate, those that wait for their markets, and those to look at again. */
+    /** The unsafe margins by account: those to liquidate, those that must wait, and those to look at again. */
     final IndexedHeap<Margin> queue = new IndexedHeap<>();
     IndexedHeap<Margin> paused = new IndexedHeap<>();
     IndexedHeap<Margin> retried = new IndexedHeap<>();
     boolean isRetryDue;
 
     private final List<Trader> touched = new ArrayList<>();
-    private final Extensions engine;
+    /** The number of margins with negative equity, by asset. */
+    private final Int2IntCounterMap bankruptCounts = new Int2IntCounterMap(0);
+    private final Engine engine;
     private final Positions positions;
     private final ReducingOrders reducing;
     private final Journal journal;
 
-    Watch(final Extensions engine, final Positions positions, final ReducingOrders reducing, final Journal journal) {
+    Watch(final Engine engine, final Positions positions, final ReducingOrders reducing, final Journal journal) {
         this.engine = engine;
         this.positions = positions;
         this.reducing = reducing;
@@ -40,6 +43,17 @@ final class Watch implements Runnable {
 
     boolean isLiquidating(final Position position) {
         return queue.contains(position.margin.entry) || queue.contains(position.wallet.entry);
+    }
+
+    boolean hasBankrupt(final int assetId) {
+        return bankruptCounts.get(assetId) > 0;
+    }
+
+    void setBankrupt(final Margin margin, final boolean isBankrupt) {
+        if (isBankrupt != margin.distress.isBankrupt) {
+            margin.distress.isBankrupt = isBankrupt;
+            bankruptCounts.addAndGet(margin.assetId, isBankrupt ? 1 : -1);
+        }
     }
 
     void onChanged(final Margin margin) {
@@ -51,7 +65,7 @@ final class Watch implements Runnable {
         if (!trader.isTouched) {
             trader.isTouched = true;
             touched.add(trader);
-            engine.margins().beforeResult(this);
+            engine.extensions().margins().beforeResult(this);
         }
     }
 
@@ -94,6 +108,10 @@ final class Watch implements Runnable {
             queue.discard(margin.entry);
             paused.discard(margin.entry);
             retried.discard(margin.entry);
+        }
+        if (margin.isDistressed() && !margin.isUnsafe()) {
+            setBankrupt(margin, false);
+            margin.distress.isActive = false;
         }
         if (margin.first() == null) {
             margin.isCalled = false;
@@ -159,11 +177,16 @@ final class Watch implements Runnable {
     }
 
     private void enqueue(final Margin margin) {
-        if (Liquidations.candidate(margin) == null) {
+        if (margin.first().market.isGuarded()) {
+            margin.beginDistress();
+            setBankrupt(margin, margin.equity() < 0);
+        }
+        final boolean isWaiting = margin.isDistressed() && margin.distress.waitsAt(engine.timestampNs());
+        if (isWaiting || Liquidations.candidate(margin) == null) {
             add(margin, paused);
         } else {
             add(margin, queue);
-            engine.onDeadline(0);
+            engine.extensions().onDeadline(0);
         }
     }
 

@@ -49,6 +49,8 @@ final class Desk implements EngineListener, PerpetualListener {
     Perpetuals perpetuals;
     /** Whether timers finish the due work after each command. */
     boolean drains = true;
+    /** The sources that report an index. One alone cannot move it far. */
+    int sourceCount = 2;
     long subjectId;
     long executedLots;
 
@@ -148,9 +150,31 @@ final class Desk implements EngineListener, PerpetualListener {
     /** Gives the markets 1, 2 and so on an index, and lets a second pass. */
     void index(final long... pricesTicks) {
         for (int i = 0; i < pricesTicks.length; i++) {
-            ok(observe(i + 1, 0, pricesTicks[i]));
+            for (int source = 0; source < sourceCount; source++) {
+                ok(observe(i + 1, source, pricesTicks[i]));
+            }
         }
         pass(SECOND);
+    }
+
+    /** Repeats an index for some seconds. */
+    void hold(final long seconds, final long... pricesTicks) {
+        for (int second = 0; second < seconds; second++) {
+            index(pricesTicks);
+        }
+    }
+
+    /** Repeats an index until some seconds before the next funding round. */
+    void holdUntilBeforeFunding(final int seconds, final long priceTicks) {
+        hold((market(1).rates().nextRoundNs() - header.timestampNs) / SECOND - seconds, priceTicks);
+    }
+
+    RejectReason change(final int market, final Terms terms, final Safeguards safeguards, final long effectiveNs) {
+        return run(0, it -> perpetuals.changeTerms(it, market, new Announcement(terms, safeguards, effectiveNs)));
+    }
+
+    RejectReason set(final int market, final Safeguard safeguard, final long value) {
+        return change(market, market(market).terms(), market(market).controls().safeguards().with(safeguard, value), 0);
     }
 
     RejectReason transfer(final long account, final long amount) {

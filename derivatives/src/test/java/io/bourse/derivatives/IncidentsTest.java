@@ -63,9 +63,7 @@ class IncidentsTest {
     void shouldNotSellIntoAnOverrunBookUnlikeBitmex() {
         desk.trade(1, RICH, 1, 100, 1_000);
         ok(desk.order(RICH, 1, 100, 500));
-        for (int second = 0; second < 5; second++) {
-            desk.index(955);
-        }
+        desk.hold(10, 955);
 
         assertEquals(100, desk.market(1).fund().lots());
         assertEquals(100, desk.orders(RICH).getFirst().remainingLots());
@@ -85,7 +83,7 @@ class IncidentsTest {
         ok(desk.list(desk.definition(), TERMS));
         ok(desk.payFund(2, 1_000_000));
         desk.trade(RICH, 1, 1, 90, 1_000);
-        desk.index(1_045);
+        desk.hold(6, 1_045);
         assertEquals(-90, desk.market(1).fund().lots());
         desk.index(5_000);
 
@@ -97,7 +95,7 @@ class IncidentsTest {
     @Test
     void shouldIgnoreOneBrokenSourceAndTakeNoOtherCollateralUnlikeBinance() {
         desk.trade(1, RICH, 1, 100, 1_000);
-        ok(desk.observe(1, 1, 1_000));
+        ok(desk.observe(1, 2, 1_000));
         ok(desk.observe(1, 3, 650));
         desk.index(1_000);
 
@@ -158,10 +156,8 @@ class IncidentsTest {
     @Test
     void shouldCostTheFundNothingIfFundingIsManipulatedToo() {
         ok(desk.transfer(2, 1_000_000));
-        desk.pass(desk.market(1).rates().nextRoundNs() - desk.engine.timestampNs() - 30 * Desk.SECOND);
-        for (int second = 0; second < 3; second++) {
-            desk.index(1_000);
-        }
+        ok(desk.order(2, 1, 1, 1_999));
+        desk.holdUntilBeforeFunding(27, 1_000);
         pushMark(2_000);
         long markTicks = desk.market(1).markTicks();
         desk.trade(1, RICH, 1, 96, markTicks);
@@ -173,6 +169,7 @@ class IncidentsTest {
             desk.index(1_000);
         }
         assertEquals(1_500_000, desk.market(1).rates().lastRate());
+        desk.hold(5, 1_000);
         assertEquals(90, desk.market(1).fund().lots());
 
         for (int round = 0; round < 4; round++) {
@@ -210,6 +207,8 @@ class IncidentsTest {
         desk.index(950);
         desk.index(950);
         assertEquals(List.of(1_000L, 90L), List.of(desk.market(1).markTicks(), desk.lots(1, 1)));
+        desk.hold(15, 950);
+        assertEquals(List.of(950L, 90L), List.of(desk.market(1).markTicks(), desk.lots(1, 1)));
         desk.index(950);
 
         assertEquals(0, desk.lots(1, 1));
@@ -303,6 +302,7 @@ class IncidentsTest {
     @Test
     void shouldKeepTheFormatOfItsSnapshots() {
         desk = new Desk(RuleLevel.V0_10);
+        desk.sourceCount = 1;
         list();
         ok(desk.isolate(1, 1, true));
         desk.trade(1, RICH, 1, 100, 1_000);
@@ -311,6 +311,6 @@ class IncidentsTest {
         assertEquals(8470968316873445332L, desk.engine.stateHash());
         desk.engine.raiseRuleLevel(RuleLevel.V0_11);
         desk.restart();
-        assertEquals(1925287458018818241L, desk.engine.stateHash());
+        assertEquals(-6722372108364230321L, desk.engine.stateHash());
     }
 }

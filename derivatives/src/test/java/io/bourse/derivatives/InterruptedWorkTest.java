@@ -52,7 +52,7 @@ class InterruptedWorkTest {
         }
         final Invariants invariants = new Invariants();
         for (int i = 0; i < 2_000; i++) {
-            both.accept(command(flow, steady));
+            both.accept(flow.oneIn(40) ? control(flow, steady) : command(flow, steady));
             invariants.check(steady, LongStream.rangeClosed(1, Desk.HOUSE).mapToObj(steady::wallet).toList());
             restarted.entries.clear();
             if (flow.oneIn(steady.perpetuals.views().unsafeCount() > 0 ? 10 : 100)) {
@@ -62,7 +62,26 @@ class InterruptedWorkTest {
         assertEquals(steady.engine.stateHash(), restarted.engine.stateHash());
     }
 
-    private static Function<Desk, RejectReason> command(final RandomFlow flow, final Desk seen) {
+    private static Function<Desk, RejectReason> control(final RandomFlow flow, final Desk seen) {
+        final int user = 1 + flow.random.nextInt(Desk.USERS);
+        final int market = 1 + flow.random.nextInt(2);
+        final boolean isOn = flow.oneIn(5);
+        final long timeNs = seen.header.timestampNs + flow.pick(0, 5, 100_000) * Desk.SECOND;
+        final long priceTicks = flow.pick(0, flow.near(market, 200));
+        final long amount = 10 * flow.amount();
+        final Terms terms = flow.terms();
+        final Safeguards safeguards = flow.safeguards();
+        return switch (flow.random.nextInt(10)) {
+            case 0 -> desk -> desk.run(0, it -> desk.perpetuals.setReduceOnly(it, market, isOn));
+            case 1 -> desk -> desk.run(0, it -> desk.perpetuals.scheduleDelisting(it, market, isOn ? timeNs : 0, priceTicks));
+            case 2 -> desk -> desk.run(0, it -> desk.perpetuals.shareDeficit(it, market));
+            case 3 -> desk -> desk.run(0, it -> desk.perpetuals.limitCustomer(it, market, user, isOn ? 0 : amount));
+            case 4 -> desk -> desk.run(0, it -> desk.engine.accounts().blockAccount(it, user, isOn ? market : 0));
+            default -> desk -> desk.change(market, terms, safeguards, timeNs);
+        };
+    }
+
+    static Function<Desk, RejectReason> command(final RandomFlow flow, final Desk seen) {
         final int user = 1 + flow.random.nextInt(Desk.USERS);
         final int market = 1 + flow.random.nextInt(2);
         final long amount = flow.oneIn(30) ? flow.pick(0, Long.MIN_VALUE, Long.MAX_VALUE, -Long.MAX_VALUE) :

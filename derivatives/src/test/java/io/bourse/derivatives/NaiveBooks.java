@@ -6,7 +6,9 @@ import io.bourse.engine.TimeInForce;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
@@ -27,8 +29,17 @@ final class NaiveBooks {
     final List<Ticket> tickets = new ArrayList<>();
     long[] last = new long[3];
     long fees;
+    /** By account and pocket; null while it is safe. */
+    final Trouble[][] troubles = new Trouble[FUND + 1][3];
 
     private final Defect defect;
+
+    static final class Trouble {
+        long[] safeMarks;
+        Long firstStep;
+        long waitedAt;
+        final Map<Long, Long> closedByTime = new HashMap<>();
+    }
 
     static final class Ticket {
         long id;
@@ -42,6 +53,10 @@ final class NaiveBooks {
         /** It is 0 once the order is in the market. */
         long stop;
         boolean triggersRising;
+        boolean wasStop;
+        boolean follows;
+        /** Its place among the reduce-only orders. */
+        long listed;
         long feesPpm;
 
         boolean has(final int flag) {
@@ -113,6 +128,66 @@ final class NaiveBooks {
         return money[a][pocket] + sum(a, pocket, m -> profit(a, m));
     }
 
+    long firmEquity(final int a, final int pocket) {
+        return equity(a, pocket) - sum(a, pocket, m -> Math.max(m.isLive() ? 0 : profit(a, m), settlementLoss(a, m)));
+    }
+
+    long settlementLoss(final int a, final NaiveMarket m) {
+        return m.isReduceOnly ? Math.max(0, lots[a][m.id] * (m.mark - m.settlement()) * m.unit) : 0;
+    }
+
+    Trouble trouble(final int a, final int pocket) {
+        if (troubles[a][pocket] == null) {
+            troubles[a][pocket] = new Trouble();
+            troubles[a][pocket].safeMarks = markets.stream().mapToLong(m -> m.formerMark).toArray();
+        }
+        return troubles[a][pocket];
+    }
+
+    long share(final int a, final NaiveMarket m) {
+        final int pocket = pocket(a, m);
+        final Trouble trouble = defect == Defect.DEFICIT_BY_MAINTENANCE ? null : troubles[a][pocket];
+        final ToLongFunction<NaiveMarket> loss = it -> trouble == null || trouble.safeMarks[it.id - 1] == 0 ? 0 :
+            Math.max(0, lots[a][it.id] * (trouble.safeMarks[it.id - 1] - it.mark) * it.unit);
+        final long caused = Math.clamp(-equity(a, pocket), 0, sum(a, pocket, loss));
+        return Math.floorDiv((equity(a, pocket) + caused) * m.maintenance(notional(a, m)), maintenance(a, pocket)) -
+            Math.ceilDiv(caused * loss.applyAsLong(m), Math.max(1, sum(a, pocket, loss)));
+    }
+
+    long bankruptcy(final int a, final NaiveMarket m) {
+        final double exact = m.mark - share(a, m) / (double) (lots[a][m.id] * m.unit);
+        return Math.max(1, (long) (lots[a][m.id] > 0 ? Math.ceil(exact) : Math.floor(exact)));
+    }
+
+    /** The better price for closing a position of this sign. */
+    static long better(final int sign, final long one, final long other) {
+        return Math.max(1, sign * Math.max(sign * one, sign * other));
+    }
+
+    boolean protects(final Ticket it) {
+        return it.reduces() || it.wasStop && closable(it) > 0;
+    }
+
+    boolean lacksIsolation(final int a, final NaiveMarket m) {
+        return m.safeguards.get(Safeguard.ISOLATED_ONLY) == 1 && !isIsolated[a][m.id];
+    }
+
+    void insure(final int a, final NaiveMarket m, final long amount) {
+        money[a][pocket(a, m)] += amount;
+        money[FUND][m.id] -= amount;
+    }
+
+    /** Books the owner's side of a liquidation, with the fund's payment and fee. */
+    void close(final int a, final NaiveMarket m, final long k, final long price, final long bankruptcy, final long guaranteed) {
+        final int sign = Long.signum(lots[a][m.id]);
+        final long received = better(sign, price, guaranteed);
+        final long gain = (defect == Defect.FEE_EXCEEDS_GAIN ? received : sign * (received - bankruptcy)) * k * m.unit;
+        final long fee = Math.min(gain, Math.ceilDiv(received * k * m.unit * m.terms.get(Term.LIQUIDATION_FEE_PPM), 1_000_000));
+        insure(a, m, sign * (received - price) * k * m.unit);
+        fill(a, m, -sign * k, price, fee, true);
+        money[FUND][m.id] += fee;
+    }
+
     long maintenance(final int a, final int pocket) {
         return sum(a, pocket, m -> m.maintenance(notional(a, m)));
     }
@@ -140,12 +215,12 @@ final class NaiveBooks {
     }
 
     long available(final int a) {
-        return equity(a, CROSS) - sum(a, CROSS, m -> positionMargin(a, m)) - orderMargin(a);
+        return firmEquity(a, CROSS) - sum(a, CROSS, m -> positionMargin(a, m)) - orderMargin(a);
     }
 
     long spare(final int a, final int pocket) {
         return money[a][pocket] + sum(a, pocket, m -> Math.min(defect == Defect.PROFIT_IS_WITHDRAWABLE ? Long.MAX_VALUE : 0,
-            profit(a, m)) -
+            profit(a, m) - settlementLoss(a, m)) -
             Math.max(positionMargin(a, m), m.maintenance(notional(a, m))));
     }
 
@@ -171,7 +246,7 @@ final class NaiveBooks {
             final long r = defect == Defect.COST_ROUNDS_DOWN ? Math.floorDiv(c * k, Math.abs(q)) :
                 Math.ceilDiv(c * k, Math.abs(q));
             final long net = Long.signum(q) * k * price * m.unit - r - (opened == 0 ? fee : 0);
-            final long back = moves && (!keepsMargin || k == Math.abs(q)) ?
+            final long back = moves && (!keepsMargin && troubles[a][pocket] == null || k == Math.abs(q)) ?
                 Math.max(0, Math.floorDiv(money[a][pocket] * k, Math.abs(q)) + net) : 0;
             cost[a][m.id] -= r;
             money[a][pocket] += net - back;
@@ -179,8 +254,8 @@ final class NaiveBooks {
         }
         final boolean carriesLoss = k > 0 && money[a][pocket] < 0;
         if (opened != 0) {
-            final long in = moves ? Math.ceilDiv(Math.abs(opened) * price * m.unit, leverage[a][m.id]) + openLoss(m, opened,
-                price) + fee : 0;
+            final long value = Math.abs(opened) * (opened < 0 ? Math.max(price, m.mark) : price) * m.unit;
+            final long in = moves ? Math.ceilDiv(value, leverage[a][m.id]) + openLoss(m, opened, price) + fee : 0;
             cost[a][m.id] += opened * price * m.unit;
             money[a][pocket] += in - fee;
             money[a][CROSS] -= in;
@@ -195,7 +270,23 @@ final class NaiveBooks {
         if (opened != 0 && moves && (carriesLoss || spare(a, CROSS) < 0)) {
             return false;
         }
-        return e >= mm || opened == 0 && e >= 0 && e * maintenanceBefore >= equityBefore * mm;
+        if (opened != 0) {
+            return e >= mm && mayHold(a, m);
+        }
+        if (firmEquity(a, pocket) < Math.min(e, mm) && Long.signum(d) * (price - m.mark) > m.slippage()) {
+            return false;
+        }
+        return e >= mm || e >= 0 && e * maintenanceBefore >= equityBefore * mm;
+    }
+
+    private boolean mayHold(final int a, final NaiveMarket m) {
+        if (m.isReduceOnly || lacksIsolation(a, m) || notional(a, m) > m.exposureMax(leverage[a][m.id])) {
+            return false;
+        }
+        final int pocket = pocket(a, m);
+        final long left = firmEquity(a, pocket) - sum(a, pocket, it -> it == m ? 0 : positionMargin(a, it));
+        return m.isStale ? left >= notional(a, m) : pocket != CROSS || left +
+            m.fee(notional(a, m)) >= Math.ceilDiv(99 * positionMargin(a, m), 100);
     }
 
     private long positionMargin(final int a, final NaiveMarket m) {

@@ -35,7 +35,8 @@ final class NaiveExchange {
     }
 
     RejectReason transfer(final int a, final long amount) {
-        if (amount < 0 && books.markets.stream().anyMatch(m -> m.awaitsOperator || books.equity(FUND, m.id) < 0)) {
+        if (amount < 0 && books.markets.stream().anyMatch(m -> m.awaitsOperator || books.equity(FUND, m.id) < 0 ||
+            hasBankrupt())) {
             return RejectReason.FUND_IN_DEFICIT;
         }
         if (amount < 0 && books.markets.stream().anyMatch(m -> m.isStale && books.lots[a][m.id] != 0)) {
@@ -45,7 +46,10 @@ final class NaiveExchange {
     }
 
     RejectReason pay(final int a, final int pocket, final long amount) {
-        if (amount < 0 && books.isStale(a, pocket)) {
+        if (amount < 0 && a == FUND && hasBankrupt()) {
+            return RejectReason.FUND_IN_DEFICIT;
+        }
+        if (amount < 0 && pocket != CROSS && books.isStale(a, pocket)) {
             return RejectReason.STALE_INDEX;
         }
         if (-amount > books.withdrawable(a, pocket)) {
@@ -89,21 +93,33 @@ final class NaiveExchange {
         if (isUsed && isIsolated != books.isIsolated[a][m.id]) {
             return RejectReason.POSITION_NOT_EMPTY;
         }
+        if (!isIsolated && m.safeguards.get(Safeguard.ISOLATED_ONLY) == 1) {
+            return RejectReason.NOT_ALLOWED_ON_PERPETUAL;
+        }
         books.isIsolated[a][m.id] = isIsolated;
         return m.state == InstrumentState.DELISTED ? RejectReason.INSTRUMENT_NOT_TRADING : null;
     }
 
-    RejectReason state(final NaiveMarket m, final InstrumentState state, final long now) {
+    RejectReason state(final NaiveMarket m, final InstrumentState state) {
         if (m.state == InstrumentState.DELISTED) {
             return RejectReason.INVALID_STATE;
+        }
+        if (state == InstrumentState.TRADING && m.state != state) {
+            m.reopen(books.openInterest(m));
         }
         m.state = state;
         m.awaitsOperator &= state == InstrumentState.HALT;
         if (state == InstrumentState.DELISTED) {
-            m.settle(now);
+            m.settle();
             books.tickets.removeIf(it -> it.market == m);
             for (int a = 1; a < FUND; a++) {
-                hand(a, FUND, m, books.lots[a][m.id], m.mark);
+                final long q = books.lots[a][m.id];
+                if (q != 0 && books.equity(a, books.pocket(a, m)) < 0) {
+                    books.trouble(a, books.pocket(a, m));
+                    books.insure(a, m, -books.share(a, m));
+                }
+                books.fill(a, m, -q, m.mark, 0, true);
+                books.fill(FUND, m, q, m.mark, 0, true);
             }
         }
         return null;
@@ -114,15 +130,21 @@ final class NaiveExchange {
             if (m.state == InstrumentState.DELISTED) {
                 continue;
             }
-            m.tick(now, books.side(m, 1), books.side(m, -1), books.last[m.id]);
-            if (!m.isStale && m.state == InstrumentState.TRADING) {
+            m.now = now;
+            m.tick(books);
+            if (!m.isStale && m.movesStops()) {
                 orders.trigger(m, true, List.of(m.mark));
             }
-            if (m.fixRound(now)) {
+            if (m.fixRound()) {
                 fund(m);
             }
         }
         scan();
+        for (final NaiveBooks.Ticket it : books.tickets.stream().filter(each -> each.follows)
+            .sorted(Comparator.comparingLong(each -> each.id)).toList()) {
+            orders.follow(it);
+            scan();
+        }
         books.markets.forEach(this::sell);
         liquidateAll();
     }
@@ -136,8 +158,10 @@ final class NaiveExchange {
     }
 
     private void fund(final NaiveMarket m) {
+        final long exempt = defect == Defect.FUND_PAYS_FUNDING ? 0 : Math.max(0, books.lots[FUND][m.id] * Long.signum(m.rate));
+        final long received = m.rate * (books.openInterest(m) - exempt) / Math.max(1, books.openInterest(m));
         for (int a = 1; a < FUND; a++) {
-            final long exact = books.lots[a][m.id] * m.mark * m.unit * m.rate;
+            final long exact = books.lots[a][m.id] * m.mark * m.unit * (books.lots[a][m.id] * m.rate > 0 ? m.rate : received);
             final long owed = defect == Defect.FUNDING_ROUNDS_DOWN ? exact / 100_000_000 : Math.ceilDiv(exact, 100_000_000);
             books.money[a][books.pocket(a, m)] -= owed;
             books.money[FUND][m.id] += owed;
@@ -147,6 +171,9 @@ final class NaiveExchange {
     private void scan() {
         orders.cutReducingOrders();
         rankings.forEach((key, accounts) -> accounts.removeIf(a -> books.lots[a][Math.abs(key)] * key <= 0));
+        for (int i = 3; i < 3 * FUND + 3; i++) {
+            books.troubles[i / 3][i % 3] = isUnsafe(i / 3, i % 3) ? books.trouble(i / 3, i % 3) : null;
+        }
         for (int a = 1; a < FUND; a++) {
             for (int pocket = 0; pocket < 3; pocket++) {
                 final long e = books.equity(a, pocket);
@@ -163,11 +190,12 @@ final class NaiveExchange {
 
     private void sell(final NaiveMarket m) {
         final long q = books.lots[FUND][m.id];
-        if (q != 0 && !m.isStale && m.state == InstrumentState.TRADING && !isUnsafe(FUND, m.id)) {
+        if (q != 0 && m.isLive() && !isUnsafe(FUND, m.id)) {
             final long part = Math.abs(q) <= m.terms.get(Term.FUND_SALE_ALL_LOTS) ? Math.abs(q) :
                 Math.ceilDiv(Math.abs(q) * m.terms.get(Term.FUND_SALE_PPM), 1_000_000);
-            final long worst = m.mark - Long.signum(q) * (m.mark * m.terms.get(Term.FUND_SALE_BASIS_POINTS) / 10_000);
-            orders.force(FUND, m, Math.min(part, m.terms.get(Term.FUND_SALE_MAX_LOTS)), worst, bankruptcy(FUND, m));
+            final long worst = m.salePrice(Long.signum(q), Math.abs(books.profit(FUND, m) / q / m.unit));
+            final long limit = NaiveBooks.better(Long.signum(q), worst, books.bankruptcy(FUND, m));
+            orders.force(FUND, m, Math.min(part, m.terms.get(Term.FUND_SALE_MAX_LOTS)), limit, limit);
             scan();
         }
     }
@@ -186,14 +214,17 @@ final class NaiveExchange {
         for (int i = 3; i < 3 * FUND + 3; i++) {
             final int a = i / 3;
             final int pocket = i % 3;
-            if (!isUnsafe(a, pocket) || books.isStale(a, pocket) && defect != Defect.LIQUIDATES_WHEN_STALE) {
+            if (!isUnsafe(a, pocket)) {
                 continue;
             }
             final Optional<NaiveMarket> largest = books.markets.stream()
-                .filter(m -> books.pocket(a, m) == pocket && books.lots[a][m.id] != 0 && m.state == InstrumentState.TRADING)
+                .filter(m -> books.pocket(a, m) == pocket && books.lots[a][m.id] != 0 && books.trouble(a, pocket)
+                    .waitedAt != m.now)
+                .filter(m -> m.isLive() || m.isStale && defect == Defect.LIQUIDATES_WHEN_STALE)
                 .min(Comparator.comparingLong(m -> -m.maintenance(books.notional(a, m))));
             if (largest.isPresent()) {
-                books.tickets.removeIf(it -> it.account == a && (pocket == CROSS || it.market.id == pocket));
+                books.tickets.removeIf(it -> it.account == a && (pocket == CROSS || it.market.id == pocket) &&
+                    !books.protects(it));
                 liquidate(a, pocket, largest.get());
                 return true;
             }
@@ -202,7 +233,8 @@ final class NaiveExchange {
     }
 
     private void liquidate(final int a, final int pocket, final NaiveMarket m) {
-        final long price = bankruptcy(a, m);
+        final NaiveBooks.Trouble trouble = books.trouble(a, pocket);
+        trouble.firstStep = trouble.firstStep == null ? m.now : trouble.firstStep;
         final long q = books.lots[a][m.id];
         final long floor = IntStream.range(0, m.terms.bracketCount()).mapToLong(i -> m.terms.bracket(i).floor())
             .filter(it -> it <= books.notional(a, m)).max().orElseThrow();
@@ -210,28 +242,55 @@ final class NaiveExchange {
         while (lots < Math.abs(q) && ((Math.abs(q) - lots) * m.mark * m.unit >= floor || defect == Defect.LIQUIDATES_ALL)) {
             lots++;
         }
-        final long traded = books.equity(a, pocket) > 0 ? orders.force(a, m, lots, m.rangeEnd(-Long.signum(q)), price) : 0;
-        if (traded == lots || !isUnsafe(a, pocket)) {
-            return;
-        }
-        if (a != FUND) {
-            final Runnable undo = books.save();
-            final long lotsMax = Math.max(Math.abs(books.lots[FUND][m.id]), m.terms.get(Term.FUND_MAX_LOTS));
-            books.fill(FUND, m, books.lots[a][m.id], price, 0, true);
-            if (books.equity(FUND, m.id) >= 0 && (Math.abs(books.lots[FUND][m.id]) <= lotsMax ||
-                defect == Defect.FUND_UNCAPPED)) {
-                books.fill(a, m, -books.lots[a][m.id], price, 0, true);
-                return;
-            }
-            undo.run();
-        }
-        if (traded == 0) {
-            deleverage(a, m, price);
-        }
+        final long left = m.safeguards.get(Safeguard.LIQUIDATION_STEP_AMOUNT) - trouble.closedByTime.getOrDefault(m.now, 0L);
+        lots = defect == Defect.NO_PACE ? lots : Math.min(lots, Math.ceilDiv(left, m.mark * m.unit));
+        lots = books.equity(a, pocket) < 0 ? Math.abs(q) : lots;
+        final boolean mayWait = m.now < trouble.firstStep + m.safeguards.get(Safeguard.LIQUIDATION_WAIT_MS) * 1_000_000;
+        final boolean goesOn = lots > 0 && close(a, m, lots, mayWait);
+        trouble.waitedAt = goesOn ? 0 : m.now;
+        trouble.closedByTime.merge(m.now, Math.abs(q - books.lots[a][m.id]) * m.mark * m.unit, Long::sum);
     }
 
-    private void deleverage(final int a, final NaiveMarket m, final long price) {
-        final long q = books.lots[a][m.id];
+    /** Returns false if the liquidation waits. */
+    private boolean close(final int a, final NaiveMarket m, final long lots, final boolean mayWait) {
+        final int sign = Long.signum(books.lots[a][m.id]);
+        final boolean isSolvent = books.equity(a, books.pocket(a, m)) >= 0;
+        final long guaranteed = guaranteed(a, m);
+        if (orders.force(a, m, lots, guaranteed, guaranteed)) {
+            return true;
+        }
+        if (isSolvent && mayWait) {
+            return false;
+        }
+        final long price = NaiveBooks.better(sign, books.bankruptcy(a, m), m.mark - sign * m.discount());
+        final long fund = books.equity(FUND, m.id);
+        final boolean affords = a != FUND && fund >= sign * lots * (price - m.mark) * m.unit;
+        final long cap = Math.max(Math.abs(books.lots[FUND][m.id]), m.terms.get(Term.FUND_MAX_LOTS));
+        long taken = lots;
+        while (Math.abs(books.lots[FUND][m.id] + sign * taken) > cap && defect != Defect.FUND_UNCAPPED) {
+            taken--;
+        }
+        if (affords && taken > 0) {
+            hand(a, FUND, m, sign * taken, price);
+            return true;
+        }
+        final long insured = guaranteed - sign * (Math.max(0, fund) / lots / m.unit);
+        if (orders.force(a, m, lots, NaiveBooks.better(sign, insured, m.salePrice(sign, Math.abs(price - m.mark))), guaranteed)) {
+            return true;
+        }
+        if (affords && mayWait) {
+            return false;
+        }
+        deleverage(a, m, sign * lots, isSolvent ? price : NaiveBooks.better(sign, insured, m.mark));
+        return true;
+    }
+
+    private long guaranteed(final int a, final NaiveMarket m) {
+        final int sign = Long.signum(books.lots[a][m.id]);
+        return NaiveBooks.better(sign, books.bankruptcy(a, m), m.mark - sign * m.slippage());
+    }
+
+    private void deleverage(final int a, final NaiveMarket m, final long q, final long price) {
         final List<Integer> ranking = rankings.computeIfAbsent(-Long.signum(q) * m.id, key -> new ArrayList<>());
         for (int attempt = 0; attempt < 2; attempt++) {
             if (attempt == 1) {
@@ -243,7 +302,7 @@ final class NaiveExchange {
                 final int b = ranking.getFirst();
                 final long lots = Long.signum(q) * Math.min(Math.abs(q), Math.abs(books.lots[b][m.id]));
                 if (books.equity(b, books.pocket(b, m)) >= Math.max(0, lots * (price - m.mark) * m.unit)) {
-                    books.tickets.removeIf(it -> it.account == b && it.market == m);
+                    books.tickets.removeIf(it -> it.account == b && it.market == m && !books.protects(it));
                     hand(a, b, m, lots, price);
                     return;
                 }
@@ -252,12 +311,14 @@ final class NaiveExchange {
         if (a != FUND) {
             hand(a, FUND, m, q, price);
         }
-        m.state = InstrumentState.HALT;
-        m.awaitsOperator = true;
+        if (books.equity(FUND, m.id) < 0) {
+            m.state = InstrumentState.HALT;
+            m.awaitsOperator = true;
+        }
     }
 
     private void hand(final int from, final int to, final NaiveMarket m, final long lots, final long price) {
-        books.fill(from, m, -lots, price, 0, true);
+        books.close(from, m, Math.abs(lots), price, books.bankruptcy(from, m), guaranteed(from, m));
         books.fill(to, m, lots, price, 0, false);
     }
 
@@ -266,20 +327,14 @@ final class NaiveExchange {
         return mm > 0 && books.equity(a, pocket) < (a == FUND ? 0 : mm);
     }
 
-    private long share(final int a, final NaiveMarket m) {
-        final int pocket = books.pocket(a, m);
-        return Math.floorDiv(books.equity(a, pocket) * m.maintenance(books.notional(a, m)), books.maintenance(a, pocket));
-    }
-
-    private long bankruptcy(final int a, final NaiveMarket m) {
-        final double exact = m.mark - share(a, m) / (double) (books.lots[a][m.id] * m.unit);
-        return Math.max(1, (long) (books.lots[a][m.id] > 0 ? Math.ceil(exact) : Math.floor(exact)));
+    private boolean hasBankrupt() {
+        return IntStream.range(3, 3 * FUND + 3).anyMatch(i -> isUnsafe(i / 3, i % 3) && books.equity(i / 3, i % 3) < 0);
     }
 
     private BigDecimal score(final int a, final NaiveMarket m) {
         final long profit = books.profit(a, m);
         final long notional = books.notional(a, m);
-        final long share = Math.max(1, share(a, m));
+        final long share = Math.max(1, books.share(a, m));
         return BigDecimal.valueOf(profit * (profit > 0 ? notional : share))
             .divide(BigDecimal.valueOf(Math.abs(books.cost[a][m.id]) * (profit > 0 ? share : notional)), 8, RoundingMode.DOWN);
     }

@@ -20,6 +20,11 @@ final class NaiveMarket {
     final long unit;
     final Map<Integer, long[]> observations = new TreeMap<>();
     Terms terms;
+    Safeguards safeguards;
+    boolean isReduceOnly;
+    long reopensAt;
+    long formerMark;
+    long now;
     InstrumentState state = InstrumentState.TRADING;
     boolean isStale = true;
     boolean awaitsOperator;
@@ -32,6 +37,7 @@ final class NaiveMarket {
     private final List<Long> premiums = new ArrayList<>();
     private final TreeMap<Long, Long> indexByTime = new TreeMap<>();
     private Long freshSince;
+    private long reduceOnlySince;
     private long lastSample;
     private long lastRound;
 
@@ -71,18 +77,85 @@ final class NaiveMarket {
         return Math.max(1, mark + sign * Math.max(1, mark * definition.priceRangeBasisPoints / 10_000));
     }
 
-    void tick(final long now, final List<NaiveBooks.Ticket> bids, final List<NaiveBooks.Ticket> asks, final long last) {
+    long part(final Safeguard safeguard) {
+        return mark * safeguards.get(safeguard) / 10_000;
+    }
+
+    long fee(final long value) {
+        return Math.ceilDiv(value * Math.max(definition.takerFeePpm, definition.makerFeePpm), 1_000_000);
+    }
+
+    long discount() {
+        final long clamp = index * terms.get(Term.MARK_CLAMP_BASIS_POINTS) / 10_000;
+        return 2 * clamp + (index + clamp) * terms.get(Term.FUND_SALE_BASIS_POINTS) / 10_000;
+    }
+
+    long slippage() {
+        return Math.max(discount(), part(Safeguard.SLIPPAGE_BASIS_POINTS));
+    }
+
+    /** The fund's worst price for a position of this sign. */
+    long salePrice(final int sign, final long entryDistance) {
+        final long period = 300 * Desk.SECOND;
+        final Long earlier = indexByTime.lowerKey(indexByTime.lastKey() / period * period);
+        final long move = indexByTime.tailMap(earlier == null ? 0 : earlier / period * period).values().stream()
+            .mapToLong(it -> sign * (it - index)).max().orElseThrow();
+        return mark - sign * Math.max(mark * terms.get(Term.FUND_SALE_BASIS_POINTS) / 10_000,
+            Math.min(part(Safeguard.FUND_RANGE_BASIS_POINTS), Math.max(move, entryDistance)));
+    }
+
+    boolean isLive() {
+        return state == InstrumentState.TRADING && !isStale && now >= reopensAt;
+    }
+
+    boolean movesStops() {
+        return state == InstrumentState.TRADING && now >= reopensAt - safeguards.get(Safeguard.REOPEN_MS) * 500_000;
+    }
+
+    void reopen(final long openInterest) {
+        reopensAt = openInterest == 0 || defect == Defect.NO_REOPENING ? 0 : now +
+            safeguards.get(Safeguard.REOPEN_MS) * 1_000_000;
+    }
+
+    void restrict(final boolean isOn) {
+        reduceOnlySince = isReduceOnly ? reduceOnlySince : now;
+        isReduceOnly = isOn;
+    }
+
+    long settlement() {
+        final long minute = 60 * Desk.SECOND;
+        return !isReduceOnly ? index : Math.round(indexByTime.tailMap(Math.max(reduceOnlySince + 1, (now / minute - 29) * minute))
+            .values().stream().mapToLong(it -> it).average().orElse(index));
+    }
+
+    void tick(final NaiveBooks books) {
+        formerMark = mark;
+        updatePrices(books.side(this, 1), books.side(this, -1), books.last[id], books.openInterest(this));
+        if (isLive() && now / (5 * Desk.SECOND) > lastSample) {
+            lastSample = now / (5 * Desk.SECOND);
+            premiums.add(Math.max(0, impact(books, 1)) + Math.min(0, impact(books, -1)));
+        }
+    }
+
+    private void updatePrices(
+        final List<NaiveBooks.Ticket> bids, final List<NaiveBooks.Ticket> asks, final long last, final long openInterest) {
         final List<Integer> fresh = observations.keySet().stream().filter(it -> now - observations.get(it)[1] <= 10 * Desk.SECOND)
             .toList();
-        if (fresh.size() < terms.get(Term.SOURCES_MIN)) {
-            isStale = true;
-            freshSince = null;
-            bases.clear();
+        final boolean hasQuorum = fresh.size() >= terms.get(Term.SOURCES_MIN);
+        if (!hasQuorum || index(fresh) == 0) {
+            if (!hasQuorum || indexByTime.tailMap(now - 3 * Desk.SECOND).isEmpty()) {
+                isStale = true;
+                freshSince = null;
+                bases.clear();
+            }
             return;
         }
         freshSince = freshSince == null ? now : freshSince;
         if (isStale && now - freshSince < terms.get(Term.RESUME_MS) * 1_000_000) {
             return;
+        }
+        if (isStale) {
+            reopen(openInterest);
         }
         isStale = false;
         index = index(fresh);
@@ -95,14 +168,10 @@ final class NaiveMarket {
         Arrays.sort(three);
         final long clamp = defect == Defect.NO_CLAMP ? index / 2 : index * terms.get(Term.MARK_CLAMP_BASIS_POINTS) / 10_000;
         mark = Math.clamp(Math.round(three[1]), index - clamp, index + clamp);
-        if (state == InstrumentState.TRADING && now / (5 * Desk.SECOND) > lastSample) {
-            lastSample = now / (5 * Desk.SECOND);
-            premiums.add(Math.max(0, impact(bids)) + Math.min(0, impact(asks)));
-        }
     }
 
     /** Returns whether a round takes place now. */
-    boolean fixRound(final long now) {
+    boolean fixRound() {
         if (now / interval() == lastRound) {
             return false;
         }
@@ -113,12 +182,9 @@ final class NaiveMarket {
         return isOnTime;
     }
 
-    void settle(final long now) {
-        final long minute = 60 * Desk.SECOND;
-        if (defect != Defect.SETTLES_AT_MARK) {
-            mark = Math.round(indexByTime.tailMap((now / minute - 29) * minute).values().stream().mapToLong(it -> it).average()
-                .orElse(mark));
-        }
+    void settle() {
+        formerMark = mark;
+        mark = defect == Defect.SETTLES_AT_MARK ? mark : settlement();
         isStale = false;
     }
 
@@ -135,18 +201,33 @@ final class NaiveMarket {
         }
         final long total = sum + Math.clamp(1_000_000 * weights - sum, -5_000_000 * weights, 5_000_000 * weights);
         final long cap = terms.bracket(0).maintenancePpm() * 100L * 3 / 4;
-        return Math.clamp(total * terms.get(Term.FUNDING_HOURS) / (800 * weights), -cap, cap);
+        final long samples = 720 * terms.get(Term.FUNDING_HOURS);
+        return Math.clamp(total * terms.get(Term.FUNDING_HOURS) / (800 * weights), -cap, cap) * Math.min(samples,
+            premiums.size()) / samples;
     }
 
-    private long impact(final List<NaiveBooks.Ticket> side) {
+    private long impact(final NaiveBooks books, final int sign) {
+        final Runnable undoAll = books.save();
         final long amount = terms.get(Term.IMPACT_AMOUNT);
         long left = amount;
         BigDecimal lots = BigDecimal.ZERO;
-        for (final NaiveBooks.Ticket it : side) {
-            final long spent = Math.min(left, it.lots * it.price * unit);
+        for (final NaiveBooks.Ticket it : books.side(this, sign)) {
+            final long tried = Math.min(Math.ceilDiv(left, it.price * unit), it.reduces() ?
+                Math.min(it.lots, books.closable(it)) : it.lots);
+            if (tried == 0) {
+                continue;
+            }
+            final Runnable undo = books.save();
+            final boolean isFunded = books.fill(it.account, this, sign * tried, it.price, fee(tried * it.price * unit), false);
+            if (!isFunded && defect != Defect.UNFUNDED_ORDERS_COUNT) {
+                undo.run();
+                continue;
+            }
+            final long spent = Math.min(left, tried * it.price * unit);
             lots = lots.add(BigDecimal.valueOf(spent).divide(BigDecimal.valueOf(it.price * unit), EXACT));
             left -= spent;
         }
+        undoAll.run();
         return left > 0 ? 0 : BigDecimal.valueOf(amount).divide(lots.multiply(BigDecimal.valueOf(unit * index)),
             MathContext.DECIMAL128)
             .subtract(BigDecimal.ONE).min(BigDecimal.ONE).movePointRight(10).longValue();
@@ -156,7 +237,12 @@ final class NaiveMarket {
         final long[] prices = fresh.stream().mapToLong(it -> observations.get(it)[0]).sorted().toArray();
         final double median = (prices[prices.length / 2] + prices[(prices.length - 1) / 2]) / 2.0;
         final List<Integer> near = fresh.stream().filter(it -> defect == Defect.OUTLIER_COUNTS ||
-            100 * Math.abs(observations.get(it)[0] - median) <= 5 * median).toList();
+            10_000 * Math.abs(observations.get(it)[0] - median) <=
+                Math.max(5_000, safeguards.get(Safeguard.INDEX_TOLERANCE_BASIS_POINTS) * median)).toList();
+        final long jumpMax = defect == Defect.NO_JUMP_LIMIT ? 0 : index * safeguards.get(Safeguard.INDEX_JUMP_BASIS_POINTS);
+        if (near.isEmpty() || near.size() == 1 && jumpMax > 0 && 10_000 * Math.abs(median - index) > Math.max(10_000, jumpMax)) {
+            return 0;
+        }
         return Math.round(near.size() < fresh.size() - 1 ? median :
             near.stream().mapToDouble(it -> observations.get(it)[0] * terms.weight(it)).sum() / near.stream()
                 .mapToInt(terms::weight).sum());

@@ -17,7 +17,9 @@ import java.util.List;
 final class NaiveOrders {
     private final List<Ticket> triggered = new ArrayList<>();
     private long lastId;
+    private long listedCount;
     private long bankruptcy;
+    private long guaranteed;
     private final NaiveBooks books;
     private final Defect defect;
 
@@ -31,6 +33,7 @@ final class NaiveOrders {
             request.priceTicks, Math.max(1, request.quantityLots));
         it.flags = request.flags;
         it.stop = request.stopPriceTicks;
+        it.wasStop = it.stop != 0;
         it.timeInForce = TimeInForce.of(request.timeInForce);
         it.triggersRising = it.sign > 0 == request.orderType <= OrderType.STOP_LOSS_LIMIT.code();
         if (it.market.state != InstrumentState.TRADING) {
@@ -42,27 +45,71 @@ final class NaiveOrders {
         }
         if (it.has(OrderFlags.REDUCE_ONLY) && (it.stop != 0 || it.price != 0)) {
             final List<Ticket> others = reducing(account, it.market);
-            if (others.size() >= 16 || it.stop == 0 && resting(others) + it.lots > books.closable(it)) {
+            final List<Ticket> ahead = others.stream().filter(other -> it.sign * (other.price - it.price) >= 0).toList();
+            if (others.size() >= 16 || it.stop == 0 && resting(ahead) + it.lots > books.closable(it)) {
                 return RejectReason.REDUCE_ONLY_REJECTED;
             }
         }
         final RejectReason reason = check(it);
         if (reason == null) {
             it.id = ++lastId;
+            it.listed = ++listedCount;
             execute(it);
         }
         return reason;
     }
 
-    /** Returns the lots that a liquidation order has traded. */
-    long force(final int account, final NaiveMarket m, final long lots, final long worst, final long bankruptcyPrice) {
-        final int sign = -Long.signum(books.lots[account][m.id]);
-        final Ticket it = ticket(account, m, sign, sign * Math.min(sign * worst, sign * bankruptcyPrice), lots);
+    /** Returns whether a liquidation order has met any maker. */
+    boolean force(final int account, final NaiveMarket m, final long lots, final long limit, final long guaranteedPrice) {
+        final Ticket it = ticket(account, m, -Long.signum(books.lots[account][m.id]), limit, lots);
         it.flags = OrderFlags.LIQUIDATION;
-        bankruptcy = bankruptcyPrice;
-        lastId += makers(it).isEmpty() ? 0 : 1;
+        bankruptcy = books.bankruptcy(account, m);
+        guaranteed = guaranteedPrice;
+        if (makers(it).isEmpty()) {
+            return false;
+        }
+        lastId++;
         trigger(m, false, match(it));
-        return lots - it.lots;
+        return true;
+    }
+
+    /** Moves a market stop that rests to the end of the range. */
+    void follow(final Ticket it) {
+        if (!books.tickets.contains(it) || books.closable(it) == 0) {
+            books.tickets.remove(it);
+            return;
+        }
+        final long price = affordable(it, it.market.rangeEnd(it.sign));
+        if (price != it.price && it.market.movesStops() && defect != Defect.STOPS_STAND_STILL) {
+            books.tickets.remove(it);
+            it.price = price;
+            execute(it);
+        }
+    }
+
+    private long affordable(final Ticket it, final long limit) {
+        final NaiveMarket m = it.market;
+        final int pocket = books.pocket(it.account, m);
+        final long ruin = books.bankruptcy(it.account, m);
+        final long price = NaiveBooks.better(-it.sign, limit, ruin - it.sign * (1 + m.fee(Math.max(ruin, m.mark))));
+        return books.firmEquity(it.account, pocket) == books.equity(it.account, pocket) ? price :
+            NaiveBooks.better(-it.sign, price, m.mark + it.sign * m.slippage());
+    }
+
+    private void activate(final Ticket it) {
+        it.lots = it.has(OrderFlags.CLOSE_POSITION) ? books.closable(it) : it.lots;
+        if (books.protects(it)) {
+            it.follows = it.price == 0;
+            it.price = affordable(it, limit(it));
+        }
+        execute(it);
+        if (it.follows && !books.protects(it)) {
+            books.tickets.remove(it);
+        }
+        if (it.has(OrderFlags.CLOSE_POSITION)) {
+            it.flags |= OrderFlags.REDUCE_ONLY;
+            it.listed = ++listedCount;
+        }
     }
 
     void trigger(final NaiveMarket m, final boolean isMark, final List<Long> prices) {
@@ -80,7 +127,7 @@ final class NaiveOrders {
                 if (it.market == m && books.tickets.remove(it)) {
                     it.stop = 0;
                     if (check(it) == null) {
-                        execute(it);
+                        activate(it);
                     }
                 }
             }
@@ -90,9 +137,10 @@ final class NaiveOrders {
 
     void cutReducingOrders() {
         books.tickets.removeIf(it -> it.has(OrderFlags.REDUCE_ONLY) && books.closable(it) == 0);
-        final List<Ticket> byId = books.tickets.stream().filter(it -> it.reduces() && it.stop == 0)
-            .sorted(Comparator.comparingLong(it -> it.id)).toList();
-        for (final Ticket it : defect == Defect.OLDEST_IS_CUT ? byId : byId.reversed()) {
+        final List<Ticket> furthestFirst = books.tickets.stream().filter(it -> it.reduces() && it.stop == 0)
+            .sorted(Comparator.<Ticket>comparingLong(it -> defect == Defect.NEWEST_IS_CUT ? 0 : it.sign * it.price)
+                .thenComparingLong(it -> -it.listed)).toList();
+        for (final Ticket it : furthestFirst) {
             it.lots -= Math.clamp(resting(reducing(it.account, it.market)) - books.closable(it), 0, it.lots);
         }
         books.tickets.removeIf(it -> it.lots == 0);
@@ -103,27 +151,46 @@ final class NaiveOrders {
             return books.closable(it) > 0 || it.stop != 0 && it.has(OrderFlags.CLOSE_POSITION) ? null :
                 RejectReason.REDUCE_ONLY_REJECTED;
         }
+        final int pocket = books.pocket(it.account, it.market);
+        final boolean closes = it.lots <= books.closable(it);
+        final boolean isUnsafe = books.troubles[it.account][pocket] != null ||
+            books.troubles[it.account][NaiveBooks.CROSS] != null;
+        if (isUnsafe && (!closes || books.equity(it.account, pocket) < 0)) {
+            return RejectReason.IN_LIQUIDATION;
+        }
+        if (closes && it.wasStop && it.stop == 0) {
+            return null;
+        }
         if (it.market.isStale) {
             return RejectReason.STALE_INDEX;
         }
+        if (!closes && it.market.isReduceOnly) {
+            return RejectReason.INSTRUMENT_NOT_TRADING;
+        }
+        if (!closes && books.lacksIsolation(it.account, it.market)) {
+            return RejectReason.NOT_ALLOWED_ON_PERPETUAL;
+        }
+        final long price = it.price != 0 ? it.price : makers(it).stream().mapToLong(maker -> maker.price).findFirst()
+            .orElse(it.market.mark);
+        final long loss = books.openLoss(it.market, it.sign * it.lots, price);
         final long before = books.exposure(it.account, it.market);
-        books.tickets.add(ticket(it.account, it.market, it.sign, limit(it), it.lots));
+        books.tickets.add(ticket(it.account, it.market, it.sign, price, it.lots));
         final long after = books.exposure(it.account, it.market);
         final long available = books.available(it.account);
         books.tickets.removeLast();
-        if (it.stop != 0 || after <= before) {
+        if (it.stop != 0 || after <= before && (loss == 0 || books.closable(it) > 0)) {
             return null;
         }
-        if (after > it.market.exposureMax(books.leverage[it.account][it.market.id])) {
+        if (after > before && after > it.market.exposureMax(books.leverage[it.account][it.market.id])) {
             return RejectReason.POSITION_ABOVE_BRACKET;
         }
-        return available < books.openLoss(it.market, it.sign * it.lots, limit(it)) ? RejectReason.INSUFFICIENT_MARGIN : null;
+        return available < loss ? RejectReason.INSUFFICIENT_MARGIN : null;
     }
 
     private void execute(final Ticket it) {
         if (it.stop == 0) {
             if (it.reduces()) {
-                it.lots = it.has(OrderFlags.CLOSE_POSITION) ? books.closable(it) : Math.min(it.lots, books.closable(it));
+                it.lots = Math.min(it.lots, books.closable(it));
             }
             final Runnable undo = it.timeInForce == TimeInForce.FOK ? books.save() : null;
             final List<Long> prices = match(it);
@@ -174,27 +241,36 @@ final class NaiveOrders {
         final boolean isForced = taker.has(OrderFlags.LIQUIDATION);
         final long takerFee = isForced ? 0 : fee(taker, value * m.definition.takerFeePpm);
         final long makerFee = Math.max(-takerFee, fee(maker, value * m.definition.makerFeePpm));
-        final long gain = defect == Defect.FEE_EXCEEDS_GAIN ? value : taker.sign * (bankruptcy - maker.price) * lots * m.unit;
-        final long toFund = isForced && taker.account != NaiveBooks.FUND ?
-            Math.min(gain, Math.ceilDiv(value * m.terms.get(Term.LIQUIDATION_FEE_PPM), 1_000_000)) : 0;
-        final long interest = books.openInterest(m);
-        if (!books.fill(maker.account, m, maker.sign * lots, maker.price, makerFee, false) && defect != Defect.MAKER_UNCHECKED) {
-            return maker;
+        final int pocket = books.lots[maker.account][m.id] == 0 ? NaiveBooks.CROSS : books.pocket(maker.account, m);
+        if (maker.account == taker.account) {
+            books.money[maker.account][pocket] -= makerFee + takerFee;
         }
-        if (!books.fill(taker.account, m, taker.sign * lots, maker.price, takerFee + toFund, isForced) && !isForced) {
-            return taker;
+        final boolean isCovered = books.equity(maker.account, pocket) >= books.maintenance(maker.account, pocket);
+        final Ticket refused = maker.account != taker.account ? book(maker, taker, lots, makerFee, takerFee) : isCovered ? null :
+            maker;
+        if (refused != null) {
+            return refused;
         }
-        if (books.openInterest(m) > Math.max(interest, m.terms.get(Term.OPEN_INTEREST_MAX_LOTS)) &&
-            defect != Defect.NO_OPEN_INTEREST_CAP) {
-            return taker;
-        }
-        books.money[NaiveBooks.FUND][m.id] += toFund;
         books.fees += makerFee + takerFee;
         maker.feesPpm += value * m.definition.makerFeePpm;
         taker.feesPpm += value * m.definition.takerFeePpm;
         maker.lots -= lots;
         taker.lots -= lots;
         return null;
+    }
+
+    private Ticket book(final Ticket maker, final Ticket taker, final long lots, final long makerFee, final long takerFee) {
+        final NaiveMarket m = maker.market;
+        final long interestMax = Math.max(books.openInterest(m), m.terms.get(Term.OPEN_INTEREST_MAX_LOTS));
+        if (!books.fill(maker.account, m, maker.sign * lots, maker.price, makerFee, false) && defect != Defect.MAKER_UNCHECKED) {
+            return maker;
+        }
+        if (taker.has(OrderFlags.LIQUIDATION)) {
+            books.close(taker.account, m, lots, maker.price, bankruptcy, guaranteed);
+        } else if (!books.fill(taker.account, m, taker.sign * lots, maker.price, takerFee, false)) {
+            return taker;
+        }
+        return books.openInterest(m) > interestMax && defect != Defect.NO_OPEN_INTEREST_CAP ? taker : null;
     }
 
     private static long fee(final Ticket it, final long ppm) {

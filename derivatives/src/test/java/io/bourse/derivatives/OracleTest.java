@@ -65,6 +65,8 @@ class OracleTest {
         for (int id = 1; id <= 2; id++) {
             markets.add(new NaiveMarket(id, flow.definition(desk), flow.terms(), desk.header.timestampNs, defect));
             Desk.ok(desk.list(markets.getLast().definition, markets.getLast().terms));
+            markets.getLast().safeguards = flow.safeguards();
+            Desk.ok(desk.change(id, markets.getLast().terms, markets.getLast().safeguards, 0));
         }
         oracle = new NaiveExchange(markets, defect);
         for (int user = 1; user <= Desk.USERS; user++) {
@@ -108,11 +110,15 @@ class OracleTest {
             agree(oracle.pay(NaiveBooks.FUND, m.id, amount), desk.payFund(m.id, amount));
         } else if (flow.oneIn(8) && m.state != InstrumentState.DELISTED) {
             m.terms = flow.terms();
-            agree(null, desk.run(0, it -> desk.perpetuals.setTerms(it, m.id, m.terms)));
+            m.safeguards = flow.safeguards();
+            agree(null, desk.change(m.id, m.terms, m.safeguards, 0));
+        } else if (flow.oneIn(m.isReduceOnly ? 2 : 20) && m.state != InstrumentState.DELISTED) {
+            m.restrict(!m.isReduceOnly);
+            agree(null, desk.run(0, it -> desk.perpetuals.setReduceOnly(it, m.id, m.isReduceOnly)));
         } else {
             final InstrumentState stop = flow.oneIn(10) ? InstrumentState.DELISTED : InstrumentState.HALT;
             final InstrumentState state = flow.oneIn(12) ? stop : InstrumentState.TRADING;
-            agree(oracle.state(m, state, desk.header.timestampNs), desk.state(m.id, state));
+            agree(oracle.state(m, state), desk.state(m.id, state));
         }
     }
 

@@ -71,7 +71,7 @@ class PublishedValuesTest {
         list(Map.of(), FIVE_PERCENT);
         desk.index(index);
         ok(desk.order(RICH, 1, 1, bid));
-        skipToSecondsBeforeFunding(2);
+        desk.holdUntilBeforeFunding(2, index);
         desk.index(index);
         desk.index(index);
 
@@ -111,7 +111,7 @@ class PublishedValuesTest {
     @Test
     void shouldSellTheFundsPositionInTheSlicesOfVega() {
         openLong(Map.of(Term.FUND_SALE_MAX_LOTS, 100L, Term.FUND_SALE_ALL_LOTS, 50L), 2_800, 280, 100);
-        desk.index(92);
+        desk.hold(6, 92);
         ok(desk.order(RICH, 1, 1_000, 92));
         for (int second = 0; second < 5; second++) {
             desk.index(92);
@@ -135,16 +135,17 @@ class PublishedValuesTest {
 
     @Test
     void shouldLiquidateAnIsolatedPositionAtTheFirstUnsafeTick() {
-        list(Map.of(), new Bracket(0, 10, 4_000));
+        list(Map.of(Term.LIQUIDATION_FEE_PPM, 10_000L), new Bracket(0, 10, 4_000));
         desk.index(50_000);
         ok(desk.transfer(1, 5_777));
         ok(desk.isolate(1, 1, true));
         desk.trade(1, RICH, 1, 1, 50_000);
-        desk.index(45_181);
+        desk.hold(6, 45_181);
         assertEquals(1, desk.lots(1, 1));
-        desk.index(45_180);
+        desk.hold(6, 45_180);
 
-        assertEquals(45_000, desk.entries(1, Cause.TAKEOVER).getFirst().priceTicks());
+        final Desk.Entry takeover = desk.entries(1, Cause.TAKEOVER).getFirst();
+        assertEquals(45_000, takeover.priceTicks() - takeover.fee());
         assertEquals(777, desk.wallet(1).balance());
     }
 
@@ -176,7 +177,11 @@ class PublishedValuesTest {
         openLong(Map.of(Term.IMPACT_AMOUNT, 38_133L), 1_000, 10, 1_000);
         ok(desk.order(RICH, 1, 13, 954));
         ok(desk.order(RICH, 1, 27, 953));
-        skipToSecondsBeforeFunding(2);
+        // A round that is missed in an outage forgets the samples so far.
+        ok(desk.set(1, Safeguard.REOPEN_MS, 0));
+        desk.pass(TimeUnit.HOURS.toNanos(9));
+        desk.pass(desk.market(1).rates().nextRoundNs() - desk.header.timestampNs);
+        desk.holdUntilBeforeFunding(2, 950);
         desk.index(950);
         assertEquals(List.of(10L, 500L), List.of(desk.lots(1, 1), desk.wallet(1).equity()));
         desk.index(950);
@@ -231,12 +236,6 @@ class PublishedValuesTest {
         desk.index(priceTicks);
         ok(desk.transfer(1, wallet));
         desk.trade(1, RICH, 1, lots, priceTicks);
-    }
-
-    /** It skips one round on the way, which forgets the samples so far. */
-    private void skipToSecondsBeforeFunding(final int seconds) {
-        desk.pass(desk.market(1).rates().nextRoundNs() + TimeUnit.HOURS.toNanos(8) - desk.header.timestampNs -
-            seconds * Desk.SECOND);
     }
 
     private long liquidation(final int market, final int partsOfTick) {

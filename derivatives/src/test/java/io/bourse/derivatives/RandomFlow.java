@@ -74,6 +74,17 @@ final class RandomFlow {
             new Terms.Bracket(3 * floor, 1, (int) pick(100_000, 500_000)));
     }
 
+    Safeguards safeguards() {
+        return new Safeguards(safeguard -> switch (safeguard) {
+            case INDEX_TOLERANCE_BASIS_POINTS -> pick(50, 500);
+            case INDEX_JUMP_BASIS_POINTS -> pick(0, 1_000);
+            case REOPEN_MS, LIQUIDATION_WAIT_MS -> pick(0, 0, 3_000);
+            case SLIPPAGE_BASIS_POINTS, FUND_RANGE_BASIS_POINTS -> pick(0, 100, 1_000);
+            case LIQUIDATION_STEP_AMOUNT -> pick(4, 250) * price * unit * priceScale * lotScale;
+            case ISOLATED_ONLY -> oneIn(12) ? 1 : 0;
+        }, source -> Safeguards.ANY_KEY);
+    }
+
     long near(final int market, final long perMille) {
         return Math.max(1, prices[market] * (1_000 + random.nextLong(-perMille, perMille + 1)) / 1_000);
     }

@@ -90,6 +90,16 @@ public final class Account extends Keyed {
         return master == this ? 0 : master.accountId;
     }
 
+    /** The first account of its family: its master, or itself. */
+    public Account master() {
+        return master;
+    }
+
+    /** The next sub-account of its family, or null. */
+    public Account nextOfFamily() {
+        return nextOfFamily;
+    }
+
     /** Whether its buys pay their fees in the quote asset while its available balance covers them. */
     public boolean paysFeesInQuote() {
         return paysFeesInQuote;

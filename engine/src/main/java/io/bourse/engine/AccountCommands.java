@@ -208,7 +208,7 @@ final class AccountCommands implements DueTask {
                 listener.onAccountChanged(member);
             }
             if (member.isBlocked()) {
-                result.count += massCancels.all(member, CloseReason.KILL_SWITCH);
+                result.count += cancelBlocked(member, 0);
             }
         }
         return null;
@@ -241,7 +241,7 @@ final class AccountCommands implements DueTask {
             listener.onSessionBlocked(accountId, sessionId, blocked);
         }
         if (blocked) {
-            result.count = massCancels.ofSession(account, sessionId, false, CloseReason.KILL_SWITCH);
+            result.count = cancelBlocked(account, sessionId);
         }
         return null;
     }
@@ -266,6 +266,12 @@ final class AccountCommands implements DueTask {
         }
         result.subjectId = accountId;
         return null;
+    }
+
+    /** A blocked account can still be liquidated, so its positions keep their protection. The session 0 stands for all. */
+    private int cancelBlocked(final Account account, final long sessionId) {
+        return rules.since(RuleLevel.V0_11) ? massCancels.unprotective(account, 0, sessionId, CloseReason.KILL_SWITCH) :
+            massCancels.some(account, 0, null, sessionId, false, CloseReason.KILL_SWITCH);
     }
 
     private static boolean isFlag(final int code) {

@@ -149,15 +149,23 @@ final class Activations {
         listener.onOrderTriggered(order, instrument.lastTradePriceTicks);
         if (order.orderType.hasLimit()) {
             moveIntoBand(order);
+            final long limitTicks = affordable(order, order.priceTicks);
+            if (limitTicks != order.priceTicks) {
+                lifecycle.setLimit(order, limitTicks);
+            }
             matcher.match(order, order.priceTicks, false);
         } else {
-            final long limitTicks = PriceBand.rangeEnd(instrument, order.side, instrument.reference.ticks());
+            final long limitTicks = affordable(order, PriceBand.rangeEnd(instrument, order.side, instrument.reference.ticks()));
             if (order.side == Side.BUY) {
                 lockMore(order, limitTicks);
             }
             matcher.match(order, limitTicks, false);
         }
         matcher.retireIfEnded(order);
+    }
+
+    private long affordable(final Order order, final long limitTicks) {
+        return margins.isProtectiveStop(order) ? MarginChecks.protectiveLimit(order, limitTicks) : limitTicks;
     }
 
     /**

@@ -93,7 +93,8 @@ final class Amendments {
         final Order order, final long priceTicks, final long remainingLots, final long lockAmount) {
         final Instrument instrument = order.instrument;
         final boolean changesPrice = priceTicks != order.priceTicks;
-        if (changesPrice && instrument.refusesLimit(priceTicks)) {
+        if (changesPrice && instrument.refusesLimit(priceTicks) &&
+            !margins.isExemptFromBand(instrument, order.side, priceTicks)) {
             return RejectReason.PRICE_OUTSIDE_BAND;
         }
         final long unit = instrument.quoteUnitsPerTickLot;

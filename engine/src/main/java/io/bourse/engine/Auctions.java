@@ -8,6 +8,8 @@ import java.util.Arrays;
 /** Call auctions: the price at which a crossed book clears, and its trades (docs/clients/matching.md#auctions). */
 final class Auctions {
     private static final int INITIAL_LEVELS = 64;
+    /** How often the price of an auction is calculated anew after orders without margin have left. */
+    private static final int MARGIN_PASSES_MAX = 8;
 
     private final EngineListener listener;
     private final OpenOrders orders;
@@ -53,9 +55,24 @@ final class Auctions {
     /** Trades all orders that cross at one price, in price-time priority. */
     void uncross(final Instrument instrument) {
         expireDueIfCrossed(instrument.book);
+        if (margins.isGuarded(instrument)) {
+            expireUnfunded(instrument);
+        }
         // There is a second price only if orders have expired for lack of margin.
         while (isCrossed(instrument.book)) {
             uncross(instrument, priceTicks(instrument));
+        }
+    }
+
+    /** An order that would expire instead of trading must not set the price. */
+    private void expireUnfunded(final Instrument instrument) {
+        for (int pass = 0; pass < MARGIN_PASSES_MAX && isCrossed(instrument.book); pass++) {
+            final long priceTicks = priceTicks(instrument);
+            final int bidCount = margins.expireUnfunded(instrument, Side.BUY, priceTicks);
+            final int askCount = margins.expireUnfunded(instrument, Side.SELL, priceTicks);
+            if (bidCount + askCount == 0) {
+                return;
+            }
         }
     }
 
@@ -91,7 +108,8 @@ final class Auctions {
         }
         final Margining.Verdict verdict = margins.checkFill(maker, taker, priceTicks, lots);
         if (verdict != Margining.Verdict.PASSED) {
-            lifecycle.expire(verdict == Margining.Verdict.MAKER_LACKS_MARGIN ? maker : taker, MarginChecks.reason(verdict));
+            lifecycle.expire(verdict == Margining.Verdict.MAKER_LACKS_MARGIN ? maker : taker,
+                maker.instrument.margining.refusal(verdict));
         }
         return verdict == Margining.Verdict.PASSED;
     }

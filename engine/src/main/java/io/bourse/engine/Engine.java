@@ -86,7 +86,7 @@ public final class Engine {
         final OrderLists lists = new OrderLists(orders);
         final OrderLifecycle lifecycle = new OrderLifecycle(listener, orders, expiries, triggered, touched, lists, rules);
         final MassCancels massCancels = new MassCancels(orders, lifecycle);
-        final MarginChecks margins = new MarginChecks(orders, lifecycle, expiries);
+        final MarginChecks margins = new MarginChecks(orders, lifecycle, expiries, rules);
         quoteSets = new QuoteSets(massCancels, instruments, orders, expiries, rules, shares, limits);
         final Trades trades = new Trades(listener, lifecycle, quoteSets, expiries, rules);
         matcher = new Matcher(
@@ -123,7 +123,8 @@ public final class Engine {
             new Funds(cycle, ledger, accountCommands, transfers, definitions, matcher, instruments), validator);
         markets = new MarketOperations(cycle, definitions, instrumentCommands, limitCommands, rules);
         extensions = new Extensions(ledger, dueWork, expiries.alarm,
-            new MarginOperations(cycle, definitions, instruments, orders, lifecycle, massCancels, triggered, matcher));
+            new MarginOperations(cycle, definitions, instruments, orders, lifecycle, massCancels, triggered, matcher,
+                instrumentCommands, rules));
         state = newState();
     }
 

@@ -92,14 +92,21 @@ public final class Funds {
         final Account payee = ledger.account(toAccountId);
         return accountId == Ledger.FEE_ACCOUNT
             ? transfers.transferFees(payee, assetId, amount, high, low, cycle.result)
-            : transfers.transfer(payer, payer, payee, assetId, amount, high, low, cycle.result);
+            : transfers.transfer(payer, payer, payee, assetId, amount, high, low, false, cycle.result);
+    }
+
+    /** A transfer to an account that holds the money for the payer, as margin. Even a frozen account may make it. */
+    public RejectReason pledge(
+        final long accountId, final long toAccountId, final int assetId, final long amount, final long high, final long low) {
+        final Account payer = ledger.account(accountId);
+        return transfers.transfer(payer, payer, ledger.account(toAccountId), assetId, amount, high, low, true, cycle.result);
     }
 
     /** A transfer that the payee has asked for, so that the id and the balance in the result are the payee's. */
     public RejectReason claim(
         final long accountId, final long fromAccountId, final int assetId, final long amount, final long high, final long low) {
         final Account payee = ledger.account(accountId);
-        return transfers.transfer(payee, ledger.account(fromAccountId), payee, assetId, amount, high, low, cycle.result);
+        return transfers.transfer(payee, ledger.account(fromAccountId), payee, assetId, amount, high, low, false, cycle.result);
     }
 
     /** Whether an account has executed a deposit, withdrawal or transfer with this id. */

@@ -5,16 +5,23 @@ import io.bourse.engine.book.Side;
 
 /** Asks the {@link Margining} of an instrument about orders and fills, and cuts or ends the orders that it does not allow. */
 final class MarginChecks {
+    /** The most resting orders that one liquidation order meets. */
+    private static final int FORCED_MAKERS_MAX = 100;
+    /** The most resting orders that count towards the minimum quantity of an order, or towards all of a FOK order. */
+    private static final int REHEARSED_MAKERS_MAX = 1_000;
+
     private final OrderIntent intent = new OrderIntent();
     private final Trade trial = new Trade();
     private final OpenOrders orders;
     private final OrderLifecycle lifecycle;
     private final Expiries expiries;
+    private final Rules rules;
 
-    MarginChecks(final OpenOrders orders, final OrderLifecycle lifecycle, final Expiries expiries) {
+    MarginChecks(final OpenOrders orders, final OrderLifecycle lifecycle, final Expiries expiries, final Rules rules) {
         this.orders = orders;
         this.lifecycle = lifecycle;
         this.expiries = expiries;
+        this.rules = rules;
     }
 
     RejectReason checkEntry(
@@ -26,12 +33,87 @@ final class MarginChecks {
         intent.side = side;
         intent.flags = request.flags;
         intent.isWaiting = type.isStop();
+        intent.isMarket = !type.hasLimit();
         return check(limitTicks, request.quantityLots, type.hasLimit(), original);
     }
 
     RejectReason checkAmend(final Order order, final long priceTicks, final long remainingLots) {
+        if (order.account.isBlocked() && !isExit(order.instrument, order.flags(), order.side, priceTicks, 0)) {
+            return RejectReason.ACCOUNT_BLOCKED;
+        }
         describe(order);
         return check(priceTicks, remainingLots, true, order);
+    }
+
+    /**
+     * Whether an order only reduces a position, at a price within the range around its trigger or the mark. Liquidation goes on
+     * under a block, so such an order passes one. Any other price could carry the money of a blocked account to another.
+     */
+    boolean isExit(final Instrument instrument, final int flags, final Side side, final long limitTicks, final long stopTicks) {
+        if (!onlyReduces(instrument, flags)) {
+            return false;
+        }
+        final long aroundTicks = stopTicks > 0 ? Math.min(stopTicks, instrument.maxPriceTicks) : instrument.reference.ticks();
+        return limitTicks == 0 || UnexpiredOrders.isWithin(limitTicks, side, PriceBand.rangeEnd(instrument, side, aroundTicks));
+    }
+
+    boolean onlyReduces(final Instrument instrument, final int flags) {
+        return isGuarded(instrument) && OrderFlags.onlyReduces(flags);
+    }
+
+    /** The band of a perpetual bounds only how far an order reaches into the other side, so a distant target can rest. */
+    boolean isExemptFromBand(final Instrument instrument, final Side side, final long limitTicks) {
+        return isGuarded(instrument) && UnexpiredOrders.isWithin(limitTicks, side, instrument.reference.ticks());
+    }
+
+    /** Whether it is a liquidation order, which has bounds of its own in place of the price band. */
+    boolean isForced(final Order order) {
+        return isGuarded(order.instrument) && (order.flags() & OrderFlags.LIQUIDATION) != 0;
+    }
+
+    /** Whether a taker that has met this many makers must leave the rest to a later order. */
+    boolean hasMetEnough(final Order taker, final int makerCount) {
+        return makerCount >= FORCED_MAKERS_MAX && isForced(taker);
+    }
+
+    /** Whether it is a stop that must stay in force until it has closed its lots. */
+    boolean isProtectiveStop(final Order order) {
+        return isGuarded(order.instrument) && order.orderType.isStop() && order.protectsPosition();
+    }
+
+    /** The limit of such a stop, on the price step. It stays clear of prices at which the stop would expire. */
+    static long protectiveLimit(final Order order, final long limitTicks) {
+        final Instrument instrument = order.instrument;
+        final long ticks = PriceBand.onStep(instrument, order.side, instrument.margining.affordableTicks(order, limitTicks));
+        return Math.clamp(ticks, instrument.priceStepTicks, PriceBand.onStep(instrument, Side.BUY, instrument.maxPriceTicks));
+    }
+
+    /** Whether the instrument has margin, under the rules that keep a position protected. */
+    boolean isGuarded(final Instrument instrument) {
+        return instrument.margining != null && rules.since(RuleLevel.V0_11);
+    }
+
+    /**
+     * Expires the orders on one side of a crossed book that could not trade at the auction's price, or at their limit if they do
+     * not accept that price. Returns their number.
+     */
+    int expireUnfunded(final Instrument instrument, final Side side, final long auctionTicks) {
+        final OrderBook book = instrument.book;
+        final long crossedTicks = book.bestPriceTicks(side.opposite());
+        int count = 0;
+        int slot = book.firstWithin(side, crossedTicks);
+        while (slot != OrderBook.NONE) {
+            final Order order = orders.order(slot);
+            slot = nextWithin(book, slot, side.opposite(), crossedTicks);
+            final long ticks = UnexpiredOrders.isWithin(auctionTicks, side, order.priceTicks) ? auctionTicks : order.priceTicks;
+            final CloseReason refusal = instrument.margining.tryOrder(order, ticks, allowedLots(order));
+            if (refusal != null) {
+                lifecycle.expire(order, refusal);
+                count++;
+            }
+        }
+        instrument.margining.undoFills();
+        return count;
     }
 
     /** Returns why a triggered stop must expire, or null. */
@@ -77,10 +159,6 @@ final class MarginChecks {
         return verdict;
     }
 
-    static CloseReason reason(final Margining.Verdict verdict) {
-        return verdict == Margining.Verdict.OPEN_INTEREST_FULL ? CloseReason.POSITION_LIMIT : CloseReason.INSUFFICIENT_MARGIN;
-    }
-
     /** Whether a taker would trade this many lots. Any fill may be refused, so they are all rehearsed in their order. */
     boolean covers(final Order taker, final long wantedLots, final long limitTicks) {
         final long takerPrepaid = Fees.prepaid(taker);
@@ -93,8 +171,13 @@ final class MarginChecks {
     private long rehearse(final Order taker, final long wantedLots, final long limitTicks) {
         final OrderBook book = taker.instrument.book;
         long tradedLots = 0;
+        int makersLeft = rules.since(RuleLevel.V0_11) ? REHEARSED_MAKERS_MAX : Integer.MAX_VALUE;
         int slot = book.firstWithin(taker.side.opposite(), limitTicks);
         for (; slot != OrderBook.NONE && tradedLots < wantedLots; slot = nextWithin(book, slot, taker.side, limitTicks)) {
+            if (makersLeft == 0) {
+                break;
+            }
+            makersLeft--;
             final Order maker = orders.order(slot);
             if (expiries.isDue(maker)) {
                 continue;
@@ -155,6 +238,7 @@ final class MarginChecks {
         intent.side = order.side;
         intent.flags = order.flags();
         intent.isWaiting = false;
+        intent.isMarket = !order.orderType.hasLimit();
     }
 
     private RejectReason check(final long priceTicks, final long lots, final boolean isExact, final Order original) {

@@ -18,10 +18,13 @@ public final class MarginOperations {
     private final MassCancels massCancels;
     private final TriggeredStops triggered;
     private final Matcher matcher;
+    private final InstrumentCommands instrumentCommands;
+    private final Rules rules;
 
     MarginOperations(
         final CommandCycle cycle, final Definitions definitions, final InstrumentTable instruments, final OpenOrders orders,
-        final OrderLifecycle lifecycle, final MassCancels massCancels, final TriggeredStops triggered, final Matcher matcher) {
+        final OrderLifecycle lifecycle, final MassCancels massCancels, final TriggeredStops triggered, final Matcher matcher,
+        final InstrumentCommands instrumentCommands, final Rules rules) {
         this.cycle = cycle;
         this.definitions = definitions;
         this.instruments = instruments;
@@ -30,6 +33,13 @@ public final class MarginOperations {
         this.massCancels = massCancels;
         this.triggered = triggered;
         this.matcher = matcher;
+        this.instrumentCommands = instrumentCommands;
+        this.rules = rules;
+    }
+
+    /** Whether the rules that came with a level are in force. */
+    public boolean since(final RuleLevel first) {
+        return rules.since(first);
     }
 
     /** Defines an instrument like the operator's command. The caller has checked the symbol, which spot need not allow. */
@@ -54,10 +64,33 @@ public final class MarginOperations {
 
     /** Centres the price band and the price range on a mark price, and triggers the stops that wait for it. */
     public void setMark(final Instrument instrument, final long markTicks) {
-        instrument.reference.restart(markTicks);
+        centre(instrument, markTicks);
         if (instrument.state == InstrumentState.TRADING) {
             triggered.onMark(instrument, markTicks);
         }
+    }
+
+    /** The same without triggering stops. */
+    public void centre(final Instrument instrument, final long markTicks) {
+        instrument.reference.restart(markTicks);
+    }
+
+    /** The order in a slot of a book. */
+    public Order orderAt(final int slot) {
+        return orders.order(slot);
+    }
+
+    /** Moves a stop of {@link Margining#onStopRests} to the present end of the price range, where it may trade and end. */
+    public void follow(final Order order) {
+        final long limitTicks = MarginChecks.protectiveLimit(order, rangeEnd(order.instrument, order.side));
+        if (limitTicks != order.priceTicks) {
+            matcher.move(order, limitTicks);
+        }
+    }
+
+    /** Delists an instrument like the operator's command. */
+    public void delist(final Instrument instrument) {
+        instrumentCommands.setState(instrument.instrumentId, InstrumentState.DELISTED.code(), forcedResult);
     }
 
     /** The worst price of a market order. */
@@ -78,6 +111,11 @@ public final class MarginOperations {
     /** Cancels the orders of an account in an instrument because of a liquidation, and returns their number. */
     public int cancelAll(final Account account, final Instrument instrument) {
         return massCancels.some(account, instrument.instrumentId, null, 0, false, CloseReason.LIQUIDATION);
+    }
+
+    /** The same, except for reduce-only orders and the stops that would close lots. */
+    public int cancelUnprotective(final Account account, final Instrument instrument) {
+        return massCancels.unprotective(account, instrument.instrumentId, 0, CloseReason.LIQUIDATION);
     }
 
     /**

@@ -20,6 +20,25 @@ public interface Margining extends Clearing {
     /** Checks a trade with its fees. If it passes, it counts for later checks until {@link #undoFills}. */
     Verdict tryFill(Trade trade);
 
+    /** The reason with which the order expires that the last {@link #tryFill} has refused with this verdict. */
+    default CloseReason refusal(final Verdict verdict) {
+        return verdict == Verdict.OPEN_INTEREST_FULL ? CloseReason.POSITION_LIMIT : CloseReason.INSUFFICIENT_MARGIN;
+    }
+
+    /** Like {@link #tryFill}, for one order without a counterparty. Returns why its owner may not have the fill, or null. */
+    default CloseReason tryOrder(final Order order, final long priceTicks, final long lots) {
+        return null;
+    }
+
+    /** Tightens the limit of an order that closes lots to a price at which its owner can afford every fill. */
+    default long affordableTicks(final Order order, final long limitTicks) {
+        return limitTicks;
+    }
+
+    /** A market stop has become a limit order, which the module keeps in reach with {@link MarginOperations#follow}. */
+    default void onStopRests(final Order order) {
+    }
+
     /** Forgets the trades that have passed {@link #tryFill}. */
     void undoFills();
 

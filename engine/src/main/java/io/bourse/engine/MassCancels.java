@@ -28,6 +28,18 @@ final class MassCancels {
         return some(account, 0, null, sessionId, flaggedOnly, reason);
     }
 
+    /** Cancels the orders of an instrument (0: all) and session (0: all) that protect no position, and returns their number. */
+    int unprotective(final Account account, final int instrumentId, final long sessionId, final CloseReason reason) {
+        final long before = lifecycle.cancelledCount();
+        for (int i = 0; i < account.orderIds.size(); i++) {
+            final Order order = orders.get(account.orderIds.get(i));
+            if (isOf(order, instrumentId, sessionId) && !order.protectsPosition()) {
+                lifecycle.cancel(order, reason);
+            }
+        }
+        return (int) (lifecycle.cancelledCount() - before);
+    }
+
     /** Cancels the orders of an order list and returns their number. */
     int ofList(final Account account, final long listId) {
         final long before = lifecycle.cancelledCount();
@@ -57,12 +69,16 @@ final class MassCancels {
         final long before = lifecycle.cancelledCount();
         for (int i = 0; i < account.orderIds.size(); i++) {
             final Order order = orders.get(account.orderIds.get(i));
-            if (order != null && (instrumentId == 0 || order.instrument.instrumentId == instrumentId) &&
-                (side == null || order.side == side) && (sessionId == 0 || order.sessionId == sessionId) &&
+            if (isOf(order, instrumentId, sessionId) && (side == null || order.side == side) &&
                 (!flaggedOnly || order.cancelOnDisconnect)) {
                 lifecycle.cancel(order, reason);
             }
         }
         return (int) (lifecycle.cancelledCount() - before);
+    }
+
+    private static boolean isOf(final Order order, final int instrumentId, final long sessionId) {
+        return order != null && (instrumentId == 0 || order.instrument.instrumentId == instrumentId) &&
+            (sessionId == 0 || order.sessionId == sessionId);
     }
 }

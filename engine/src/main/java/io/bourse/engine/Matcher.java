@@ -23,6 +23,8 @@ final class Matcher implements BookListener {
     private boolean outOfMoney;
     /** Why the order being matched may not trade any more; null while it may. */
     private CloseReason refusal;
+    /** The makers of a perpetual that the order being matched has met. */
+    private int makerCount;
     /** The first last price that the order being matched has set; 0: none yet. */
     private long firstTradeTicks;
     long lastOrderId;
@@ -56,7 +58,7 @@ final class Matcher implements BookListener {
             instrument.stops.park(order);
             status = OrderStatus.NEW;
         } else {
-            status = match(order, limitTicks, instrument.priceBandMode == PriceBand.EXPIRE);
+            status = match(order, limitTicks, isBanded(order));
         }
         describe(order, status, result);
         retireIfEnded(order);
@@ -85,6 +87,25 @@ final class Matcher implements BookListener {
      */
     void amend(
         final Order order, final long priceTicks, final long quantityLots, final long lockAmount, final CommandResult result) {
+        takeOut(order, priceTicks, quantityLots, lockAmount);
+        final OrderStatus status = match(order, priceTicks, isBanded(order));
+        describe(order, status, result);
+        retireIfEnded(order);
+    }
+
+    /** Gives a resting stop a new limit, to which the price band does not apply. */
+    void move(final Order order, final long priceTicks) {
+        takeOut(order, priceTicks, order.quantityLots, order.reservation(priceTicks, order.remainingLots) - order.locked);
+        match(order, priceTicks, false);
+        retireIfEnded(order);
+    }
+
+    private boolean isBanded(final Order order) {
+        return order.instrument.priceBandMode == PriceBand.EXPIRE && !margins.isForced(order) &&
+            !margins.isExemptFromBand(order.instrument, order.side, order.priceTicks);
+    }
+
+    private void takeOut(final Order order, final long priceTicks, final long quantityLots, final long lockAmount) {
         final Instrument instrument = order.instrument;
         touched.touch(instrument);
         instrument.book.cancel(order.slot);
@@ -95,9 +116,6 @@ final class Matcher implements BookListener {
         lifecycle.report(order);
         listener.onOrderAmended(order, false);
         lifecycle.changeLock(order, lockAmount);
-        final OrderStatus status = match(order, priceTicks, instrument.priceBandMode == PriceBand.EXPIRE);
-        describe(order, status, result);
-        retireIfEnded(order);
     }
 
     /** Reports the levels that the command has changed. */
@@ -135,6 +153,11 @@ final class Matcher implements BookListener {
     }
 
     private boolean passesMargin(final Order maker, final Order taker) {
+        if (margins.hasMetEnough(taker, makerCount)) {
+            refusal = CloseReason.IMMEDIATE_OR_CANCEL;
+            return false;
+        }
+        makerCount++;
         final boolean isCut = margins.cut(maker);
         if (isCut) {
             return false;
@@ -142,14 +165,17 @@ final class Matcher implements BookListener {
         final Margining.Verdict verdict = margins.checkFill(maker, taker, maker.priceTicks,
             Math.min(maker.remainingLots, taker.remainingLots));
         if (verdict == Margining.Verdict.MAKER_LACKS_MARGIN) {
-            lifecycle.expire(maker, MarginChecks.reason(verdict));
+            lifecycle.expire(maker, current.margining.refusal(verdict));
         } else if (verdict != Margining.Verdict.PASSED) {
-            refusal = MarginChecks.reason(verdict);
+            refusal = current.margining.refusal(verdict);
         }
         return verdict == Margining.Verdict.PASSED;
     }
 
     private boolean covers(final Order order, final long lots, final long limitTicks) {
+        if (margins.isGuarded(current) && !live.levelsCover(order, lots, limitTicks)) {
+            return false;
+        }
         return current.margining == null ? live.covers(order, lots, limitTicks) : margins.covers(order, lots, limitTicks);
     }
 
@@ -176,6 +202,7 @@ final class Matcher implements BookListener {
         current = instrument;
         outOfMoney = false;
         refusal = null;
+        makerCount = 0;
         firstTradeTicks = 0;
         selfTrades.begin();
         long limit = limitTicks;
@@ -278,6 +305,10 @@ final class Matcher implements BookListener {
             lifecycle.fillTaker(order);
             return OrderStatus.FILLED;
         }
+        if (margins.isProtectiveStop(order) && !order.orderType.hasLimit() && refusal == null) {
+            lifecycle.setLimit(order, limitTicks);
+            current.margining.onStopRests(order);
+        }
         CloseReason reason = expiryReason(order, outsideBand);
         if (reason == CloseReason.PRICE_RANGE && order.orderType.isStop() && current.reference.windowMs != 0) {
             convertToLimit(order, PriceBand.onStep(current, order.side, limitTicks));
@@ -303,7 +334,7 @@ final class Matcher implements BookListener {
         final long lots = order.side == Side.SELL ? order.remainingLots
             : Math.min(order.remainingLots, order.affordableLots(priceTicks));
         if (lots != 0) {
-            order.orderType = order.orderType == OrderType.STOP_LOSS ? OrderType.STOP_LOSS_LIMIT : OrderType.TAKE_PROFIT_LIMIT;
+            order.orderType = order.orderType.withLimit();
             order.quantityLots -= order.remainingLots - lots;
             order.remainingLots = lots;
             lifecycle.reprice(order, priceTicks);

@@ -16,6 +16,8 @@ public final class OrderIntent {
     public boolean isWaiting;
     /** Whether its owner has chosen a limit and a quantity that must fit as they are. */
     public boolean isExact;
+    /** Whether it has no limit of its own. */
+    public boolean isMarket;
     /** The open order whose place it takes, or null. */
     public Order original;
 

@@ -227,6 +227,16 @@ final class OrderLifecycle implements DueTask {
         release(order, order.locked - order.reservation(order.remainingLots));
     }
 
+    /** Gives a triggered stop of a perpetual, which is in no book, a limit. Its clearing counts it anew as a limit order. */
+    void setLimit(final Order order, final long priceTicks) {
+        release(order, order.locked);
+        order.orderType = order.orderType.withLimit();
+        order.priceTicks = priceTicks;
+        report(order);
+        listener.onOrderAmended(order, false);
+        lock(order, order.reservation(order.remainingLots));
+    }
+
     /** Increases the reservation of an order. */
     void lock(final Order order, final long amount) {
         order.locked += amount;

@@ -61,4 +61,9 @@ public enum OrderType {
     public static OrderType of(final int code) {
         return code >= 0 && code < BY_CODE.length ? BY_CODE[code] : null;
     }
+
+    /** The type of a stop once it has got a limit. */
+    OrderType withLimit() {
+        return this == STOP_LOSS || this == STOP_LOSS_LIMIT ? STOP_LOSS_LIMIT : TAKE_PROFIT_LIMIT;
+    }
 }

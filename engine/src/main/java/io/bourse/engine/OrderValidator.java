@@ -118,11 +118,11 @@ final class OrderValidator {
         if (account == null) {
             return RejectReason.UNKNOWN_ACCOUNT;
         }
-        final RejectReason reason = checkBlocked(account, request.sessionId);
+        final Side side = Side.of(request.side);
+        final RejectReason reason = checkBlocked(request, instrument, account, side);
         if (reason != null) {
             return reason;
         }
-        final Side side = Side.of(request.side);
         return side == null ? RejectReason.INVALID_SIDE : check(request, instrument, account, side, null, idTaken);
     }
 
@@ -131,9 +131,15 @@ final class OrderValidator {
         if (!original.instrument.state.acceptsOrders()) {
             return RejectReason.INSTRUMENT_NOT_TRADING;
         }
-        final RejectReason reason = checkBlocked(original.account, request.sessionId);
+        final RejectReason reason = checkBlocked(request, original.instrument, original.account, original.side);
         return reason == null
             ? check(request, original.instrument, original.account, original.side, original, idTaken) : reason;
+    }
+
+    private RejectReason checkBlocked(
+        final OrderRequest request, final Instrument instrument, final Account account, final Side side) {
+        final boolean isExit = margins.isExit(instrument, request.flags, side, request.priceTicks, request.stopPriceTicks);
+        return isExit ? null : checkBlocked(account, request.sessionId);
     }
 
     /** Checks 5 and 6. */
@@ -148,7 +154,7 @@ final class OrderValidator {
     private RejectReason check(
         final OrderRequest request, final Instrument instrument, final Account account, final Side side,
         final Order original, final boolean idTaken) {
-        if (storage.isLow()) {
+        if (storage.isLow() && !margins.onlyReduces(instrument, request.flags)) {
             return RejectReason.STORAGE_LOW;
         }
         openNotional = 0;
@@ -194,6 +200,9 @@ final class OrderValidator {
             ExactMath.of(request.priceTicks, request.quantityLots, instrument.quoteUnitsPerTickLot), instrument, request.flags);
         if (reason != null) {
             return reason;
+        }
+        if (margins.isExemptFromBand(instrument, side, request.priceTicks)) {
+            return null;
         }
         return instrument.refusesLimit(request.priceTicks) ? RejectReason.PRICE_OUTSIDE_BAND : null;
     }

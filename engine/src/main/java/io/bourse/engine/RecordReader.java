@@ -34,7 +34,7 @@ public final class RecordReader {
     }
 
     /** Whether the records have the fields that came with a release. */
-    boolean since(final RuleLevel release) {
+    public boolean since(final RuleLevel release) {
         return formatVersion >= release.formatVersion;
     }
 

@@ -150,8 +150,7 @@ final class Transfers {
     /** Moves money from payer to payee. The owner is one of them: the id and the balance in the result are its own. */
     RejectReason transfer(
         final Account owner, final Account payer, final Account payee, final int assetId, final long amount, final long high,
-        final long low,
-        final CommandResult result) {
+        final long low, final boolean passesFreeze, final CommandResult result) {
         // Unknown and equal accounts are the same check, so a null account stands for both.
         final boolean two = payer != null && payee != null && payer != payee;
         final RejectReason malformed = check(two ? payer : null, assetId, amount, high, low);
@@ -166,7 +165,7 @@ final class Transfers {
         if (reason != null) {
             return reason;
         }
-        if (owner.block == AccountBlock.FROZEN) {
+        if (owner.block == AccountBlock.FROZEN && !passesFreeze) {
             return RejectReason.ACCOUNT_BLOCKED;
         }
         if (amount > payer.available(assetId)) {

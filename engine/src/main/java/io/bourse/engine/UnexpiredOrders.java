@@ -63,8 +63,13 @@ final class UnexpiredOrders {
      * the quantity is reached.
      */
     boolean covers(final Order order, final long wantedLots, final long limitTicks) {
-        return covers(order, wantedLots, limitTicks, true) &&
+        return levelsCover(order, wantedLots, limitTicks) &&
             (!order.preventsSelfTrades() && expiries.firstDue() == null || covers(order, wantedLots, limitTicks, false));
+    }
+
+    /** Whether the levels within a limit hold this many lots, whoever they belong to. */
+    boolean levelsCover(final Order order, final long wantedLots, final long limitTicks) {
+        return covers(order, wantedLots, limitTicks, true);
     }
 
     private boolean covers(final Order order, final long wantedLots, final long limitTicks, final boolean byLevel) {

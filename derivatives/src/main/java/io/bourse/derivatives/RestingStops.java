@@ -1,0 +1,73 @@
+package io.bourse.derivatives;
+
+import io.bourse.engine.MarginOperations;
+import io.bourse.engine.Order;
+import io.bourse.engine.collection.IndexedHeap;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * The market stops that could not close all their lots. Once a second, each moves to the present end of the price range. An entry
+ * outlasts its order by one visit, so the limit of open orders bounds their number.
+ */
+final class RestingStops {
+    private final IndexedHeap<Stop> byTime = new IndexedHeap<>();
+    private final List<Stop> free = new ArrayList<>();
+    private final MarginOperations engine;
+    private final Positions positions;
+
+    static final class Stop {
+        /** Its key is the time of the next visit. */
+        final IndexedHeap.Entry<Stop> entry = new IndexedHeap.Entry<>();
+        long orderId;
+        /** The limit that the exchange has set. An order whose owner has chosen another one stays where it is. */
+        long priceTicks;
+    }
+
+    RestingStops(final MarginOperations engine, final Positions positions) {
+        this.engine = engine;
+        this.positions = positions;
+    }
+
+    void add(final long orderId, final long priceTicks, final long dueNs) {
+        final Stop stop = free.isEmpty() ? new Stop() : free.removeLast();
+        stop.orderId = orderId;
+        stop.priceTicks = priceTicks;
+        byTime.add(stop, stop.entry, dueNs, orderId);
+    }
+
+    int size() {
+        return byTime.size();
+    }
+
+    List<Stop> sorted() {
+        return IntStream.range(0, size()).mapToObj(byTime::peek).sorted(Comparator.comparingLong(stop -> stop.orderId)).toList();
+    }
+
+    boolean isDue(final long nowNs) {
+        return byTime.firstKey() <= nowNs;
+    }
+
+    void visitFirst(final long nowNs) {
+        final Stop stop = byTime.first();
+        final long orderId = stop.orderId;
+        byTime.remove(stop.entry);
+        free.add(stop);
+        final Order order = engine.order(orderId);
+        if (order == null || order.priceTicks() != stop.priceTicks) {
+            return;
+        }
+        final Market market = positions.market(order.instrumentId());
+        if (positions.peek(order.accountId(), market).closableLots(order.side()) == 0) {
+            engine.cut(order, 0);
+        } else if (market.isTrading() && market.triggersStops(nowNs)) {
+            engine.follow(order);
+        }
+        if (engine.order(orderId) != null) {
+            add(orderId, order.priceTicks(), PerpetualWork.tickAfter(nowNs));
+        }
+    }
+}

@@ -1,0 +1,68 @@
+package io.bourse.derivatives;
+
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntToLongFunction;
+import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The value of each {@link Safeguard} of a perpetual, and the keys to which its sources are bound. It does not change. */
+public final class Safeguards {
+    /** In place of the id of a key, this lets every feeder report a source. */
+    public static final long ANY_KEY = 0;
+    private static final int TOLERANCE_OF_RELEASE_0_10 = 500;
+
+    private final long[] values;
+    private final long[] keyIds;
+
+    /** The ids of the keys are those of the index sources 0 to 7. */
+    public Safeguards(final ToLongFunction<Safeguard> values, final IntToLongFunction keyIds) {
+        this.values = Stream.of(Safeguard.values()).mapToLong(values).toArray();
+        this.keyIds = IntStream.range(0, Terms.SOURCES_MAX).mapToLong(keyIds).toArray();
+    }
+
+    /** Those of a listing that names none. Logs depend on these values. */
+    public static Safeguards standard(final Terms terms) {
+        return new Safeguards(safeguard -> switch (safeguard) {
+            case INDEX_TOLERANCE_BASIS_POINTS -> 50;
+            case INDEX_JUMP_BASIS_POINTS -> 1_000;
+            case REOPEN_MS -> 10_000;
+            case SLIPPAGE_BASIS_POINTS -> 250;
+            case LIQUIDATION_WAIT_MS -> 5_000;
+            case LIQUIDATION_STEP_AMOUNT -> Math.ceilDiv(terms.get(Term.NOTIONAL_MAX), 10);
+            case FUND_RANGE_BASIS_POINTS -> 500;
+            case ISOLATED_ONLY -> 0;
+        }, source -> ANY_KEY);
+    }
+
+    /** Those of a market of release 0.10. It keeps its tolerance, so that the upgrade does not move its index. */
+    static Safeguards inherited(final Terms terms) {
+        return standard(terms).with(Safeguard.INDEX_TOLERANCE_BASIS_POINTS, TOLERANCE_OF_RELEASE_0_10);
+    }
+
+    public long get(final Safeguard safeguard) {
+        return values[safeguard.ordinal()];
+    }
+
+    public long keyId(final int source) {
+        return keyIds[source];
+    }
+
+    /** A copy with one other value. */
+    public Safeguards with(final Safeguard changed, final long value) {
+        return new Safeguards(safeguard -> safeguard == changed ? value : get(safeguard), this::keyId);
+    }
+
+    long durationNs(final Safeguard safeguard) {
+        return TimeUnit.MILLISECONDS.toNanos(get(safeguard));
+    }
+
+    /** The distance from a price that a safeguard in basis points allows. */
+    long distanceTicks(final Safeguard safeguard, final long priceTicks) {
+        return priceTicks * get(safeguard) / Wide.BASIS_POINTS;
+    }
+
+    boolean areValid() {
+        return Stream.of(Safeguard.values()).allMatch(safeguard -> safeguard.allows(get(safeguard)));
+    }
+}
