@@ -28,6 +28,7 @@ final class Invariants {
         final List<MarketView> markets = List.of(desk.market(1), desk.market(2));
         final boolean isCalm = desk.engine.nextDeadlineNs() > desk.header.timestampNs && markets.stream()
             .allMatch(it -> !it.isStale() && desk.engine.instrument(it.instrumentId()).state() == InstrumentState.TRADING);
+        final List<PerpetualViews.AtRisk> unsafe = desk.perpetuals.views().atRisk(desk.perpetuals.views().unsafeCount());
         final long[] lots = new long[3];
         final long[] longLots = new long[3];
         long money = markets.get(0).rates().pool() + markets.get(1).rates().pool();
@@ -43,7 +44,9 @@ final class Invariants {
             money = Math.addExact(money, balance);
             assertEquals(booked[(int) wallet.accountId()], balance, "the ledger");
             if (wallet.accountId() != Desk.HOUSE) {
-                checkUser(wallet, desk.orders(wallet.accountId()), desk.engine.instrument(1).quoteUnitsPerTickLot(), isCalm);
+                // A liquidation takes seconds, but the exchange must know of it.
+                final boolean mustBeSafe = isCalm && unsafe.stream().noneMatch(it -> it.accountId() == wallet.accountId());
+                checkUser(wallet, desk.orders(wallet.accountId()), desk.engine.instrument(1).quoteUnitsPerTickLot(), mustBeSafe);
             }
         }
         assertArrayEquals(new long[3], lots);
